@@ -5,10 +5,10 @@ import io.setkeeper.cli.option.StoppedSandbox;
 import io.setkeeper.cli.option.TargetOptions;
 import io.setkeeper.manifests.UnusableManifest;
 import io.setkeeper.mongodb.tls.CipherSuites;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.ErrorLog;
-import io.setkeeper.remote.Refusal;
-import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.system.ShutdownSignal;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -68,7 +68,7 @@ public final class Main {
       return ExitCode.WRONG; // the JVM exits with the signal's code
     }
     Exception e = explained(thrown);
-    if (e instanceof Refusal refusal) {
+    if (e instanceof CommandException refusal) {
       command.getErr().println("setkeeper: " + refusal.getMessage());
       return refusal.isAboutHealth() ? ExitCode.NOT_HEALTHY : ExitCode.WRONG;
     }
@@ -85,8 +85,8 @@ public final class Main {
   static Exception explained(Exception thrown) {
     return switch (thrown) {
       case StoppedSandbox stopped -> stopped.refusal();
-      case ApiRefusal silence when silence.code() == 0 ->
-          new Refusal(
+      case ApiException silence when silence.code() == 0 ->
+          new CommandException(
               "The API server does not answer: " + silence.getMessage(),
               "The machine may be too busy. Run the same command again");
       case Exception other -> other;
@@ -96,7 +96,7 @@ public final class Main {
   private static void reportTrace(Exception e, PrintWriter err) {
     try {
       err.println("  The stack trace is in " + ErrorLog.write(e, Environment.ofProcess()));
-    } catch (IOException | Refusal unwritable) {
+    } catch (IOException | CommandException unwritable) {
       e.printStackTrace(err);
     }
   }

@@ -3,8 +3,8 @@ package io.setkeeper.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.cli.option.ExitCode;
-import io.setkeeper.remote.Refusal;
-import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.CommandException;
+import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.sandbox.Sandbox;
 import io.setkeeper.sandbox.SandboxSettings;
 import java.io.PrintWriter;
@@ -28,8 +28,8 @@ class CommandLineTest {
 
   @Test
   void anApiServerThatDoesNotAnswerIsNoFaultOfTheProgram() {
-    assertThat(Main.explained(new ApiRefusal(0, "request timed out")))
-        .isInstanceOf(Refusal.class)
+    assertThat(Main.explained(new ApiException(0, "request timed out")))
+        .isInstanceOf(CommandException.class)
         .hasMessageContaining("does not answer: request timed out");
   }
 

@@ -10,8 +10,8 @@ import io.setkeeper.mongodb.connection.Credentials;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.operations.restore.RestoreRequest;
 import io.setkeeper.operations.restore.RestoredDeployment;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.Access;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.connect.ChildProcess;
@@ -156,7 +156,7 @@ public final class AtCommand implements Callable<Integer>, CommandAfterDashes.Re
 
   private String onceReadable(ReadOnlyMember member) throws InterruptedException {
     if (!member.awaitSecondary(timeout)) {
-      throw new Refusal(
+      throw new CommandException(
           "The restored mongod can't be read after %d s".formatted(timeout.toSeconds()),
           "Wait longer: --timeout TIME");
     }

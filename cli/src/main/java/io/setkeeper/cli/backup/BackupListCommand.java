@@ -9,13 +9,13 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.pod.BackupContainer;
 import io.setkeeper.mongodb.backup.BackupReport;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.ShardedCluster;
 import io.setkeeper.repository.report.ReportText;
-import io.setkeeper.status.backup.BackupFolder;
+import io.setkeeper.status.backup.BackupDirectory;
 import io.setkeeper.status.backup.ClusterRepository;
 import io.setkeeper.status.backup.NamedRepository;
 import io.setkeeper.status.backup.SetBackups;
@@ -81,7 +81,7 @@ public final class BackupListCommand implements Callable<Integer> {
             .findFirst()
             .orElseThrow(
                 () ->
-                    new Refusal(
+                    new CommandException(
                         opened.cluster() + " has only routers",
                         "Specify its repository: --from REPOSITORY"));
     return listOwn(opened.open(any), why -> printReports(opened, why));
@@ -92,11 +92,11 @@ public final class BackupListCommand implements Callable<Integer> {
       throws InterruptedException {
     ObjectNode statefulSet = opened.kube().find(opened.set().ref()).orElseThrow(opened.set()::gone);
     if (BackupContainer.in(statefulSet).isEmpty()) {
-      throw new Refusal(
+      throw new CommandException(
           "statefulset/%s has no backups".formatted(opened.set().name()),
           "Enable backups (docs/backup/configure.md), or specify a repository: --from REPOSITORY");
     }
-    Optional<BackupFolder> folder =
+    Optional<BackupDirectory> folder =
         SetBackups.folder(statefulSet).filter(_ -> opened.place().isLocal());
     if (folder.isPresent()) {
       return print(folder.get().open(Environment.ofProcess()).list());
@@ -108,7 +108,7 @@ public final class BackupListCommand implements Callable<Integer> {
     } catch (TimeoutException e) {
       return otherwise.applyAsInt("The repository is not reachable from this machine");
     } catch (ExecutionException e) {
-      if (e.getCause() instanceof Refusal refusal) {
+      if (e.getCause() instanceof CommandException refusal) {
         return otherwise.applyAsInt(refusal.what());
       }
       throw new IllegalStateException(e);

@@ -18,8 +18,8 @@ import io.setkeeper.operations.restore.collection.CollectionWorker;
 import io.setkeeper.operations.restore.collection.LiveCollections;
 import io.setkeeper.operations.restore.state.RestoreState;
 import io.setkeeper.operations.wording.Wording;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.Access;
 import io.setkeeper.remote.cluster.KubeSession;
 import io.setkeeper.remote.cluster.MongoDeployment;
@@ -109,12 +109,12 @@ final class CollectionRestore implements RestoreMode {
     String name =
         collection.orElseThrow(
             () ->
-                new Refusal(
+                new CommandException(
                     chosenBy().orElseThrow() + " needs --collection",
                     "Specify what to restore: --collection DB.NAME"));
     Optional<String> other = firstGiven(OF_A_NEW_SET);
     if (other.isPresent()) {
-      throw new Refusal(
+      throw new CommandException(
           other.get()
               + " can't be combined with --collection, which restores a running set's own backups into that set",
           "Omit " + other.get());
@@ -184,7 +184,7 @@ final class CollectionRestore implements RestoreMode {
     if (!Poll.of(CollectionRestoreProcedure.POLL_INTERVAL, ABORT_TIMEOUT)
         .until(
             () -> CollectionWorker.remove(session, state, credentials, InstantSource.system()))) {
-      throw Refusal.notHealthy(
+      throw CommandException.notHealthy(
           "%s is not dropped yet: the worker's pod is still terminating, or %s is unavailable"
               .formatted(worker.temporary(), state.source()),
           "Run the same command again later");

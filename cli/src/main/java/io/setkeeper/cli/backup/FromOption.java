@@ -8,7 +8,7 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.template.BackupImageName;
 import io.setkeeper.mongodb.connection.MongodAccess;
-import io.setkeeper.operations.PrivateFolder;
+import io.setkeeper.operations.PrivateDirectory;
 import io.setkeeper.operations.restore.LiveShardedSource;
 import io.setkeeper.operations.restore.LiveSource;
 import io.setkeeper.operations.restore.RestoreProcedure;
@@ -18,8 +18,8 @@ import io.setkeeper.operations.restore.repository.HistoryWatch;
 import io.setkeeper.operations.restore.repository.Overrides;
 import io.setkeeper.operations.restore.repository.RepositorySource;
 import io.setkeeper.operations.restore.repository.StoredDeployment;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.Access;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Place;
@@ -149,7 +149,7 @@ final class FromOption {
     checkPlace(set.place());
     if (request.backups() == RestoreRequest.BackupMode.SEPARATE
         && (from.isEmpty() || !set.place().isCluster())) {
-      throw new Refusal(
+      throw new CommandException(
           "--backups separate needs --from and a Kubernetes cluster",
           "Add --from REPOSITORY --context CONTEXT; or use --backups on");
     }
@@ -217,7 +217,7 @@ final class FromOption {
       out.println("Waiting until namespace/%s is deleted".formatted(namespace.orElseThrow()));
       out.flush();
       if (!Poll.of(Duration.ofSeconds(1), RestoreProcedure.TIMEOUT).until(isSettled)) {
-        throw new Refusal(
+        throw new CommandException(
             "The namespace %s is still terminating".formatted(namespace.orElseThrow()),
             "Check the finalizers of its remaining objects, and try again");
       }
@@ -283,7 +283,7 @@ final class FromOption {
       Optional<Kube> kube, Place place, RepositorySource source, PrintWriter out, Work work)
       throws InterruptedException {
     source.leftOut(place.isLocal()).ifPresent(out::println);
-    try (PrivateFolder folder = PrivateFolder.create()) {
+    try (PrivateDirectory folder = PrivateDirectory.create()) {
       return work.with(kube, place, source, () -> source.sets().getFirst().access(folder));
     }
   }
@@ -302,7 +302,7 @@ final class FromOption {
         (set.name().isStatefulSet() ? new StoredSets(all.repository(), all.all()) : all)
             .only(set.place().givenNamespace().or(() -> own), set.named());
     if (set.name().isCluster() && meant.clusters().isEmpty()) {
-      throw new Refusal(
+      throw new CommandException(
           "The repository has no sharded cluster '%s'".formatted(set.named().orElse("")),
           "See what it has: setkeeper backup list --from REPOSITORY");
     }
@@ -321,7 +321,7 @@ final class FromOption {
     return BackupImageName.beside(sidecar, Dist.ofProcess().version())
         .orElseThrow(
             () ->
-                new Refusal(
+                new CommandException(
                     "The backup image can't be derived from --sidecar-image " + sidecar,
                     "Specify the image that you pushed: --backup-image IMAGE"
                         + " (docs/deploy/images.md#push-the-images)"));
@@ -347,15 +347,16 @@ final class FromOption {
     all.values().removeIf(isGiven -> !isGiven);
     for (String option : all.keySet()) {
       if (from.isEmpty()) {
-        throw new Refusal(option + " needs --from", "Specify the repository: --from REPOSITORY");
+        throw new CommandException(
+            option + " needs --from", "Specify the repository: --from REPOSITORY");
       }
       if (forCluster.containsKey(option) && !place.isCluster()) {
-        throw new Refusal(
+        throw new CommandException(
             option + " is for a cluster", "Name one: --context CONTEXT; or omit the option");
       }
     }
     if (mongod.isPresent() && place.isCluster()) {
-      throw new Refusal(
+      throw new CommandException(
           "--mongod is for a sandbox", "On a cluster, specify an image: --mongodb-image IMAGE");
     }
     var _ = overrides(); // fails before the kubeconfig is read

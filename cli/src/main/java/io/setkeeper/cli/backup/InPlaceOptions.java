@@ -13,8 +13,8 @@ import io.setkeeper.operations.restore.inplace.InPlaceReason;
 import io.setkeeper.operations.restore.inplace.InPlaceRequest;
 import io.setkeeper.operations.restore.state.RestoreState;
 import io.setkeeper.operations.wording.Wording;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.DeploymentSelector;
 import io.setkeeper.remote.cluster.KubeSession;
 import io.setkeeper.remote.cluster.MongoDeployment;
@@ -95,17 +95,18 @@ final class InPlaceOptions implements RestoreMode {
 
   private InPlaceRequest request(RestoreArguments arguments) {
     if (!inPlace) {
-      throw new Refusal(step() + " needs --in-place", "Add --in-place");
+      throw new CommandException(step() + " needs --in-place", "Add --in-place");
     }
     for (OptionSpec option : command.commandLine().getParseResult().matchedOptions()) {
       if (!option.inherited() && !ACCEPTED.contains(option.longestName())) {
-        throw new Refusal(
+        throw new CommandException(
             "--in-place and %s can't be combined".formatted(option.longestName()),
             "Omit one of them. An in-place restore takes its settings from the StatefulSet");
       }
     }
     if ((back && finish) || ((back || finish) && arguments.to().isPresent())) {
-      throw new Refusal("--to, --back and --finish can't be combined", "Use only one of them");
+      throw new CommandException(
+          "--to, --back and --finish can't be combined", "Use only one of them");
     }
     if (back || finish) {
       return back ? new InPlaceRequest.Back() : new InPlaceRequest.Finish(arguments.isConfirmed());

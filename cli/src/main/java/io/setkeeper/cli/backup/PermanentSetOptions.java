@@ -6,7 +6,7 @@ import io.setkeeper.operations.restore.RestoreRequest;
 import io.setkeeper.operations.restore.RestoredDeployment;
 import io.setkeeper.operations.restore.result.RestoredFiles;
 import io.setkeeper.operations.restore.result.RestoredService;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.system.Poll;
 import java.nio.file.Path;
@@ -37,7 +37,7 @@ final class PermanentSetOptions {
   void refuseWith(String mode) {
     if (output.isPresent() || backups.isPresent()) {
       String option = output.isPresent() ? "--output-dir" : "--backups";
-      throw new Refusal(
+      throw new CommandException(
           "%s creates no new set, so it takes no %s".formatted(mode, option), "Omit " + option);
     }
   }
@@ -45,7 +45,7 @@ final class PermanentSetOptions {
   /**
    * The request with these options.
    *
-   * @throws Refusal if one of them can't be used
+   * @throws CommandException if one of them can't be used
    */
   RestoreRequest addTo(RestoreRequest request) {
     return backups
@@ -66,7 +66,8 @@ final class PermanentSetOptions {
       case "off" -> RestoreRequest.BackupMode.OFF;
       case "separate" -> RestoreRequest.BackupMode.SEPARATE;
       default ->
-          throw new Refusal("--backups can't be '%s'".formatted(text), "Use on, off or separate");
+          throw new CommandException(
+              "--backups can't be '%s'".formatted(text), "Use on, off or separate");
     };
   }
 

@@ -7,7 +7,7 @@ import io.setkeeper.operations.Operation;
 import io.setkeeper.operations.restore.AbortProcedure;
 import io.setkeeper.operations.restore.StartedRestore;
 import io.setkeeper.operations.restore.state.RestoreState;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.KubeSession;
 import io.setkeeper.remote.cluster.Place;
 import java.util.List;
@@ -57,7 +57,7 @@ record RestoreAbort(RestoreArguments arguments, List<RestoreMode> modes) {
             .filter(state -> time.map(it -> hasTarget(state, it)).orElse(true))
             .toList();
     if (found.isEmpty()) {
-      throw new Refusal(
+      throw new CommandException(
           "There is no such unfinished restore from or into namespace " + session.namespace(),
           "A finished restore can't be aborted. To see the unfinished ones: setkeeper status"
               + session.place().options(session.namespace()));
@@ -79,9 +79,9 @@ record RestoreAbort(RestoreArguments arguments, List<RestoreMode> modes) {
     return alike == 1 ? state.abortCommand() : state.resumeCommand() + " --abort";
   }
 
-  static Refusal several(
+  static CommandException several(
       List<RestoreState> restores, Function<RestoreState, String> command, Place place) {
-    return new Refusal(
+    return new CommandException(
         "There are several unfinished restores",
         restores.stream()
             .map(it -> "\n  setkeeper " + command.apply(it) + place.options(it.sourceNamespace()))

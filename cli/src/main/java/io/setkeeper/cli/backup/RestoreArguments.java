@@ -3,7 +3,7 @@ package io.setkeeper.cli.backup;
 import io.setkeeper.cli.option.SetOption;
 import io.setkeeper.cli.option.Streams;
 import io.setkeeper.operations.restore.RestoreRequest;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -25,13 +25,13 @@ record RestoreArguments(
   /**
    * The request for the time of {@code --to}.
    *
-   * @throws Refusal if that is missing, or if an option can't be used
+   * @throws CommandException if that is missing, or if an option can't be used
    */
   RestoreRequest request() {
     String time =
         to.orElseThrow(
             () ->
-                new Refusal(
+                new CommandException(
                     "Missing required option: '--to=TIME'", "See: setkeeper restore --help"));
     return permanent.addTo(options.request(time, false, replicas));
   }

@@ -2,7 +2,7 @@ package io.setkeeper.cli.backup;
 
 import io.setkeeper.cli.option.SetOption;
 import io.setkeeper.cli.option.Streams;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -81,7 +81,8 @@ public final class RestoreCommand implements Callable<Integer> {
     chosen.forEach(mode -> permanent.refuseWith(mode.chosenBy().orElseThrow()));
     if (chosen.size() > 1) {
       List<String> names = chosen.stream().flatMap(it -> it.chosenBy().stream()).toList();
-      throw new Refusal(String.join(" and ", names) + " can't be combined", "Use only one of them");
+      throw new CommandException(
+          String.join(" and ", names) + " can't be combined", "Use only one of them");
     }
     if (abort) {
       return new RestoreAbort(arguments, modes()).run();

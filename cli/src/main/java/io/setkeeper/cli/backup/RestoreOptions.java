@@ -9,8 +9,8 @@ import io.setkeeper.operations.restore.RestoreTime;
 import io.setkeeper.operations.restore.RestoredDeployment;
 import io.setkeeper.operations.restore.state.Invocation;
 import io.setkeeper.operations.restore.state.RestoreSelector;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.KubeSession;
 import io.setkeeper.repository.BackupSettings;
 import io.setkeeper.server.ServerProcess;
@@ -155,18 +155,18 @@ final class RestoreOptions {
    * The request with these options.
    *
    * @param time as the user has typed it
-   * @throws Refusal if one of them can't be used
+   * @throws CommandException if one of them can't be used
    */
   RestoreRequest request(String time, boolean readOnly, Optional<Integer> replicas) {
     checkName("--into", into, NAMESPACE);
     checkName("--service-account", account, ACCOUNT);
     if (account.isPresent() && into.isEmpty()) {
-      throw new Refusal(
+      throw new CommandException(
           "--service-account needs --into",
           "Specify the ServiceAccount's namespace: --into NAMESPACE");
     }
     if (replicas.filter(count -> count < 1 || count > MOST_MEMBERS).isPresent()) {
-      throw new Refusal(
+      throw new CommandException(
           "A replica set can't have %d members".formatted(replicas.get()),
           "Use --replicas 1 to " + MOST_MEMBERS);
     }
@@ -186,7 +186,7 @@ final class RestoreOptions {
 
   private static void checkName(String option, Optional<String> name, Pattern valid) {
     if (name.filter(valid.asMatchPredicate().negate()).isPresent()) {
-      throw new Refusal(
+      throw new CommandException(
           "%s '%s' is not a valid Kubernetes name".formatted(option, name.get()),
           "Use lowercase letters, digits and '-'");
     }

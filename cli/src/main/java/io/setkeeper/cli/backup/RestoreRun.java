@@ -16,10 +16,10 @@ import io.setkeeper.operations.restore.state.RestoreSelector;
 import io.setkeeper.operations.restore.state.RestoreState;
 import io.setkeeper.operations.restore.state.ResumeReason;
 import io.setkeeper.operations.wording.Wording;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.Access;
-import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.system.ShutdownSignal;
@@ -109,19 +109,19 @@ record RestoreRun(
       hasData = true;
       restore.hints().forEach(out::println);
       return use.of(restore.result(wording.place(), access.get()), () -> runner.abort(operation));
-    } catch (ApiRefusal | Refusal e) {
+    } catch (ApiException | CommandException e) {
       if (restore.isHalfCreated() && !ShutdownSignal.received()) {
         runner.abort(operation);
       }
       StepReason kept = restore.continuation().orElseThrow(() -> e);
-      Refusal cause =
-          e instanceof ApiRefusal api
+      CommandException cause =
+          e instanceof ApiException api
               ? wording.place().refusal(api, KubernetesPermissions.TO_RESTORE)
-              : (Refusal) e;
+              : (CommandException) e;
       String remedy = cause.remedy() + "\n  " + wording.of(kept);
       throw hasData && cause.isAboutHealth()
-          ? Refusal.notHealthy(cause.what(), remedy)
-          : new Refusal(cause.what(), remedy);
+          ? CommandException.notHealthy(cause.what(), remedy)
+          : new CommandException(cause.what(), remedy);
     }
   }
 

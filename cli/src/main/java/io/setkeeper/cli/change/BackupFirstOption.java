@@ -4,8 +4,8 @@ import io.setkeeper.cli.backup.BackupNowCommand;
 import io.setkeeper.cli.option.Streams;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.operations.backup.BackupProcedure;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.repository.report.ReportText;
 import io.setkeeper.system.Poll;
@@ -42,7 +42,7 @@ final class BackupFirstOption {
   /** Refuses options that contradict each other. */
   void check() {
     if (wanted && declined) {
-      throw new Refusal(
+      throw new CommandException(
           "--backup-first can't be combined with --no-backup-first", "Use only one of them");
     }
   }

@@ -7,7 +7,7 @@ import io.setkeeper.cli.option.TargetOptions;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.operations.drain.DrainProcedure;
 import io.setkeeper.operations.drain.DrainRequest;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.KubeSession;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
@@ -82,7 +82,7 @@ public final class DrainCommand {
               .map(List::of)
               .orElseGet(() -> shards.stream().filter(it -> it.setName().equals(name)).toList());
       if (meant.size() != 1) {
-        throw new Refusal(
+        throw new CommandException(
             "%s StatefulSet in namespace '%s' runs a shard '%s'"
                 .formatted(meant.isEmpty() ? "No" : "More than one", at.namespace(), name),
             shards.isEmpty()

@@ -6,7 +6,7 @@ import io.setkeeper.core.plan.migration.Migration.Goal;
 import io.setkeeper.manifests.drift.Aspect;
 import io.setkeeper.operations.migrate.MigrateProcedure;
 import io.setkeeper.operations.migrate.MigrateRequest;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -54,7 +54,8 @@ public final class MigrateCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     if (Stream.of(back, finish, abort).filter(given -> given).count() > 1) {
-      throw new Refusal("--back, --finish and --abort can't be combined", "Use only one of them");
+      throw new CommandException(
+          "--back, --finish and --abort can't be combined", "Use only one of them");
     }
     Goal goal = back ? Goal.BACK : finish ? Goal.FINISH : abort ? Goal.ABORT : Goal.NEW_MEMBERS;
     MigrateRequest request = new MigrateRequest(goal, ignoresClients, skipsRestoreTest);

@@ -7,7 +7,7 @@ import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.operations.ManifestSync;
 import io.setkeeper.operations.replace.ReplaceProcedure;
 import io.setkeeper.operations.replace.ReplaceRequest;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.KubeSession;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
@@ -76,8 +76,8 @@ public final class ReplaceCommand implements Callable<Integer> {
         .toList();
   }
 
-  private static Refusal noMember(String pod, String namespace, List<MongoSet> sets) {
-    return new Refusal(
+  private static CommandException noMember(String pod, String namespace, List<MongoSet> sets) {
+    return new CommandException(
         "pod/%s is not a member of a replica set in namespace '%s'".formatted(pod, namespace),
         "The members are: %s; or specify another namespace: -n NAMESPACE"
             .formatted(sets.stream().flatMap(set -> pods(set).stream()).toList()));

@@ -6,7 +6,7 @@ import io.setkeeper.cli.option.Streams;
 import io.setkeeper.manifests.drift.Aspect;
 import io.setkeeper.operations.resize.ResizeProcedure;
 import io.setkeeper.operations.resize.ResizeRequest;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.SavedStatefulSet;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -62,7 +62,7 @@ public final class ResizeCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     if (storage.isEmpty() && storageClass.isEmpty()) {
-      throw new Refusal(
+      throw new CommandException(
           "There is nothing to do", "Specify the size of the volumes: --storage 200Gi");
     }
     ResizeRequest request =

@@ -9,7 +9,7 @@ import io.setkeeper.operations.ManifestSync;
 import io.setkeeper.operations.shard.ConversionProcedure;
 import io.setkeeper.operations.shard.ConversionRequest;
 import io.setkeeper.operations.shard.FinishProcedure;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.ShardedCluster;
@@ -75,15 +75,15 @@ public final class ShardCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     if (finishes && (routers.isPresent() || folder.isPresent() || isSuspended)) {
-      throw new Refusal(
+      throw new CommandException(
           "--routers, --output-dir and --suspended have no effect with --finish", "Omit them");
     }
     if (!finishes && !ignored.isEmpty()) {
-      throw new Refusal(
+      throw new CommandException(
           "--ignore-client has an effect only with --finish", "Omit it, or add --finish");
     }
     if (routers.filter(it -> it < 1 || it > MOST_ROUTERS).isPresent()) {
-      throw new Refusal(
+      throw new CommandException(
           "A cluster can't have %d routers".formatted(routers.get()),
           "Give --routers a number from 1 to " + MOST_ROUTERS);
     }
@@ -100,7 +100,7 @@ public final class ShardCommand implements Callable<Integer> {
         .map(opened::open)
         .orElseThrow(
             () ->
-                new Refusal(
+                new CommandException(
                     cluster.name() + " is already a sharded cluster",
                     "To add a shard: setkeeper add shard "
                         + cluster.name()

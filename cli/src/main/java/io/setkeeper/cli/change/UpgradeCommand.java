@@ -10,7 +10,7 @@ import io.setkeeper.operations.OperationTarget;
 import io.setkeeper.operations.upgrade.UpgradeOperation;
 import io.setkeeper.operations.upgrade.UpgradeRequest;
 import io.setkeeper.operations.upgrade.UpgradeTarget;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.server.SandboxBinaries;
 import io.setkeeper.server.SandboxPlace;
 import java.util.HashMap;
@@ -82,15 +82,16 @@ public final class UpgradeCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     if (back && (to.isPresent() || finish)) {
-      throw new Refusal("--back can't be combined with --to or --finish", "Use only one of them");
+      throw new CommandException(
+          "--back can't be combined with --to or --finish", "Use only one of them");
     }
     if (!back && !finish && to.isEmpty()) {
-      throw new Refusal(
+      throw new CommandException(
           "There is nothing to do",
           "Specify the version: --to 8.0; or finish an upgrade: --finish; or roll back: --back");
     }
     if (!via.isEmpty() && to.isEmpty()) {
-      throw new Refusal("--via needs --to", "Specify the target version, or omit --via");
+      throw new CommandException("--via needs --to", "Specify the target version, or omit --via");
     }
     backupFirst.check();
     Optional<UpgradeTarget> target = to.map(this::target);
@@ -114,7 +115,7 @@ public final class UpgradeCommand implements Callable<Integer> {
         .map(release -> new UpgradeTarget(release, version, image, imagesBefore(release)))
         .orElseThrow(
             () ->
-                new Refusal(
+                new CommandException(
                     "'%s' is not a MongoDB version".formatted(version),
                     "Use a version such as 8.0 or 8.0.10"));
   }
@@ -130,7 +131,7 @@ public final class UpgradeCommand implements Callable<Integer> {
         .filter(it -> it.toString().equals(release) && it.compareTo(last) < 0 && !named.isBlank())
         .orElseThrow(
             () ->
-                new Refusal(
+                new CommandException(
                     "--via %s=%s does not name a version before %s and its image"
                         .formatted(release, named, last),
                     "Write it as --via 7.0=IMAGE. For the target version, use --mongodb-image"));
@@ -146,7 +147,7 @@ public final class UpgradeCommand implements Callable<Integer> {
     Optional<MongoVersion> other =
         ImageVersion.of(named).filter(it -> it.isSince(4, 4) && !it.equals(release));
     if (other.isPresent()) {
-      throw new Refusal(
+      throw new CommandException(
           "The tag of %s names MongoDB %s, not %s".formatted(named, other.get(), release),
           "Specify an image of %s. If this one has it, specify it by its digest, without the tag"
               .formatted(release));

@@ -8,8 +8,8 @@ import io.setkeeper.cli.option.SetOption;
 import io.setkeeper.cli.option.Streams;
 import io.setkeeper.manifests.UnusableManifest;
 import io.setkeeper.mongodb.connection.MongodAccess;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.Access;
 import io.setkeeper.remote.cluster.KubeSession;
 import io.setkeeper.remote.cluster.MongoDeployment;
@@ -86,7 +86,7 @@ public final class ConnectCommand implements Callable<Integer>, CommandAfterDash
     if (!command.isEmpty()) {
       ChildProcess.check(command, Environment.ofProcess());
     } else if (login.isRequested()) {
-      throw new Refusal(
+      throw new CommandException(
           "--login needs a command",
           "Add -- COMMAND; setkeeper uri --login prints the user and the password");
     }
@@ -109,7 +109,7 @@ public final class ConnectCommand implements Callable<Integer>, CommandAfterDash
     Ports ports = new Ports(port);
     MongodAccess access = deployment.open(opened.set().withoutLogin()).access();
     if (opened.set().demandsTls() && access.tls().isEmpty()) {
-      throw new Refusal(
+      throw new CommandException(
           "The mongods of statefulset/%s require TLS, which a proxy can't read"
               .formatted(opened.set().name()),
           "Let the proxies make the TLS connections: set MONGO_SSL_ENABLED=true and"
@@ -141,7 +141,7 @@ public final class ConnectCommand implements Callable<Integer>, CommandAfterDash
     }
     try {
       return ClientCredentials.addTo(uri, opened, Optional.empty());
-    } catch (Refusal | UnusableManifest _) {
+    } catch (CommandException | UnusableManifest _) {
       streams
           .err()
           .println(

@@ -1,6 +1,6 @@
 package io.setkeeper.cli.connect;
 
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import java.util.List;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Option;
@@ -27,7 +27,7 @@ public final class CredentialsOption {
   /** Refuses options that contradict each other. */
   public void check() {
     if (requested && declined) {
-      throw new Refusal("--login can't be combined with --no-login", "Remove one of them");
+      throw new CommandException("--login can't be combined with --no-login", "Remove one of them");
     }
   }
 

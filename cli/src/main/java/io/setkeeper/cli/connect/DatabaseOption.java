@@ -2,7 +2,7 @@ package io.setkeeper.cli.connect;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
@@ -19,13 +19,13 @@ public final class DatabaseOption {
   /**
    * The database.
    *
-   * @throws Refusal if MongoDB allows no such name
+   * @throws CommandException if MongoDB allows no such name
    */
   public Optional<String> name() {
     if (name.isPresent()
         && (!name.get().matches("[^/\\\\.\\s\"$]+")
             || name.get().getBytes(UTF_8).length > LONGEST)) {
-      throw new Refusal(
+      throw new CommandException(
           "--database '%s' is not the name of a database".formatted(name.get()),
           "Use 1 to %d bytes, without spaces and without / \\ . \" $".formatted(LONGEST));
     }

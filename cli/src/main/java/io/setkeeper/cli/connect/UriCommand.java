@@ -5,7 +5,7 @@ import io.setkeeper.cli.option.KubernetesPermissions;
 import io.setkeeper.cli.option.SetOption;
 import io.setkeeper.cli.option.Streams;
 import io.setkeeper.core.users.UserAnnotations;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.connect.ClientCredentials;
 import io.setkeeper.remote.connect.ClientUri;
@@ -64,7 +64,7 @@ public final class UriCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     if (external || horizon.isPresent()) {
       if (internal) {
-        throw new Refusal(
+        throw new CommandException(
             "--internal can't be combined with --external or --horizon", "Use only one of them");
       }
       return option.readingAny(KubernetesPermissions.TO_READ, this::printExternal);

@@ -6,13 +6,13 @@ import io.setkeeper.cli.option.Streams;
 import io.setkeeper.cli.option.TargetOptions;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Bundle;
-import io.setkeeper.operations.create.FurtherShard;
 import io.setkeeper.operations.create.GrowingCluster;
 import io.setkeeper.operations.create.ManifestDirectory;
+import io.setkeeper.operations.create.NewShardManifest;
 import io.setkeeper.operations.create.ShardSteps;
 import io.setkeeper.operations.files.SourceFile;
 import io.setkeeper.operations.files.SourceReader;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.KubeSession;
 import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.remote.cluster.ShardedCluster;
@@ -84,7 +84,7 @@ public final class AddCommand {
     public Integer call() throws InterruptedException {
       replicas.ifPresent(MemberOptions::checkReplicas);
       if (output.filter(path -> path.toString().matches("-|(.*\\.)?(ya?ml|json)")).isPresent()) {
-        throw new Refusal(
+        throw new CommandException(
             "--output-dir names a directory; the file gets the shard's name",
             "Name one, such as -o .");
       }
@@ -106,7 +106,7 @@ public final class AddCommand {
           .flatMap(it -> cluster.part(it.name()))
           .filter(it -> !Meta.annotation(it.statefulSet(), "meta.helm.sh/release-name").isEmpty())
           .isPresent()) {
-        throw new Refusal(
+        throw new CommandException(
             "%s belongs to a Helm release, which would not manage this shard".formatted(cluster),
             "Raise the value sharding.shards, and run helm upgrade");
       }
@@ -115,7 +115,7 @@ public final class AddCommand {
 
     private String ofFiles() {
       if (place.isNamed()) {
-        throw new Refusal(
+        throw new CommandException(
             "-f reads files, and --context, --kubeconfig and --state name a running cluster",
             "Use only one of them. To choose the output directory for a running cluster: -o DIR");
       }
@@ -133,7 +133,7 @@ public final class AddCommand {
 
     private <T> T choose(List<T> all, Function<T, ShardedCluster> cluster, String where) {
       if (all.isEmpty()) {
-        throw new Refusal(
+        throw new CommandException(
             "There is no sharded cluster in " + where,
             "Specify its namespace with -n, or its files with -f. To convert a replica set:"
                 + " setkeeper shard");
@@ -144,7 +144,7 @@ public final class AddCommand {
               .filter(it -> given.map(cluster.apply(it).name()::equals).orElse(true))
               .toList();
       if (meant.size() != 1) {
-        throw new Refusal(
+        throw new CommandException(
             meant.isEmpty()
                 ? "There is no sharded cluster '%s' in %s".formatted(name.orElseThrow(), where)
                 : "There are several sharded clusters in " + where,
@@ -154,7 +154,7 @@ public final class AddCommand {
     }
 
     private String write(GrowingCluster growing, Path usual, Optional<Place> running) {
-      FurtherShard shard = FurtherShard.of(growing, number, replicas);
+      NewShardManifest shard = NewShardManifest.of(growing, number, replicas);
       Path file = new ManifestDirectory(output.orElse(usual)).add(shard.file().source());
       return new ShardSteps(growing.cluster(), shard, file, running).text();
     }

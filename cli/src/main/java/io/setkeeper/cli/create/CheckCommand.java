@@ -15,7 +15,7 @@ import io.setkeeper.manifests.modernize.Requirements;
 import io.setkeeper.operations.files.SourceFile;
 import io.setkeeper.operations.files.SourceReader;
 import io.setkeeper.operations.sync.LiveComparison;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.KubeSession;
 import io.setkeeper.server.manifest.Manifests;
 import java.util.Comparator;
@@ -77,7 +77,8 @@ public final class CheckCommand implements Callable<Integer> {
       return place.with(LiveComparison.PERMISSIONS, this::compare);
     }
     if (fixes) {
-      throw new Refusal("--fix needs a Kubernetes cluster to copy from", "Add --context CONTEXT");
+      throw new CommandException(
+          "--fix needs a Kubernetes cluster to copy from", "Add --context CONTEXT");
     }
     return report(
         read(place.givenNamespace().orElse(Manifests.DEFAULT_NAMESPACE)), List.of(), Set.of());

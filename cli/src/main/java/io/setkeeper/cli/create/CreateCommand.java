@@ -14,7 +14,7 @@ import io.setkeeper.operations.create.NextSteps;
 import io.setkeeper.operations.create.SetFiles;
 import io.setkeeper.operations.join.JoinRequest;
 import io.setkeeper.operations.join.JoiningSet;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -116,7 +116,7 @@ public final class CreateCommand implements Callable<Integer> {
       join.given().forEach(JoinValues::requireSupported);
     }
     if (output.filter(path -> path.toString().matches("-|yaml|json|")).isPresent()) {
-      throw new Refusal(
+      throw new CommandException(
           "--output-dir names a directory, because the Secrets need a file of their own",
           "Name one, such as ./" + name);
     }
@@ -132,7 +132,7 @@ public final class CreateCommand implements Callable<Integer> {
     SetFiles files = monitored.map(it -> it.addTo(own, set)).orElse(own);
     if (!files.findings().isEmpty()) {
       Finding first = files.findings().getFirst();
-      throw new Refusal(
+      throw new CommandException(
           "With these options, %s has a fault: %s".formatted(first.object(), first.problem()),
           first.remedy());
     }
@@ -169,7 +169,7 @@ public final class CreateCommand implements Callable<Integer> {
             sharding);
     require("--namespace", set.namespace(), LABEL, "up to 63 lower-case letters, digits and '-'");
     if (KnownImages.isMongod(set.options().image())) {
-      throw new Refusal(
+      throw new CommandException(
           "--sidecar-image names the sidecar's image, and %s is MongoDB's"
               .formatted(set.options().image()),
           "Use --mongodb-image " + set.options().image());
@@ -178,12 +178,12 @@ public final class CreateCommand implements Callable<Integer> {
         .backup()
         .filter(it -> !it.repository().matches("(?!local:)[a-z0-9]+:.+"))
         .isPresent()) {
-      throw new Refusal(
+      throw new CommandException(
           "--backup names a directory, which the pods don't have",
           "Name storage outside the cluster, such as s3:https://s3.example.org/" + name);
     }
     if (set.options().backup().isPresent() && set.members().replicas() < 3) {
-      throw new Refusal(
+      throw new CommandException(
           "--backup needs three members, because a base backup locks one of them",
           "Use --replicas 3");
     }
@@ -202,7 +202,7 @@ public final class CreateCommand implements Callable<Integer> {
   private NewSet.User user(String granted) {
     String own = database.orElse(name);
     if (List.of("admin", "config", "local").contains(own.toLowerCase(Locale.ROOT))) {
-      throw new Refusal(
+      throw new CommandException(
           "The database %s is reserved by MongoDB".formatted(own),
           "Specify another one for the application: --database DATABASE");
     }
@@ -212,7 +212,7 @@ public final class CreateCommand implements Callable<Integer> {
 
   static void require(String option, String value, String pattern, String allowed) {
     if (!value.matches(pattern)) {
-      throw new Refusal("%s can't be '%s'".formatted(option, value), "Use " + allowed);
+      throw new CommandException("%s can't be '%s'".formatted(option, value), "Use " + allowed);
     }
   }
 }

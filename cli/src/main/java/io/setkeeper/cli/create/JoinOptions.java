@@ -2,8 +2,8 @@ package io.setkeeper.cli.create;
 
 import io.setkeeper.operations.join.JoinAddress;
 import io.setkeeper.operations.join.JoinRequest;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
 import java.io.Console;
 import java.util.List;
 import java.util.Optional;
@@ -76,7 +76,8 @@ public final class JoinOptions {
   public Optional<JoinRequest> request(String namespace, Optional<String> context) {
     for (String option : given()) {
       if (source.isEmpty() && option.matches("--join-.*|--chart-values")) {
-        throw new Refusal(option + " needs --join", "Name the running MongoDB: --join SOURCE");
+        throw new CommandException(
+            option + " needs --join", "Name the running MongoDB: --join SOURCE");
       }
     }
     return source.map(

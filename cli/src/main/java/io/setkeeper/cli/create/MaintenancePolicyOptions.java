@@ -2,7 +2,7 @@ package io.setkeeper.cli.create;
 
 import io.setkeeper.manifests.model.MaintenanceAnnotations;
 import io.setkeeper.manifests.model.MaintenanceOptions;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -54,7 +54,7 @@ final class MaintenancePolicyOptions {
   /** What the options ask for. A new set gets the CronJob by default. */
   MaintenanceOptions options(boolean isNewSet) {
     if (isOff && (isOn || schedule.isPresent())) {
-      throw new Refusal(
+      throw new CommandException(
           "--no-maintenance can't be combined with --maintenance or --maintenance-schedule",
           "Use only one of them");
     }
@@ -76,7 +76,7 @@ final class MaintenancePolicyOptions {
       Map<String, String> policy, String option, String key, Optional<String> value) {
     Optional<String> error = value.flatMap(it -> MaintenanceAnnotations.error(key, it));
     if (error.isPresent()) {
-      throw new Refusal(
+      throw new CommandException(
           "%s: '%s' %s".formatted(option, value.orElseThrow(), error.get()),
           "Correct the value, or omit the option");
     }

@@ -7,7 +7,7 @@ import io.setkeeper.manifests.template.ImageVersion;
 import io.setkeeper.manifests.template.KnownImages;
 import io.setkeeper.operations.create.NewSet;
 import io.setkeeper.operations.create.Platform;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.KubeContext;
 import java.util.Map;
 import java.util.Optional;
@@ -79,17 +79,17 @@ final class MemberOptions {
   /**
    * What the options ask for.
    *
-   * @throws Refusal if no replica set would run with that
+   * @throws CommandException if no replica set would run with that
    */
   NewSet.Members members(Optional<KubeContext> cluster) {
     checkReplicas(replicas);
     if (!cpu.matches("(?=.*[1-9])(\\d{1,6}m|\\d{1,3}|\\d{0,3}\\.\\d{1,3})")) {
-      throw new Refusal(
+      throw new CommandException(
           "--cpu: '%s' is not a number of cores".formatted(cpu), "Write it as 2, 0.5 or 500m");
     }
     for (String name : env.keySet()) {
       if (!name.matches("[A-Za-z_][\\w.-]*")) {
-        throw new Refusal(
+        throw new CommandException(
             "--mongod-env: '%s' is not a variable name".formatted(name),
             "Use letters, digits and '_', as in TZ=UTC");
       }
@@ -107,7 +107,7 @@ final class MemberOptions {
   /** Refuses a number of members that no replica set can have. */
   static void checkReplicas(int replicas) {
     if (replicas < 1 || replicas > MOST_MEMBERS) {
-      throw new Refusal(
+      throw new CommandException(
           "--replicas: a replica set can't have %d members".formatted(replicas),
           "Use 1 to %d; 3 or 5 are usual".formatted(MOST_MEMBERS));
     }
@@ -121,13 +121,13 @@ final class MemberOptions {
     RuleOptions.checkImage("--mongodb-image", image);
     String remedy = "Specify a version from 5.0 on, as in " + KnownImages.DEFAULT_MONGOD;
     if (ImageVersion.floats(image)) {
-      throw new Refusal(
+      throw new CommandException(
           "--mongodb-image: %s follows each new MongoDB version, which may be unable to open the data"
               .formatted(image),
           remedy);
     }
     if (ImageVersion.of(image).filter(version -> !version.isSince(5, 0)).isPresent()) {
-      throw new Refusal(
+      throw new CommandException(
           "--mongodb-image: the sidecar can't form a replica set of " + image, remedy);
     }
     return image;
@@ -138,7 +138,7 @@ final class MemberOptions {
         .filter(size -> size.compareTo(Quantity.parse(least).orElseThrow()) >= 0)
         .orElseThrow(
             () ->
-                new Refusal(
+                new CommandException(
                     "%s: '%s' is not a size of %s or more".formatted(option, text, least),
                     "Use a Kubernetes quantity, such as 16Gi"));
   }
@@ -146,18 +146,18 @@ final class MemberOptions {
   /**
    * What the options ask for; empty for a replica set.
    *
-   * @throws Refusal if there can't be such a cluster
+   * @throws CommandException if there can't be such a cluster
    */
   Optional<NewSet.Sharding> sharding(String name) {
     if (shards.isEmpty()) {
       if (routers.isPresent()) {
-        throw new Refusal(
+        throw new CommandException(
             "--routers needs --shards", "Add --shards N, or omit it for a replica set");
       }
       return Optional.empty();
     }
     if (name.length() > PartNames.LONGEST_CLUSTER) {
-      throw new Refusal(
+      throw new CommandException(
           "The name '%s' is too long for a sharded cluster, whose StatefulSet names add a suffix"
               .formatted(name),
           "Use up to %d characters".formatted(PartNames.LONGEST_CLUSTER));
@@ -170,7 +170,8 @@ final class MemberOptions {
 
   private static int count(String option, int value) {
     if (value < 1 || value > MOST_PARTS) {
-      throw new Refusal("%s can't be %d".formatted(option, value), "Use 1 to " + MOST_PARTS);
+      throw new CommandException(
+          "%s can't be %d".formatted(option, value), "Use 1 to " + MOST_PARTS);
     }
     return value;
   }

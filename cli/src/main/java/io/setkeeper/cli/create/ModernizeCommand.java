@@ -17,7 +17,7 @@ import io.setkeeper.operations.files.Kustomization;
 import io.setkeeper.operations.files.SourceFile;
 import io.setkeeper.operations.files.SourceReader;
 import io.setkeeper.operations.files.SourceWriter;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
@@ -134,10 +134,11 @@ public final class ModernizeCommand implements Callable<Integer> {
 
   private void checkOptions() {
     if (inPlace && folder.isPresent()) {
-      throw new Refusal("--in-place and --output-dir can't be combined", "Use only one of them");
+      throw new CommandException(
+          "--in-place and --output-dir can't be combined", "Use only one of them");
     }
     if (paths.contains("-") && (inPlace || folder.isPresent())) {
-      throw new Refusal(
+      throw new CommandException(
           "Standard input can't be combined with --in-place or --output-dir",
           "Omit these options, or name files");
     }

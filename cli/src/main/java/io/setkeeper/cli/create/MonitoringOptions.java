@@ -1,7 +1,7 @@
 package io.setkeeper.cli.create;
 
 import io.setkeeper.operations.create.Monitoring;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -39,7 +39,7 @@ final class MonitoringOptions {
 
   Optional<Monitoring> request() {
     if (!enabled && (namespace.isPresent() || !labels.isEmpty())) {
-      throw new Refusal(
+      throw new CommandException(
           "--monitoring-label and --monitoring-namespace need --monitoring", "Add --monitoring");
     }
     String from = namespace.orElse("monitoring");

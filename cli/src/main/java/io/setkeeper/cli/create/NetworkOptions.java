@@ -5,7 +5,7 @@ import io.setkeeper.manifests.model.ExternalServices;
 import io.setkeeper.manifests.model.NetworkSettings;
 import io.setkeeper.manifests.model.RoutableNames;
 import io.setkeeper.operations.create.KubernetesFacts;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -57,12 +57,12 @@ final class NetworkOptions {
   /**
    * What the options and the cluster ask for.
    *
-   * @throws Refusal for a number that is no port
+   * @throws CommandException for a number that is no port
    */
   NetworkSettings wish(Optional<KubernetesFacts> cluster) {
     for (int port : ports) {
       if (port < 1 || port > HIGHEST_PORT) {
-        throw new Refusal(
+        throw new CommandException(
             "--allow-port: %d is not a port".formatted(port),
             "Specify a number from 1 to " + HIGHEST_PORT);
       }
@@ -74,32 +74,33 @@ final class NetworkOptions {
 
   private Optional<RoutableNames> names() {
     if (memberNames.isPresent() && pattern.isPresent()) {
-      throw new Refusal(
+      throw new CommandException(
           "--member-names and --external can't be combined",
           "Omit --external, because external clients can use the members' names too");
     }
     try {
       return memberNames.map(RoutableNames::parse);
     } catch (IllegalArgumentException e) {
-      throw new Refusal("--member-names: " + e.getMessage(), "See " + RoutableNames.DOCS);
+      throw new CommandException("--member-names: " + e.getMessage(), "See " + RoutableNames.DOCS);
     }
   }
 
   /**
    * What {@code --external} asks for.
    *
-   * @throws Refusal if it can't be read
+   * @throws CommandException if it can't be read
    */
   private Optional<ExternalAccess> access() {
     if (pattern.isEmpty() && memberNames.isEmpty() && type.isPresent()) {
-      throw new Refusal(
+      throw new CommandException(
           "--external-service needs --external",
           "Specify the members' external addresses: --external PATTERN");
     }
     try {
       return pattern.map(ExternalAccess::parse);
     } catch (IllegalArgumentException e) {
-      throw new Refusal("--external: " + e.getMessage(), "See docs/deploy/external-access.md");
+      throw new CommandException(
+          "--external: " + e.getMessage(), "See docs/deploy/external-access.md");
     }
   }
 }

@@ -11,7 +11,7 @@ import io.setkeeper.manifests.template.ImageName;
 import io.setkeeper.operations.create.KubernetesFacts;
 import io.setkeeper.operations.create.LiveChecks;
 import io.setkeeper.operations.rotate.NewPassword;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.ShellWord;
 import io.setkeeper.remote.cluster.KubeContext;
 import io.setkeeper.server.Dist;
@@ -114,34 +114,34 @@ final class RuleOptions {
   /** Refuses values that can't be used. */
   void check() {
     if (kubernetes.isPresent() && context.isPresent()) {
-      throw new Refusal(
+      throw new CommandException(
           "--kubernetes and --context both set the target version", "Use only one of them");
     }
     for (Optional<String> name : List.of(storageClass, namespace, snapshotClass)) {
       if (name.isPresent() && !name.get().matches("[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?")) {
-        throw new Refusal(
+        throw new CommandException(
             "'%s' is not a valid Kubernetes name".formatted(name.get()),
             "Use lower-case letters, digits, '-' and '.'");
       }
     }
     if (backup.filter(String::isBlank).isPresent()) {
-      throw new Refusal(
+      throw new CommandException(
           "--backup names no repository",
           "Specify a restic repository, such as s3:https://s3.example.org/bucket");
     }
     if (backup.isEmpty() && (keep.value().isPresent() || backupCa.isPresent())) {
-      throw new Refusal(
+      throw new CommandException(
           "--backup-keep and --backup-ca need --backup",
           "Specify the repository: --backup REPOSITORY");
     }
     if (backupCa.filter(name -> !name.matches("[a-z0-9]([-.a-z0-9]*[a-z0-9])?")).isPresent()) {
-      throw new Refusal(
+      throw new CommandException(
           "--backup-ca: '%s' is not the name of a Secret".formatted(backupCa.get()),
           "Create one: kubectl create secret generic NAME --from-file=ca.crt=FILE");
     }
     if (workVolume.isPresent()
         && workVolume.flatMap(Quantity::parse).filter(size -> size.bytes() >= 1L << 30).isEmpty()) {
-      throw new Refusal(
+      throw new CommandException(
           "--backup-work-volume: '%s' is not a size of at least 1Gi".formatted(workVolume.get()),
           "Specify a size such as 100Gi");
     }
@@ -151,7 +151,7 @@ final class RuleOptions {
 
   static void checkImage(String option, String name) {
     if (!name.matches("[\\w./:@-]+")) {
-      throw new Refusal(
+      throw new CommandException(
           "'%s' is not an image name".formatted(name), "Use %s NAME:TAG".formatted(option));
     }
   }

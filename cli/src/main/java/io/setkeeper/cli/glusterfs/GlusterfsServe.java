@@ -5,7 +5,7 @@ import io.setkeeper.cli.option.Streams;
 import io.setkeeper.glusterfs.service.ServiceSettings;
 import io.setkeeper.glusterfs.service.UnusableSettings;
 import io.setkeeper.glusterfs.service.VolumeService;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.system.ShutdownSignal;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -96,7 +96,7 @@ final class GlusterfsServe implements Callable<Integer> {
       new CountDownLatch(1).await(); // until the process is asked to end
       return ExitCode.OK;
     } catch (UnusableSettings e) {
-      throw new Refusal(e.fault(), e.remedy());
+      throw new CommandException(e.fault(), e.remedy());
     }
   }
 
@@ -115,7 +115,7 @@ final class GlusterfsServe implements Callable<Integer> {
   private InetAddress own() {
     InetAddress own = address.orElse(listen.getAddress());
     if (own.isAnyLocalAddress()) {
-      throw new Refusal(
+      throw new CommandException(
           "%s is a wildcard address, and the pool needs a specific one"
               .formatted(own.getHostAddress()),
           "Name this machine's address in the storage network: --address ADDRESS");
@@ -125,12 +125,12 @@ final class GlusterfsServe implements Callable<Integer> {
 
   private Path folder() {
     if (copies < 1) {
-      throw new Refusal("--copies is %d".formatted(copies), "Give 1 or more");
+      throw new CommandException("--copies is %d".formatted(copies), "Give 1 or more");
     }
     try {
       return Files.exists(bricks) ? bricks.toRealPath() : bricks.toAbsolutePath();
     } catch (IOException e) {
-      throw new Refusal(
+      throw new CommandException(
           "The directory for the volumes, %s, can't be read".formatted(bricks), "Run it as root");
     }
   }

@@ -10,8 +10,8 @@ import io.setkeeper.glusterfs.provisioner.VolumeServiceClient;
 import io.setkeeper.glusterfs.volume.PoolVolume;
 import io.setkeeper.glusterfs.volume.Volume;
 import io.setkeeper.manifests.model.Kind;
-import io.setkeeper.remote.Refusal;
-import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.CommandException;
+import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.ClusterPlace;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.KubeContext;
@@ -64,11 +64,11 @@ final class GlusterfsVolumes implements Callable<Integer> {
     try {
       return VolumeServiceClient.list(service, access.key());
     } catch (VolumeFailure e) {
-      throw new Refusal(
+      throw new CommandException(
           "The volumes can't be listed: " + e.getMessage(),
           "Check --resturl, and the log of setkeeper glusterfs serve on that machine");
     } catch (IllegalArgumentException e) {
-      throw new Refusal(
+      throw new CommandException(
           String.valueOf(e.getMessage()), "Use the URL from the StorageClass: --resturl URL");
     }
   }
@@ -82,7 +82,7 @@ final class GlusterfsVolumes implements Callable<Integer> {
               .map(volume -> ((PoolVolume.Complete) volume).volume())
               .toList();
     } catch (GlusterFailure e) {
-      throw new Refusal(e.reason(), "On another machine, name the service: --resturl URL");
+      throw new CommandException(e.reason(), "On another machine, name the service: --resturl URL");
     }
   }
 
@@ -93,10 +93,10 @@ final class GlusterfsVolumes implements Callable<Integer> {
       try (Kube kube = cluster.open()) {
         return Optional.of(
             new VolumeTable.PersistentVolumes(kube.list(Kind.PERSISTENT_VOLUME, "")));
-      } catch (ApiRefusal e) {
+      } catch (ApiException e) {
         throw new ClusterPlace(cluster).refusal(e, "list on persistentvolumes");
       }
-    } catch (Refusal e) {
+    } catch (CommandException e) {
       if (kubeconfig.file().isPresent() || context.isPresent()) {
         throw e;
       }

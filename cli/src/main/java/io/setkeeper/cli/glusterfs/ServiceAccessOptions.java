@@ -1,6 +1,6 @@
 package io.setkeeper.cli.glusterfs;
 
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,11 +33,11 @@ final class ServiceAccessOptions {
     try {
       key = Files.readString(file).strip();
     } catch (IOException e) {
-      throw new Refusal(
+      throw new CommandException(
           "The key file %s can't be read".formatted(file), "Name another: --key-file FILE");
     }
     if (key.isEmpty()) {
-      throw new Refusal(
+      throw new CommandException(
           "The key file %s is empty".formatted(file),
           "Write a key into it: openssl rand -hex 32 > " + file);
     }

@@ -1,8 +1,8 @@
 package io.setkeeper.cli.install;
 
 import io.setkeeper.cli.option.Streams;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
 import io.setkeeper.server.Dist;
 import io.setkeeper.server.Installation;
 import java.io.File;
@@ -51,7 +51,8 @@ public final class InstallCommand implements Runnable {
       return prefix
           .or(() -> usual)
           .map(Installation::new)
-          .orElseThrow(() -> new Refusal("HOME is not set", "Specify the directory: --prefix DIR"));
+          .orElseThrow(
+              () -> new CommandException("HOME is not set", "Specify the directory: --prefix DIR"));
     }
   }
 }

@@ -3,7 +3,7 @@ package io.setkeeper.cli.install;
 import io.setkeeper.cli.option.Streams;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.server.Installation;
-import io.setkeeper.server.StateFolder;
+import io.setkeeper.server.StateDirectory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -24,6 +24,6 @@ public final class UninstallCommand implements Runnable {
         .out()
         .printf(
             "setkeeper is removed from %s. Its data is kept: sandboxes in %s, downloads in %s%n",
-            installation.prefix(), StateFolder.usual(environment), environment.cacheHome());
+            installation.prefix(), StateDirectory.usual(environment), environment.cacheHome());
   }
 }

@@ -7,8 +7,8 @@ import io.setkeeper.operations.OperationReason;
 import io.setkeeper.operations.Plan;
 import io.setkeeper.operations.StepResult;
 import io.setkeeper.operations.wording.Wording;
-import io.setkeeper.remote.Refusal;
-import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.CommandException;
+import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.status.problem.LastingProblems;
 import io.setkeeper.status.problem.ProblemText;
 import io.setkeeper.system.Poll;
@@ -91,7 +91,7 @@ public record OperationRunner(
   /**
    * Runs the operation to its end.
    *
-   * @throws Refusal if it is blocked, or if the set makes no progress
+   * @throws CommandException if it is blocked, or if the set makes no progress
    */
   public void run(Operation operation) throws InterruptedException {
     run(operation, () -> {}, ManifestSync.NONE);
@@ -127,7 +127,7 @@ public record OperationRunner(
   public void abort(Operation operation) {
     try {
       var _ = Poll.of(pollInterval, ABORT_TIMEOUT).until(operation::abort);
-    } catch (ApiRefusal | Refusal e) {
+    } catch (ApiException | CommandException e) {
       out.accept("The cleanup failed: " + e.getMessage());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -200,7 +200,7 @@ public record OperationRunner(
     List<String> lines;
     try {
       lines = manifests.finish();
-    } catch (Refusal e) {
+    } catch (CommandException e) {
       print("", summary);
       throw e;
     }
@@ -209,7 +209,7 @@ public record OperationRunner(
   }
 
   /** A wait may have a remedy of its own. Otherwise the operation's advice is the remedy. */
-  private Refusal standstill(Operation operation, StepResult result, String line) {
+  private CommandException standstill(Operation operation, StepResult result, String line) {
     List<String> lines = new ArrayList<>();
     lines.add(
         "The set makes no progress. For %d s: %s".formatted(timeout.toSeconds(), line.strip()));
@@ -218,7 +218,7 @@ public record OperationRunner(
         result instanceof StepResult.Waiting waiting
             ? wording.remedy(waiting.what())
             : Optional.empty();
-    return Refusal.notHealthy(
+    return CommandException.notHealthy(
         String.join("\n  ", lines),
         own.orElseGet(
             () -> String.join("\n  ", operation.advice().stream().map(wording::of).toList())));

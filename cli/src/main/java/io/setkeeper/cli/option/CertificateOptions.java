@@ -1,7 +1,7 @@
 package io.setkeeper.cli.option;
 
 import io.setkeeper.operations.certificate.CertificateSource;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -31,11 +31,11 @@ public final class CertificateOptions {
   /**
    * Who makes the certificate. Without an option, Setkeeper does.
    *
-   * @throws Refusal if the options name two issuers, or one that can't exist
+   * @throws CommandException if the options name two issuers, or one that can't exist
    */
   public CertificateSource source() {
     if (issuer.isPresent() && clusterIssuer.isPresent()) {
-      throw new Refusal(
+      throw new CommandException(
           "--issuer and --cluster-issuer name two issuers for one certificate",
           "Use only one of them");
     }
@@ -47,7 +47,7 @@ public final class CertificateOptions {
 
   private static CertificateSource named(String kind, String name) {
     if (!NAME.matcher(name).matches()) {
-      throw new Refusal(
+      throw new CommandException(
           "No %s can have the name '%s'".formatted(kind, name),
           "Choose an existing one: kubectl get %ss".formatted(kind.toLowerCase(Locale.ROOT)));
     }

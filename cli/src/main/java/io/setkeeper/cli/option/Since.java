@@ -3,7 +3,7 @@ package io.setkeeper.cli.option;
 import io.setkeeper.core.state.Durations;
 import io.setkeeper.operations.restore.RestoreTarget;
 import io.setkeeper.operations.restore.RestoreTime;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -17,7 +17,7 @@ public final class Since {
   /**
    * The time that a text means. A time of day that is still to come means yesterday.
    *
-   * @throws Refusal if it means none, or one in the future
+   * @throws CommandException if it means none, or one in the future
    */
   public static Instant of(String given, Instant now, ZoneId zone) {
     String text = given.strip();
@@ -32,7 +32,7 @@ public final class Since {
         .findFirst()
         .orElseThrow(
             () ->
-                new Refusal(
+                new CommandException(
                     "--since '%s' is neither an age nor a time in the past".formatted(given),
                     "Write it as 90m, 12h or 2d, as 22:00, or as '2026-12-17 22:00'"));
   }
@@ -42,7 +42,7 @@ public final class Since {
       return RestoreTime.target(text, today, zone) instanceof RestoreTarget.Second(Instant at)
           ? Optional.of(at)
           : Optional.empty();
-    } catch (Refusal _) {
+    } catch (CommandException _) {
       return Optional.empty();
     }
   }

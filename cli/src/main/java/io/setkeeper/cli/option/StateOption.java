@@ -3,7 +3,7 @@ package io.setkeeper.cli.option;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.server.ServerProcess;
-import io.setkeeper.server.StateFolder;
+import io.setkeeper.server.StateDirectory;
 import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Option;
@@ -24,8 +24,8 @@ public final class StateOption {
   }
 
   /** The sandbox's folder. It need not exist. */
-  public StateFolder folder() {
-    return StateFolder.of(state, Environment.ofProcess());
+  public StateDirectory folder() {
+    return StateDirectory.of(state, Environment.ofProcess());
   }
 
   /**
@@ -34,7 +34,7 @@ public final class StateOption {
    * @throws StoppedSandbox if none runs
    */
   public Kube connect() {
-    StateFolder folder = folder();
+    StateDirectory folder = folder();
     if (ServerProcess.find(folder).isEmpty()) {
       throw new StoppedSandbox(
           folder, isGiven() ? Optional.empty() : StoppedSandbox.contextInsteadOf(folder));

@@ -1,10 +1,10 @@
 package io.setkeeper.cli.option;
 
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.KubeContext;
 import io.setkeeper.server.ServerProcess;
-import io.setkeeper.server.StateFolder;
+import io.setkeeper.server.StateDirectory;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -15,16 +15,16 @@ import java.util.Optional;
 public final class StoppedSandbox extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  private final transient StateFolder folder;
+  private final transient StateDirectory folder;
   private final transient Optional<KubeContext> current;
 
-  StoppedSandbox(StateFolder folder, Optional<KubeContext> current) {
+  StoppedSandbox(StateDirectory folder, Optional<KubeContext> current) {
     this.folder = folder;
     this.current = current;
   }
 
   /** The sandbox's directory. It need not exist. */
-  public StateFolder folder() {
+  public StateDirectory folder() {
     return folder;
   }
 
@@ -38,20 +38,22 @@ public final class StoppedSandbox extends RuntimeException {
   }
 
   /** The message for the user of any other command. */
-  public Refusal refusal() {
-    Refusal plain = ServerProcess.notRunning(folder);
+  public CommandException refusal() {
+    CommandException plain = ServerProcess.notRunning(folder);
     return current
         .map(context -> refuseChange(folder, context))
         .orElseGet(
-            () -> new Refusal(plain.what(), plain.remedy() + "; or a cluster: --context CONTEXT"));
+            () ->
+                new CommandException(
+                    plain.what(), plain.remedy() + "; or a cluster: --context CONTEXT"));
   }
 
   /**
    * The context to use in place of the default sandbox. Empty if a variable names the sandbox, if
    * there is no current context, or if that is the stopped sandbox's own.
    */
-  static Optional<KubeContext> contextInsteadOf(StateFolder stopped) {
-    if (Environment.ofProcess().get(StateFolder.VARIABLE).isPresent()) {
+  static Optional<KubeContext> contextInsteadOf(StateDirectory stopped) {
+    if (Environment.ofProcess().get(StateDirectory.VARIABLE).isPresent()) {
       return Optional.empty();
     }
     Optional<String> own = read(Optional.of(stopped.kubeconfig())).map(KubeContext::server);
@@ -61,7 +63,7 @@ public final class StoppedSandbox extends RuntimeException {
   private static Optional<KubeContext> read(Optional<Path> file) {
     try {
       return Optional.of(KubeContext.read(file, Optional.empty()));
-    } catch (Refusal none) {
+    } catch (CommandException none) {
       return Optional.empty();
     }
   }
@@ -73,8 +75,8 @@ public final class StoppedSandbox extends RuntimeException {
   }
 
   /** The refusal of a command that changes something. */
-  private static Refusal refuseChange(StateFolder stopped, KubeContext context) {
-    return new Refusal(
+  private static CommandException refuseChange(StateDirectory stopped, KubeContext context) {
+    return new CommandException(
         ("No sandbox is running in %s, and this command changes a Kubernetes cluster only if you"
                 + " select it explicitly")
             .formatted(stopped.path()),

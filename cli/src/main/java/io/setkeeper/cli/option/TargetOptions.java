@@ -3,10 +3,10 @@ package io.setkeeper.cli.option;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.operations.restore.RestoreManifests;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.ShellWord;
-import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.KubeContext;
 import io.setkeeper.remote.cluster.KubeSession;
@@ -53,8 +53,8 @@ public final class TargetOptions {
    * Opens a client, does the work with it and closes it.
    *
    * @param permissions the permissions that the work needs, for the message if one is missing
-   * @throws Refusal if no sandbox runs, if there is no such context, or if the API server refuses a
-   *     request
+   * @throws CommandException if no sandbox runs, if there is no such context, or if the API server
+   *     refuses a request
    */
   public <T> T with(String permissions, KubeSession.Work<T> work) throws InterruptedException {
     try (KubeSession opened = open()) {
@@ -74,7 +74,7 @@ public final class TargetOptions {
   /**
    * Does work that changes nothing in the current context, and says so on standard error.
    *
-   * @throws Refusal if no context can take the sandbox's place
+   * @throws CommandException if no context can take the sandbox's place
    */
   public <T> T readingInsteadOf(
       StoppedSandbox stopped, String permissions, KubeSession.Work<T> work)
@@ -127,7 +127,7 @@ public final class TargetOptions {
   public boolean isCluster() {
     boolean named = context.isPresent() || kubeconfig.file().isPresent();
     if (named && state.isGiven()) {
-      throw new Refusal(
+      throw new CommandException(
           "--state names a sandbox, and --context and --kubeconfig name another cluster",
           "Use only one of them");
     }
@@ -139,7 +139,7 @@ public final class TargetOptions {
     Kube kube = state.connect();
     try {
       return new KubeSession(kube, place, namespaceOrOnly(() -> namespacesOfSets(kube)));
-    } catch (ApiRefusal e) {
+    } catch (ApiException e) {
       kube.close();
       throw place.refusal(e, "");
     }
@@ -167,11 +167,11 @@ public final class TargetOptions {
   /**
    * Opens a client of a cluster: the named one, or else the current context's.
    *
-   * @throws Refusal if a sandbox's directory is named
+   * @throws CommandException if a sandbox's directory is named
    */
   public KubeSession openCluster() {
     if (state.isGiven()) {
-      throw new Refusal(
+      throw new CommandException(
           "--state names a sandbox, but this command works on a cluster",
           "Use the sandbox's own proxies: setkeeper uri; or treat it as a cluster: --kubeconfig"
               + " $(setkeeper kubeconfig)");

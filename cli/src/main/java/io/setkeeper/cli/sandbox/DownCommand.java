@@ -2,7 +2,7 @@ package io.setkeeper.cli.sandbox;
 
 import io.setkeeper.cli.option.StateOption;
 import io.setkeeper.cli.option.Streams;
-import io.setkeeper.server.SandboxFolder;
+import io.setkeeper.server.SandboxDirectory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -28,6 +28,6 @@ public final class DownCommand implements Runnable {
 
   @Override
   public void run() {
-    streams.println(SandboxFolder.shutDown(state.folder(), volumes, force));
+    streams.println(SandboxDirectory.shutDown(state.folder(), volumes, force));
   }
 }

@@ -2,9 +2,9 @@ package io.setkeeper.cli.sandbox;
 
 import io.setkeeper.cli.option.ExitCode;
 import io.setkeeper.server.Dist;
-import io.setkeeper.server.SandboxFolder;
+import io.setkeeper.server.SandboxDirectory;
 import io.setkeeper.server.SandboxServer;
-import io.setkeeper.server.StateFolder;
+import io.setkeeper.server.StateDirectory;
 import io.setkeeper.server.mongod.MongodProgram;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -40,14 +40,14 @@ public final class ServeCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     SandboxServer.openLog();
     Dist dist = training.map(Dist.ofProcess()::trainingTo).orElseGet(Dist::ofProcess);
-    StateFolder folder = new StateFolder(state);
+    StateDirectory folder = new StateDirectory(state);
     Optional<ProcessHandle> starter = owner.flatMap(ProcessHandle::of);
     if (owner.isPresent() && starter.isEmpty()) {
       return ExitCode.WRONG; // it was killed a moment ago
     }
     SandboxServer.run(folder, dist, MongodProgram.parse(mongod), gluster, starter);
     if (temporary && starter.filter(ProcessHandle::isAlive).isEmpty()) {
-      SandboxFolder.delete(folder);
+      SandboxDirectory.delete(folder);
     }
     return ExitCode.OK;
   }

@@ -9,8 +9,8 @@ import io.setkeeper.operations.files.Kustomization;
 import io.setkeeper.operations.files.SourceFile;
 import io.setkeeper.operations.files.SourceReader;
 import io.setkeeper.operations.join.JoinRequest;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.connect.ChildProcess;
 import io.setkeeper.server.Dist;
 import io.setkeeper.server.Images;
@@ -133,7 +133,7 @@ public final class UpCommand implements Callable<Integer>, CommandAfterDashes.Re
     Optional<JoinRequest> source = join.request(Manifests.DEFAULT_NAMESPACE, Optional.empty());
     boolean hasFiles = !files.isEmpty() || kustomization.isPresent();
     if (source.isPresent() && hasFiles) {
-      throw new Refusal(
+      throw new CommandException(
           "--join can't be combined with -f or -k",
           "Omit --join for files from setkeeper create --join");
     }
@@ -162,7 +162,7 @@ public final class UpCommand implements Callable<Integer>, CommandAfterDashes.Re
       return ExitCode.OK;
     }
     if (objects.joinSource()) {
-      throw new Refusal(
+      throw new CommandException(
           "-- COMMAND stops the sandbox, whose members would stay in the source's config",
           "Run the command after up");
     }
@@ -179,7 +179,7 @@ public final class UpCommand implements Callable<Integer>, CommandAfterDashes.Re
 
   private void checkCommand() {
     if (detach) {
-      throw new Refusal(
+      throw new CommandException(
           "--detach and -- COMMAND can't be combined, because the sandbox stops with the command",
           "Use only one of them");
     }
@@ -194,7 +194,7 @@ public final class UpCommand implements Callable<Integer>, CommandAfterDashes.Re
   private List<SourceFile> sources(Dist dist) throws InterruptedException {
     if (kustomization.isPresent()) {
       if (!files.isEmpty()) {
-        throw new Refusal("-f and -k can't be combined", "Use only one of them");
+        throw new CommandException("-f and -k can't be combined", "Use only one of them");
       }
       return List.of(Kustomization.render(kustomization.get(), Environment.ofProcess()));
     }

@@ -1,7 +1,7 @@
 package io.setkeeper.cli.security;
 
 import io.setkeeper.cli.option.KubernetesPermissions;
-import io.setkeeper.operations.login.LoginRequest;
+import io.setkeeper.operations.login.AuthRequest;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -29,7 +29,7 @@ final class AuthOffCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     return options.run(
-        forClients ? LoginRequest.Change.OFF_FOR_CLIENTS : LoginRequest.Change.OFF,
+        forClients ? AuthRequest.Change.OFF_FOR_CLIENTS : AuthRequest.Change.OFF,
         Optional.empty(),
         false);
   }

@@ -1,8 +1,8 @@
 package io.setkeeper.cli.security;
 
 import io.setkeeper.cli.option.KubernetesPermissions;
-import io.setkeeper.operations.login.LoginRequest;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.operations.login.AuthRequest;
+import io.setkeeper.remote.CommandException;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -41,15 +41,15 @@ final class AuthOnCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     if (shutOut && !require) {
-      throw new Refusal(
+      throw new CommandException(
           "--ignore-clients needs --require", "Add --require, or omit --ignore-clients");
     }
     if (secret.filter(name -> !name.matches("[a-z0-9]([a-z0-9.-]*[a-z0-9])?")).isPresent()) {
-      throw new Refusal(
+      throw new CommandException(
           "--secret: '%s' is not the name of a Secret".formatted(secret.get()),
           "Give only its name, such as mongo-auth");
     }
     return options.run(
-        require ? LoginRequest.Change.REQUIRE : LoginRequest.Change.ON, secret, shutOut);
+        require ? AuthRequest.Change.REQUIRE : AuthRequest.Change.ON, secret, shutOut);
   }
 }

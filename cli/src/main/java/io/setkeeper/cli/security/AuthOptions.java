@@ -3,8 +3,8 @@ package io.setkeeper.cli.security;
 import io.setkeeper.cli.operation.StepOptions;
 import io.setkeeper.cli.option.KubernetesPermissions;
 import io.setkeeper.manifests.drift.Aspect;
-import io.setkeeper.operations.login.LoginRequest;
-import io.setkeeper.operations.login.LoginSwitch;
+import io.setkeeper.operations.login.AuthOperation;
+import io.setkeeper.operations.login.AuthRequest;
 import java.util.Optional;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -21,13 +21,13 @@ final class AuthOptions {
   private boolean acceptsDoubles;
 
   /** Runs the operation, and returns the exit code. */
-  int run(LoginRequest.Change change, Optional<String> secret, boolean shutOut)
+  int run(AuthRequest.Change change, Optional<String> secret, boolean shutOut)
       throws InterruptedException {
-    LoginRequest request = new LoginRequest(change, secret, shutOut, acceptsDoubles);
+    AuthRequest request = new AuthRequest(change, secret, shutOut, acceptsDoubles);
     return steps.runOnEither(
         Aspect.AUTHENTICATION,
         KubernetesPermissions.TO_SWITCH_LOGIN,
-        set -> LoginSwitch.of(set, request),
-        cluster -> LoginSwitch.of(cluster, request));
+        set -> AuthOperation.of(set, request),
+        cluster -> AuthOperation.of(cluster, request));
   }
 }

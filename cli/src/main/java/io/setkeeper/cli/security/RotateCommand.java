@@ -8,7 +8,7 @@ import io.setkeeper.operations.rotate.Rotation;
 import io.setkeeper.operations.rotate.RotationRequest;
 import io.setkeeper.operations.rotate.UserPasswordProcedure;
 import io.setkeeper.operations.rotate.UserPasswordRequest;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -92,11 +92,11 @@ public final class RotateCommand {
     @Override
     public Integer call() throws InterruptedException {
       if (user.isEmpty() && (finish || force)) {
-        throw new Refusal(
+        throw new CommandException(
             "--finish and --ignore-clients are for a declared user", "Name it: --user NAME");
       }
       if (finish && fromInput) {
-        throw new Refusal(
+        throw new CommandException(
             "--finish sets no password",
             "Run the command with --password-stdin first, and with --finish when the clients have"
                 + " the new credentials");
@@ -114,7 +114,8 @@ public final class RotateCommand {
         return new RotationRequest.Content(
             "standard input", Encoding.of(bytes).orElse(Encoding.UTF_8).decode(bytes));
       } catch (IOException e) {
-        throw new Refusal("Standard input can't be read: " + e, "Write the password there");
+        throw new CommandException(
+            "Standard input can't be read: " + e, "Write the password there");
       }
     }
   }
@@ -163,7 +164,7 @@ public final class RotateCommand {
         return rotation.run(new RotationRequest.OwnCertificates(newCa));
       }
       if (newCa) {
-        throw new Refusal(
+        throw new CommandException(
             "--new-ca generates the CA and the certificate, so it takes no files",
             "Omit it, and specify your own CA: --ca FILE");
       }
@@ -214,7 +215,7 @@ public final class RotateCommand {
       try {
         return new RotationRequest.Content(file.toString(), Files.readString(file));
       } catch (IOException e) {
-        throw new Refusal("%s can't be read: %s".formatted(name, e), remedy);
+        throw new CommandException("%s can't be read: %s".formatted(name, e), remedy);
       }
     }
   }

@@ -3,8 +3,8 @@ package io.setkeeper.cli.security;
 import io.setkeeper.cli.operation.StepOptions;
 import io.setkeeper.cli.option.KubernetesPermissions;
 import io.setkeeper.manifests.drift.Aspect;
+import io.setkeeper.operations.tls.TlsOperation;
 import io.setkeeper.operations.tls.TlsRequest;
-import io.setkeeper.operations.tls.TlsSwitch;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -33,7 +33,7 @@ final class TlsOffCommand implements Callable<Integer> {
     return steps.runOnEither(
         Aspect.TLS,
         KubernetesPermissions.TO_SWITCH_TLS,
-        set -> TlsSwitch.of(set, request),
-        cluster -> TlsSwitch.of(cluster, request));
+        set -> TlsOperation.of(set, request),
+        cluster -> TlsOperation.of(cluster, request));
   }
 }

@@ -6,9 +6,9 @@ import io.setkeeper.cli.option.KubernetesPermissions;
 import io.setkeeper.manifests.drift.Aspect;
 import io.setkeeper.manifests.pod.TlsSecret;
 import io.setkeeper.operations.certificate.CertificateSource;
+import io.setkeeper.operations.tls.TlsOperation;
 import io.setkeeper.operations.tls.TlsRequest;
-import io.setkeeper.operations.tls.TlsSwitch;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -69,12 +69,12 @@ final class TlsOnCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     if (secret.isEmpty() && (certificate.isPresent() || ca.isPresent())) {
-      throw new Refusal(
+      throw new CommandException(
           "--certificate and --ca name keys of a Secret", "Specify the Secret, too: --secret NAME");
     }
     CertificateSource source = issuer.source();
     if (secret.isPresent() && !(source instanceof CertificateSource.OwnCa)) {
-      throw new Refusal(
+      throw new CommandException(
           "--secret names an existing certificate, but the cert-manager option asks for a new"
               + " one",
           "Use only one of them");
@@ -90,7 +90,7 @@ final class TlsOnCommand implements Callable<Integer> {
         secret.isPresent()
             ? KubernetesPermissions.TO_SWITCH_TLS
             : KubernetesPermissions.TO_GET_A_CERTIFICATE,
-        set -> TlsSwitch.of(set, request),
-        cluster -> TlsSwitch.of(cluster, request));
+        set -> TlsOperation.of(set, request),
+        cluster -> TlsOperation.of(cluster, request));
   }
 }

@@ -1,6 +1,6 @@
 package io.setkeeper.cli.simulate;
 
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.simulator.keeper.KeeperMutation;
 import io.setkeeper.simulator.report.Heading;
 import io.setkeeper.simulator.report.Page;
@@ -53,7 +53,7 @@ record SeedTrace(Result result, List<Trace.Event> events) {
     try {
       Files.writeString(file, Page.draw(heading(), ofSet));
     } catch (IOException e) {
-      throw new Refusal(
+      throw new CommandException(
           "--report %s can't be written: %s".formatted(file, e.getMessage()),
           "Specify a file elsewhere");
     }

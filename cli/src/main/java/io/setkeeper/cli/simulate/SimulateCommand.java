@@ -2,7 +2,7 @@ package io.setkeeper.cli.simulate;
 
 import io.setkeeper.cli.option.FormatOption;
 import io.setkeeper.cli.option.Streams;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -79,7 +79,7 @@ public final class SimulateCommand implements Callable<Integer> {
 
   private void refuseWithMutants() {
     if (seeds.isPresent() || minutes.isPresent() || trace || report.isPresent()) {
-      throw new Refusal(
+      throw new CommandException(
           "--mutants chooses its own seeds, and shows no single one",
           "Omit --seeds, --minutes, --trace and --report");
     }

@@ -1,6 +1,6 @@
 package io.setkeeper.cli.simulate;
 
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.simulator.run.Campaign;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,7 +42,7 @@ record SimulationRequest(
    *
    * @param seeds by default 1 if one seed is to be printed or drawn, and else 1,000
    * @param named the first seed; by default one that nobody has run yet
-   * @throws Refusal for an option that is not possible
+   * @throws CommandException for an option that is not possible
    */
   static SimulationRequest of(
       Optional<Long> seeds,
@@ -58,14 +58,14 @@ record SimulationRequest(
     }
     long count = seeds.orElse(trace || report.isPresent() ? 1 : DEFAULT_SEEDS);
     if (count < 1 || count > MOST_SEEDS) {
-      throw new Refusal(
+      throw new CommandException(
           "--seeds %d is not possible".formatted(count), "Use 1 to %d".formatted(MOST_SEEDS));
     }
     if (first < 0 || first > Long.MAX_VALUE - count) {
-      throw new Refusal("--seed %d is not possible".formatted(first), "Use 0 or more");
+      throw new CommandException("--seed %d is not possible".formatted(first), "Use 0 or more");
     }
     if (trace && json) {
-      throw new Refusal("A trace can't be written as JSON", "Omit --trace or -o json");
+      throw new CommandException("A trace can't be written as JSON", "Omit --trace or -o json");
     }
     report.ifPresent(SimulationRequest::checkReport);
     return new SimulationRequest(first, count, minutes, trace, report, json);
@@ -73,11 +73,11 @@ record SimulationRequest(
 
   private static void checkMinutes(int minutes, boolean seedsAreNamed) {
     if (minutes < 1 || minutes > MOST_MINUTES) {
-      throw new Refusal(
+      throw new CommandException(
           "--minutes %d is not possible".formatted(minutes), "Use 1 to %d".formatted(MOST_MINUTES));
     }
     if (seedsAreNamed) {
-      throw new Refusal(
+      throw new CommandException(
           "--minutes runs as many seeds as it can, and shows no single one",
           "Omit --seeds, --trace and --report");
     }
@@ -94,12 +94,12 @@ record SimulationRequest(
   private static void checkReport(Path file) {
     Path folder = file.toAbsolutePath().getParent();
     if (Files.isDirectory(file) || folder == null || !Files.isDirectory(folder)) {
-      throw new Refusal(
+      throw new CommandException(
           "--report %s can't be written".formatted(file),
           "Specify a file in an existing directory");
     }
     if (!Files.isWritable(Files.exists(file) ? file : folder)) {
-      throw new Refusal("No permission to write " + file, "Specify a file elsewhere");
+      throw new CommandException("No permission to write " + file, "Specify a file elsewhere");
     }
   }
 }

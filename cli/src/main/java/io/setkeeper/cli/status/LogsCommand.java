@@ -8,7 +8,7 @@ import io.setkeeper.cli.option.TargetOptions;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.PodTemplate;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.KubeContext;
 import io.setkeeper.remote.cluster.KubeSession;
@@ -108,7 +108,7 @@ public final class LogsCommand implements Callable<Integer> {
             .toList();
     String chosen = container.orElseGet(names::getFirst);
     if (!names.contains(chosen)) {
-      throw new Refusal(
+      throw new CommandException(
           "The pod %s has no container '%s'".formatted(podName(), chosen),
           "It has: " + String.join(", ", names));
     }

@@ -8,8 +8,8 @@ import io.setkeeper.cli.option.Streams;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.operations.restore.UnfinishedRestore;
 import io.setkeeper.operations.unfinished.UnfinishedOperation;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.Access;
 import io.setkeeper.remote.cluster.KubeSession;
 import io.setkeeper.remote.cluster.MongoDeployment;
@@ -75,7 +75,7 @@ public final class StatusCommand implements Callable<Integer> {
       return set.readingAny(KubernetesPermissions.TO_READ, this::show);
     }
     if (set.named().isPresent()) {
-      throw new Refusal(
+      throw new CommandException(
           "-A lists all replica sets, so it can't be combined with the name " + set.named().get(),
           "Omit the name; or specify its namespace in place of -A: -n NAMESPACE");
     }

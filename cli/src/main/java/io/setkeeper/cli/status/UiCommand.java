@@ -5,8 +5,8 @@ import io.setkeeper.cli.option.KubernetesPermissions;
 import io.setkeeper.cli.option.StoppedSandbox;
 import io.setkeeper.cli.option.Streams;
 import io.setkeeper.cli.option.TargetOptions;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.Access;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.server.control.SandboxPlayground;
@@ -45,7 +45,8 @@ public final class UiCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     if (port < 0 || port > LAST_PORT) {
-      throw new Refusal("--port=%d is not a valid port".formatted(port), "Use 1 to " + LAST_PORT);
+      throw new CommandException(
+          "--port=%d is not a valid port".formatted(port), "Use 1 to " + LAST_PORT);
     }
     Site.Settings settings =
         new Site.Settings(

@@ -1,6 +1,6 @@
 package io.setkeeper.cli.status;
 
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.system.Poll;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -29,10 +29,10 @@ final class WaitOption {
   /** Refuses options that do not fit together. */
   void check(boolean showsOneOnce) {
     if (timeout.isPresent() && !waits) {
-      throw new Refusal("--timeout needs --wait", "Add --wait");
+      throw new CommandException("--timeout needs --wait", "Add --wait");
     }
     if (waits && !showsOneOnce) {
-      throw new Refusal(
+      throw new CommandException(
           "--wait waits for one set or cluster, so it can't be combined with --watch or -A",
           "Omit one of them");
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.setkeeper.cli.Main;
 import io.setkeeper.operations.restore.state.RestoreState;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.testkit.FakeApi;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -134,7 +134,7 @@ class RestoreCommandTest {
   @Test
   void whatIsNoTimeIsRefusedWithAnExample() {
     assertThatThrownBy(() -> new RestoreOptions().request("yesterday", false, Optional.empty()))
-        .isInstanceOf(Refusal.class)
+        .isInstanceOf(CommandException.class)
         .hasMessageContainingAll("'yesterday' is not a time", "2026-12-17 14:03:07");
   }
 }

@@ -18,7 +18,7 @@ import io.setkeeper.operations.sync.PrintedChange;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.server.SandboxPlace;
-import io.setkeeper.server.StateFolder;
+import io.setkeeper.server.StateDirectory;
 import io.setkeeper.testkit.Printed;
 import io.setkeeper.testkit.Run;
 import java.io.IOException;
@@ -363,7 +363,7 @@ class ManifestOptionTest {
     LiveSets live = shop.live("shop", Aspect.KEY_FILE);
     Place sandbox =
         new SandboxPlace(
-            new StateFolder(shop.directory.resolveSibling("state")), new Environment(Map.of()));
+            new StateDirectory(shop.directory.resolveSibling("state")), new Environment(Map.of()));
 
     var _ =
         new EditedFiles(

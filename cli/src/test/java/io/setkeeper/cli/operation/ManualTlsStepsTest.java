@@ -7,17 +7,17 @@ import io.setkeeper.manifests.pod.TlsSecret;
 import io.setkeeper.operations.Operation;
 import io.setkeeper.operations.OperationTarget;
 import io.setkeeper.operations.certificate.CertificateSource;
+import io.setkeeper.operations.tls.TlsOperation;
 import io.setkeeper.operations.tls.TlsRequest;
-import io.setkeeper.operations.tls.TlsSwitch;
 import io.setkeeper.operations.wording.Wording;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.Access;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.server.SandboxPlace;
-import io.setkeeper.server.StateFolder;
+import io.setkeeper.server.StateDirectory;
 import io.setkeeper.testkit.FakeApi;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -59,7 +59,7 @@ class ManualTlsStepsTest {
     List.of(command).forEach(object.withArray("/spec/template/spec/containers/0/command")::add);
     MongoSet set = MongoSet.of(object).orElseThrow();
     Environment none = new Environment(Map.of());
-    Place place = new SandboxPlace(new StateFolder(folder), none);
+    Place place = new SandboxPlace(new StateDirectory(folder), none);
     TlsSecret secret = new TlsSecret("mongo-tls", TlsSecret.CERTIFICATE, TlsSecret.CA);
     try (FakeApi api =
             new FakeApi()
@@ -67,12 +67,13 @@ class ManualTlsStepsTest {
                 .with("GET /api/v1/namespaces/shop/configmaps/db", CONFIG_MAP);
         Kube kube = Kube.open(api.kubeconfig(folder));
         Operation operation =
-            TlsSwitch.of(
+            TlsOperation.of(
                 new OperationTarget(
                     kube, place, set, () -> Access.of(none), InstantSource.system()),
                 new TlsRequest.On(
                     Optional.of(secret), new CertificateSource.OwnCa(), false, false, false))) {
-      Refusal refusal = new Wording(place, set).refusal(operation.plan().blocked().orElseThrow());
+      CommandException refusal =
+          new Wording(place, set).refusal(operation.plan().blocked().orElseThrow());
       return refusal.what() + "\n  " + refusal.remedy();
     }
   }

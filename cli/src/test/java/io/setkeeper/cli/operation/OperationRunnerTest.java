@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.setkeeper.core.plan.RollOutReason;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.state.LeaseView;
-import io.setkeeper.core.state.SetRecord;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.manifests.json.Json;
@@ -17,7 +17,7 @@ import io.setkeeper.operations.Operation;
 import io.setkeeper.operations.Plan;
 import io.setkeeper.operations.SetProcedure;
 import io.setkeeper.operations.StepResult;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.status.SetStatus;
 import io.setkeeper.status.problem.Problem;
 import java.time.Duration;
@@ -50,7 +50,7 @@ class OperationRunnerTest {
               new StatefulSetView.Absent(),
               List.of(),
               List.of(),
-              new SetRecord.None(),
+              new PersistedState.None(),
               new LeaseView.Free(),
               Map.of());
       return new ObservedSet(
@@ -102,7 +102,7 @@ class OperationRunnerTest {
     Operation operation = operation(new StepResult.Applied(text("applied")), WAITING, WAITING);
 
     assertThatThrownBy(() -> runner(Duration.ZERO).run(operation, () -> {}, manifests))
-        .isInstanceOf(Refusal.class);
+        .isInstanceOf(CommandException.class);
 
     assertThat(printed).containsExactly("state", "edited", "applied", "  db-2 syncs");
   }
@@ -130,7 +130,7 @@ class OperationRunnerTest {
                 false));
 
     assertThatThrownBy(() -> runner(Duration.ZERO).run(operation(WAITING, WAITING, DONE)))
-        .isInstanceOfSatisfying(Refusal.class, e -> assertThat(e.isAboutHealth()).isTrue())
+        .isInstanceOfSatisfying(CommandException.class, e -> assertThat(e.isAboutHealth()).isTrue())
         .hasMessageContainingAll(
             "The set makes no progress. For 0 s: db-2 syncs",
             "pod/db-0: the pod can't be scheduled",
@@ -180,7 +180,7 @@ class OperationRunnerTest {
         new Operation(
             () -> {
               if (!answers.next()) {
-                throw Refusal.notHealthy("no answer in time", "wait");
+                throw CommandException.notHealthy("no answer in time", "wait");
               }
               return new Scripted(plan, problems, false, List.of(DONE).iterator());
             });
@@ -203,7 +203,8 @@ class OperationRunnerTest {
     StepResult blocked = new StepResult.Blocked(text("refused"), false, texts("do this"));
 
     assertThatThrownBy(() -> runner(Duration.ZERO).run(operation(blocked, DONE)))
-        .isInstanceOfSatisfying(Refusal.class, e -> assertThat(e.isAboutHealth()).isFalse())
+        .isInstanceOfSatisfying(
+            CommandException.class, e -> assertThat(e.isAboutHealth()).isFalse())
         .hasMessage("refused\n  do this");
   }
 

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.operations.StepResult;
 import io.setkeeper.operations.restore.RestoreReason;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import org.junit.jupiter.api.Test;
 
 class RestoreWordingTest {
-  private static Refusal refusal(StepReason why) {
+  private static CommandException refusal(StepReason why) {
     return WordingTest.WORDING.refusal(StepResult.Blocked.refused(why));
   }
 

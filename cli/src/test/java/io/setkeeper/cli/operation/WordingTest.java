@@ -12,11 +12,11 @@ import io.setkeeper.operations.StepResult;
 import io.setkeeper.operations.certificate.IssuanceReason;
 import io.setkeeper.operations.rotate.RenewalReason;
 import io.setkeeper.operations.wording.Wording;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.server.SandboxPlace;
-import io.setkeeper.server.StateFolder;
+import io.setkeeper.server.StateDirectory;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class WordingTest {
   static final Wording WORDING =
       new Wording(
-          new SandboxPlace(new StateFolder(Path.of("/srv/box")), new Environment(Map.of())),
+          new SandboxPlace(new StateDirectory(Path.of("/srv/box")), new Environment(Map.of())),
           new MongoSet(
               "shop",
               "db",
@@ -104,7 +104,7 @@ class WordingTest {
 
   @Test
   void aRefusalHasTheRemedyOfItsReasonAndThenTheAdvice() {
-    Refusal refusal =
+    CommandException refusal =
         WORDING.refusal(
             new StepResult.Blocked(
                 RollOutReason.POD_ENDING.with("db-2"),

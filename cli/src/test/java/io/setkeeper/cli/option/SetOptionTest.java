@@ -3,7 +3,7 @@ package io.setkeeper.cli.option;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.testkit.FakeApi;
 import java.nio.file.Path;
 import java.util.List;
@@ -69,7 +69,7 @@ class SetOptionTest {
   })
   void aVerbForOneSetRefusesAnythingElseAndListsTheSets(String name, String why) {
     assertThatThrownBy(() -> meant(name, false))
-        .isInstanceOf(Refusal.class)
+        .isInstanceOf(CommandException.class)
         .hasMessageContainingAll(why, "mongo-config");
   }
 }

@@ -3,7 +3,7 @@ package io.setkeeper.cli.option;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import java.time.Instant;
 import java.time.ZoneId;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +32,7 @@ class SinceTest {
       strings = {"", "12", "-1h", "latest", "2027-01-01", "25:00", "99999999999999999999h"})
   void anythingElseIsRefusedWithExamples(String text) {
     assertThatThrownBy(() -> Since.of(text, NOW, BERLIN))
-        .isInstanceOfSatisfying(Refusal.class, it -> assertThat(it.remedy()).contains("12h"));
+        .isInstanceOfSatisfying(
+            CommandException.class, it -> assertThat(it.remedy()).contains("12h"));
   }
 }

@@ -8,7 +8,7 @@ import io.setkeeper.kubernetes.OwnPod;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.mongodb.backup.BackupReport;
-import io.setkeeper.mongodb.backup.ProofResult;
+import io.setkeeper.mongodb.backup.RestoreTestResult;
 import io.setkeeper.testkit.FakeApi;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -63,7 +63,7 @@ class StatusOfAllTest {
   private void addProved(String namespace, String fault) {
     add(namespace, SET.formatted(namespace, 3, ", \"--tlsMode=requireTLS\"", BACKUP));
     Instant ended = Instant.now().minus(Duration.ofHours(3));
-    ProofResult proof = new ProofResult(ended, Duration.ofSeconds(40), fault);
+    RestoreTestResult proof = new RestoreTestResult(ended, Duration.ofSeconds(40), fault);
     ObjectNode list = Json.object();
     Json.with(list.putArray("items").addObject(), "metadata")
         .put("name", "db-0")

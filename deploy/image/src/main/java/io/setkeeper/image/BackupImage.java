@@ -56,14 +56,14 @@ final class BackupImage {
     Root.addProgram(order, jars, root);
     JavaRuntime.linkFor(
         order.machine(), jars.stream().map(from::resolve).toList(), Layout.in(root, Layout.JAVA));
-    Folders.write(Layout.in(root, ARGUMENTS), arguments(order));
+    Directories.write(Layout.in(root, ARGUMENTS), arguments(order));
     Set<String> ofJava = MachineBase.libraries(order.machine(), root);
     Set<String> libraries = new TreeSet<>(BundledLibraries.add(order.machine(), ofJava, root));
     if (order.base().isEmpty()) {
       MachineBase.addSystemFiles(order.machine(), root);
     }
     libraries.addAll(add(order.machine(), restic, root));
-    Folders.setAge(root, order.time());
+    Directories.setAge(root, order.time());
     return new Root(Program.BACKUP, root, jars, libraries);
   }
 
@@ -88,11 +88,11 @@ final class BackupImage {
    */
   static Set<String> add(Machine machine, Path restic, Path root) throws IOException {
     Set<String> copied = new TreeSet<>(List.of(Layout.RESTIC + "/restic"));
-    Folders.copy(restic, Layout.in(root, Layout.RESTIC + "/restic"));
+    Directories.copy(restic, Layout.in(root, Layout.RESTIC + "/restic"));
     for (String library : libraries(machine, restic, root)) {
       String name = Path.of(library).getFileName().toString();
       String path = Layout.RESTIC + "/lib/" + (name.startsWith("ld-") ? Layout.LOADER : name);
-      Folders.copy(machine.file(library), Layout.in(root, path));
+      Directories.copy(machine.file(library), Layout.in(root, path));
       copied.add(path);
     }
     return copied;
@@ -135,7 +135,7 @@ final class BackupImage {
       for (String library : libraries) {
         String name = Path.of(library).getFileName().toString();
         String path = name.startsWith("ld-") ? LOADER : Layout.JAVA + "/lib/" + name;
-        Folders.copy(machine.file(library), Layout.in(root, path));
+        Directories.copy(machine.file(library), Layout.in(root, path));
         copied.add(path);
       }
       ElfFile.setLoader(Layout.in(root, Layout.JAVA + "/bin/java"), LOADER);

@@ -75,7 +75,7 @@ record ForeignMachine(Path folder, String architecture, String javaVendor, Strin
    */
   private static Set<String> ofRuntime(Path program, Path root) throws IOException {
     Path java = Layout.in(root, Layout.JAVA);
-    return (program.startsWith(java) ? Folders.everything(java) : List.<Path>of())
+    return (program.startsWith(java) ? Directories.everything(java) : List.<Path>of())
         .stream()
             .map(file -> file.getFileName().toString())
             .collect(Collectors.toCollection(TreeSet::new));

@@ -37,7 +37,8 @@ final class GivenMongod {
       programs.put("mongos", binary.resolveSibling("mongos"));
     }
     for (Map.Entry<String, Path> program : programs.entrySet()) {
-      Folders.copy(program.getValue(), Layout.in(root, Layout.MONGOD + "/bin/" + program.getKey()));
+      Directories.copy(
+          program.getValue(), Layout.in(root, Layout.MONGOD + "/bin/" + program.getKey()));
     }
     Files.createDirectories(Layout.in(root, "/data/db"));
     Root.addBash(order, root);
@@ -49,7 +50,7 @@ final class GivenMongod {
       libraries.addAll(MachineBase.layOut(order.machine(), root));
       libraries.addAll(copyForJava(root, libraries));
     }
-    Folders.setAge(root, order.time());
+    Directories.setAge(root, order.time());
     return new Root(Program.MONGOD, root, List.of(), libraries);
   }
 
@@ -63,7 +64,7 @@ final class GivenMongod {
     Set<String> copied = new TreeSet<>();
     for (String library : MachineBase.neededBy(program, root)) {
       String path = Path.of(library).normalize().toString();
-      Folders.copy(Path.of(library), Layout.in(root, path));
+      Directories.copy(Path.of(library), Layout.in(root, path));
       copied.add(path);
     }
     return copied;
@@ -79,7 +80,7 @@ final class GivenMongod {
       for (String name : List.of("libdl.so.2", "libpthread.so.0", "librt.so.1")) {
         Path library = Path.of(libc).resolveSibling(name);
         if (Files.exists(library)) {
-          Folders.copy(library, Layout.in(root, library.toString()));
+          Directories.copy(library, Layout.in(root, library.toString()));
           copied.add(library.toString());
         }
       }

@@ -52,12 +52,12 @@ final class GlusterfsImage {
     Root.addProgram(order, jars, root);
     JavaRuntime.linkFor(
         order.machine(), jars.stream().map(from::resolve).toList(), Layout.in(root, Layout.JAVA));
-    Folders.write(Layout.in(root, Layout.FLAGS), String.join("\n", flags()) + "\n");
+    Directories.write(Layout.in(root, Layout.FLAGS), String.join("\n", flags()) + "\n");
     Set<String> libraries = new TreeSet<>(nsenter(order.machine(), root));
     if (order.base().isEmpty()) {
       libraries.addAll(MachineBase.layOut(order.machine(), root));
     }
-    Folders.setAge(root, order.time());
+    Directories.setAge(root, order.time());
     return new Root(Program.GLUSTERFS, root, jars, libraries);
   }
 
@@ -79,11 +79,11 @@ final class GlusterfsImage {
       throw new Unbuildable(
           "The image of the GlusterFS driver needs %s: install util-linux".formatted(program));
     }
-    Folders.copy(program, Layout.in(root, NSENTER));
+    Directories.copy(program, Layout.in(root, NSENTER));
     Set<String> copied = new TreeSet<>();
     for (String library : machine.neededBy(program, root)) {
       if (!Path.of(library).getFileName().toString().matches("(libc|ld-linux.*)\\.so\\.\\d+")) {
-        Folders.copy(machine.file(library), Layout.in(root, library));
+        Directories.copy(machine.file(library), Layout.in(root, library));
         copied.add(library);
       }
     }

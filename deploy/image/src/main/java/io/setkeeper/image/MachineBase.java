@@ -37,7 +37,7 @@ final class MachineBase {
   static Set<String> layOut(Machine machine, Path root) throws IOException {
     Set<String> libraries = libraries(machine, root);
     for (String library : libraries) {
-      Folders.copy(machine.file(library), Layout.in(root, library));
+      Directories.copy(machine.file(library), Layout.in(root, library));
     }
     addSystemFiles(machine, root);
     return libraries;
@@ -46,17 +46,17 @@ final class MachineBase {
   /** Adds everything but the libraries: their licence, the files in /etc, and the mount points. */
   static void addSystemFiles(Machine machine, Path root) throws IOException {
     if (Files.exists(machine.file(COPYRIGHT))) {
-      Folders.copy(machine.file(COPYRIGHT), Layout.in(root, COPYRIGHT));
+      Directories.copy(machine.file(COPYRIGHT), Layout.in(root, COPYRIGHT));
     }
     Path etc = root.resolve("etc");
-    Folders.write(
+    Directories.write(
         etc.resolve("passwd"),
         """
         root:x:0:0:root:/:/sbin/nologin
         nonroot:x:65532:65532:nonroot:/:/sbin/nologin
         """);
-    Folders.write(etc.resolve("group"), "root:x:0:\nnonroot:x:65532:\n");
-    Folders.write(etc.resolve("nsswitch.conf"), "hosts: files dns\n");
+    Directories.write(etc.resolve("group"), "root:x:0:\nnonroot:x:65532:\n");
+    Directories.write(etc.resolve("nsswitch.conf"), "hosts: files dns\n");
     for (String folder : List.of("dev", "proc", "sys", "tmp")) {
       Files.createDirectories(root.resolve(folder));
     }
@@ -65,7 +65,7 @@ final class MachineBase {
   /** Returns a machine's libraries that the programs in a root need. */
   static Set<String> libraries(Machine machine, Path root) throws IOException {
     Set<String> libraries = new TreeSet<>();
-    for (Path file : Folders.everything(root)) {
+    for (Path file : Directories.everything(root)) {
       if (Files.isRegularFile(file) && isElf(file)) {
         libraries.addAll(machine.neededBy(file, root));
       }

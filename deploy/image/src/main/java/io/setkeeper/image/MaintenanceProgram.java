@@ -31,7 +31,7 @@ final class MaintenanceProgram {
             "-XX:+ExitOnOutOfMemoryError",
             "-jar",
             Layout.LIB + "/" + jar));
-    Folders.write(Layout.in(root, ARGUMENTS), String.join("\n", arguments) + "\n");
+    Directories.write(Layout.in(root, ARGUMENTS), String.join("\n", arguments) + "\n");
     return Jars.of(order.work().resolve("jars"), jar);
   }
 }

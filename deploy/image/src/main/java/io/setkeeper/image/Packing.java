@@ -186,7 +186,7 @@ final class Packing {
     /** Returns the layers of a root file system, without the empty ones. */
     static List<FileEntriesLayer> of(Path root, Instant time) throws IOException {
       Map<Layers, List<Path>> files = new TreeMap<>();
-      for (Path path : Folders.everything(root)) {
+      for (Path path : Directories.everything(root)) {
         if (!path.equals(root)) {
           files.computeIfAbsent(of(inImage(root, path)), _ -> new ArrayList<>()).add(path);
         }

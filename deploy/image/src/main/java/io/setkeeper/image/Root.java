@@ -30,7 +30,7 @@ record Root(Program program, Path folder, List<String> jars, Set<String> librari
     }
     JavaRuntime.link(order.machine(), program.modules(), Layout.in(root, Layout.JAVA));
     List<String> flags = Flags.of(order, program);
-    Folders.write(Layout.in(root, Layout.FLAGS), String.join("\n", flags) + "\n");
+    Directories.write(Layout.in(root, Layout.FLAGS), String.join("\n", flags) + "\n");
     addProgram(order, jars, root);
     if (program == Program.STANDIN) {
       MongodLauncher.layOut(root, jars.getFirst(), flags, order.work().resolve("launcher"));
@@ -41,7 +41,7 @@ record Root(Program program, Path folder, List<String> jars, Set<String> librari
         order.base().isPresent() ? Set.of() : MachineBase.layOut(order.machine(), root);
     // This must happen before the training, because a cache identifies each jar by its modification
     // time.
-    Folders.setAge(root, order.time());
+    Directories.setAge(root, order.time());
     return new Root(program, root, jars, libraries);
   }
 
@@ -73,7 +73,7 @@ record Root(Program program, Path folder, List<String> jars, Set<String> librari
   static void addBash(Order order, Path root) throws IOException {
     Path bash = order.machine().file("/bin/bash");
     if (order.base().isEmpty() && Files.isRegularFile(bash)) {
-      Folders.copy(bash, Layout.in(root, Layout.MONGOD + "/bin/bash"));
+      Directories.copy(bash, Layout.in(root, Layout.MONGOD + "/bin/bash"));
     }
   }
 
@@ -81,9 +81,9 @@ record Root(Program program, Path folder, List<String> jars, Set<String> librari
   static void addProgram(Order order, List<String> jars, Path root) throws IOException {
     Path from = order.work().resolve("jars");
     for (String jar : jars) {
-      Folders.copy(from.resolve(jar), Layout.in(root, Layout.LIB).resolve(jar));
+      Directories.copy(from.resolve(jar), Layout.in(root, Layout.LIB).resolve(jar));
     }
-    Folders.copy(order.licence(), Layout.in(root, Layout.HOME + "/LICENSE"));
+    Directories.copy(order.licence(), Layout.in(root, Layout.HOME + "/LICENSE"));
   }
 
   /**
@@ -117,9 +117,9 @@ record Root(Program program, Path folder, List<String> jars, Set<String> librari
       Path made = scratch.resolve("mongod");
       Path folder = Layout.in(root, Layout.MONGOD);
       for (String file : List.of("bin/mongod", "lib/libapplauncher.so")) {
-        Folders.copy(made.resolve(file), folder.resolve(file));
+        Directories.copy(made.resolve(file), folder.resolve(file));
       }
-      Folders.write(folder.resolve("lib/app/mongod.cfg"), settings(jar, flags));
+      Directories.write(folder.resolve("lib/app/mongod.cfg"), settings(jar, flags));
       FileTree.delete(scratch);
     }
 

@@ -52,7 +52,7 @@ class ForeignMachineTest {
   @EnabledOnOs(OS.LINUX)
   void aRuntimeGetsItsLibrariesAndNamesTheirLoader() throws IOException {
     Path java = Layout.in(folder, Layout.JAVA + "/bin/java");
-    Folders.copy(PROGRAM, java);
+    Directories.copy(PROGRAM, java);
     List<String> needed = ElfFile.read(java).libraries();
 
     var _ = BundledLibraries.add(OWN, OWN.neededBy(PROGRAM, folder), folder);
@@ -67,8 +67,8 @@ class ForeignMachineTest {
   @EnabledOnOs(OS.LINUX)
   void theLibrariesInTheRuntimeServeOnlyItsOwnPrograms() throws IOException {
     Path java = Layout.in(folder, Layout.JAVA + "/bin/java");
-    Folders.copy(PROGRAM, java);
-    Folders.write(Layout.in(folder, Layout.JAVA + "/lib/libc.so.6"), "");
+    Directories.copy(PROGRAM, java);
+    Directories.write(Layout.in(folder, Layout.JAVA + "/lib/libc.so.6"), "");
     Machine machine = machine(Path.of("/"), OWN.architecture());
 
     assertThat(names(machine.neededBy(java, folder))).doesNotContain(Path.of("libc.so.6"));
@@ -87,8 +87,8 @@ class ForeignMachineTest {
   void aMacTakesTheFilesForBothArchitecturesFromDirectories() throws IOException {
     for (String architecture : List.of("x86_64", "aarch64")) {
       Path jdk = folder.resolve(architecture).resolve("opt/jdk");
-      Folders.write(jdk.resolve("release"), "OS_ARCH=" + architecture);
-      Folders.write(jdk.resolve("jmods/java.base.jmod"), "");
+      Directories.write(jdk.resolve("release"), "OS_ARCH=" + architecture);
+      Directories.write(jdk.resolve("jmods/java.base.jmod"), "");
     }
     Arguments given =
         Arguments.of(
@@ -108,7 +108,7 @@ class ForeignMachineTest {
   void anotherPlatformNeedsAJdkWithItsJmods() throws IOException {
     String both = "platforms=linux/%s,linux/%s".formatted(OWN.architecture(), OTHER);
     Arguments given = Arguments.of("image", both, "foreign=" + folder);
-    Folders.write(
+    Directories.write(
         folder.resolve("opt/jdk/release"),
         "OS_ARCH=\"%s\"\n".formatted(OTHER.equals("arm64") ? "aarch64" : "x86_64"));
 
@@ -116,7 +116,7 @@ class ForeignMachineTest {
         .hasMessageContaining("no JDK or C library for linux/" + OTHER);
     assertThatThrownBy(() -> Machines.of(given, "Linux"))
         .hasMessageContaining("opt/jdk has no jmods");
-    Folders.write(folder.resolve("opt/jdk/jmods/java.base.jmod"), "");
+    Directories.write(folder.resolve("opt/jdk/jmods/java.base.jmod"), "");
     assertThat(Machines.of(given, "Linux"))
         .extracting(Machine::architecture)
         .containsExactly(OWN.architecture(), OTHER);

@@ -131,10 +131,11 @@ class PackingTest {
 
   private Path root(String work, String cache) throws IOException {
     Path root = folder.resolve(work).resolve("root");
-    Folders.write(root.resolve("etc/passwd"), "nonroot:x:65532:65532:nonroot:/:/sbin/nologin\n");
-    Folders.write(Layout.in(root, Layout.JAVA + "/lib/modules"), "modules");
-    Folders.write(Layout.in(root, Layout.FLAGS), "-Xmx20m\n");
-    Folders.write(Layout.in(root, Layout.CACHE), cache);
+    Directories.write(
+        root.resolve("etc/passwd"), "nonroot:x:65532:65532:nonroot:/:/sbin/nologin\n");
+    Directories.write(Layout.in(root, Layout.JAVA + "/lib/modules"), "modules");
+    Directories.write(Layout.in(root, Layout.FLAGS), "-Xmx20m\n");
+    Directories.write(Layout.in(root, Layout.CACHE), cache);
     return root;
   }
 }

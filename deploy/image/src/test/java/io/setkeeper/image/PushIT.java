@@ -165,7 +165,8 @@ class PushIT {
 
   private static Packing.Packed pack(Order order, Program program) throws IOException {
     Path root = order.root(program);
-    Folders.write(Layout.in(root, Layout.JAVA + "/lib/modules"), order.machine().architecture());
+    Directories.write(
+        Layout.in(root, Layout.JAVA + "/lib/modules"), order.machine().architecture());
     return Packing.pack(order, new Root(program, root, List.of("a.jar"), Set.of()));
   }
 }

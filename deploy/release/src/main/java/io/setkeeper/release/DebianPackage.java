@@ -1,6 +1,6 @@
 package io.setkeeper.release;
 
-import io.setkeeper.image.Folders;
+import io.setkeeper.image.Directories;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -76,7 +76,7 @@ final class DebianPackage {
 
   private static long size(Path release) throws IOException {
     long bytes = 0;
-    for (Path path : Folders.everything(release)) {
+    for (Path path : Directories.everything(release)) {
       bytes += Files.isRegularFile(path) ? Files.size(path) : 0;
     }
     return bytes / KIB;

@@ -1,6 +1,6 @@
 package io.setkeeper.release;
 
-import io.setkeeper.image.Folders;
+import io.setkeeper.image.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +23,7 @@ record ImageNames(String registry, String version) {
   /** Writes the names into an unpacked release. */
   void writeTo(Path release) throws IOException {
     Files.writeString(release.resolve("registry"), registry + "\n");
-    for (Path file : Folders.everything(release.resolve("deploy"))) {
+    for (Path file : Directories.everything(release.resolve("deploy"))) {
       if (Files.isRegularFile(file)) {
         Files.writeString(file, renamed(Files.readString(file)));
       }

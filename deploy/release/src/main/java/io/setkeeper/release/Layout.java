@@ -1,7 +1,7 @@
 package io.setkeeper.release;
 
 import io.setkeeper.image.Commands;
-import io.setkeeper.image.Folders;
+import io.setkeeper.image.Directories;
 import io.setkeeper.image.ForeignJdk;
 import io.setkeeper.image.JavaRuntime;
 import io.setkeeper.image.Unbuildable;
@@ -51,18 +51,18 @@ record Layout(Order order, Path root) {
       new ImageNames(order.registry().get(), order.version()).writeTo(root);
     }
     Path command = root.resolve("bin/setkeeper");
-    Folders.copy(order.checkout().resolve("setkeeper"), command);
+    Directories.copy(order.checkout().resolve("setkeeper"), command);
     Files.createSymbolicLink(command.resolveSibling("kubectl-setkeeper"), Path.of("setkeeper"));
-    Folders.setAge(root, order.time());
-    Folders.write(root.resolve("completion/setkeeper.bash"), completion("bash"));
-    Folders.write(root.resolve("completion/_setkeeper"), completion("zsh"));
-    Folders.setAge(root, order.time());
+    Directories.setAge(root, order.time());
+    Directories.write(root.resolve("completion/setkeeper.bash"), completion("bash"));
+    Directories.write(root.resolve("completion/_setkeeper"), completion("zsh"));
+    Directories.setAge(root, order.time());
   }
 
   private void copy(Path from, String part) throws IOException {
-    for (Path path : Folders.everything(from.resolve(part))) {
+    for (Path path : Directories.everything(from.resolve(part))) {
       if (Files.isRegularFile(path)) {
-        Folders.copy(path, root.resolve(from.relativize(path).toString()));
+        Directories.copy(path, root.resolve(from.relativize(path).toString()));
       }
     }
   }
@@ -83,7 +83,7 @@ record Layout(Order order, Path root) {
     Path java = root.resolve("java");
     FileTree.delete(java);
     JavaRuntime.linkOwn(modules, java);
-    Folders.setAge(java, order.time());
+    Directories.setAge(java, order.time());
     if (order.aot()) {
       train(java);
     }
@@ -98,7 +98,7 @@ record Layout(Order order, Path root) {
     for (String left : List.of("built", "training.log", "training")) {
       FileTree.delete(root.resolve(left));
     }
-    Folders.setAge(root, order.time());
+    Directories.setAge(root, order.time());
   }
 
   /** The JDK modules that the jars need. */

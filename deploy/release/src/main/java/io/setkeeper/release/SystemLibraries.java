@@ -1,6 +1,6 @@
 package io.setkeeper.release;
 
-import io.setkeeper.image.Folders;
+import io.setkeeper.image.Directories;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -30,7 +30,7 @@ final class SystemLibraries {
   static String of(Path runtime) throws IOException {
     int glibc = OLDEST_GLIBC;
     Set<String> needed = new TreeSet<>();
-    for (Path file : Folders.everything(runtime)) {
+    for (Path file : Directories.everything(runtime)) {
       if (file.toString().endsWith(".so") || file.endsWith("bin/java")) {
         String bytes = Files.readString(file, StandardCharsets.ISO_8859_1);
         Matcher version = GLIBC.matcher(bytes);

@@ -1,6 +1,6 @@
 package io.setkeeper.release;
 
-import io.setkeeper.image.Folders;
+import io.setkeeper.image.Directories;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -46,7 +46,7 @@ final class Tar implements AutoCloseable {
    * they lead to.
    */
   void addAll(Path folder, String at) throws IOException {
-    for (Path path : Folders.everything(folder)) {
+    for (Path path : Directories.everything(folder)) {
       String name = folder.equals(path) ? at : at + "/" + folder.relativize(path);
       if (Files.isDirectory(path)) {
         folder(name);

@@ -2,7 +2,7 @@ package io.setkeeper.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.setkeeper.image.Folders;
+import io.setkeeper.image.Directories;
 import io.setkeeper.testkit.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,7 +17,7 @@ class ImageNamesTest {
       throws IOException {
     for (String part : Layout.FROM_CHECKOUT) {
       for (Path file : files(Checkout.ROOT.resolve(part))) {
-        Folders.copy(file, release.resolve(Checkout.ROOT.relativize(file)));
+        Directories.copy(file, release.resolve(Checkout.ROOT.relativize(file)));
       }
     }
 
@@ -40,6 +40,6 @@ class ImageNamesTest {
   }
 
   private static List<Path> files(Path directory) throws IOException {
-    return Folders.everything(directory).stream().filter(Files::isRegularFile).toList();
+    return Directories.everything(directory).stream().filter(Files::isRegularFile).toList();
   }
 }

@@ -63,7 +63,7 @@ final class AccessReporter implements ControlLoop.Listener, ClusterPass.Listener
                     .ifPresent(kind -> failures.put(new Failure(pod, kind), why));
               }
             });
-    // LoginReporter reports this one.
+    // AuthFailureReporter reports this one.
     failures.remove(new Failure(step.snapshot().self(), AccessFailure.Kind.AUTHENTICATION));
     see(failures);
   }

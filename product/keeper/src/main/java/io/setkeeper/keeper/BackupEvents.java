@@ -4,8 +4,8 @@ import io.setkeeper.core.backup.FinalArchiveResult;
 import io.setkeeper.core.loop.Reconciliation;
 import io.setkeeper.keeper.loop.ControlLoop;
 import io.setkeeper.mongodb.backup.BackupReport;
-import io.setkeeper.mongodb.backup.CopyProgress;
-import io.setkeeper.mongodb.backup.ProofResult;
+import io.setkeeper.mongodb.backup.BaseBackupProgress;
+import io.setkeeper.mongodb.backup.RestoreTestResult;
 import io.setkeeper.mongodb.backup.Window;
 import java.time.Duration;
 import java.time.Instant;
@@ -107,7 +107,7 @@ final class BackupEvents implements ControlLoop.Listener {
   }
 
   private void reportProof(BackupReport old, BackupReport report) {
-    Optional<Instant> known = old.proof().map(ProofResult::ended);
+    Optional<Instant> known = old.proof().map(RestoreTestResult::ended);
     report
         .proof()
         .filter(
@@ -149,7 +149,8 @@ final class BackupEvents implements ControlLoop.Listener {
 
   /** A long lock is no fault, but those whom it holds up should find the reason. */
   private void reportLock(BackupReport report, Instant now) {
-    Optional<CopyProgress.Lock> held = report.progress().lock().filter(lock -> lock.holds(now));
+    Optional<BaseBackupProgress.Lock> held =
+        report.progress().lock().filter(lock -> lock.holds(now));
     held.filter(lock -> now.isAfter(lock.from().plus(LONG_LOCK)) && lock.from().isAfter(lockSaid))
         .ifPresent(
             lock -> {
@@ -174,13 +175,13 @@ final class BackupEvents implements ControlLoop.Listener {
   private Optional<String> unproved(BackupReport report, Instant now) {
     return report
         .proof()
-        .map(ProofResult::ended)
+        .map(RestoreTestResult::ended)
         .or(() -> begun)
         .filter(last -> now.isAfter(last.plus(PROOF_MISSING)))
         .map("The backups have not been restore-tested since %s"::formatted);
   }
 
-  private static Optional<String> failure(ProofResult proof) {
+  private static Optional<String> failure(RestoreTestResult proof) {
     return proof.fault().isEmpty()
         ? Optional.empty()
         : Optional.of(

@@ -38,7 +38,7 @@ import io.setkeeper.kubernetes.SetScope;
 import io.setkeeper.kubernetes.StateWriter;
 import io.setkeeper.kubernetes.history.RollbackAnnotation;
 import io.setkeeper.mongodb.Mongods;
-import io.setkeeper.mongodb.backup.CopyOrder;
+import io.setkeeper.mongodb.backup.BackupRequest;
 import io.setkeeper.mongodb.connection.Timeouts;
 import io.setkeeper.mongodb.settings.UnusableSettings;
 import java.time.Duration;
@@ -108,7 +108,7 @@ record ControllerWiring(
       meters.commitAge(stalls::commitAge);
       shutdown.onHalt(stalls.start(shutdown::checkpoint)::interrupt);
       arbiterRule.learn(() -> mongods.isArbiter(settings.ownMongod()));
-      copyOrder.readWith(() -> cluster.annotation(CopyOrder.ANNOTATION));
+      copyOrder.readWith(() -> cluster.annotation(BackupRequest.ANNOTATION));
       Events events = new Events(client, scope.namespace(), settings.pod(), clock);
       EventRecorder setEvents = setEvents(events);
       finalArchive.reportTo(result -> setEvents.record(BackupEvents.atShutdown(result)));
@@ -270,8 +270,8 @@ record ControllerWiring(
         .isPresent();
   }
 
-  private LoginReporter loginReporter(Mongods mongods, SidecarMetrics meters) {
-    return new LoginReporter(
+  private AuthFailureReporter loginReporter(Mongods mongods, SidecarMetrics meters) {
+    return new AuthFailureReporter(
         () -> {
           Optional<String> refusal = mongods.loginRefusal(settings.ownMongod());
           meters.loginRefused(refusal.isPresent());

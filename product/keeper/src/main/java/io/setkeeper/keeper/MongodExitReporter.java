@@ -1,7 +1,7 @@
 package io.setkeeper.keeper;
 
 import io.setkeeper.kubernetes.exit.ExitReason;
-import io.setkeeper.kubernetes.exit.MongodEnd;
+import io.setkeeper.kubernetes.exit.MongodTermination;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -39,10 +39,11 @@ final class MongodExitReporter {
    *
    * @param end empty if there was none
    */
-  void see(Optional<MongodEnd> end) {
-    Optional<String> id = end.map(MongodEnd::id);
+  void see(Optional<MongodTermination> end) {
+    Optional<String> id = end.map(MongodTermination::id);
     boolean isNew =
-        !id.equals(lastSeen) && !(isFirst && end.filter(MongodEnd::isRestarted).isPresent());
+        !id.equals(lastSeen)
+            && !(isFirst && end.filter(MongodTermination::isRestarted).isPresent());
     lastSeen = id;
     isFirst = false;
     if (isNew) {
@@ -50,7 +51,7 @@ final class MongodExitReporter {
     }
   }
 
-  private void report(MongodEnd end) {
+  private void report(MongodTermination end) {
     ExitReason why = end.why();
     // After an abort, the pod's status has only the end of a stack trace.
     String hint =

@@ -3,8 +3,8 @@ package io.setkeeper.keeper;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.mongodb.backup.BackupReport;
-import io.setkeeper.mongodb.backup.CopyProgress;
-import io.setkeeper.mongodb.backup.ProofResult;
+import io.setkeeper.mongodb.backup.BaseBackupProgress;
+import io.setkeeper.mongodb.backup.RestoreTestResult;
 import io.setkeeper.mongodb.backup.Window;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,7 +21,7 @@ class BackupEventsTest {
   private final BackupEvents events = new BackupEvents(() -> latest, written::add, () -> now);
 
   /** Reports backups that are up to date. */
-  private void report(Optional<ProofResult> proof) {
+  private void report(Optional<RestoreTestResult> proof) {
     latest =
         Optional.of(
             new BackupReport(
@@ -42,14 +42,14 @@ class BackupEventsTest {
     return written.stream().map(EventRecorder.Note::rule).toList();
   }
 
-  private static Optional<ProofResult> proof(String fault) {
-    return Optional.of(new ProofResult(BEGIN, Duration.ofSeconds(42), fault));
+  private static Optional<RestoreTestResult> proof(String fault) {
+    return Optional.of(new RestoreTestResult(BEGIN, Duration.ofSeconds(42), fault));
   }
 
   private void lock(String builds) {
     report(Optional.empty());
-    CopyProgress.Lock lock = new CopyProgress.Lock("mongo-2", BEGIN, now, true, builds);
-    latest = latest.map(it -> it.with(CopyProgress.NONE.with(lock)));
+    BaseBackupProgress.Lock lock = new BaseBackupProgress.Lock("mongo-2", BEGIN, now, true, builds);
+    latest = latest.map(it -> it.with(BaseBackupProgress.NONE.with(lock)));
   }
 
   @Test
@@ -81,7 +81,7 @@ class BackupEventsTest {
                 List.of(),
                 "no class",
                 Optional.empty(),
-                CopyProgress.NONE));
+                BaseBackupProgress.NONE));
 
     check(Duration.ZERO);
     check(Duration.ofMinutes(1));
@@ -96,7 +96,7 @@ class BackupEventsTest {
     report(proof(""));
     report(proof(""));
 
-    report(Optional.of(new ProofResult(BEGIN.plusSeconds(60), Duration.ofSeconds(7), "")));
+    report(Optional.of(new RestoreTestResult(BEGIN.plusSeconds(60), Duration.ofSeconds(7), "")));
 
     assertThat(rules()).containsExactly("backup-proved", "backup-proved");
     assertThat(written.getLast()).asString().contains("since 2026-12-17T12:00:00Z", "7 s");

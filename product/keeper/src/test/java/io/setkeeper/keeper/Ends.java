@@ -1,6 +1,6 @@
 package io.setkeeper.keeper;
 
-import io.setkeeper.kubernetes.exit.MongodEnd;
+import io.setkeeper.kubernetes.exit.MongodTermination;
 import io.setkeeper.manifests.json.Json;
 
 /** Test data: failures of a mongod. */
@@ -8,17 +8,17 @@ public final class Ends {
   private Ends() {}
 
   /** A mongod that a full volume has ended, and that waits for its restart. */
-  public static MongodEnd fullVolume(String id) {
+  public static MongodTermination fullVolume(String id) {
     return of(id, "{\"waiting\": {\"reason\": \"CrashLoopBackOff\"}}");
   }
 
   /** The same, but the container runs again. */
-  public static MongodEnd restarted(String id) {
+  public static MongodTermination restarted(String id) {
     return of(id, "{\"running\": {}}");
   }
 
-  private static MongodEnd of(String id, String state) {
-    return MongodEnd.of(
+  private static MongodTermination of(String id, String state) {
+    return MongodTermination.of(
             Json.parse(
                 """
                 {"spec": {"containers": [{"name": "mongo", "command": ["mongod", "--replSet", "rs0"]}]},

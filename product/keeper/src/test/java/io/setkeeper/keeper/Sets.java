@@ -14,10 +14,10 @@ import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.core.state.PeerView;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Placement;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.ReplicaSetConfig;
-import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.SidecarMemory;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
@@ -102,7 +102,7 @@ public final class Sets {
   public static Snapshot snapshot(
       StatefulSetView set, List<Pod> pods, Map<String, Mongod> mongods) {
     return new Snapshot(
-        "mongo-0", set, pods, List.of(), new SetRecord.None(), new LeaseView.Free(), mongods);
+        "mongo-0", set, pods, List.of(), new PersistedState.None(), new LeaseView.Free(), mongods);
   }
 
   /** The same snapshot after a scale-down that removes mongo-0. */

@@ -7,7 +7,7 @@ import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
-import io.setkeeper.core.state.SetRecord;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import java.io.IOException;
@@ -26,7 +26,7 @@ class SourceClientRequestsTest {
     Snapshot snapshot =
         Sets.snapshot(Sets.pods(), own.with(own.config().plus(List.of(member))))
             .recorded(
-                new SetRecord.Initiated("1", "id", 9)
+                new PersistedState.Initiated("1", "id", 9)
                     .with(new Join(phase, List.of(), List.of(), Set.of())));
     return new SourceClientRequests(() -> Optional.of(snapshot), MongodAccess.OPEN)
         .receive("127.0.0.1:" + asked.getLocalPort())

@@ -5,14 +5,14 @@ import io.setkeeper.core.stall.StallTimeout;
 import io.setkeeper.core.state.AddressPattern;
 import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.core.state.Annotations;
-import io.setkeeper.core.state.CompatibilityOrder;
+import io.setkeeper.core.state.CompatibilityRequest;
 import io.setkeeper.core.state.Durations;
 import io.setkeeper.core.state.ExternalAccess;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.MemberSpec;
 import io.setkeeper.core.state.MongoVersion;
-import io.setkeeper.core.state.RecoveryOrder;
+import io.setkeeper.core.state.RecoveryRequest;
 import io.setkeeper.core.users.UserAnnotations;
 import io.setkeeper.manifests.model.RoutableNames;
 import io.setkeeper.manifests.model.StatefulSetObject;
@@ -78,10 +78,10 @@ public final class AnnotationReader {
     boolean paused = paused();
     OptionalInt size = size();
     Map<Integer, MemberSpec> members = members();
-    Optional<RecoveryOrder> recoverFrom = recoverFrom();
+    Optional<RecoveryRequest> recoverFrom = recoverFrom();
     Optional<String> startAfresh = startAfresh();
     Set<HostPort> removals = Set.copyOf(hosts(Annotations.REMOVE_MEMBERS));
-    CompatibilityOrder compatibility = compatibility();
+    CompatibilityRequest compatibility = compatibility();
     Optional<Duration> electionTimeout = electionTimeout();
     Optional<ExternalAccess> external = external();
     Join.Request join = join();
@@ -167,9 +167,9 @@ public final class AnnotationReader {
     return ordinal;
   }
 
-  private Optional<RecoveryOrder> recoverFrom() {
+  private Optional<RecoveryRequest> recoverFrom() {
     try {
-      return text(Annotations.RECOVER_FROM).map(RecoveryOrder::parse);
+      return text(Annotations.RECOVER_FROM).map(RecoveryRequest::parse);
     } catch (IllegalArgumentException e) {
       fault(Annotations.RECOVER_FROM, String.valueOf(e.getMessage()));
       return Optional.empty();
@@ -252,15 +252,15 @@ public final class AnnotationReader {
     return hosts;
   }
 
-  private CompatibilityOrder compatibility() {
+  private CompatibilityRequest compatibility() {
     Optional<String> text = text(Annotations.COMPATIBILITY);
     if (text.isEmpty()) {
-      return new CompatibilityOrder.Unasked();
+      return new CompatibilityRequest.Unasked();
     }
     Matcher after = AFTER.matcher(text.get());
     if (after.matches()) {
       long number = Long.parseLong(after.group(1));
-      return new CompatibilityOrder.After(
+      return new CompatibilityRequest.After(
           switch (after.group(2)) {
             case "m" -> Duration.ofMinutes(number);
             case "h" -> Duration.ofHours(number);
@@ -276,8 +276,8 @@ public final class AnnotationReader {
               .formatted(text.get()));
     }
     return version
-        .<CompatibilityOrder>map(CompatibilityOrder.Exactly::new)
-        .orElseGet(CompatibilityOrder.Unasked::new);
+        .<CompatibilityRequest>map(CompatibilityRequest.Exactly::new)
+        .orElseGet(CompatibilityRequest.Unasked::new);
   }
 
   private Optional<Duration> electionTimeout() {

@@ -3,8 +3,8 @@ package io.setkeeper.kubernetes;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.setkeeper.core.sharding.ClusterAnnotations;
 import io.setkeeper.core.sharding.ClusterLayout;
-import io.setkeeper.core.sharding.ClusterOrders;
 import io.setkeeper.core.sharding.ClusterPart;
+import io.setkeeper.core.sharding.ClusterRequests;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.StatefulSetView;
@@ -104,7 +104,7 @@ public final class ClusterLayouts {
             set,
             Json.uid(object.tree()),
             Json.text(object.tree(), "metadata", "resourceVersion"),
-            ClusterOrders.of(Fields.strings(object.tree(), "metadata", "annotations")),
+            ClusterRequests.of(Fields.strings(object.tree(), "metadata", "annotations")),
             IntStream.range(0, set.size())
                 .mapToObj(i -> scope.host(set.name() + "-" + (set.firstOrdinal() + i)))
                 .toList(),

@@ -1,9 +1,9 @@
 package io.setkeeper.kubernetes;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.setkeeper.core.state.Claim;
 import io.setkeeper.core.state.LeaseView;
-import io.setkeeper.core.state.SetRecord;
+import io.setkeeper.core.state.PersistedState;
+import io.setkeeper.core.state.Pvc;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
@@ -72,21 +72,21 @@ public final class ClusterReader {
   }
 
   /** Only an initiation needs the claims. If they can't be listed, everything else still works. */
-  private List<Claim> claims(StatefulSetObject statefulSet) {
+  private List<Pvc> claims(StatefulSetObject statefulSet) {
     try {
       return StateMapper.claims(api.list(Selection.claims(statefulSet)), statefulSet);
     } catch (ApiFailure e) {
-      return List.of(Claim.unlisted(e.words()));
+      return List.of(Pvc.unlisted(e.words()));
     }
   }
 
-  private SetRecord record() {
+  private PersistedState record() {
     try {
       return api.get(Kind.CONFIG_MAP, scope.recordName())
-          .map(Records::read)
-          .orElseGet(SetRecord.None::new);
+          .map(StateConfigMaps::read)
+          .orElseGet(PersistedState.None::new);
     } catch (ApiFailure e) {
-      return new SetRecord.Unknown(e.words());
+      return new PersistedState.Unknown(e.words());
     }
   }
 
@@ -104,7 +104,7 @@ public final class ClusterReader {
         List.of(),
         Map.of(),
         List.of(),
-        new SetRecord.Unknown(why),
+        new PersistedState.Unknown(why),
         new LeaseView.Unknown(why),
         Map.of());
   }

@@ -1,12 +1,12 @@
 package io.setkeeper.kubernetes;
 
 import io.setkeeper.core.state.AddressPattern;
-import io.setkeeper.core.state.Claim;
 import io.setkeeper.core.state.LeaseView;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Pod;
-import io.setkeeper.core.state.SetRecord;
+import io.setkeeper.core.state.Pvc;
 import io.setkeeper.core.state.StatefulSetView;
-import io.setkeeper.kubernetes.exit.MongodEnd;
+import io.setkeeper.kubernetes.exit.MongodTermination;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,15 +17,15 @@ import java.util.Optional;
  * @param statefulSet unknown if the StatefulSet or the pods can't be read, because then nothing is
  *     certain
  * @param ends the failures of the pods' mongods, by pod name
- * @param claims a {@link Claim#unlisted} if they can't be listed
+ * @param claims a {@link Pvc#unlisted} if they can't be listed
  * @param users the sidecars' reports by pod name. A cache leaves them out: only commands read them
  */
 public record ClusterView(
     StatefulSetView statefulSet,
     List<Pod> pods,
-    Map<String, MongodEnd> ends,
-    List<Claim> claims,
-    SetRecord record,
+    Map<String, MongodTermination> ends,
+    List<Pvc> claims,
+    PersistedState record,
     LeaseView lease,
     Map<String, UserReport> users) {
 

@@ -1,7 +1,7 @@
 package io.setkeeper.kubernetes;
 
 import io.setkeeper.core.state.MongodContainer;
-import io.setkeeper.kubernetes.exit.MongodEnd;
+import io.setkeeper.kubernetes.exit.MongodTermination;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.PodObject;
@@ -73,9 +73,9 @@ final class Containers {
   }
 
   /** The last failure of each pod's mongod, by pod name. Most pods have none. */
-  static Map<String, MongodEnd> ends(List<ObjectNode> pods) {
-    Map<String, MongodEnd> ends = new HashMap<>();
-    pods.forEach(pod -> MongodEnd.of(pod).ifPresent(end -> ends.put(Json.name(pod), end)));
+  static Map<String, MongodTermination> ends(List<ObjectNode> pods) {
+    Map<String, MongodTermination> ends = new HashMap<>();
+    pods.forEach(pod -> MongodTermination.of(pod).ifPresent(end -> ends.put(Json.name(pod), end)));
     return ends;
   }
 

@@ -2,14 +2,14 @@ package io.setkeeper.kubernetes;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.setkeeper.core.loop.LeaseAge;
-import io.setkeeper.core.loop.RecordCache;
+import io.setkeeper.core.loop.PersistedStateCache;
 import io.setkeeper.core.loop.StatefulSetCache;
-import io.setkeeper.core.state.Claim;
 import io.setkeeper.core.state.LeaseView;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Pod;
-import io.setkeeper.core.state.SetRecord;
+import io.setkeeper.core.state.Pvc;
 import io.setkeeper.core.state.StatefulSetView;
-import io.setkeeper.kubernetes.exit.MongodEnd;
+import io.setkeeper.kubernetes.exit.MongodTermination;
 import io.setkeeper.kubernetes.history.WatchedObjects;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
@@ -37,15 +37,16 @@ public final class InformerCache implements AutoCloseable {
   private final Informer configMap;
   private final MappedObjects<StatefulSetView> mappedStatefulSet;
   private final MappedObjects<Pods> mappedPods;
-  private final MappedObjects<SetRecord> mappedRecord;
-  private volatile List<Claim> claims = List.of();
+  private final MappedObjects<PersistedState> mappedRecord;
+  private volatile List<Pvc> claims = List.of();
   private volatile LeaseView lease = new LeaseView.Free();
   private volatile LeaseAge leaseAge = LeaseAge.UNREAD;
-  private volatile RecordCache record = RecordCache.EMPTY;
+  private volatile PersistedStateCache record = PersistedStateCache.EMPTY;
   private final StatefulSetCache statefulSetCache = new StatefulSetCache();
 
   /** The pods, their mongods' last failures, and the names of the pods that make backups. */
-  private record Pods(List<Pod> all, Map<String, MongodEnd> ends, List<String> withBackup) {}
+  private record Pods(
+      List<Pod> all, Map<String, MongodTermination> ends, List<String> withBackup) {}
 
   /**
    * Opens the watches. Their objects arrive later.
@@ -92,7 +93,10 @@ public final class InformerCache implements AutoCloseable {
         new MappedObjects<>(
             configMap::objects,
             objects ->
-                objects.stream().findFirst().map(Records::read).orElseGet(SetRecord.None::new));
+                objects.stream()
+                    .findFirst()
+                    .map(StateConfigMaps::read)
+                    .orElseGet(PersistedState.None::new));
     watches().forEach(Informer::start);
   }
 
@@ -130,7 +134,7 @@ public final class InformerCache implements AutoCloseable {
   }
 
   /** The last failure of a pod's mongod, as the watch shows it. */
-  public Optional<MongodEnd> mongodEnd(String pod) {
+  public Optional<MongodTermination> mongodEnd(String pod) {
     return Optional.ofNullable(mappedPods.get().ends().get(pod));
   }
 
@@ -165,7 +169,7 @@ public final class InformerCache implements AutoCloseable {
     mappedPods.invalidate(); // this read may have found a zone that was unknown
     claims = view.claims();
     lease = measured(view.lease(), Instant.now());
-    if (!(view.record() instanceof SetRecord.Unknown)) {
+    if (!(view.record() instanceof PersistedState.Unknown)) {
       wrote(view.record()); // the watch may be behind this read, too
     }
     return view.with(lease);
@@ -192,19 +196,19 @@ public final class InformerCache implements AutoCloseable {
   }
 
   /** Stores a record that was just written, or read from the API server. */
-  void wrote(SetRecord written) {
+  void wrote(PersistedState written) {
     record = record.with(watchedRecord(), written);
   }
 
-  private SetRecord record() {
-    SetRecord watched = watchedRecord();
+  private PersistedState record() {
+    PersistedState watched = watchedRecord();
     record = record.after(watched);
     return record.newest(watched);
   }
 
-  private SetRecord watchedRecord() {
+  private PersistedState watchedRecord() {
     if (!configMap.synced()) {
-      return new SetRecord.Unknown(configMap.problem());
+      return new PersistedState.Unknown(configMap.problem());
     }
     return mappedRecord.get();
   }

@@ -1,7 +1,7 @@
 package io.setkeeper.kubernetes;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.setkeeper.kubernetes.exit.MongodEnd;
+import io.setkeeper.kubernetes.exit.MongodTermination;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
@@ -27,7 +27,7 @@ public sealed interface OwnerResolver {
       String statefulSet,
       Optional<String> setName,
       Optional<String> subdomain,
-      Optional<MongodEnd> end)
+      Optional<MongodTermination> end)
       implements OwnerResolver {
     /** The set of a pod whose mongod has not failed. */
     public Known(String statefulSet, Optional<String> setName, Optional<String> subdomain) {
@@ -89,7 +89,7 @@ public sealed interface OwnerResolver {
         owner.get(),
         Containers.setName(object),
         Fields.optional(object.tree(), "spec", "subdomain"),
-        MongodEnd.of(object.tree()));
+        MongodTermination.of(object.tree()));
   }
 
   private static String text(Map<String, String> labels) {

@@ -3,8 +3,8 @@ package io.setkeeper.kubernetes;
 import io.setkeeper.core.plan.UnfinishedPlans;
 import io.setkeeper.core.reconcile.PreStopCheck;
 import io.setkeeper.core.sharding.ClusterRole;
-import io.setkeeper.core.state.Claim;
 import io.setkeeper.core.state.Pod;
+import io.setkeeper.core.state.Pvc;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.core.users.UserAnnotations;
 import io.setkeeper.manifests.json.Fields;
@@ -117,11 +117,11 @@ final class StateMapper {
   }
 
   /** The claims from the StatefulSet's templates: {@code <template>-<statefulset>-<ordinal>}. */
-  static List<Claim> claims(List<ObjectNode> objects, StatefulSetObject statefulSet) {
+  static List<Pvc> claims(List<ObjectNode> objects, StatefulSetObject statefulSet) {
     List<String> prefixes = claimPrefixes(statefulSet);
     return objects.stream()
         .flatMap(object -> prefixes.stream().flatMap(prefix -> claim(object, prefix).stream()))
-        .sorted(Comparator.comparingInt(Claim::ordinal).thenComparing(Claim::name))
+        .sorted(Comparator.comparingInt(Pvc::ordinal).thenComparing(Pvc::name))
         .toList();
   }
 
@@ -132,10 +132,10 @@ final class StateMapper {
         .toList();
   }
 
-  private static Optional<Claim> claim(JsonNode object, String prefix) {
+  private static Optional<Pvc> claim(JsonNode object, String prefix) {
     OptionalInt ordinal = StatefulSetObject.ordinal(Json.name(object), prefix);
     return ordinal.isEmpty()
         ? Optional.empty()
-        : Optional.of(new Claim(Json.name(object), ordinal.getAsInt(), Json.uid(object)));
+        : Optional.of(new Pvc(Json.name(object), ordinal.getAsInt(), Json.uid(object)));
   }
 }

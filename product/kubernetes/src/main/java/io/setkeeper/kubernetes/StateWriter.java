@@ -3,7 +3,7 @@ package io.setkeeper.kubernetes;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.core.state.LeaseView;
-import io.setkeeper.core.state.SetRecord;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.manifests.model.Kind;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -37,24 +37,24 @@ public final class StateWriter {
   }
 
   /**
-   * Writes the record. Creates it if {@code from} is {@link SetRecord.None}, and otherwise replaces
-   * exactly {@code from}.
+   * Writes the record. Creates it if {@code from} is {@link PersistedState.None}, and otherwise
+   * replaces exactly {@code from}.
    */
-  public Outcome record(SetRecord from, SetRecord to) {
-    if (to instanceof SetRecord.Initiated set && set.replicaSetId().isEmpty()) {
+  public Outcome record(PersistedState from, PersistedState to) {
+    if (to instanceof PersistedState.Initiated set && set.replicaSetId().isEmpty()) {
       return new Outcome.Refused(
           "the set's config has no settings.replicaSetId, which the state ConfigMap needs: the set was initiated before MongoDB 3.2, and Setkeeper can't manage it");
     }
     try {
       ObjectNode written =
           switch (from) {
-            case SetRecord.None none ->
-                api.create(Kind.CONFIG_MAP, Records.write(scope, to, Optional.empty()));
-            case SetRecord.Initiating before -> replace(before.resourceVersion(), to);
-            case SetRecord.Initiated before -> replace(before.resourceVersion(), to);
-            case SetRecord.Unknown(String why) -> throw new IllegalArgumentException(why);
+            case PersistedState.None none ->
+                api.create(Kind.CONFIG_MAP, StateConfigMaps.write(scope, to, Optional.empty()));
+            case PersistedState.Initiating before -> replace(before.resourceVersion(), to);
+            case PersistedState.Initiated before -> replace(before.resourceVersion(), to);
+            case PersistedState.Unknown(String why) -> throw new IllegalArgumentException(why);
           };
-      cluster.wrote(Records.read(written));
+      cluster.wrote(StateConfigMaps.read(written));
       return new Outcome.Done();
     } catch (ApiFailure e) {
       return e.outcome();
@@ -62,7 +62,7 @@ public final class StateWriter {
   }
 
   /** Writes the record again, and initiates the set only if that succeeded. */
-  public Outcome initiate(SetRecord.Initiating record, Supplier<Outcome> initiation) {
+  public Outcome initiate(PersistedState.Initiating record, Supplier<Outcome> initiation) {
     return switch (record(record, record)) {
       case Outcome.Done done -> initiation.get();
       case Outcome.Stale stale -> stale;
@@ -71,8 +71,9 @@ public final class StateWriter {
     };
   }
 
-  private ObjectNode replace(String resourceVersion, SetRecord to) throws ApiFailure {
-    return api.replace(Kind.CONFIG_MAP, Records.write(scope, to, Optional.of(resourceVersion)));
+  private ObjectNode replace(String resourceVersion, PersistedState to) throws ApiFailure {
+    return api.replace(
+        Kind.CONFIG_MAP, StateConfigMaps.write(scope, to, Optional.of(resourceVersion)));
   }
 
   /** Takes the Lease or renews it. Stale if another pod holds it. */

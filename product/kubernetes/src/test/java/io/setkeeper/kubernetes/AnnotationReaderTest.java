@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.stall.StallTimeout;
 import io.setkeeper.core.state.AnnotationSpec;
-import io.setkeeper.core.state.CompatibilityOrder;
+import io.setkeeper.core.state.CompatibilityRequest;
 import io.setkeeper.core.state.ConfigVersion;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.MemberSpec;
 import io.setkeeper.core.state.MongoVersion;
-import io.setkeeper.core.state.RecoveryOrder;
+import io.setkeeper.core.state.RecoveryRequest;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -98,9 +98,9 @@ class AnnotationReaderTest {
   @Test
   void theFeatureCompatibilityVersionIsAVersionOrATime() {
     assertThat(compatibility("8.0"))
-        .isEqualTo(new CompatibilityOrder.Exactly(new MongoVersion(8, 0)));
+        .isEqualTo(new CompatibilityRequest.Exactly(new MongoVersion(8, 0)));
     assertThat(compatibility("after 24h"))
-        .isEqualTo(new CompatibilityOrder.After(Duration.ofDays(1)));
+        .isEqualTo(new CompatibilityRequest.After(Duration.ofDays(1)));
     assertThat(AnnotationReader.read(Map.of(COMPATIBILITY, "8")).faults())
         .singleElement()
         .satisfies(fault -> assertThat(fault.why()).contains("'8' is not a version such as 8.0"));
@@ -120,7 +120,7 @@ class AnnotationReaderTest {
     }
   }
 
-  private static CompatibilityOrder compatibility(String text) {
+  private static CompatibilityRequest compatibility(String text) {
     return AnnotationReader.read(Map.of(COMPATIBILITY, text)).compatibility();
   }
 
@@ -273,7 +273,8 @@ class AnnotationReaderTest {
                     Map.of("setkeeper.io/recover-from", "mongo-2@3/17 without mongo-0, mongo-1"))
                 .recoverFrom())
         .contains(
-            new RecoveryOrder("mongo-2", new ConfigVersion(3, 17), List.of("mongo-0", "mongo-1")));
+            new RecoveryRequest(
+                "mongo-2", new ConfigVersion(3, 17), List.of("mongo-0", "mongo-1")));
   }
 
   @ParameterizedTest

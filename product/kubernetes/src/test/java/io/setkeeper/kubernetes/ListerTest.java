@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.setkeeper.core.state.Claim;
+import io.setkeeper.core.state.Pvc;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -17,9 +17,9 @@ class ListerTest {
   void claimsWithoutLabelsAreFoundOnEveryPageAndAtAnyOrdinal() {
     assertThat(claims(CrowdedApi.Lists.IN_PAGES, Duration.ofMinutes(1)))
         .containsExactly(
-            new Claim("data-mongo-0", 0, "uid-data-mongo-0"),
-            new Claim("logs-mongo-1", 1, "uid-logs-mongo-1"),
-            new Claim("data-mongo-4711", 4711, "uid-data-mongo-4711"));
+            new Pvc("data-mongo-0", 0, "uid-data-mongo-0"),
+            new Pvc("logs-mongo-1", 1, "uid-logs-mongo-1"),
+            new Pvc("data-mongo-4711", 4711, "uid-data-mongo-4711"));
   }
 
   @ParameterizedTest
@@ -44,12 +44,12 @@ class ListerTest {
                     "is incomplete"));
   }
 
-  private static void assertUnknown(List<Claim> claims, String why) {
+  private static void assertUnknown(List<Pvc> claims, String why) {
     assertThat(claims).singleElement().matches(claim -> !claim.listed());
     assertThat(claims.getFirst().name()).contains("list persistentvolumeclaims", why);
   }
 
-  private static List<Claim> claims(CrowdedApi.Lists lists, Duration timeout) {
+  private static List<Pvc> claims(CrowdedApi.Lists lists, Duration timeout) {
     try (CrowdedApi api = new CrowdedApi((int) Lister.PAGE, lists);
         KubernetesClient client = ReadingProgram.client(api.port(), timeout)) {
       return new ClusterReader(client, ReadingProgram.SCOPE).read().claims();

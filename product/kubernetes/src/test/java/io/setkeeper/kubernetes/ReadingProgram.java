@@ -4,8 +4,8 @@ import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
-import io.setkeeper.core.state.Claim;
 import io.setkeeper.core.state.Pod;
+import io.setkeeper.core.state.Pvc;
 import io.setkeeper.testkit.FakeApi;
 import java.time.Duration;
 import java.util.Map;
@@ -29,7 +29,7 @@ final class ReadingProgram {
       ClusterView fresh = cluster.fresh();
       System.out.println("watched " + cluster.cached().pods().stream().map(Pod::name).toList());
       System.out.println("listed " + fresh.pods().stream().map(Pod::name).toList());
-      System.out.println("claims " + fresh.claims().stream().map(Claim::name).toList());
+      System.out.println("claims " + fresh.claims().stream().map(Pvc::name).toList());
     }
     System.exit(0);
   }

@@ -6,10 +6,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.setkeeper.core.decision.Outcome;
-import io.setkeeper.core.state.Claim;
 import io.setkeeper.core.state.LeaseView;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Pod;
-import io.setkeeper.core.state.SetRecord;
+import io.setkeeper.core.state.Pvc;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.testkit.FakeApi;
@@ -37,8 +37,8 @@ class RightsTest {
 
   private static final String STATEFUL_SETS = "/apis/apps/v1/namespaces/default/statefulsets";
   private static final String PODS = "/api/v1/namespaces/default/pods";
-  private static final SetRecord.Initiating BEGUN =
-      new SetRecord.Initiating("1", "mongo-0", "uid-0", List.of());
+  private static final PersistedState.Initiating BEGUN =
+      new PersistedState.Initiating("1", "mongo-0", "uid-0", List.of());
   private static final String NOT_LISTED =
       "ServiceAccount mongo of namespace default may not list persistentvolumeclaims in namespace default: give it a Role with the rule {apiGroups: [\"\"], resources: [persistentvolumeclaims], verbs: [list]}";
 
@@ -69,7 +69,7 @@ class RightsTest {
     assertThat(view.statefulSet()).isInstanceOf(StatefulSetView.Known.class);
     assertThat(view.pods()).extracting(Pod::zone).containsOnly(Optional.of("b"));
     assertThat(view.claims()).isEmpty();
-    assertThat(view.record()).isEqualTo(new SetRecord.None());
+    assertThat(view.record()).isEqualTo(new PersistedState.None());
     assertThat(view.lease()).isEqualTo(new LeaseView.Free());
   }
 
@@ -112,7 +112,7 @@ class RightsTest {
   void withoutTheRightToListClaimsOnlyTheClaimsAreMissing() {
     api.forbidding("list persistentvolumeclaims");
     ClusterView view = new ClusterReader(client, SCOPE).read();
-    assertThat(view.claims()).containsExactly(Claim.unlisted(NOT_LISTED));
+    assertThat(view.claims()).containsExactly(Pvc.unlisted(NOT_LISTED));
     assertThat(view.statefulSet()).isInstanceOf(StatefulSetView.Known.class);
     assertThat(view.pods()).hasSize(2);
   }
@@ -160,7 +160,7 @@ class RightsTest {
       WAIT.until(() -> cluster.cached().statefulSet() instanceof StatefulSetView.Known);
       WAIT.until(
           () ->
-              cluster.cached().record() instanceof SetRecord.Unknown(String why)
+              cluster.cached().record() instanceof PersistedState.Unknown(String why)
                   && why.contains("may not list and watch configmaps"));
       assertThat(cluster.cached().pods()).hasSize(2);
     }
@@ -201,7 +201,7 @@ class RightsTest {
     ClusterView view = new ClusterReader(client, SCOPE).read();
     assertThat(view.record())
         .isInstanceOfSatisfying(
-            SetRecord.Unknown.class,
+            PersistedState.Unknown.class,
             unknown ->
                 assertThat(unknown.why()).contains("may not get configmaps mongo-setkeeper"));
     assertThat(view.statefulSet()).isInstanceOf(StatefulSetView.Known.class);
@@ -210,7 +210,7 @@ class RightsTest {
   @Test
   void withoutTheRightToCreateTheRecordTheRefusalNamesIt() {
     api.forbidding("create configmaps");
-    assertThat(written(writes -> writes.record(new SetRecord.None(), BEGUN)))
+    assertThat(written(writes -> writes.record(new PersistedState.None(), BEGUN)))
         .contains("may not create configmaps mongo-setkeeper", "verbs: [create]");
     assertThat(api.objects().list("/api/v1/namespaces/default/configmaps")).isEmpty();
   }
@@ -218,7 +218,7 @@ class RightsTest {
   @Test
   void withoutTheRightToUpdateTheRecordTheRefusalNamesIt() {
     api.forbidding("update configmaps");
-    assertThat(written(writes -> writes.record(BEGUN, new SetRecord.Initiated("1", "id", 0))))
+    assertThat(written(writes -> writes.record(BEGUN, new PersistedState.Initiated("1", "id", 0))))
         .contains("may not update configmaps mongo-setkeeper", "verbs: [update]");
   }
 

@@ -2,9 +2,9 @@ package io.setkeeper.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.setkeeper.core.state.Claim;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Pod;
+import io.setkeeper.core.state.Pvc;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
@@ -147,7 +147,7 @@ class StateMapperTest {
         List.of(
             claim("data-mongo-4"), claim("data-mongo-x"), claim("logs-mongo-0"), claim("other"));
     assertThat(StateMapper.claims(claims, new StatefulSetObject(set)))
-        .containsExactly(new Claim("data-mongo-4", 4, "uid-data-mongo-4"));
+        .containsExactly(new Pvc("data-mongo-4", 4, "uid-data-mongo-4"));
   }
 
   private static Optional<String> nowhere(String node) {

@@ -3,7 +3,7 @@ package io.setkeeper.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.state.LeaseView;
-import io.setkeeper.core.state.SetRecord;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.users.Principal;
 import io.setkeeper.core.users.UserAnnotations;
@@ -80,7 +80,7 @@ class UserReportTest {
         StateMapper.statefulSet(set, true),
         List.of(),
         List.of(),
-        new SetRecord.None(),
+        new PersistedState.None(),
         new LeaseView.Free(),
         Map.of());
   }

@@ -2,9 +2,9 @@ package io.setkeeper.maintenance;
 
 import io.setkeeper.mongodb.tls.CipherSuites;
 import io.setkeeper.operations.maintain.MaintenanceRun;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
-import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.DeploymentSelector;
 import io.setkeeper.remote.cluster.KubeContext;
 import io.setkeeper.remote.cluster.KubeSession;
@@ -29,12 +29,12 @@ public final class Main {
             });
     try {
       if (args.length != 1) {
-        throw new Refusal(
+        throw new CommandException(
             "One argument is required", "Specify the StatefulSet or the sharded cluster");
       }
       maintain(DeploymentSelector.Name.parse(Optional.of(args[0]), Optional.empty()));
       System.exit(0);
-    } catch (Refusal e) {
+    } catch (CommandException e) {
       System.err.println("setkeeper: " + e.getMessage());
       System.exit(e.isAboutHealth() ? 1 : 2);
     }
@@ -49,7 +49,7 @@ public final class Main {
       try {
         new MaintenanceLoop(MaintenanceLoop.DEFAULT_TIMEOUT, false, System.out::println)
             .run(DeploymentSelector.read(session).deployment(name));
-      } catch (ApiRefusal e) {
+      } catch (ApiException e) {
         throw session.place().refusal(e, MaintenanceRun.PERMISSIONS);
       }
     }

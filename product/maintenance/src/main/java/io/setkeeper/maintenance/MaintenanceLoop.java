@@ -2,8 +2,8 @@ package io.setkeeper.maintenance;
 
 import io.setkeeper.operations.maintain.MaintenanceRun;
 import io.setkeeper.operations.maintain.MaintenanceRun.Failure;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.Access;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import java.time.Duration;
@@ -25,7 +25,7 @@ public record MaintenanceLoop(Duration timeout, boolean isDryRun, Consumer<Strin
   /**
    * Does what is due.
    *
-   * @throws Refusal at the end, if something has failed
+   * @throws CommandException at the end, if something has failed
    */
   public void run(MongoDeployment deployment) throws InterruptedException {
     Instant deadline = Instant.now().plus(timeout);
@@ -52,8 +52,8 @@ public record MaintenanceLoop(Duration timeout, boolean isDryRun, Consumer<Strin
         String causes =
             failures.stream().map(Failure::message).distinct().collect(Collectors.joining("\n  "));
         throw failures.stream().anyMatch(Failure::isMistake)
-            ? new Refusal(what, causes)
-            : Refusal.notHealthy(what, causes);
+            ? new CommandException(what, causes)
+            : CommandException.notHealthy(what, causes);
       }
     }
   }

@@ -57,7 +57,7 @@ public record ClientConnection(
         entry.getArray("effectiveUsers", new BsonArray()).stream()
             .map(BsonValue::asDocument)
             .findFirst()
-            .map(user -> Logins.name(user, "user")),
+            .map(user -> AuthCommands.name(user, "user")),
         entry.containsKey("session"));
   }
 

@@ -227,8 +227,8 @@ public final class Mongods implements AutoCloseable {
   }
 
   /** The commands about who logs in to a mongod. */
-  public Logins logins(HostPort address) {
-    return new Logins(connection(address));
+  public AuthCommands logins(HostPort address) {
+    return new AuthCommands(connection(address));
   }
 
   /**

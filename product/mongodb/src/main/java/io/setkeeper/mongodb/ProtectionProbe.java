@@ -1,7 +1,7 @@
 package io.setkeeper.mongodb;
 
 import com.mongodb.MongoException;
-import io.setkeeper.core.plan.LoginMode;
+import io.setkeeper.core.plan.AuthMode;
 import io.setkeeper.core.state.Protection;
 import io.setkeeper.mongodb.connection.Commands;
 import io.setkeeper.mongodb.connection.Replies;
@@ -29,7 +29,7 @@ final class ProtectionProbe {
     } catch (MongoException e) {
       return Optional.empty();
     }
-    boolean login = Logins.mode(section(options, "security")) == LoginMode.REQUIRED;
+    boolean login = AuthCommands.mode(section(options, "security")) == AuthMode.REQUIRED;
     return hasTls(section(options, "net"))
         ? certificate.get().map(it -> new Protection(login, true, it.names()))
         : Optional.of(new Protection(login, false, Set.of()));

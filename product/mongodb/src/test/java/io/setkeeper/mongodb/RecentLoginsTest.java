@@ -2,7 +2,7 @@ package io.setkeeper.mongodb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.setkeeper.mongodb.Logins.RecentLogins;
+import io.setkeeper.mongodb.AuthCommands.RecentLogins;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;

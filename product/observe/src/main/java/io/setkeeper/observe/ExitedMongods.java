@@ -1,7 +1,7 @@
 package io.setkeeper.observe;
 
 import io.setkeeper.core.state.Mongod;
-import io.setkeeper.kubernetes.exit.MongodEnd;
+import io.setkeeper.kubernetes.exit.MongodTermination;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -16,20 +16,20 @@ public final class ExitedMongods {
    * @param ends the mongods' last failures, by pod name
    */
   public static Map<String, Mongod> explained(
-      Map<String, Mongod> answers, Map<String, MongodEnd> ends) {
+      Map<String, Mongod> answers, Map<String, MongodTermination> ends) {
     Map<String, Mongod> all = new HashMap<>(answers);
     ends.forEach((pod, end) -> all.computeIfPresent(pod, (_, answer) -> explained(answer, end)));
     return all;
   }
 
-  private static Mongod explained(Mongod answer, MongodEnd end) {
+  private static Mongod explained(Mongod answer, MongodTermination end) {
     return answer instanceof Mongod.Unknown unknown && (unknown.refused() || !end.isRestarted())
         ? new Mongod.Unknown(words(end), unknown.refused())
         : answer;
   }
 
   /** Why a mongod does not answer. */
-  public static String words(MongodEnd end) {
+  public static String words(MongodTermination end) {
     return "it exited " + end.why().how();
   }
 }

@@ -3,7 +3,7 @@ package io.setkeeper.operations;
 import io.setkeeper.manifests.model.ExternalServices;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
-import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
 import java.net.HttpURLConnection;
@@ -27,7 +27,7 @@ public final class OpenServices {
       if (!open.isEmpty()) {
         throw new BlockedException(OperationReason.OPEN_SERVICES.with(String.join(" ", open)));
       }
-    } catch (ApiRefusal e) {
+    } catch (ApiException e) {
       if (e.code() != HttpURLConnection.HTTP_FORBIDDEN) {
         throw e;
       }

@@ -1,8 +1,8 @@
 package io.setkeeper.operations;
 
 import io.setkeeper.core.plan.StepReason;
-import io.setkeeper.remote.Refusal;
-import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.CommandException;
+import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.status.problem.Problem;
 import java.net.HttpURLConnection;
 import java.util.List;
@@ -16,7 +16,7 @@ import java.util.function.Supplier;
  *
  * <p>What is left to do follows from the state of the set. So a front end can stop at any time: the
  * set finishes the step that was begun, and a new operation resumes. A restore can also be removed,
- * by {@link #abort}. Errors of the API server are thrown as {@link ApiRefusal}.
+ * by {@link #abort}. Errors of the API server are thrown as {@link ApiException}.
  */
 public final class Operation implements AutoCloseable {
   private final Supplier<? extends Procedure<?>> opener;
@@ -42,7 +42,7 @@ public final class Operation implements AutoCloseable {
   public StepResult step() {
     try {
       return orBlocked(this::nextStep, blocked -> blocked);
-    } catch (ApiRefusal e) {
+    } catch (ApiException e) {
       // Another client has changed an object since it was read. Then the change is not made.
       if (e.code() == HttpURLConnection.HTTP_CONFLICT) {
         return new StepResult.Waiting(OperationReason.CONFLICT.with());
@@ -131,7 +131,7 @@ public final class Operation implements AutoCloseable {
       return work.get();
     } catch (BlockedException e) {
       return blocked.apply(e.blocked());
-    } catch (Refusal e) {
+    } catch (CommandException e) {
       return blocked.apply(StepResult.Blocked.by(e));
     }
   }

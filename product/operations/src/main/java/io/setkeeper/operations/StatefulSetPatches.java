@@ -3,7 +3,7 @@ package io.setkeeper.operations;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.pod.PodEditor;
-import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Ref;
 import java.net.HttpURLConnection;
@@ -61,7 +61,7 @@ public record StatefulSetPatches(Kube kube, Ref statefulSet) {
             .flatMap(HelmFields::patch)
             .ifPresent(it -> kube.patch(statefulSet, it));
         return;
-      } catch (ApiRefusal refusal) {
+      } catch (ApiException refusal) {
         if (refusal.code() != HttpURLConnection.HTTP_CONFLICT) {
           return;
         }

@@ -1,7 +1,7 @@
 package io.setkeeper.operations;
 
 import io.setkeeper.core.plan.StepReason;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -72,7 +72,7 @@ public sealed interface StepResult {
     }
 
     /** The client of the set has its own errors, such as a StatefulSet that is gone. */
-    public static Blocked by(Refusal e) {
+    public static Blocked by(CommandException e) {
       return new Blocked(
           OperationReason.NO_ACCESS.with(e.what(), e.remedy()), e.isAboutHealth(), List.of());
     }

@@ -9,9 +9,9 @@ import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.PeerView;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.ReplicaSetConfig;
-import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.manifests.json.Json;
@@ -35,8 +35,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A healthy replica set of MongoDB 5.0 in a {@link Trial}. The fake controller runs its pods, and a
- * test sets what its mongods report.
+ * A healthy replica set of MongoDB 5.0 in a {@link ProcedureFixture}. The fake controller runs its
+ * pods, and a test sets what its mongods report.
  */
 public final class FakeSet {
   /** What is known if no member answers. */
@@ -46,7 +46,7 @@ public final class FakeSet {
           new StatefulSetView.Absent(),
           List.of(),
           List.of(),
-          new SetRecord.None(),
+          new PersistedState.None(),
           new LeaseView.Free(),
           Map.of());
 
@@ -59,12 +59,12 @@ public final class FakeSet {
       new Compatibility(new MongoVersion(5, 0), new MongoVersion(5, 0), false);
   public boolean isHealthy = true;
 
-  private final Trial trial;
+  private final ProcedureFixture fixture;
   private Function<String, List<Problem>> problems = _ -> List.of();
 
   /** Creates the StatefulSet. */
-  public FakeSet(Trial trial, String name, int replicas) {
-    this.trial = trial;
+  public FakeSet(ProcedureFixture fixture, String name, int replicas) {
+    this.fixture = fixture;
     ref = Ref.to(Kind.STATEFUL_SET, "shop", name);
     members = voters(replicas);
     statefulSet =
@@ -78,13 +78,13 @@ public final class FakeSet {
                 {"name": "setkeeper", "image": "setkeeper/keeper", "readinessProbe": {}}]}}}}
             """
                 .formatted(name, replicas));
-    trial.objects().put(ref.path(), statefulSet);
+    fixture.objects().put(ref.path(), statefulSet);
   }
 
   /** The state of a set {@code db} of one member, for a test that sends no requests. */
   public static ObservedSet example() {
-    try (Trial trial = new Trial()) {
-      return new FakeSet(trial, "db", 1).read();
+    try (ProcedureFixture fixture = new ProcedureFixture()) {
+      return new FakeSet(fixture, "db", 1).read();
     }
   }
 
@@ -114,22 +114,22 @@ public final class FakeSet {
 
   /** A stored pod, once the controller has done its work. */
   public ObjectNode pod(int ordinal) {
-    trial.controller().settle();
-    return trial.objects().get(Trial.PODS + "/" + ref.name() + "-" + ordinal);
+    fixture.controller().settle();
+    return fixture.objects().get(ProcedureFixture.PODS + "/" + ref.name() + "-" + ordinal);
   }
 
   /** Gives the pods the present template, and then lets only the last pod get the next one. */
   public void stallAfterOnePod(BooleanSupplier whileTrue) {
     String last = Json.name(pod(members.size() - 1));
-    trial
+    fixture
         .controller()
         .holding(it -> it.startsWith(ref.name()) && !it.equals(last) && whileTrue.getAsBoolean());
   }
 
   /** Gives the pods the present template, and then makes those of a revision fail. */
   public void fail(String revision, String cause, boolean isLasting) {
-    trial.controller().settle();
-    trial.controller().failing(it -> StatefulSetController.revision(it).equals(revision));
+    fixture.controller().settle();
+    fixture.controller().failing(it -> StatefulSetController.revision(it).equals(revision));
     problems =
         pod ->
             List.of(new Problem("pod/" + pod, Optional.empty(), cause, "", List.of(), isLasting));
@@ -137,7 +137,7 @@ public final class FakeSet {
 
   /** Passes each patch of the StatefulSet to a listener, after it has been applied. */
   public void afterPatch(Consumer<JsonNode> listener) {
-    trial.objects().after("PATCH " + ref.path(), listener);
+    fixture.objects().after("PATCH " + ref.path(), listener);
   }
 
   /** Lets the controller do its work, and returns the state of the set. */
@@ -147,9 +147,9 @@ public final class FakeSet {
 
   /** Does the same with other answers of the members. */
   public ObservedSet read(Snapshot snapshot) {
-    trial.controller().settle();
+    fixture.controller().settle();
     List<JsonNode> pods =
-        trial.objects().readAll(Trial.PODS).stream()
+        fixture.objects().readAll(ProcedureFixture.PODS).stream()
             .filter(new StatefulSetObject(statefulSet)::owns)
             .toList();
     SetStatus status =
@@ -160,7 +160,7 @@ public final class FakeSet {
             Optional.of("db-0"),
             Optional.empty(),
             List.of(),
-            new SetStatus.Keeping(
+            new SetStatus.SidecarStatus(
                 Optional.of("db-0"), isHealthy ? "Nothing to do" : "No primary", ""),
             List.of(),
             MongodVersion.UNKNOWN,
@@ -169,7 +169,7 @@ public final class FakeSet {
                 .flatMap(it -> problems.apply(Json.name(it)).stream())
                 .toList(),
             Optional.empty());
-    return new ObservedSet(trial.objects().read(ref.path()), "mongo", snapshot, status, pods);
+    return new ObservedSet(fixture.objects().read(ref.path()), "mongo", snapshot, status, pods);
   }
 
   /** What the primary {@code db-0} reports about these members. */

@@ -9,8 +9,8 @@ import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.operations.cluster.ClusterTarget;
-import io.setkeeper.remote.Refusal;
-import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.CommandException;
+import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.remote.cluster.Ref;
@@ -32,8 +32,8 @@ import org.bson.BsonString;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The sharded cluster {@code db} in a {@link Trial}, whose servers speak MongoDB's wire protocol.
- * Each part is a {@link FakeSet} with one pod.
+ * The sharded cluster {@code db} in a {@link ProcedureFixture}, whose servers speak MongoDB's wire
+ * protocol. Each part is a {@link FakeSet} with one pod.
  */
 public final class FakeShardedCluster implements AutoCloseable {
   private static final String ID = "65aa00000000000000000001";
@@ -49,15 +49,15 @@ public final class FakeShardedCluster implements AutoCloseable {
 
   public volatile boolean isBalancing = true;
 
-  private final Trial trial = new Trial();
+  private final ProcedureFixture fixture = new ProcedureFixture();
   private final List<TcpServer> servers = new CopyOnWriteArrayList<>();
   private final List<String> databases = new CopyOnWriteArrayList<>();
   private volatile String features = "7.0";
 
   /** Starts without StatefulSets. */
   public FakeShardedCluster() {
-    trial.api().reacting((_, _) -> trial.controller().settle());
-    trial
+    fixture.api().reacting((_, _) -> fixture.controller().settle());
+    fixture
         .objects()
         .after(
             "create statefulsets",
@@ -80,7 +80,7 @@ public final class FakeShardedCluster implements AutoCloseable {
    * Adds a StatefulSet of MongoDB 7.0. It has the cluster's label if the command gives it a role.
    */
   public void add(String name, String command) {
-    FakeSet set = new FakeSet(trial, name, 1).withClaims("1Gi");
+    FakeSet set = new FakeSet(fixture, name, 1).withClaims("1Gi");
     set.mongod().put("image", "mongo:7.0").putObject("readinessProbe");
     set.command(command);
     if (PodTemplate.of(set.statefulSet).role().isPresent()) {
@@ -91,7 +91,7 @@ public final class FakeShardedCluster implements AutoCloseable {
 
   public OperationTarget target(String name) {
     return new OperationTarget(
-        trial.kube(),
+        fixture.kube(),
         new Loopback(),
         MongoSet.of(statefulSet(name)).orElseThrow(),
         () -> MongodAccess.OPEN,
@@ -100,7 +100,7 @@ public final class FakeShardedCluster implements AutoCloseable {
 
   public ClusterTarget target() {
     return new ClusterTarget(
-        target("db-config"), ShardedCluster.find(trial.kube(), "shop", "db").orElseThrow());
+        target("db-config"), ShardedCluster.find(fixture.kube(), "shop", "db").orElseThrow());
   }
 
   public Map<String, String> annotations(String name) {
@@ -109,7 +109,7 @@ public final class FakeShardedCluster implements AutoCloseable {
 
   /** A stored StatefulSet. */
   public ObjectNode statefulSet(String name) {
-    return trial.objects().get(path(name));
+    return fixture.objects().get(path(name));
   }
 
   private static String path(String name) {
@@ -128,7 +128,7 @@ public final class FakeShardedCluster implements AutoCloseable {
         .addObject()
         .put("name", "MONGO_PORT")
         .put("value", Integer.toString(listen(name)));
-    trial
+    fixture
         .api()
         .has(
             "/api/v1/namespaces/shop/configmaps/" + name + "-setkeeper",
@@ -137,7 +137,7 @@ public final class FakeShardedCluster implements AutoCloseable {
          "data": {"state": "initiated", "replicaSetId": "%s", "highestId": "0", "configsFrom": "1"}}
         """
                 .formatted(name, ID));
-    trial
+    fixture
         .objects()
         .after(
             "PATCH " + path(name),
@@ -233,13 +233,13 @@ public final class FakeShardedCluster implements AutoCloseable {
 
   @Override
   public void close() {
-    trial.close();
+    fixture.close();
     servers.forEach(TcpServer::close);
   }
 
   private record Loopback() implements Place {
     @Override
-    public Refusal refusal(ApiRefusal e, String permissions) {
+    public CommandException refusal(ApiException e, String permissions) {
       throw e;
     }
 

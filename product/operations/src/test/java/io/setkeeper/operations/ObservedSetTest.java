@@ -66,12 +66,12 @@ class ObservedSetTest {
   @Test
   void theDeletionNamesThePodThatWasReadSoItsSuccessorStays() {
     String request = "DELETE /api/v1/namespaces/shop/pods/db-1";
-    try (Trial trial = new Trial()) {
-      trial.api().with(request, "{}");
+    try (ProcedureFixture fixture = new ProcedureFixture()) {
+      fixture.api().with(request, "{}");
 
-      trial.patches().deletePod(with(pod(0, "a", true), pod(1, "b", false)), "db-1");
+      fixture.patches().deletePod(with(pod(0, "a", true), pod(1, "b", false)), "db-1");
 
-      assertThat(trial.requests("DELETE"))
+      assertThat(fixture.requests("DELETE"))
           .containsExactly(request + " {\"preconditions\":{\"uid\":\"pod-1\"}}");
     }
   }

@@ -7,11 +7,11 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class OpenServicesTest {
-  @AutoClose private final Trial trial = new Trial();
-  private final FakeSet set = new FakeSet(trial, "db", 3);
+  @AutoClose private final ProcedureFixture fixture = new ProcedureFixture();
+  private final FakeSet set = new FakeSet(fixture, "db", 3);
 
   private void require(String service) {
-    trial
+    fixture
         .api()
         .with(
             "list services",
@@ -19,7 +19,7 @@ class OpenServicesTest {
         {"apiVersion": "v1", "kind": "ServiceList", "items": [{"metadata": {"name": "%s"},
           "spec": {"type": "NodePort", "selector": {"statefulset.kubernetes.io/pod-name": "db-4"}}}]}"""
                 .formatted(service));
-    OpenServices.requireNone(trial.kube(), FakeSet.described("db", "rs0", 3));
+    OpenServices.requireNone(fixture.kube(), FakeSet.described("db", "rs0", 3));
   }
 
   @Test

@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class OperationGuardTest {
-  @AutoClose private final Trial trial = new Trial();
+  @AutoClose private final ProcedureFixture fixture = new ProcedureFixture();
 
   @ParameterizedTest
   @CsvSource({
@@ -22,7 +22,7 @@ class OperationGuardTest {
       String phase, String voters, String upgrade, String replace) {
     migrating(phase, voters);
     OperationGuard guard =
-        new OperationGuard(trial.kube(), FakeSet.described("db", "rs0", 3, "data"));
+        new OperationGuard(fixture.kube(), FakeSet.described("db", "rs0", 3, "data"));
 
     assertThat(result(() -> guard.requireNoMigration("upgrade"))).isEqualTo(upgrade);
     assertThat(result(() -> guard.requireTakeOverToReplace(1))).isEqualTo(replace);
@@ -36,21 +36,21 @@ class OperationGuardTest {
   })
   void anInPlaceRestoreOfTheSetOrOfItsShardedClusterRefusesAChangeOfTheData(
       String cluster, String restored, String expected) {
-    FakeSet set = new FakeSet(trial, "db", 3);
+    FakeSet set = new FakeSet(fixture, "db", 3);
     if (!cluster.isEmpty()) {
       set.statefulSet.withObject("/metadata/labels").put("setkeeper.io/cluster", cluster);
     }
-    trial.create(Kind.CONFIG_MAP, "shop", "setkeeper-restore-in-place-" + restored, "{}");
-    OperationGuard guard = new OperationGuard(trial.kube(), FakeSet.described("db", "rs0", 3));
+    fixture.create(Kind.CONFIG_MAP, "shop", "setkeeper-restore-in-place-" + restored, "{}");
+    OperationGuard guard = new OperationGuard(fixture.kube(), FakeSet.described("db", "rs0", 3));
 
     assertThat(result(() -> guard.requireNoInPlaceRestore("upgrade"))).isEqualTo(expected);
   }
 
   /** The StatefulSet keeps its seeds in every phase, as it does if they stay in Git. */
   private void migrating(String phase, String voters) {
-    new FakeSet(trial, "db", 3).annotations().put("join.setkeeper.io/seeds", "old:27017");
+    new FakeSet(fixture, "db", 3).annotations().put("join.setkeeper.io/seeds", "old:27017");
     if (!phase.isEmpty()) {
-      trial
+      fixture
           .api()
           .has(
               "/api/v1/namespaces/shop/configmaps/db-setkeeper",

@@ -3,8 +3,8 @@ package io.setkeeper.operations;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.setkeeper.remote.Refusal;
-import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.CommandException;
+import io.setkeeper.remote.cluster.ApiException;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
@@ -78,7 +78,7 @@ class OperationTest {
 
   @Test
   void aConflictIsWaitedForAndTheNextStepTriesAgain() {
-    failsWith(new ApiRefusal(409, "the object has been modified"));
+    failsWith(new ApiException(409, "the object has been modified"));
 
     assertThat(operation.step()).isEqualTo(new StepResult.Waiting(OperationReason.CONFLICT.with()));
     step = () -> DONE;
@@ -87,7 +87,7 @@ class OperationTest {
 
   @Test
   void anotherErrorOfTheApiServerIsThrown() {
-    ApiRefusal forbidden = new ApiRefusal(403, "forbidden");
+    ApiException forbidden = new ApiException(403, "forbidden");
     failsWith(forbidden);
 
     assertThatThrownBy(operation::step).isSameAs(forbidden);
@@ -95,7 +95,7 @@ class OperationTest {
 
   @Test
   void anErrorOfTheSetsClientIsAValue() {
-    failsWith(Refusal.notHealthy("It is gone", "Create it"));
+    failsWith(CommandException.notHealthy("It is gone", "Create it"));
 
     assertThat(operation.step())
         .isEqualTo(
@@ -137,7 +137,7 @@ class OperationTest {
     urgent.add(waiting);
     reader =
         () -> {
-          throw new Refusal("gone", "create it");
+          throw new CommandException("gone", "create it");
         };
 
     assertThat(operation.step()).isEqualTo(waiting);

@@ -55,7 +55,7 @@ public record Environment(Map<String, String> variables) {
         .or(() -> get("HOME").map(home -> Path.of(home).resolve(underHome)))
         .orElseThrow(
             () ->
-                new Refusal(
+                new CommandException(
                     "Neither %s nor HOME is set, so Setkeeper has no directory for its files"
                         .formatted(variable),
                     "Set HOME, or specify a directory with --state DIR"))

@@ -56,7 +56,7 @@ public final class Assessment {
         primary,
         seen.map(in -> in.config().version()),
         members,
-        new SetStatus.Keeping(
+        new SetStatus.SidecarStatus(
             primary.or(() -> SourcePrimary.of(snapshot).map(_ -> SourceDryRun.sidecar(snapshot))),
             decision.reason().what(),
             decision.reason().why()),

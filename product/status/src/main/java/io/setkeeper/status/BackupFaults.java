@@ -5,7 +5,7 @@ import io.setkeeper.core.state.MongodContainer;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.mongodb.backup.BackupReport;
-import io.setkeeper.mongodb.backup.ProofResult;
+import io.setkeeper.mongodb.backup.RestoreTestResult;
 import io.setkeeper.repository.report.ReportText;
 import io.setkeeper.status.problem.ProblemText;
 import java.time.Duration;
@@ -55,7 +55,7 @@ public record BackupFaults(BackupReport report, List<Pod> pods, Instant now) {
     return Stream.of(
             report
                 .proof()
-                .map(ProofResult::fault)
+                .map(RestoreTestResult::fault)
                 .filter(it -> !it.isEmpty())
                 .map("the last restore test failed: "::concat),
             Optional.of(report.trouble())

@@ -8,7 +8,7 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.remote.cluster.PodInfo;
 import io.setkeeper.status.problem.Problem;
 import io.setkeeper.status.problem.ProblemText;
-import io.setkeeper.status.risk.Exposure;
+import io.setkeeper.status.risk.MissingSafeguard;
 import java.util.Optional;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
@@ -50,7 +50,7 @@ public final class ClusterJson {
             Stream.concat(warnings.risks().stream(), status.vitalWarnings().stream())
                 .map(ProblemText::json)
                 .toList());
-    json.putArray("open").addAll(warnings.open().stream().map(Exposure::json).toList());
+    json.putArray("open").addAll(warnings.open().stream().map(MissingSafeguard::json).toList());
     status
         .backups()
         .ifPresent(

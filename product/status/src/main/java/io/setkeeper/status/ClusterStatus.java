@@ -10,7 +10,7 @@ import io.setkeeper.repository.sharding.ClusterBackups;
 import io.setkeeper.status.problem.Problem;
 import io.setkeeper.status.problem.ProblemText;
 import io.setkeeper.status.problem.RootCauses;
-import io.setkeeper.status.risk.Exposure;
+import io.setkeeper.status.risk.MissingSafeguard;
 import io.setkeeper.status.vitals.CertificateStatus;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -60,7 +60,7 @@ public record ClusterStatus(
             ProblemText.of(problems()).stream().map(ProblemText::cause),
             needed().flatMap(it -> it.state().warnings().stream()),
             own.risks().stream().map(ProblemText::cause),
-            Exposure.warnings(own.open()))
+            MissingSafeguard.warnings(own.open()))
         .flatMap(it -> it)
         .distinct()
         .toList();

@@ -4,8 +4,8 @@ import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.remote.cluster.ShardedCluster;
 import io.setkeeper.status.problem.ProblemText;
-import io.setkeeper.status.risk.Exposure;
-import io.setkeeper.status.risk.Exposures;
+import io.setkeeper.status.risk.MissingSafeguard;
+import io.setkeeper.status.risk.MissingSafeguards;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,9 +17,9 @@ import java.util.stream.Stream;
 /** What could go wrong in a cluster. None of it counts for its health. Pure. */
 public record ClusterWarnings(ClusterStatus status) {
   /** The protections that it lacks. A lack of only some parts names them. */
-  public List<Exposure> open() {
-    Map<Exposure, List<String>> parts = new LinkedHashMap<>();
-    BiConsumer<Exposure, String> add =
+  public List<MissingSafeguard> open() {
+    Map<MissingSafeguard, List<String>> parts = new LinkedHashMap<>();
+    BiConsumer<MissingSafeguard, String> add =
         (lack, name) -> parts.computeIfAbsent(lack, _ -> new ArrayList<>()).add(name);
     status.needed().forEach(set -> set.status().open().forEach(it -> add.accept(it, set.name())));
     status
@@ -29,24 +29,24 @@ public record ClusterWarnings(ClusterStatus status) {
     return parts.entrySet().stream().map(it -> naming(it.getKey(), it.getValue())).toList();
   }
 
-  private Stream<Exposure> ofRouters(ShardedCluster.Part routers) {
+  private Stream<MissingSafeguard> ofRouters(ShardedCluster.Part routers) {
     PodTemplate template = PodTemplate.of(routers.statefulSet());
-    return new Exposures(
+    return new MissingSafeguards(
             List.of(template),
             status.cluster() + status.routing().options(),
-            Exposures.Installation.MANIFESTS)
+            MissingSafeguards.Installation.MANIFESTS)
         .find(Optional::empty).stream()
             .filter(
                 it ->
-                    it.what() != Exposure.Protection.BACKUP
-                        && it.state() != Exposure.State.UNKNOWN);
+                    it.what() != MissingSafeguard.Protection.BACKUP
+                        && it.state() != MissingSafeguard.State.UNKNOWN);
   }
 
-  private Exposure naming(Exposure lack, List<String> parts) {
+  private MissingSafeguard naming(MissingSafeguard lack, List<String> parts) {
     boolean isEverywhere = status.needed().allMatch(it -> parts.contains(it.name()));
     return isEverywhere
         ? lack
-        : new Exposure(
+        : new MissingSafeguard(
             lack.what(),
             lack.state(),
             lack.text() + " in " + String.join(" and ", parts),

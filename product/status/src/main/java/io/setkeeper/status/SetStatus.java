@@ -5,7 +5,7 @@ import io.setkeeper.core.state.DataFault;
 import io.setkeeper.core.users.UserStatus;
 import io.setkeeper.status.migration.MigrationStatus;
 import io.setkeeper.status.problem.Problem;
-import io.setkeeper.status.risk.Exposure;
+import io.setkeeper.status.risk.MissingSafeguard;
 import io.setkeeper.status.risk.Risks;
 import java.util.List;
 import java.util.Optional;
@@ -37,13 +37,13 @@ public record SetStatus(
     Optional<String> primary,
     Optional<ConfigVersion> config,
     List<MemberStatus> members,
-    Keeping keeper,
+    SidecarStatus keeper,
     List<PodProcess> processes,
     MongodVersion mongodb,
     List<Problem> problems,
     Optional<BackupStatus> backup,
     Risks risks,
-    List<Exposure> open,
+    List<MissingSafeguard> open,
     List<UserStatus> users,
     Optional<String> cluster,
     Optional<MigrationStatus> migration) {
@@ -65,7 +65,7 @@ public record SetStatus(
       Optional<String> primary,
       Optional<ConfigVersion> config,
       List<MemberStatus> members,
-      Keeping keeper,
+      SidecarStatus keeper,
       List<PodProcess> processes,
       MongodVersion mongodb,
       List<Problem> problems,
@@ -98,7 +98,7 @@ public record SetStatus(
         Optional.empty(),
         Optional.empty(),
         List.of(),
-        new Keeping(Optional.empty(), "", ""),
+        new SidecarStatus(Optional.empty(), "", ""),
         List.of(),
         MongodVersion.UNKNOWN,
         List.of(),
@@ -134,7 +134,7 @@ public record SetStatus(
   }
 
   /** The same status, with the protections that it lacks, its users and its sharded cluster. */
-  SetStatus with(List<Exposure> lacks, List<UserStatus> declared, Optional<String> partOf) {
+  SetStatus with(List<MissingSafeguard> lacks, List<UserStatus> declared, Optional<String> partOf) {
     return new SetStatus(
         set, whole, issues, primary, config, members, keeper, processes, mongodb, problems, backup,
         risks, lacks, declared, partOf, migration);
@@ -208,7 +208,7 @@ public record SetStatus(
    * @param decision the decision that it takes now
    * @param reason the reason for that decision
    */
-  public record Keeping(Optional<String> writer, String decision, String reason) {}
+  public record SidecarStatus(Optional<String> writer, String decision, String reason) {}
 
   /**
    * A process of the sandbox.

@@ -3,11 +3,11 @@ package io.setkeeper.status;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.backup.EarlierSet;
-import io.setkeeper.mongodb.backup.ProofResult;
+import io.setkeeper.mongodb.backup.RestoreTestResult;
 import io.setkeeper.mongodb.backup.Window;
 import io.setkeeper.status.problem.Problem;
 import io.setkeeper.status.problem.ProblemText;
-import io.setkeeper.status.risk.Exposure;
+import io.setkeeper.status.risk.MissingSafeguard;
 import java.util.Optional;
 import java.util.OptionalLong;
 import tools.jackson.databind.node.ObjectNode;
@@ -43,7 +43,7 @@ public final class StatusJson {
     mongodb.put("standIn", status.mongodb().standIn());
     json.putArray("problems").addAll(status.problems().stream().map(Problem::json).toList());
     json.set("risks", status.risks().json());
-    json.putArray("open").addAll(status.open().stream().map(Exposure::json).toList());
+    json.putArray("open").addAll(status.open().stream().map(MissingSafeguard::json).toList());
     if (!status.users().isEmpty()) {
       json.set("users", UserOutput.json(status.users()));
     }
@@ -53,7 +53,7 @@ public final class StatusJson {
   }
 
   /** The latest seconds that can be restored, and the last proof. */
-  public static ObjectNode restorable(Optional<Window> latest, Optional<ProofResult> proved) {
+  public static ObjectNode restorable(Optional<Window> latest, Optional<RestoreTestResult> proved) {
     ObjectNode json = Json.object();
     ObjectNode restorable = json.putObject("restorable");
     latest.ifPresentOrElse(
@@ -63,12 +63,12 @@ public final class StatusJson {
   }
 
   /** The last restore test. Without one, its fields are null. */
-  public static ObjectNode restoreTest(Optional<ProofResult> last) {
+  public static ObjectNode restoreTest(Optional<RestoreTestResult> last) {
     return Json.object()
         .put("ended", last.map(it -> it.ended().getEpochSecond()).orElse(null))
         .put("seconds", last.map(it -> it.took().toSeconds()).orElse(null))
         .put("identical", last.map(it -> it.fault().isEmpty()).orElse(null))
-        .put("fault", last.map(ProofResult::fault).orElse(null));
+        .put("fault", last.map(RestoreTestResult::fault).orElse(null));
   }
 
   /** Only a set with backups has this object. Times are seconds since 1970. */

@@ -4,7 +4,7 @@ import static java.util.stream.Collectors.toUnmodifiableMap;
 
 import io.setkeeper.core.decision.Policy;
 import io.setkeeper.core.loop.DryRun;
-import io.setkeeper.core.plan.LoginMode;
+import io.setkeeper.core.plan.AuthMode;
 import io.setkeeper.core.quorum.NodeFailure;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Mongod;
@@ -39,8 +39,8 @@ import io.setkeeper.status.problem.CredentialsProblem;
 import io.setkeeper.status.problem.Problem;
 import io.setkeeper.status.problem.ProblemReader;
 import io.setkeeper.status.problem.RootCauses;
-import io.setkeeper.status.risk.Exposure;
-import io.setkeeper.status.risk.Exposures;
+import io.setkeeper.status.risk.MissingSafeguard;
+import io.setkeeper.status.risk.MissingSafeguards;
 import io.setkeeper.status.risk.NodeZones;
 import io.setkeeper.status.risk.Risks;
 import io.setkeeper.status.vitals.CertificateStatus;
@@ -210,7 +210,8 @@ public final class StatusReader implements DeploymentReader {
         .withIdentity(identity.isUsed(statefulSet, own, clock.instant()));
   }
 
-  private List<Exposure> exposures(JsonNode statefulSet, List<JsonNode> own, Snapshot snapshot) {
+  private List<MissingSafeguard> exposures(
+      JsonNode statefulSet, List<JsonNode> own, Snapshot snapshot) {
     PodTemplate template = MongoSet.template(kube, statefulSet);
     Map<String, Optional<? extends JsonNode>> read = new HashMap<>();
     ConfigMaps once = name -> read.computeIfAbsent(name, template.configMaps()::find);
@@ -218,10 +219,10 @@ public final class StatusReader implements DeploymentReader {
         Stream.concat(Stream.of(template.spec()), own.stream().map(pod -> pod.path("spec")))
             .map(spec -> new PodTemplate(spec, once))
             .toList();
-    return new Exposures(
+    return new MissingSafeguards(
             templates,
             target(statefulSet) + place.options(set.namespace()),
-            Exposures.Installation.of(statefulSet, place.isLocal()))
+            MissingSafeguards.Installation.of(statefulSet, place.isLocal()))
         .find(() -> reportedLogin(snapshot)).stream()
             .map(it -> snapshot.join().isPresent() ? it.duringMigration() : it)
             .toList();
@@ -235,7 +236,7 @@ public final class StatusReader implements DeploymentReader {
         .orElse("statefulset/" + set.name());
   }
 
-  private Optional<LoginMode> reportedLogin(Snapshot snapshot) {
+  private Optional<AuthMode> reportedLogin(Snapshot snapshot) {
     return snapshot
         .selfPod()
         .filter(_ -> snapshot.ownMongod() instanceof Mongod.InSet)

@@ -4,7 +4,7 @@ import io.setkeeper.core.users.UserStatus;
 import io.setkeeper.remote.cluster.PodInfo;
 import io.setkeeper.status.problem.Problem;
 import io.setkeeper.status.problem.ProblemText;
-import io.setkeeper.status.risk.Exposure;
+import io.setkeeper.status.risk.MissingSafeguard;
 import io.setkeeper.status.risk.Risks;
 import io.setkeeper.status.vitals.SetVitals;
 import java.util.List;
@@ -68,7 +68,7 @@ public record StatusSnapshot(
             status.backup().stream().flatMap(it -> it.warnings().stream()).map(ProblemText::cause),
             status.risks().known().stream().map(Risks.Risk::cause),
             status.risks().external().stream(),
-            Exposure.warnings(status.open()),
+            MissingSafeguard.warnings(status.open()),
             users().stream()
                 .filter(it -> it.state() == UserStatus.State.PROBLEM)
                 .map(UserStatus::text))

@@ -10,7 +10,7 @@ import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.core.state.PeerView;
-import io.setkeeper.core.state.SetRecord;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.remote.cluster.MongoSet;
@@ -104,7 +104,7 @@ class AssessmentTest {
             new StatefulSetView.Known("shop", "db", 3, 0, false, true, AnnotationSpec.NONE),
             IntStream.range(0, 3).mapToObj(Snapshots::pod).toList(),
             List.of(),
-            new SetRecord.Initiated("1", "65aa", 2, Optional.empty(), List.of(), 7, Set.of()),
+            new PersistedState.Initiated("1", "65aa", 2, Optional.empty(), List.of(), 7, Set.of()),
             new LeaseView.Held("db-0", NOW.minusSeconds(60)),
             answers);
     return Assessment.of(

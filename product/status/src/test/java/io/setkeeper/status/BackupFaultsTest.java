@@ -3,7 +3,7 @@ package io.setkeeper.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.mongodb.backup.BackupReport;
-import io.setkeeper.mongodb.backup.ProofResult;
+import io.setkeeper.mongodb.backup.RestoreTestResult;
 import io.setkeeper.mongodb.backup.Window;
 import io.setkeeper.status.problem.ProblemText;
 import java.time.Duration;
@@ -35,7 +35,7 @@ class BackupFaultsTest {
             NOW,
             List.of(new Window(0, archived.getEpochSecond())),
             Optional.of(NOW),
-            Optional.of(new ProofResult(NOW, Duration.ZERO, fault)),
+            Optional.of(new RestoreTestResult(NOW, Duration.ZERO, fault)),
             trouble);
     BackupStatus backup =
         new BackupStatus(report, "")

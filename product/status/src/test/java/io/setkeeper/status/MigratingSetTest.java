@@ -14,8 +14,8 @@ import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.core.state.PeerView;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Pod;
-import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.manifests.json.Json;
@@ -186,7 +186,7 @@ class MigratingSetTest {
                 Optional.empty(),
                 Optional.empty())),
         List.of(),
-        new SetRecord.Initiated("1", "65aa", 1, Optional.empty(), List.of(), 7, Set.of())
+        new PersistedState.Initiated("1", "65aa", 1, Optional.empty(), List.of(), 7, Set.of())
             .with(join),
         new LeaseView.Free(),
         Map.of("db-0", own));

@@ -7,8 +7,8 @@ import io.setkeeper.core.state.LeaseView;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.MongodContainer;
 import io.setkeeper.core.state.OpTime;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Pod;
-import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import java.time.Instant;
@@ -45,7 +45,7 @@ class ReportedVersionsTest {
             new StatefulSetView.Absent(),
             List.of(pod),
             List.of(),
-            new SetRecord.None(),
+            new PersistedState.None(),
             new LeaseView.Free(),
             Map.of("db-0", mongod)),
         "db-0");

@@ -16,7 +16,7 @@ import io.setkeeper.status.view.Colours;
 import io.setkeeper.testkit.Authority;
 import io.setkeeper.testkit.FakeApi;
 import io.setkeeper.testkit.MongoWire;
-import io.setkeeper.testkit.TempFolder;
+import io.setkeeper.testkit.TempDirectory;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -133,7 +133,7 @@ class RouterDiagnosisTest {
       ServerSocketFactory sockets, String options, MongodAccess access, boolean hasSecret)
       throws IOException {
     try (FakeApi api = new FakeApi();
-        TempFolder folder = TempFolder.create("router-");
+        TempDirectory folder = TempDirectory.create("router-");
         ServerSocket router = sockets.createServerSocket(0, 50, InetAddress.getLoopbackAddress());
         Kube kube = Kube.open(api.kubeconfig(folder.path()))) {
       if (hasSecret) {

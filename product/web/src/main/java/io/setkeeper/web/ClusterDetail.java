@@ -5,7 +5,7 @@ import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.SizeText;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.mongodb.backup.BackupReport;
-import io.setkeeper.mongodb.backup.CopyProgress;
+import io.setkeeper.mongodb.backup.BaseBackupProgress;
 import io.setkeeper.mongodb.connection.Credentials;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Place;
@@ -105,7 +105,7 @@ public record ClusterDetail(
             own.earlier(),
             "",
             own.period(),
-            CopyProgress.NONE);
+            BaseBackupProgress.NONE);
     ObjectNode json = new RestorableTime(common, history.marks(), status.at()).json();
     json.putArray("lines").add(sentence);
     return json;

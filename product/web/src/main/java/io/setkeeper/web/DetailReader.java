@@ -7,8 +7,8 @@ import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.operations.restore.UnfinishedRestore;
 import io.setkeeper.operations.unfinished.UnfinishedClusterOperations;
 import io.setkeeper.operations.unfinished.UnfinishedOperations;
-import io.setkeeper.remote.Refusal;
-import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.CommandException;
+import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Ref;
@@ -71,7 +71,7 @@ final class DetailReader implements Feeds.Source<ObjectNode> {
   /** The history and the backups are known even if no member can be queried. */
   private ObjectNode set(Connections connections) {
     Overview at = connections.at();
-    Supplier<Refusal> missing =
+    Supplier<CommandException> missing =
         () ->
             SavedStatefulSet.interrupted(at.kube(), name.namespace(), Optional.of(name.name()))
                 .orElseGet(
@@ -143,8 +143,8 @@ final class DetailReader implements Feeds.Source<ObjectNode> {
     return WebJson.withRestores(json, UnfinishedRestore.of(deployment));
   }
 
-  private Refusal missing(String what) {
-    return new Refusal(
+  private CommandException missing(String what) {
+    return new CommandException(
         "There is no %s in namespace '%s'".formatted(what, name.namespace()),
         "It may have been deleted");
   }
@@ -152,7 +152,7 @@ final class DetailReader implements Feeds.Source<ObjectNode> {
   private SetHistory history(Overview at, MongoDeployment deployment, Instant now) {
     try {
       return DeploymentHistory.read(deployment, now).merged();
-    } catch (ApiRefusal e) {
+    } catch (ApiException e) {
       String note = "The history can't be read. " + at.place().refusal(e, at.permissions()).what();
       return SetHistory.of(name.namespace(), name.name(), History.EMPTY, false, now, List.of(note));
     }

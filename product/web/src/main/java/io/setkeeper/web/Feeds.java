@@ -1,6 +1,6 @@
 package io.setkeeper.web;
 
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -34,7 +34,7 @@ final class Feeds<K, V> implements AutoCloseable {
    * @param value that of the last reading that succeeded
    * @param failure that of the last reading
    */
-  record Latest<V>(Optional<V> value, Optional<Refusal> failure) {
+  record Latest<V>(Optional<V> value, Optional<CommandException> failure) {
     boolean isUnread() {
       return value.isEmpty() && failure.isEmpty();
     }

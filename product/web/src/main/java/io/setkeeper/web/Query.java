@@ -1,13 +1,13 @@
 package io.setkeeper.web;
 
 import io.setkeeper.manifests.model.Kind;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.remote.cluster.ShardedCluster;
 import java.util.Map;
 import java.util.Optional;
 
-/** The parameters of a request. A missing or wrong one is a {@link Refusal}. */
+/** The parameters of a request. A missing or wrong one is a {@link CommandException}. */
 public record Query(Map<String, String> parameters) {
   private static final String REMEDY = "Choose the set in the list of all sets";
 
@@ -23,7 +23,7 @@ public record Query(Map<String, String> parameters) {
   }
 
   public String get(String name) {
-    return find(name).orElseThrow(() -> new Refusal("The address has no " + name, REMEDY));
+    return find(name).orElseThrow(() -> new CommandException("The address has no " + name, REMEDY));
   }
 
   public Ref statefulSet() {
@@ -38,7 +38,8 @@ public record Query(Map<String, String> parameters) {
   private String objectName(String parameter) {
     String name = get(parameter);
     if (!name.matches("[a-z0-9][a-z0-9.-]{0,252}")) {
-      throw new Refusal("'%s' is not a valid %s in Kubernetes".formatted(name, parameter), REMEDY);
+      throw new CommandException(
+          "'%s' is not a valid %s in Kubernetes".formatted(name, parameter), REMEDY);
     }
     return name;
   }

@@ -1,6 +1,6 @@
 package io.setkeeper.web;
 
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.status.Redaction;
 import java.io.IOException;
 import java.io.InputStream;
@@ -78,7 +78,9 @@ final class RequestHandler extends Handler.Abstract {
       return json(HttpStatus.OK_200, route.apply(new Query(parameters)));
     } catch (RuntimeException e) {
       return json(
-          e instanceof Refusal ? HttpStatus.BAD_REQUEST_400 : HttpStatus.INTERNAL_SERVER_ERROR_500,
+          e instanceof CommandException
+              ? HttpStatus.BAD_REQUEST_400
+              : HttpStatus.INTERNAL_SERVER_ERROR_500,
           Failures.json(Failures.explained(e)));
     }
   }

@@ -2,8 +2,8 @@ package io.setkeeper.web;
 
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
-import io.setkeeper.remote.Refusal;
-import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.CommandException;
+import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.ClusterPlace;
 import io.setkeeper.remote.cluster.KubeContext;
 import io.setkeeper.remote.cluster.Ref;
@@ -38,7 +38,7 @@ public final class SetList implements AutoCloseable {
   public record Known(
       String place,
       boolean isReading,
-      Optional<Refusal> failure,
+      Optional<CommandException> failure,
       String note,
       List<SetRow> rows,
       List<ClusterRow> clusters) {}
@@ -115,7 +115,7 @@ public final class SetList implements AutoCloseable {
           at,
           at.kube().list(Kind.STATEFUL_SET, site.namespace().orElse("")),
           site.namespace().map("This list has only the namespace %s."::formatted).orElse(""));
-    } catch (ApiRefusal e) {
+    } catch (ApiException e) {
       if (e.code() != HttpURLConnection.HTTP_FORBIDDEN
           || site.namespace().isPresent()
           || !(at.place() instanceof ClusterPlace cluster)) {
@@ -134,8 +134,8 @@ public final class SetList implements AutoCloseable {
           ("You lack permission to list all namespaces, so this list has only %s. For another"
                   + " one: %s")
               .formatted(context.namespace(), other));
-    } catch (ApiRefusal e) {
-      throw new Refusal(
+    } catch (ApiException e) {
+      throw new CommandException(
           at.place().refusal(e, at.permissions()).what(),
           "Specify a namespace whose StatefulSets you may list: " + other);
     }

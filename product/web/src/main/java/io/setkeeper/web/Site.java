@@ -1,7 +1,7 @@
 package io.setkeeper.web;
 
 import io.setkeeper.mongodb.connection.MongodAccess;
-import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.KubeContext;
 import io.setkeeper.remote.cluster.KubeSession;
@@ -69,12 +69,15 @@ public final class Site implements AutoCloseable {
     return settings.namespace();
   }
 
-  /** Does work with the client, and turns an error of the API server into a {@link Refusal}. */
+  /**
+   * Does work with the client, and turns an error of the API server into a {@link
+   * CommandException}.
+   */
   public <T> T with(Function<Overview, T> work) {
     Overview at = connection();
     try {
       return work.apply(at);
-    } catch (ApiRefusal e) {
+    } catch (ApiException e) {
       boolean isBroken = e.code() == 0 || e.code() == HttpURLConnection.HTTP_UNAUTHORIZED;
       if (isBroken && open.compareAndSet(at, null)) {
         at.kube().close();

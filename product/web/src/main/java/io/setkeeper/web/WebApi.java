@@ -1,7 +1,7 @@
 package io.setkeeper.web;
 
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.Ref;
 import java.time.Instant;
 import java.util.HashMap;
@@ -87,7 +87,7 @@ public final class WebApi implements AutoCloseable {
         .findFirst()
         .orElseThrow(
             () ->
-                new Refusal(
+                new CommandException(
                     "The web UI has no context '%s'".formatted(name),
                     "It has: " + String.join(", ", names())));
   }

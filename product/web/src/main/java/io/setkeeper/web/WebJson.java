@@ -4,7 +4,7 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.operations.progress.OperationProgress;
 import io.setkeeper.operations.restore.UnfinishedRestore;
 import io.setkeeper.operations.wording.Wording;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.status.migration.MigrationStatus;
 import io.setkeeper.status.overview.SetRow;
 import java.time.Instant;
@@ -120,7 +120,7 @@ public record WebJson(Instant now, boolean isSandbox) {
   }
 
   /** One set or sharded cluster: its last reading, and why there is no newer one. */
-  public ObjectNode set(Optional<ObjectNode> detail, Optional<Refusal> failure) {
+  public ObjectNode set(Optional<ObjectNode> detail, Optional<CommandException> failure) {
     ObjectNode json = answer();
     detail.ifPresent(it -> json.set("detail", it));
     failure.ifPresent(it -> json.set("failure", Failures.json(it)));

@@ -1,6 +1,6 @@
 package io.setkeeper.web;
 
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import java.io.IOException;
 import java.net.URI;
 import java.util.Map;
@@ -32,7 +32,7 @@ public final class WebServer implements AutoCloseable {
    *
    * @param port 0 for any free one
    * @param routes the answer to each request such as {@code GET api/sets}
-   * @throws Refusal if the port can't be used
+   * @throws CommandException if the port can't be used
    */
   public static WebServer start(int port, Map<String, Function<Query, JsonNode>> routes) {
     // Jetty's own queue would start JMX.
@@ -49,7 +49,7 @@ public final class WebServer implements AutoCloseable {
       connector.open();
       server.start();
     } catch (IOException e) {
-      throw new Refusal(
+      throw new CommandException(
           "The web UI can't listen on %s:%d: %s"
               .formatted(LOOPBACK, port, Objects.requireNonNullElse(e.getCause(), e).getMessage()),
           "Specify another port, or omit --port for a free one");

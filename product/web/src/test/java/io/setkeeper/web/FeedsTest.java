@@ -3,7 +3,7 @@ package io.setkeeper.web;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -43,7 +43,7 @@ class FeedsTest {
         new Feeds<>(
             PAUSE,
             Site.Pace.IDLE,
-            _ -> () -> next.get().orElseThrow(() -> new Refusal("Away", "Wait")))) {
+            _ -> () -> next.get().orElseThrow(() -> new CommandException("Away", "Wait")))) {
       await().until(() -> feeds.look("a").value().isPresent());
 
       next.set(Optional.empty());

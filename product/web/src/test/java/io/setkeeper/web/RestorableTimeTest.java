@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.history.Mark;
 import io.setkeeper.mongodb.backup.BackupReport;
-import io.setkeeper.mongodb.backup.CopyProgress;
+import io.setkeeper.mongodb.backup.BaseBackupProgress;
 import io.setkeeper.mongodb.backup.Window;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,7 +26,7 @@ class RestorableTimeTest {
             List.of(),
             "",
             Optional.of(Duration.ofSeconds(2000)),
-            CopyProgress.NONE),
+            BaseBackupProgress.NONE),
         marks,
         NOW);
   }

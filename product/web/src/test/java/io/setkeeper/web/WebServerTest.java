@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.setkeeper.mongodb.connection.MongodAccess;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.testkit.FakeApi;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -146,7 +146,7 @@ class WebServerTest {
   @Test
   void aPortInUseIsRefused() {
     assertThatThrownBy(() -> WebServer.start(server.address().getPort(), Map.of()))
-        .isInstanceOf(Refusal.class)
+        .isInstanceOf(CommandException.class)
         .hasMessageContaining("omit --port");
   }
 }

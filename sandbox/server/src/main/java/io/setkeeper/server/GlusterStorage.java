@@ -24,7 +24,7 @@ record GlusterStorage(PrivateGluster gluster, Path volumes) implements VolumeSto
    *
    * @param wanted whether it gets one if it has none yet
    */
-  static Optional<VolumeStorage.Starter> of(StateFolder state, boolean wanted) {
+  static Optional<VolumeStorage.Starter> of(StateDirectory state, boolean wanted) {
     return wanted || Files.isDirectory(state.gluster())
         ? Optional.of((volumes, address) -> start(state.gluster(), volumes, address))
         : Optional.empty();
@@ -51,7 +51,7 @@ record GlusterStorage(PrivateGluster gluster, Path volumes) implements VolumeSto
   }
 
   /** Ends the processes and mounts that a killed sandbox has left. */
-  static void endLeftovers(StateFolder state) throws IOException {
+  static void endLeftovers(StateDirectory state) throws IOException {
     if (Files.isDirectory(state.gluster())) {
       unmount(state.volumes());
       PrivateGluster.endLeftovers(state.gluster());

@@ -3,8 +3,8 @@ package io.setkeeper.server;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.keeper.SidecarThread;
 import io.setkeeper.manifests.template.Container;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
 import io.setkeeper.sandbox.image.ContainerRequest;
 import io.setkeeper.sandbox.image.ImageLauncher;
 import io.setkeeper.sandbox.image.Launch;
@@ -139,7 +139,7 @@ public final class Images {
     /**
      * The program; empty if the user wants a process for each sidecar.
      *
-     * @throws Refusal if the variable has an unknown value
+     * @throws CommandException if the variable has an unknown value
      */
     static Optional<SharedProgram> ifWanted(Environment environment) {
       String value = environment.get(VARIABLE).orElse("shared");
@@ -147,7 +147,7 @@ public final class Images {
         case "shared" -> Optional.of(new SharedSidecars());
         case "processes" -> Optional.empty();
         default ->
-            throw new Refusal(
+            throw new CommandException(
                 "The variable %s can't be '%s'".formatted(VARIABLE, value),
                 "Set it to shared or processes, or remove it");
       };

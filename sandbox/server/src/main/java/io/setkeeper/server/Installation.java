@@ -1,6 +1,6 @@
 package io.setkeeper.server;
 
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.system.FileTree;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -52,15 +52,15 @@ public record Installation(Path prefix) {
    * stays.
    *
    * @param dist an unpacked release
-   * @throws Refusal if something else is in the way, or the folder can't be written
+   * @throws CommandException if something else is in the way, or the folder can't be written
    */
   public void put(Dist dist) {
     if (!Files.exists(dist.root().resolve("bin/setkeeper"))) {
-      throw new Refusal(
+      throw new CommandException(
           dist.root() + " is not a release", "Install from a checkout: ./setkeeper install");
     }
     if (dist.root().equals(program())) {
-      throw new Refusal(
+      throw new CommandException(
           "This is the installed CLI in " + program(),
           "Run install from a checkout or an unpacked archive");
     }
@@ -126,8 +126,8 @@ public record Installation(Path prefix) {
     }
   }
 
-  private static Refusal foreign(Path path) {
-    return new Refusal(
+  private static CommandException foreign(Path path) {
+    return new CommandException(
         path + " already exists, and was not created by setkeeper install",
         "Remove it, or install elsewhere: --prefix DIR");
   }
@@ -135,11 +135,11 @@ public record Installation(Path prefix) {
   /**
    * Removes the program and the links to it.
    *
-   * @throws Refusal if there is none that {@link #put} has installed
+   * @throws CommandException if there is none that {@link #put} has installed
    */
   public void remove() {
     if (!isOurs()) {
-      throw new Refusal(
+      throw new CommandException(
           "setkeeper install has not installed anything in " + prefix,
           "Specify the directory: --prefix DIR; a package is removed by its package manager");
     }
@@ -155,8 +155,8 @@ public record Installation(Path prefix) {
     }
   }
 
-  private Refusal unwritable(IOException e) {
-    return new Refusal(
+  private CommandException unwritable(IOException e) {
+    return new CommandException(
         "Can't write to %s: %s".formatted(prefix, e), "Specify another directory: --prefix DIR");
   }
 }

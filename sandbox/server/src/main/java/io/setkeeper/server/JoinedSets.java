@@ -3,8 +3,8 @@ package io.setkeeper.server;
 import io.setkeeper.core.state.Join;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.DeclaredSet;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.UnfinishedMigration;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,7 +25,7 @@ import tools.jackson.core.JacksonException;
  */
 record JoinedSets(Map<String, Join> joins) {
   /** Reads the stored objects, so the sandbox need not run. */
-  static JoinedSets read(StateFolder folder) {
+  static JoinedSets read(StateDirectory folder) {
     Path statefulSets = folder.objects().resolve("statefulsets.apps");
     Map<String, Join> joins = new TreeMap<>();
     for (String namespace : names(statefulSets)) {
@@ -65,7 +65,7 @@ record JoinedSets(Map<String, Join> joins) {
     joins.forEach(
         (set, join) -> {
           if (join.needsPods()) {
-            throw new Refusal(
+            throw new CommandException(
                 "The sandbox has the votes of the replica set at %s, which has no primary without them"
                     .formatted(join.seeds().getFirst()),
                 "%s the votes: setkeeper migrate --abort %s\n  If you no longer need that replica set, add --force"

@@ -41,7 +41,7 @@ final class ProxyUpdater implements AutoCloseable {
   private final Watch pods;
   private final Watch statefulSets;
   private final ReplicaSetProxy proxies;
-  private final StateFolder state;
+  private final StateDirectory state;
   private final Map<MemberAddress, Upstream> members = new HashMap<>();
 
   /**
@@ -60,7 +60,7 @@ final class ProxyUpdater implements AutoCloseable {
    *
    * @param state the sandbox's folder, with the file for the proxies' ports
    */
-  ProxyUpdater(ObjectStore store, ReplicaSetProxy proxies, StateFolder state) {
+  ProxyUpdater(ObjectStore store, ReplicaSetProxy proxies, StateDirectory state) {
     this.store = store;
     this.statefulSets = store.watch(Kinds.STATEFUL_SET, "", Selector.ALL, OptionalLong.empty());
     this.pods = store.watch(Kinds.POD, "", Selector.ALL, OptionalLong.empty());

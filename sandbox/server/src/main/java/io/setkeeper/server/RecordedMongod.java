@@ -1,8 +1,8 @@
 package io.setkeeper.server;
 
 import io.setkeeper.core.state.MongoVersion;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
 import io.setkeeper.server.mongod.MongodChoice;
 import io.setkeeper.server.mongod.MongodProgram;
 import io.setkeeper.server.mongod.WantedVersion;
@@ -25,7 +25,7 @@ public final class RecordedMongod {
    * new sandbox it is the one in the environment, or else {@code auto}. An explicit {@code auto}
    * keeps the mongod that was used before, too.
    */
-  public static String word(StateFolder state, Optional<String> given, Environment environment) {
+  public static String word(StateDirectory state, Optional<String> given, Environment environment) {
     return given
         .filter(word -> !word.equals(MongodChoice.AUTO))
         .or(() -> read(state).map(p -> isGone(p) ? version(state).orElse(p) : p))
@@ -45,13 +45,13 @@ public final class RecordedMongod {
   /**
    * Checks that a program can read the volumes.
    *
-   * @throws Refusal if the other kind wrote them
+   * @throws CommandException if the other kind wrote them
    */
-  public static void check(StateFolder state, MongodProgram program) {
+  public static void check(StateDirectory state, MongodProgram program) {
     boolean standIn = program instanceof MongodProgram.StandIn;
     String before = read(state).orElse(program.toString());
     if (before.equals(MongodProgram.STANDIN) != standIn) {
-      throw new Refusal(
+      throw new CommandException(
           "The volumes in %s were written by %s, which %s can't read"
               .formatted(state.path(), named(before), standIn ? "the stand-in" : "a real mongod"),
           ("Use --mongod %s, delete the data with setkeeper down --volumes, or specify"
@@ -65,9 +65,9 @@ public final class RecordedMongod {
    * Checks that the volumes are not too old for a program. Whether they are too new depends on
    * their feature compatibility version, which only a mongod can read.
    *
-   * @throws Refusal if they are; the message has the way to that release
+   * @throws CommandException if they are; the message has the way to that release
    */
-  private static void checkRelease(StateFolder state, MongodProgram program) {
+  private static void checkRelease(StateDirectory state, MongodProgram program) {
     Optional<MongoVersion> before = version(state).flatMap(MongoVersion::parse);
     Optional<MongoVersion> now =
         program instanceof MongodProgram.Native(var _, String version)
@@ -80,7 +80,7 @@ public final class RecordedMongod {
         || before.get().upgradePathTo(now.get()).size() <= 1) {
       return;
     }
-    throw new Refusal(
+    throw new CommandException(
         "The volumes in %s were written by MongoDB %s, which MongoDB %s can't open"
             .formatted(state.path(), before.get(), now.get()),
         "Start the set with --mongod %s, and upgrade it: setkeeper upgrade --to %s"
@@ -90,14 +90,14 @@ public final class RecordedMongod {
   /**
    * Checks that the user's choice is the mongod that runs.
    *
-   * @throws Refusal if it is not
+   * @throws CommandException if it is not
    */
-  public static void checkRunning(StateFolder state, String word) {
+  public static void checkRunning(StateDirectory state, String word) {
     String before = read(state).orElse(word);
     if (!word.equals(MongodChoice.AUTO)
         && !word.equals(before)
         && version(state).filter(new WantedVersion(word)::accepts).isEmpty()) {
-      throw new Refusal(
+      throw new CommandException(
           "The sandbox in %s runs with %s, not with --mongod %s"
               .formatted(state.path(), named(before), word),
           "Omit --mongod, or stop the sandbox first: setkeeper down");
@@ -105,17 +105,17 @@ public final class RecordedMongod {
   }
 
   /** The mongod that a running sandbox has recorded. */
-  public static MongodProgram running(StateFolder state) {
+  public static MongodProgram running(StateDirectory state) {
     return MongodProgram.parse(read(state).orElse(MongodProgram.STANDIN));
   }
 
   /** Whether a running sandbox has the stand-in. */
-  public static boolean runsStandIn(StateFolder state) {
+  public static boolean runsStandIn(StateDirectory state) {
     return read(state).filter(MongodProgram.STANDIN::equals).isPresent();
   }
 
   /** Records the mongod that runs from now on. */
-  public static void write(StateFolder state, MongodProgram program) {
+  public static void write(StateDirectory state, MongodProgram program) {
     try {
       String version =
           switch (program) {
@@ -132,16 +132,16 @@ public final class RecordedMongod {
     return word.equals(MongodProgram.STANDIN) ? "the stand-in" : word;
   }
 
-  private static Optional<String> read(StateFolder state) {
+  private static Optional<String> read(StateDirectory state) {
     return lines(state).findFirst();
   }
 
   /** The version of a real mongod. Earlier versions of Setkeeper did not record it. */
-  private static Optional<String> version(StateFolder state) {
+  private static Optional<String> version(StateDirectory state) {
     return lines(state).skip(1).findFirst();
   }
 
-  private static Stream<String> lines(StateFolder state) {
+  private static Stream<String> lines(StateDirectory state) {
     try {
       return Files.readString(state.mongod()).strip().lines();
     } catch (IOException none) {

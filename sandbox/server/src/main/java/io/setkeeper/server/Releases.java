@@ -15,7 +15,7 @@ import java.util.SortedMap;
  */
 public record Releases(Path file) {
   /** The releases of a sandbox. */
-  public static Releases of(StateFolder state) {
+  public static Releases of(StateDirectory state) {
     return new Releases(state.releases());
   }
 

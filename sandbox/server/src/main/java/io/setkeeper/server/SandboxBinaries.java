@@ -5,7 +5,7 @@ import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.operations.BlockedException;
 import io.setkeeper.operations.upgrade.UpgradeReason;
 import io.setkeeper.operations.upgrade.UpgradeTarget;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.server.mongod.MongodChoice;
@@ -48,7 +48,7 @@ public record SandboxBinaries(SandboxPlace sandbox, Optional<String> chosen, Con
     MongodProgram.Native program =
         real(resolve(isLast ? chosen.orElse(target.tag()) : release.toString()));
     if (!MongoVersion.parse(program.version()).equals(Optional.of(release))) {
-      throw new Refusal(
+      throw new CommandException(
           "%s is MongoDB %s, not %s".formatted(program, program.version(), release),
           "Specify a mongod of this version: --mongod PATH");
     }

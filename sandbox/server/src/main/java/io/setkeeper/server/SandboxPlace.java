@@ -4,14 +4,14 @@ import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.mongodb.tls.TlsSettings;
 import io.setkeeper.proxy.ConnectionString;
 import io.setkeeper.proxy.MemberAddress;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.ShellWord;
-import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Place;
-import io.setkeeper.remote.cluster.SetLogin;
+import io.setkeeper.remote.cluster.SetCredentials;
 import io.setkeeper.remote.cluster.ShardedCluster;
 import io.setkeeper.remote.cluster.SidecarSecrets;
 import io.setkeeper.remote.connect.ClientUri;
@@ -28,16 +28,17 @@ import java.util.function.Supplier;
  * @param environment the variables that name the default folder
  * @param database the default database in its connection strings
  */
-public record SandboxPlace(StateFolder folder, Environment environment, Optional<String> database)
-    implements Place {
+public record SandboxPlace(
+    StateDirectory folder, Environment environment, Optional<String> database) implements Place {
   /** The sandbox, with connection strings that name no database. */
-  public SandboxPlace(StateFolder folder, Environment environment) {
+  public SandboxPlace(StateDirectory folder, Environment environment) {
     this(folder, environment, Optional.empty());
   }
 
   @Override
-  public Refusal refusal(ApiRefusal e, String rights) {
-    return new Refusal("The sandbox refused: " + e.getMessage(), "Check it: setkeeper status");
+  public CommandException refusal(ApiException e, String rights) {
+    return new CommandException(
+        "The sandbox refused: " + e.getMessage(), "Check it: setkeeper status");
   }
 
   @Override
@@ -70,7 +71,7 @@ public record SandboxPlace(StateFolder folder, Environment environment, Optional
       return new MongodAccess(own.credentials(), tls, own.keyFile());
     }
     try (Kube kube = ServerProcess.connect(folder, _ -> {})) {
-      SetLogin login = SetLogin.of(kube, set);
+      SetCredentials login = SetCredentials.of(kube, set);
       return new MongodAccess(
           login.preferred(), tls, login.user().flatMap(_ -> new SidecarSecrets(kube).keyFile(set)));
     }

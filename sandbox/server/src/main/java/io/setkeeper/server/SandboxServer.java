@@ -2,7 +2,7 @@ package io.setkeeper.server;
 
 import io.setkeeper.keeper.log.LineLogging;
 import io.setkeeper.proxy.ReplicaSetProxy;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.kubeconfig.ClientWarmUp;
 import io.setkeeper.sandbox.Sandbox;
 import io.setkeeper.sandbox.SandboxException;
@@ -37,7 +37,7 @@ public final class SandboxServer {
    * @param owner the process that the server ends with, if there is one
    */
   public static void run(
-      StateFolder state,
+      StateDirectory state,
       Dist dist,
       MongodProgram mongod,
       boolean gluster,
@@ -67,7 +67,7 @@ public final class SandboxServer {
       stopRequested.await();
       Files.deleteIfExists(state.ready());
     } catch (SandboxException e) {
-      throw new Refusal(
+      throw new CommandException(
           "The sandbox can't start: " + e.getMessage(), "See its log: " + state.serverLog());
     } catch (IOException e) {
       throw new UncheckedIOException(e);

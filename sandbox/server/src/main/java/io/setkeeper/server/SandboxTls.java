@@ -19,12 +19,12 @@ import java.util.stream.Stream;
  *
  * @param template what the pods run
  */
-public record SandboxTls(StateFolder state, String namespace, PodTemplate template) {
+public record SandboxTls(StateDirectory state, String namespace, PodTemplate template) {
   /**
    * The settings for all mongods of a set, from the first pod that has the files, or else from its
    * Secret.
    */
-  public static Optional<TlsSettings> of(StateFolder state, MongoSet set) {
+  public static Optional<TlsSettings> of(StateDirectory state, MongoSet set) {
     try (Kube kube = ServerProcess.connect(state, _ -> {})) {
       // After a scale-down to 0, the files of the remaining pods are about to be deleted.
       return kube.find(set.ref())

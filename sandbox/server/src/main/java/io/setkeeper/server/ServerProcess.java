@@ -1,7 +1,7 @@
 package io.setkeeper.server;
 
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.ErrorLog;
-import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.kubeconfig.ClientWarmUp;
 import io.setkeeper.sandbox.node.ProcessGroups;
@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  *
  * @param process its JVM
  */
-public record ServerProcess(StateFolder state, ProcessHandle process) {
+public record ServerProcess(StateDirectory state, ProcessHandle process) {
   private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(100);
   private static final Duration STEP = Duration.ofMillis(20);
@@ -54,7 +54,7 @@ public record ServerProcess(StateFolder state, ProcessHandle process) {
   /**
    * The server of a state folder, if one runs. The files of a crashed server do not count as one.
    */
-  public static Optional<ServerProcess> find(StateFolder state) {
+  public static Optional<ServerProcess> find(StateDirectory state) {
     return pid(state)
         .flatMap(ProcessHandle::of)
         .filter(ProcessHandle::isAlive)
@@ -65,9 +65,9 @@ public record ServerProcess(StateFolder state, ProcessHandle process) {
   /**
    * The server of a state folder.
    *
-   * @throws Refusal if none runs
+   * @throws CommandException if none runs
    */
-  public static ServerProcess require(StateFolder state) {
+  public static ServerProcess require(StateDirectory state) {
     return find(state).orElseThrow(() -> notRunning(state));
   }
 
@@ -77,7 +77,7 @@ public record ServerProcess(StateFolder state, ProcessHandle process) {
    *
    * @param notices receives a line when that happens
    */
-  public static Kube connect(StateFolder state, Consumer<String> notices) {
+  public static Kube connect(StateDirectory state, Consumer<String> notices) {
     Kube kube = Kube.open(state.kubeconfig());
     kube.outage()
         .rideOutTimeouts(
@@ -92,20 +92,20 @@ public record ServerProcess(StateFolder state, ProcessHandle process) {
   }
 
   /** The refusal for a folder without a server. */
-  public static Refusal notRunning(StateFolder state) {
-    return new Refusal(
+  public static CommandException notRunning(StateDirectory state) {
+    return new CommandException(
         "No sandbox is running in " + state.path(),
         "Start one: setkeeper up; or specify another sandbox's directory: --state DIR");
   }
 
-  private static Optional<Long> pid(StateFolder state) {
+  private static Optional<Long> pid(StateDirectory state) {
     try {
       String digits = Files.readString(state.ready()).strip();
       return digits.matches("[0-9]{1,18}") ? Optional.of(Long.parseLong(digits)) : Optional.empty();
     } catch (NoSuchFileException none) {
       return Optional.empty();
     } catch (AccessDeniedException e) {
-      throw new Refusal(
+      throw new CommandException(
           "No permission to read " + state.ready(), "Run it as the owner of that directory");
     } catch (IOException unreadable) {
       return Optional.empty();
@@ -128,10 +128,10 @@ public record ServerProcess(StateFolder state, ProcessHandle process) {
    *
    * @param lifetime how long it runs
    * @param gluster whether a new sandbox gets its own GlusterFS
-   * @throws Refusal if it ends before that, with its own message
+   * @throws CommandException if it ends before that, with its own message
    */
   public static ServerProcess start(
-      StateFolder state, Dist dist, MongodProgram mongod, Lifetime lifetime, boolean gluster) {
+      StateDirectory state, Dist dist, MongodProgram mongod, Lifetime lifetime, boolean gluster) {
     prepare(state);
     Process shell = spawn(state, dist, mongod, lifetime, gluster);
     ClientWarmUp.start();
@@ -141,7 +141,7 @@ public record ServerProcess(StateFolder state, ProcessHandle process) {
     }
   }
 
-  private static ServerProcess awaitStart(StateFolder state, Process shell) {
+  private static ServerProcess awaitStart(StateDirectory state, Process shell) {
     // The shell becomes the server, and keeps its pid.
     BooleanSupplier isReady = () -> pid(state).filter(pid -> pid == shell.pid()).isPresent();
     try {
@@ -155,18 +155,18 @@ public record ServerProcess(StateFolder state, ProcessHandle process) {
     }
     boolean ended = !shell.isAlive();
     shell.destroyForcibly();
-    throw new Refusal(
+    throw new CommandException(
         ended
             ? failure(state)
             : "The sandbox's server did not start in %d s".formatted(START_TIMEOUT.toSeconds()),
         "See its log: " + state.serverLog());
   }
 
-  private static void prepare(StateFolder state) {
+  private static void prepare(StateDirectory state) {
     try {
       Files.createDirectories(state.path());
       if (!Files.exists(state.lock()) && !isUnused(state)) {
-        throw new Refusal(
+        throw new CommandException(
             "The directory %s is not empty, and does not belong to a sandbox"
                 .formatted(state.path()),
             "Specify an empty or new one: --state DIR");
@@ -181,14 +181,14 @@ public record ServerProcess(StateFolder state, ProcessHandle process) {
             case FileSystemException other -> reason(other);
             default -> String.valueOf(e.getMessage());
           };
-      throw new Refusal(
+      throw new CommandException(
           "Can't write to the sandbox's directory %s: %s".formatted(state.path(), why),
           "Free some space there, or specify another directory: --state DIR");
     }
   }
 
   /** Whether a folder is empty, but for what a start that was broken off has left there. */
-  private static boolean isUnused(StateFolder state) throws IOException {
+  private static boolean isUnused(StateDirectory state) throws IOException {
     try (Stream<Path> entries = Files.list(state.path())) {
       return entries.allMatch(
           entry -> entry.equals(state.serverLog()) || entry.endsWith(ErrorLog.NAME));
@@ -200,7 +200,7 @@ public record ServerProcess(StateFolder state, ProcessHandle process) {
   }
 
   private static Process spawn(
-      StateFolder state, Dist dist, MongodProgram mongod, Lifetime lifetime, boolean gluster) {
+      StateDirectory state, Dist dist, MongodProgram mongod, Lifetime lifetime, boolean gluster) {
     // A terminal sends Ctrl-C and hang-up to the whole process group. The server must outlive them.
     List<String> command =
         new ArrayList<>(List.of("sh", "-c", "trap '' HUP INT; exec \"$@\"", "setkeeper"));
@@ -227,14 +227,14 @@ public record ServerProcess(StateFolder state, ProcessHandle process) {
           .redirectOutput(ProcessBuilder.Redirect.appendTo(state.serverLog().toFile()))
           .start();
     } catch (IOException e) {
-      throw new Refusal(
+      throw new CommandException(
           "The sandbox's server can't be started: " + e.getMessage(),
           "Check the JDK: " + Dist.java());
     }
   }
 
   /** The server's own message: the log from its last line that begins with {@link #FAILURE}. */
-  private static String failure(StateFolder state) {
+  private static String failure(StateDirectory state) {
     try {
       List<String> lines = Files.readAllLines(state.serverLog());
       for (int i = lines.size() - 1; i >= 0; i--) {
@@ -260,7 +260,7 @@ public record ServerProcess(StateFolder state, ProcessHandle process) {
     try {
       awaitEnd();
       if (Files.exists(state.path())) {
-        SandboxFolder.discard(state);
+        SandboxDirectory.discard(state);
       }
     } finally {
       containers.forEach(ProcessHandle::destroyForcibly);
@@ -289,7 +289,7 @@ public record ServerProcess(StateFolder state, ProcessHandle process) {
   private void awaitEnd() {
     if (!ProcessEnd.await(List.of(process), STOP_TIMEOUT)
         && !Thread.currentThread().isInterrupted()) {
-      throw new Refusal(
+      throw new CommandException(
           "The sandbox's server (process %d) does not stop".formatted(process.pid()),
           "Check %s, then kill the process: kill -9 %d"
               .formatted(state.serverLog(), process.pid()));

@@ -3,8 +3,8 @@ package io.setkeeper.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -39,14 +39,14 @@ class EnvironmentTest {
   @Test
   void withoutAHomeTheRemedyIsNamed() {
     assertThatThrownBy(() -> of().stateHome())
-        .isInstanceOf(Refusal.class)
+        .isInstanceOf(CommandException.class)
         .hasMessageContaining("HOME")
         .hasMessageContaining("--state");
   }
 
   @Test
   void aFolderGivenByHandNeedsNoHome() {
-    assertThat(StateFolder.of(Optional.of(Path.of("/srv/x/../y")), of()).path())
+    assertThat(StateDirectory.of(Optional.of(Path.of("/srv/x/../y")), of()).path())
         .isEqualTo(Path.of("/srv/y"));
   }
 

@@ -3,7 +3,7 @@ package io.setkeeper.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,7 +63,7 @@ class InstallationTest {
     Files.writeString(command, "mine");
 
     assertThatThrownBy(() -> installation.put(release("1")))
-        .isInstanceOf(Refusal.class)
+        .isInstanceOf(CommandException.class)
         .hasMessageContaining(command.toString())
         .hasMessageContaining("--prefix");
     assertThat(command).hasContent("mine");
@@ -97,7 +97,7 @@ class InstallationTest {
     Files.createDirectories(installation.prefix().resolve("lib/setkeeper"));
 
     assertThatThrownBy(installation::remove)
-        .isInstanceOf(Refusal.class)
+        .isInstanceOf(CommandException.class)
         .hasMessageContaining("package manager");
     assertThat(installation.prefix().resolve("lib/setkeeper")).exists();
   }
@@ -105,7 +105,7 @@ class InstallationTest {
   @Test
   void aBuildWithoutALauncherIsNoRelease() {
     assertThatThrownBy(() -> installation.put(new Dist(folder, Optional.empty())))
-        .isInstanceOf(Refusal.class)
+        .isInstanceOf(CommandException.class)
         .hasMessageContaining("./setkeeper install");
   }
 }

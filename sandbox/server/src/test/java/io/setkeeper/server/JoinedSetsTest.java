@@ -3,7 +3,7 @@ package io.setkeeper.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,23 +15,23 @@ class JoinedSetsTest {
 
   @Test
   void theVotesOfASourceAreDeletedOnlyWithForce() throws IOException {
-    StateFolder sandbox = stoppedIn("take-over");
+    StateDirectory sandbox = stoppedIn("take-over");
 
-    assertThatThrownBy(() -> SandboxFolder.shutDown(sandbox, true, false))
-        .isInstanceOf(Refusal.class)
+    assertThatThrownBy(() -> SandboxDirectory.shutDown(sandbox, true, false))
+        .isInstanceOf(CommandException.class)
         .hasMessageContaining("setkeeper migrate --abort statefulset/db -n shop --state");
     assertThat(sandbox.objects()).exists();
-    assertThat(SandboxFolder.shutDown(sandbox, true, true)).contains("its volumes are deleted");
+    assertThat(SandboxDirectory.shutDown(sandbox, true, true)).contains("its volumes are deleted");
   }
 
   @Test
   void membersWithoutVotesAreDeletedWithAWarning() throws IOException {
-    assertThat(SandboxFolder.shutDown(stoppedIn("follow"), true, false))
+    assertThat(SandboxDirectory.shutDown(stoppedIn("follow"), true, false))
         .contains("127.0.0.1:27100 still lists the sandbox's members");
   }
 
-  private StateFolder stoppedIn(String phase) throws IOException {
-    StateFolder sandbox = new StateFolder(directory.resolve("state"));
+  private StateDirectory stoppedIn(String phase) throws IOException {
+    StateDirectory sandbox = new StateDirectory(directory.resolve("state"));
     Files.writeString(
         Files.createDirectories(sandbox.objects().resolve("statefulsets.apps/shop"))
             .resolve("db.json"),

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.setkeeper.mongodb.connection.Credentials;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.mongodb.tls.TlsSettings;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.Access;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Place;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class SandboxPlaceTest {
   private static final Place SANDBOX =
-      new SandboxPlace(new StateFolder(Path.of("/srv/box")), new Environment(Map.of()));
+      new SandboxPlace(new StateDirectory(Path.of("/srv/box")), new Environment(Map.of()));
 
   @TempDir private Path folder = Path.of("");
 
@@ -91,7 +91,7 @@ class SandboxPlaceTest {
   void everyFaultIsNamedButNoPassword() {
     assertThatThrownBy(
             () -> of(Map.of("MONGODB_PASSWORD", "secret", "MONGO_TLS_CA", "/gone/ca.pem")))
-        .isInstanceOf(Refusal.class)
+        .isInstanceOf(CommandException.class)
         .hasMessageContainingAll("MONGODB_USERNAME is not set", "MONGO_TLS_CA", "/gone/ca.pem")
         .hasMessageContaining("this command's environment")
         .message()

@@ -42,7 +42,9 @@ class SandboxTlsTest {
               .kubeconfig(directory);
 
       assertThat(
-              SandboxTls.of(new StateFolder(directory), set).flatMap(TlsSettings::ca).orElseThrow())
+              SandboxTls.of(new StateDirectory(directory), set)
+                  .flatMap(TlsSettings::ca)
+                  .orElseThrow())
           .hasContent(ca);
     }
   }

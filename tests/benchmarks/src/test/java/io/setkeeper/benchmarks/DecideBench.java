@@ -12,9 +12,9 @@ import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.core.state.PeerView;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.ReplicaSetConfig;
-import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import java.time.Instant;
@@ -108,7 +108,7 @@ public class DecideBench {
         new StatefulSetView.Known("default", "mongo", MEMBERS, 0, false, true, AnnotationSpec.NONE),
         pods,
         List.of(),
-        new SetRecord.Initiated("7", "61a5f0c2", MEMBERS - 1).havingCommitted(config),
+        new PersistedState.Initiated("7", "61a5f0c2", MEMBERS - 1).havingCommitted(config),
         new LeaseView.Free(),
         mongods);
   }

@@ -25,7 +25,7 @@ import io.setkeeper.kubernetes.StateWriter;
 import io.setkeeper.mongodb.Mongods;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.testkit.Cli;
-import io.setkeeper.testkit.TempFolder;
+import io.setkeeper.testkit.TempDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -85,7 +85,7 @@ public class PassBench {
 
   @Setup
   public void up() throws Exception {
-    Path state = open(TempFolder.create("setkeeper-pass-")).path().resolve("state");
+    Path state = open(TempDirectory.create("setkeeper-pass-")).path().resolve("state");
     Cli setkeeper = Cli.launcher().at("--state", state.toString());
     opened.push(() -> setkeeper.run("down", "--volumes"));
     try {

@@ -19,7 +19,7 @@ import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.server.SandboxBinaries;
 import io.setkeeper.server.SandboxPlace;
-import io.setkeeper.server.StateFolder;
+import io.setkeeper.server.StateDirectory;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
@@ -48,7 +48,7 @@ class OperationsAloneIT {
   void aCallerOfPlanAndStepUpgradesASetToTheEnd() {
     MongoVersion former = InstalledVersion.of(Need.FORMER_MONGOD);
     MongoVersion next = InstalledVersion.of(Need.MONGOD);
-    StateFolder state = new StateFolder(sandbox.cli().state());
+    StateDirectory state = new StateDirectory(sandbox.cli().state());
     SandboxPlace place = new SandboxPlace(state, new Environment(Map.of()));
     UpgradeRequest request =
         new UpgradeRequest(

@@ -10,9 +10,9 @@ import io.setkeeper.core.sharding.ClusterAction;
 import io.setkeeper.core.sharding.ClusterAnnotations;
 import io.setkeeper.core.sharding.ClusterDecision;
 import io.setkeeper.core.sharding.ClusterLayout;
-import io.setkeeper.core.sharding.ClusterOrders;
 import io.setkeeper.core.sharding.ClusterPart;
 import io.setkeeper.core.sharding.ClusterReconciler;
+import io.setkeeper.core.sharding.ClusterRequests;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.core.sharding.NameList;
 import io.setkeeper.core.state.AnnotationSpec;
@@ -190,7 +190,7 @@ class RouterIT {
             role,
             new StatefulSetView.Known("default", name, 1, 0, false, true, AnnotationSpec.NONE),
             name,
-            ClusterOrders.of(
+            ClusterRequests.of(
                 Map.of(ClusterAnnotations.DRAIN, String.valueOf(name.equals("leaving")))),
             List.of(host),
             List.of(

@@ -7,7 +7,7 @@ import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import io.setkeeper.fixture.TestSet;
 import io.setkeeper.server.ServerProcess;
-import io.setkeeper.server.StateFolder;
+import io.setkeeper.server.StateDirectory;
 import io.setkeeper.testkit.Authority;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Need;
@@ -197,7 +197,7 @@ class SingleMemberIT {
   @Test
   void theSandboxsServerLeadsItsOwnSession() {
     String pid =
-        Long.toString(ServerProcess.require(new StateFolder(setkeeper.state())).process().pid());
+        Long.toString(ServerProcess.require(new StateDirectory(setkeeper.state())).process().pid());
 
     assertThat(Run.of(new ProcessBuilder("ps", "-o", "sid=", "-p", pid), Run.SHORT).out().strip())
         .isEqualTo(pid);

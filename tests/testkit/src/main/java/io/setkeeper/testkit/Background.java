@@ -16,16 +16,16 @@ public final class Background implements AutoCloseable {
   private static final Duration KILL_TIMEOUT = Duration.ofSeconds(30);
 
   private final Process process;
-  private final TempFolder files;
+  private final TempDirectory files;
 
-  private Background(Process process, TempFolder files) {
+  private Background(Process process, TempDirectory files) {
     this.process = process;
     this.files = files;
   }
 
   /** Starts a program. If the builder redirects its errors, {@link #err} stays empty. */
   public static Background start(ProcessBuilder builder) {
-    TempFolder files = TempFolder.create("program-");
+    TempDirectory files = TempDirectory.create("program-");
     try {
       builder.redirectOutput(Files.createFile(files.path().resolve("out")).toFile());
       Path err = Files.createFile(files.path().resolve("err"));

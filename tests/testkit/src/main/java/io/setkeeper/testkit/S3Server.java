@@ -36,7 +36,7 @@ public final class S3Server implements AutoCloseable {
          "actions": ["Read", "List"]}]}
       """;
 
-  private final TempFolder folder = TempFolder.create("s3-");
+  private final TempDirectory folder = TempDirectory.create("s3-");
   private final String secret = UUID.randomUUID().toString();
   private final Background process;
   private final Relay relay;

@@ -27,7 +27,7 @@ public record Shell(Cli setkeeper, Path directory) {
   public Run run(String script) {
     ProcessBuilder builder = setkeeper.bare().builder().directory(directory.toFile());
     String program = builder.command().stream().map(Shell::quoted).collect(joining(" "));
-    try (TempFolder bin = TempFolder.create("bin-")) {
+    try (TempDirectory bin = TempDirectory.create("bin-")) {
       Path launcher = bin.path().resolve("setkeeper");
       Path calls = Files.createFile(bin.path().resolve("calls"));
       Files.writeString(

@@ -108,12 +108,12 @@ public record Agent(BackupSettings settings, Path work) {
               catalog,
               restored,
               settings.data().toFile()::getTotalSpace);
-      SnapshotCopy snapshots =
-          new SnapshotCopy(settings.snapshotClass(), new SnapshotClient(settings.sidecar()));
-      List<CopyMethod> methods =
-          List.of(snapshots, new FileCopy(settings.data(), verifier, copied));
-      Copier copier =
-          new Copier(
+      SnapshotMethod snapshots =
+          new SnapshotMethod(settings.snapshotClass(), new SnapshotClient(settings.sidecar()));
+      List<BaseBackupMethod> methods =
+          List.of(snapshots, new FileCopyMethod(settings.data(), verifier, copied));
+      BaseBackupScheduler copier =
+          new BaseBackupScheduler(
               settings, mongod, role, repository, catalog, archiver, methods, schedule, work);
       List<Thread> threads = new ArrayList<>();
       List<Thread> archiving =
@@ -121,8 +121,8 @@ public record Agent(BackupSettings settings, Path work) {
       try {
         threads.add(start("members", foreign::run));
         threads.add(start("copy", copier::run));
-        Describer describer =
-            new Describer(
+        ManifestArchiver describer =
+            new ManifestArchiver(
                 settings,
                 mongod,
                 repository,

@@ -1,7 +1,7 @@
 package io.setkeeper.backup.agent;
 
 import io.setkeeper.mongodb.backup.BackupReport;
-import io.setkeeper.mongodb.backup.CopyProgress;
+import io.setkeeper.mongodb.backup.BaseBackupProgress;
 import io.setkeeper.mongodb.backup.Topology;
 import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.repository.history.Backups;
@@ -47,7 +47,7 @@ final class BackupCatalog {
   private Optional<String> current = Optional.empty();
   private String trouble = "";
   private String snapshotFault = "";
-  private CopyProgress progress = CopyProgress.NONE;
+  private BaseBackupProgress progress = BaseBackupProgress.NONE;
   private Optional<Topology> topology = Optional.empty();
   private boolean onDuty;
 
@@ -174,7 +174,7 @@ final class BackupCatalog {
   }
 
   /** Notes how far the present copy has come. */
-  synchronized void hasProgress(UnaryOperator<CopyProgress> change) {
+  synchronized void hasProgress(UnaryOperator<BaseBackupProgress> change) {
     progress = change.apply(progress);
     report();
   }

@@ -4,7 +4,7 @@ import com.mongodb.MongoException;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.model.Filters;
 import io.setkeeper.backup.task.FailureReason;
-import io.setkeeper.mongodb.backup.CopyProgress;
+import io.setkeeper.mongodb.backup.BaseBackupProgress;
 import io.setkeeper.repository.history.OplogBudget;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,7 +38,7 @@ final class LockWatch {
   private final MongoClient primary;
   private final String pod;
   private final boolean votes;
-  private final Consumer<CopyProgress.Lock> report;
+  private final Consumer<BaseBackupProgress.Lock> report;
   private final InstantSource clock;
   private final Instant from;
   private volatile Optional<OplogBudget> budget = Optional.empty();
@@ -57,7 +57,7 @@ final class LockWatch {
       MongoClient primary,
       String pod,
       boolean votes,
-      Consumer<CopyProgress.Lock> report,
+      Consumer<BaseBackupProgress.Lock> report,
       InstantSource clock) {
     this.primary = primary;
     this.pod = pod;
@@ -178,7 +178,7 @@ final class LockWatch {
   private synchronized void report(boolean held) {
     if (!hasEnded) {
       reported = clock.instant();
-      report.accept(new CopyProgress.Lock(pod, from, reported, held, held ? builds : ""));
+      report.accept(new BaseBackupProgress.Lock(pod, from, reported, held, held ? builds : ""));
     }
   }
 }

@@ -16,7 +16,7 @@ import io.setkeeper.backup.task.AbortedException;
 import io.setkeeper.backup.task.FailureReason;
 import io.setkeeper.backup.task.Interruption;
 import io.setkeeper.core.state.OpTime;
-import io.setkeeper.mongodb.backup.ProofResult;
+import io.setkeeper.mongodb.backup.RestoreTestResult;
 import io.setkeeper.mongodb.backup.Topology;
 import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.repository.history.Backups;
@@ -64,7 +64,7 @@ record RestoreVerifier(
    *
    * @param files the copied files. They are deleted before the earlier copy is fetched, so the disk
    *     never has both.
-   * @throws UnusableCopy if mongod can't open them
+   * @throws UnusableBackupException if mongod can't open them
    */
   void prove(BaseBackup copy, Path files) throws InterruptedException {
     Instant begun = Instant.now();
@@ -74,7 +74,7 @@ record RestoreVerifier(
       expected = fingerprint(files, copy.at(), (after, _) -> after, false, () -> {});
     } catch (BackupFailure | MongoException e) {
       Interruption.check();
-      throw new UnusableCopy(e);
+      throw new UnusableBackupException(e);
     } catch (AbortedException e) {
       // That says nothing against the copy, so it stays.
       conclude(copy, begun, FailureReason.of(e));
@@ -101,7 +101,7 @@ record RestoreVerifier(
 
   private void conclude(BaseBackup copy, Instant begun, String fault) throws InterruptedException {
     Instant ended = Instant.now();
-    note(copy.set(), new ProofResult(ended, Duration.between(begun, ended), fault));
+    note(copy.set(), new RestoreTestResult(ended, Duration.between(begun, ended), fault));
     if (fault.isEmpty()) {
       LOG.info(
           "Restore test passed: the previous base backup and the archived oplog give identical data");
@@ -111,7 +111,7 @@ record RestoreVerifier(
   }
 
   /** Saves the result, so that it is known after the end of this process, too. */
-  private void note(String set, ProofResult result) throws InterruptedException {
+  private void note(String set, RestoreTestResult result) throws InterruptedException {
     try {
       catalog.add(repository.save(set, result));
     } catch (BackupFailure e) {

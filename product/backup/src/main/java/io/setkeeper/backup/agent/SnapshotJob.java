@@ -75,7 +75,7 @@ public record SnapshotJob(String set, OpTime at, Optional<MongoVersion> features
     Repository repository =
         new Repository(settings.environment(), settings.of(), work.resolve("restic"));
     Path files = SnapshotFiles.gather(settings.data());
-    new CopyTrim(settings.program(), files).trim();
+    new BaseBackupTrim(settings.program(), files).trim();
     BaseBackup copy = repository.save(files, set, at, features);
     LOG.info("Saved the snapshot of {}", at.words());
     BackupCatalog catalog = new BackupCatalog(_ -> {});
@@ -84,7 +84,7 @@ public record SnapshotJob(String set, OpTime at, Optional<MongoVersion> features
       new RestoreVerifier(
               settings.program(), repository, catalog, files.resolveSibling("proof"), () -> volume)
           .prove(copy, files);
-    } catch (UnusableCopy e) {
+    } catch (UnusableBackupException e) {
       repository.delete(List.of(copy.id()));
       throw new BackupFailure("the base backup is unusable: " + e.getMessage(), e);
     }

@@ -174,7 +174,9 @@ final class TopologyWriter {
   private String clusterName() throws IOException {
     BsonDocument none = new BsonDocument();
     BsonDocument statefulSet =
-        settings.sidecar().isEmpty() ? none : BsonDocument.parse(Describer.statefulSet(settings));
+        settings.sidecar().isEmpty()
+            ? none
+            : BsonDocument.parse(ManifestArchiver.statefulSet(settings));
     return statefulSet
         .getDocument("metadata", none)
         .getDocument("labels", none)

@@ -73,7 +73,7 @@ public record MemberRecovery(
             (alone, old) -> {
               checkKind(alone);
               raiseTerm(alone);
-              return SetOfOne.after(old, self);
+              return SingleMemberConfig.after(old, self);
             });
     BsonDocument config = set.config(replay.original(), replay.last());
     boolean isFinished;
@@ -138,7 +138,7 @@ public record MemberRecovery(
               self.port(),
               (alone, old) -> {
                 checkKind(alone);
-                return SetOfOne.withAbsentVoter(old, self, voter.getLocalPort());
+                return SingleMemberConfig.withAbsentVoter(old, self, voter.getLocalPort());
               });
       try (CloneMongod secondary = replay.run(Replay.Role.SECONDARY)) {
         if (!PreparedTransactions.of(secondary).isEmpty()) {

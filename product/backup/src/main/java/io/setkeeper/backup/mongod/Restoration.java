@@ -51,7 +51,7 @@ public record Restoration(Path program, Path files, Supervision supervision) {
             copied,
             later,
             port,
-            (_, old) -> SetOfOne.after(old, new HostPort(CloneMongod.HOST, port)));
+            (_, old) -> SingleMemberConfig.after(old, new HostPort(CloneMongod.HOST, port)));
     CloneMongod primary = replay.run(Replay.Role.PRIMARY);
     try {
       PreparedTransactions.abort(primary);

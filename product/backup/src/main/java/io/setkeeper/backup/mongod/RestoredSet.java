@@ -63,7 +63,9 @@ public record RestoredSet(
   BsonDocument config(BsonDocument old, OpTime last) {
     HostPort first = hosts.getFirst();
     BsonDocument config =
-        use == Use.READ_ONLY ? SetOfOne.readOnly(old, first) : SetOfOne.after(old, first);
+        use == Use.READ_ONLY
+            ? SingleMemberConfig.readOnly(old, first)
+            : SingleMemberConfig.after(old, first);
     config.put(
         "version",
         new BsonInt64(Math.max(old.getNumber("version").longValue(), above.version()) + 1));
@@ -84,7 +86,7 @@ public record RestoredSet(
 
   private BsonDocument member(int index, BsonDocument old) {
     int votes = index == 0 ? 1 : 0;
-    return SetOfOne.member(hosts.get(index))
+    return SingleMemberConfig.member(hosts.get(index))
         .append("_id", new BsonInt32(index))
         .append("votes", new BsonInt32(votes))
         .append("priority", new BsonDouble(votes))

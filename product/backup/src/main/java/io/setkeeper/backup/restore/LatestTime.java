@@ -5,8 +5,8 @@ import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.repository.BackupSettings;
 import io.setkeeper.repository.RestoreProtocol;
 import io.setkeeper.repository.history.Backups;
+import io.setkeeper.repository.report.ReplicaSetLineage;
 import io.setkeeper.repository.report.ReportText;
-import io.setkeeper.repository.report.Succession;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +30,7 @@ public final class LatestTime {
    * @throws BackupFailure if the user must choose one
    */
   static Optional<String> whichSet(BackupSettings settings, Backups backups, ReportText text) {
-    Optional<Succession> sets = Succession.of(backups.restorable());
+    Optional<ReplicaSetLineage> sets = ReplicaSetLineage.of(backups.restorable());
     if (sets.isPresent() && sets.get().isYoung(text.now())) {
       throw new BackupFailure(
           sets.get().problem(text) + ". " + sets.get().choice(text, settings.isReadOnly()));

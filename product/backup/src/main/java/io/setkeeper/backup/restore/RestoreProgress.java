@@ -1,6 +1,6 @@
 package io.setkeeper.backup.restore;
 
-import io.setkeeper.mongodb.backup.ProofResult;
+import io.setkeeper.mongodb.backup.RestoreTestResult;
 import io.setkeeper.repository.report.ReportText;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,13 +18,14 @@ final class RestoreProgress implements AutoCloseable {
    *
    * @param proof the last proof, which has restored about the same data
    */
-  RestoreProgress(Optional<ProofResult> proof, Consumer<String> out) {
+  RestoreProgress(Optional<RestoreTestResult> proof, Consumer<String> out) {
     Instant begun = Instant.now();
     out.accept(ReportText.estimate(proof, Duration.ZERO));
     thread = Thread.ofVirtual().name("progress").start(() -> print(proof, begun, out));
   }
 
-  private static void print(Optional<ProofResult> proof, Instant begun, Consumer<String> out) {
+  private static void print(
+      Optional<RestoreTestResult> proof, Instant begun, Consumer<String> out) {
     try {
       while (true) {
         Thread.sleep(EVERY);

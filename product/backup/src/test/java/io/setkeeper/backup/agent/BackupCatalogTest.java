@@ -6,7 +6,7 @@ import io.setkeeper.core.backup.Retention;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.backup.EarlierSet;
-import io.setkeeper.mongodb.backup.ProofResult;
+import io.setkeeper.mongodb.backup.RestoreTestResult;
 import io.setkeeper.mongodb.backup.Window;
 import io.setkeeper.repository.history.Backups;
 import io.setkeeper.repository.history.BaseBackup;
@@ -27,8 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** The report of a backup process. */
 class BackupCatalogTest {
   private static final String SET = "6b06ee4c1e690628ad44c896";
-  private static final ProofResult PROOF =
-      new ProofResult(Instant.ofEpochSecond(1_797_000_100L), Duration.ofSeconds(7), "");
+  private static final RestoreTestResult PROOF =
+      new RestoreTestResult(Instant.ofEpochSecond(1_797_000_100L), Duration.ofSeconds(7), "");
   private Optional<BackupReport> reported = Optional.empty();
   private final BackupCatalog catalog = new BackupCatalog(report -> reported = report);
 

@@ -2,7 +2,7 @@ package io.setkeeper.backup.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.setkeeper.backup.agent.Describer.DescriptionText;
+import io.setkeeper.backup.agent.ManifestArchiver.DescriptionText;
 import java.util.Map;
 import org.bson.BsonDocument;
 import org.bson.BsonString;

@@ -14,7 +14,7 @@ import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.mongodb.Mongods;
 import io.setkeeper.mongodb.backup.BackupReport;
-import io.setkeeper.mongodb.backup.CopyProgress;
+import io.setkeeper.mongodb.backup.BaseBackupProgress;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.mongodb.connection.MongodAddress;
 import io.setkeeper.repository.BackupFailure;
@@ -77,8 +77,8 @@ class OplogSourceIT {
       Thread archiving = Thread.ofVirtual().start(() -> archive(archiver));
       try {
         SOON.until(() -> archiver.active().isPresent());
-        CopyAttempt attempt =
-            new CopyAttempt(
+        BaseBackupAttempt attempt =
+            new BaseBackupAttempt(
                 role.duty().orElseThrow(),
                 settings,
                 member,
@@ -254,8 +254,8 @@ class OplogSourceIT {
         folder.resolve("oplog"));
   }
 
-  private void lockForLong(CopyAttempt attempt, MongoClient primary) {
-    CopyAttempt.LockedWork slowCopy =
+  private void lockForLong(BaseBackupAttempt attempt, MongoClient primary) {
+    BaseBackupAttempt.LockedWork slowCopy =
         goesOn -> {
           OpTime during = write(primary, 1);
           awaitArchived(attempt.archiver(), attempt.set(), during);
@@ -283,7 +283,7 @@ class OplogSourceIT {
     return catalog.backups().stretches().getFirst().from();
   }
 
-  private CopyProgress.Lock lock() {
+  private BaseBackupProgress.Lock lock() {
     return Optional.ofNullable(report.get()).flatMap(it -> it.progress().lock()).orElseThrow();
   }
 

@@ -56,7 +56,7 @@ class ProofIT {
 
   private BaseBackup saveShort(BackedUpMongod set, Path files) throws Exception {
     OpTime at = set.copyTo(files);
-    new CopyTrim(Need.MONGOD.program(), files).trim();
+    new BaseBackupTrim(Need.MONGOD.program(), files).trim();
     return set.repository().save(files, BackedUpMongod.SET, at, Optional.empty());
   }
 

@@ -9,8 +9,8 @@ import io.setkeeper.repository.RestoreProtocol;
 import io.setkeeper.repository.history.Backups;
 import io.setkeeper.repository.history.BaseBackup;
 import io.setkeeper.repository.history.OplogSegment;
+import io.setkeeper.repository.report.ReplicaSetLineage;
 import io.setkeeper.repository.report.ReportText;
-import io.setkeeper.repository.report.Succession;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -150,7 +150,7 @@ class RestoreJobTest {
     ReportText text = new ReportText(Instant.ofEpochSecond(3000), ZoneOffset.UTC);
 
     assertThatThrownBy(() -> LatestTime.whichSet(new BackupSettings(Map.of()), both, text))
-        .hasMessageStartingWith(Succession.UNCLEAR)
+        .hasMessageStartingWith(ReplicaSetLineage.UNCLEAR)
         .hasMessageContainingAll("--to 'today 00:17:40 UTC'", "--to 'today 00:34:20 UTC'");
   }
 

@@ -3,7 +3,7 @@ package io.setkeeper.backup.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.setkeeper.backup.agent.CopyTrim;
+import io.setkeeper.backup.agent.BaseBackupTrim;
 import io.setkeeper.backup.disk.DiskSpace;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,8 +22,8 @@ class RestoreSpaceTest {
   void aCopyNeedsRoomForTheRemovalOfItsOplog() {
     DiskSpace space = new DiskSpace(work, OptionalLong.of(720 * MEGABYTE), false);
 
-    CopyTrim.checkSpace(space, work, 100 * MEGABYTE);
-    assertThatThrownBy(() -> CopyTrim.checkSpace(space, work, 101 * MEGABYTE))
+    BaseBackupTrim.checkSpace(space, work, 100 * MEGABYTE);
+    assertThatThrownBy(() -> BaseBackupTrim.checkSpace(space, work, 101 * MEGABYTE))
         .hasMessageStartingWith("the backup needs 401 MB");
   }
 

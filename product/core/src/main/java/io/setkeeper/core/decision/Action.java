@@ -3,8 +3,8 @@ package io.setkeeper.core.decision;
 import io.setkeeper.core.stall.MemberCondition;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.MongoVersion;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.ReplicaSetConfig;
-import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.users.UserChange;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,16 +18,16 @@ public sealed interface Action {
   record TakeLease() implements Action {}
 
   /**
-   * Writes the set's record. If {@code from} is {@link SetRecord.None}, the record is created.
+   * Writes the set's record. If {@code from} is {@link PersistedState.None}, the record is created.
    * Otherwise it is replaced only if it is still {@code from}.
    */
-  record WriteRecord(SetRecord from, SetRecord to) implements Action {}
+  record WriteRecord(PersistedState from, PersistedState to) implements Action {}
 
   /**
    * Writes the record again, and then sends {@code replSetInitiate} to this sidecar's mongod. It
    * sends nothing unless the record was still {@code record}.
    */
-  record Initiate(SetRecord.Initiating record, ReplicaSetConfig config) implements Action {}
+  record Initiate(PersistedState.Initiating record, ReplicaSetConfig config) implements Action {}
 
   /**
    * Sends {@code replSetReconfig} to this sidecar's mongod, only if its config is still {@code

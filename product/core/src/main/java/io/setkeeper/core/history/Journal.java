@@ -10,9 +10,10 @@ import java.util.Optional;
  * What one sidecar has seen, and the stored history may lack. Its times are by a monotonic clock.
  *
  * <p>Every sidecar keeps a journal of the whole set, and one of them writes it: see {@link
- * Sighting.Duty}. A sidecar that takes over adds what it has seen since the last write. So nothing
- * is lost if the writer dies, or if the API server is away, and nothing is written twice. If it has
- * started after the last write, and so have all others, the time in between is unknown.
+ * HistoryObservation.Duty}. A sidecar that takes over adds what it has seen since the last write.
+ * So nothing is lost if the writer dies, or if the API server is away, and nothing is written
+ * twice. If it has started after the last write, and so have all others, the time in between is
+ * unknown.
  *
  * @param since the first pass; empty before it, and once the journal has been written
  * @param common the marks that every sidecar sees
@@ -22,7 +23,7 @@ import java.util.Optional;
  */
 public record Journal(
     Optional<Instant> since,
-    Sighting sighting,
+    HistoryObservation sighting,
     Map<String, Lane> lanes,
     List<Mark> common,
     List<Mark> own,
@@ -32,7 +33,7 @@ public record Journal(
   public static final Journal EMPTY =
       new Journal(
           Optional.empty(),
-          Sighting.NONE,
+          HistoryObservation.NONE,
           Map.of(),
           List.of(),
           List.of(),
@@ -54,7 +55,7 @@ public record Journal(
                 ? lane
                 : lane.with(news.since(member), news.sighting().state(member)));
     return new Journal(
-        sighting.equals(Sighting.NONE) ? Optional.of(news.at()) : since,
+        sighting.equals(HistoryObservation.NONE) ? Optional.of(news.at()) : since,
         news.sighting(),
         Bounds.USUAL.lanes(all, news.at()),
         Bounds.USUAL.marks(Marks.merged(common, news.common()), news.at()),
@@ -66,7 +67,8 @@ public record Journal(
   /** Whether the stored history is worth a request. */
   public boolean isDue() {
     boolean mayBeOutdated =
-        sighting.duty() == Sighting.Duty.DEPUTY && recorder.term() != sighting.self().term();
+        sighting.duty() == HistoryObservation.Duty.DEPUTY
+            && recorder.term() != sighting.self().term();
     return !sighting.isForming()
         && (!own.isEmpty() || (hasNews && (mayBeOutdated || takesOverFrom(recorder))));
   }

@@ -5,8 +5,8 @@ import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.PeerView;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Pod;
-import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import java.time.Duration;
@@ -38,7 +38,7 @@ record MemberStates(
         snapshot.ownMongod() instanceof Mongod.InSet own ? byMongod(own) : byLabels();
     if (states.containsValue(LaneState.PRIMARY)) {
       states.put(History.SET, LaneState.PRIMARY);
-    } else if (!states.isEmpty() && !(snapshot.record() instanceof SetRecord.Initiating)) {
+    } else if (!states.isEmpty() && !(snapshot.record() instanceof PersistedState.Initiating)) {
       states.put(
           History.SET,
           states.containsValue(LaneState.UNKNOWN) ? LaneState.UNKNOWN : LaneState.AWAY);

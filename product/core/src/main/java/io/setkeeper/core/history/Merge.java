@@ -31,7 +31,7 @@ public record Merge(Optional<History> history, Journal rest) {
     History stored = read.until().isAfter(now.plus(SKEW)) ? read.noLaterThan(now) : read;
     UnaryOperator<Instant> clock = time -> now.plus(Duration.between(steady, time));
     History next = stored.with(journal.own().stream().map(it -> it.retimed(clock)).toList());
-    Sighting sighting = journal.sighting();
+    HistoryObservation sighting = journal.sighting();
     boolean isTurn = journal.takesOverFrom(stored.recorder());
     if (!isTurn || isBehind(sighting, stored, now)) {
       boolean triesAgain = isTurn && sighting.state(History.SET) == LaneState.PRIMARY;
@@ -71,7 +71,7 @@ public record Merge(Optional<History> history, Journal rest) {
    * Whether this mongod has missed an election. A primary that has will step down within seconds.
    * One that stays has a set whose term has gone back, by a recovery or a restore.
    */
-  private static boolean isBehind(Sighting sighting, History stored, Instant now) {
+  private static boolean isBehind(HistoryObservation sighting, History stored, Instant now) {
     return sighting.hasConfig()
         && sighting.self().replicaSetId().equals(stored.recorder().replicaSetId())
         && sighting.self().term() < stored.recorder().term()

@@ -18,7 +18,7 @@ import java.util.Map;
  */
 public record News(
     Instant at,
-    Sighting sighting,
+    HistoryObservation sighting,
     Map<String, Duration> silent,
     List<Mark> common,
     List<Mark> own) {
@@ -27,7 +27,11 @@ public record News(
 
   /** The news of the pass with this snapshot. */
   public static News of(
-      Instant at, Sighting sighting, Snapshot snapshot, List<Mark> common, List<Mark> own) {
+      Instant at,
+      HistoryObservation sighting,
+      Snapshot snapshot,
+      List<Mark> common,
+      List<Mark> own) {
     Map<String, Duration> silent = new HashMap<>();
     if (snapshot.ownMongod() instanceof Mongod.InSet in) {
       for (Member member : in.config().members()) {

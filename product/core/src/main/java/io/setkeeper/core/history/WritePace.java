@@ -23,7 +23,7 @@ public record WritePace(Instant paidUntil, int failures) {
   /**
    * The wait after news. The sidecars wait for different times, so that their writes seldom meet.
    */
-  public Duration delay(Sighting sighting, Instant now) {
+  public Duration delay(HistoryObservation sighting, Instant now) {
     Duration spread =
         Duration.ofMillis(Math.floorMod(sighting.self().pod().hashCode() * 617L, 2000));
     Duration usual;
@@ -31,7 +31,7 @@ public record WritePace(Instant paidUntil, int failures) {
       usual = Duration.ofMinutes(5);
     } else if (failures > 0) {
       usual = Duration.ofMillis(250L << Math.min(failures, 7)).plus(spread);
-    } else if (sighting.isEnding() || sighting.duty() == Sighting.Duty.PRIMARY) {
+    } else if (sighting.isEnding() || sighting.duty() == HistoryObservation.Duty.PRIMARY) {
       usual = Duration.ofMillis(500);
     } else {
       usual = Duration.ofSeconds(2).plus(spread);

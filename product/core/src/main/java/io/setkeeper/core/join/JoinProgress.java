@@ -4,8 +4,8 @@ import io.setkeeper.core.quorum.MemberNames;
 import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.Mongod;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.ReplicaSetConfig;
-import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import java.util.Comparator;
@@ -34,7 +34,7 @@ public record JoinProgress(
 
   /** Empty if the set is not being migrated, and never was. */
   public static Optional<JoinProgress> of(Snapshot snapshot) {
-    if (!(snapshot.record() instanceof SetRecord.Initiated record)) {
+    if (!(snapshot.record() instanceof PersistedState.Initiated record)) {
       return snapshot.join().map(JoinProgress::withoutConfig);
     }
     return record
@@ -69,7 +69,7 @@ public record JoinProgress(
   }
 
   private static JoinProgress seenBy(
-      Snapshot snapshot, SetRecord.Initiated record, Join join, Mongod.InSet mongod) {
+      Snapshot snapshot, PersistedState.Initiated record, Join join, Mongod.InSet mongod) {
     ReplicaSetConfig config = mongod.config();
     List<Member> source = SourceMembers.of(snapshot, config);
     List<Member> own = config.without(source::contains).members();

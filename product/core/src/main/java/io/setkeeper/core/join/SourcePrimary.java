@@ -3,8 +3,8 @@ package io.setkeeper.core.join;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.PeerView;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Pod;
-import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.Snapshot;
 import java.util.Comparator;
 import java.util.Optional;
@@ -20,7 +20,7 @@ public record SourcePrimary(HostPort address, Mongod.InSet answer) {
   /** Empty if no such member has answered, or it is known to have a successor. */
   public static Optional<SourcePrimary> of(Snapshot snapshot) {
     if (snapshot.join().isEmpty()
-        || !(snapshot.record() instanceof SetRecord.Initiated record)
+        || !(snapshot.record() instanceof PersistedState.Initiated record)
         || (snapshot.ownMongod() instanceof Mongod.InSet own && own.writable())) {
       return Optional.empty();
     }

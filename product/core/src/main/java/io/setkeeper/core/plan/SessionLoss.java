@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /**
  * Whether the successor of a primary may fail to recognize a retried write ({@link
- * LoginMode#sharesSessionsWith}).
+ * AuthMode#sharesSessionsWith}).
  */
 public enum SessionLoss {
   NONE,
@@ -15,16 +15,16 @@ public enum SessionLoss {
   POSSIBLE;
 
   /** Judges by the modes of the primary and of its possible successors; empty if not known. */
-  public static SessionLoss of(Optional<LoginMode> own, List<Optional<LoginMode>> successors) {
+  public static SessionLoss of(Optional<AuthMode> own, List<Optional<AuthMode>> successors) {
     if (own.filter(
             mode ->
-                mode == LoginMode.OFF
+                mode == AuthMode.OFF
                     || successors.stream()
                         .allMatch(it -> it.filter(mode::sharesSessionsWith).isPresent()))
         .isPresent()) {
       return NONE;
     }
-    Optional<LoginMode> transition = Optional.of(LoginMode.TRANSITION);
+    Optional<AuthMode> transition = Optional.of(AuthMode.TRANSITION);
     return own.equals(transition) || successors.contains(transition) ? POSSIBLE : UNKNOWN;
   }
 }

@@ -5,8 +5,8 @@ import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.core.state.PeerView;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Pod;
-import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import java.time.Duration;
@@ -91,7 +91,7 @@ public record RemainingVoters(
         .flatMap(
             pod ->
                 snapshot.mongod(pod.name()) instanceof Mongod.InSet in
-                        && snapshot.record() instanceof SetRecord.Initiated record
+                        && snapshot.record() instanceof PersistedState.Initiated record
                         && record.isOf(in.config())
                     ? Stream.of(in)
                     : Stream.empty());

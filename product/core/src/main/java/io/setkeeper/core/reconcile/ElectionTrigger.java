@@ -9,8 +9,8 @@ import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.PeerView;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Pod;
-import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.Snapshot;
 import java.time.Duration;
 import java.time.Instant;
@@ -83,7 +83,7 @@ final class ElectionTrigger {
 
   private static Optional<String> justInitiated(Snapshot snapshot, Mongod.InSet own) {
     boolean here =
-        snapshot.record() instanceof SetRecord.Initiating record
+        snapshot.record() instanceof PersistedState.Initiating record
             && record.pod().equals(snapshot.self());
     return here && own.term() <= 0 && own.config().voters().stream().allMatch(v -> follows(own, v))
         ? Optional.of(
@@ -188,7 +188,7 @@ final class ElectionTrigger {
     boolean hasJustStarted =
         snapshot.memory().lastPrimary().isEmpty()
             && snapshot.memory().ranInTerm().isEmpty()
-            && snapshot.record() instanceof SetRecord.Initiated;
+            && snapshot.record() instanceof PersistedState.Initiated;
     return hasJustStarted
             && own.term() > 0
             && own.config().voters().stream()

@@ -6,7 +6,7 @@ import io.setkeeper.core.decision.KubectlCommands;
 import io.setkeeper.core.decision.Reason;
 import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.state.Compatibility;
-import io.setkeeper.core.state.CompatibilityOrder;
+import io.setkeeper.core.state.CompatibilityRequest;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.core.state.MongodContainer;
@@ -59,26 +59,28 @@ record FeatureCompatibility(PrimaryView view, Compatibility now) {
         .filter(now -> now.features().compareTo(now.release()) <= 0)
         .filter(
             now ->
-                !(view.wanted().annotations().compatibility() instanceof CompatibilityOrder.After))
+                !(view.wanted().annotations().compatibility()
+                    instanceof CompatibilityRequest.After))
         .map(now -> new FeatureCompatibility(view, now).advice());
   }
 
-  private Optional<Decision> decide(CompatibilityOrder order, Instant time) {
+  private Optional<Decision> decide(CompatibilityRequest order, Instant time) {
     return switch (order) {
-      case CompatibilityOrder.Unasked unasked -> Optional.empty();
-      case CompatibilityOrder.Exactly(MongoVersion wanted) when now.isAt(wanted) ->
+      case CompatibilityRequest.Unasked unasked -> Optional.empty();
+      case CompatibilityRequest.Exactly(MongoVersion wanted) when now.isAt(wanted) ->
           Optional.empty();
-      case CompatibilityOrder.Exactly exactly when now.sharded() -> Optional.of(refuseInCluster());
-      case CompatibilityOrder.Exactly(MongoVersion wanted) when wanted.equals(now.release()) ->
+      case CompatibilityRequest.Exactly exactly when now.sharded() ->
+          Optional.of(refuseInCluster());
+      case CompatibilityRequest.Exactly(MongoVersion wanted) when wanted.equals(now.release()) ->
           Optional.of(raise());
-      case CompatibilityOrder.Exactly(MongoVersion wanted)
+      case CompatibilityRequest.Exactly(MongoVersion wanted)
           when wanted.compareTo(now.release()) > 0 ->
           Optional.of(
               rests("%s asks for %s".formatted(Annotations.COMPATIBILITY, wanted), early()));
-      case CompatibilityOrder.Exactly(MongoVersion wanted) -> Optional.of(refuse(wanted));
-      case CompatibilityOrder.After after when now.isAt(now.release()) -> Optional.empty();
-      case CompatibilityOrder.After after when now.sharded() -> Optional.of(refuseInCluster());
-      case CompatibilityOrder.After(var duration) ->
+      case CompatibilityRequest.Exactly(MongoVersion wanted) -> Optional.of(refuse(wanted));
+      case CompatibilityRequest.After after when now.isAt(now.release()) -> Optional.empty();
+      case CompatibilityRequest.After after when now.sharded() -> Optional.of(refuseInCluster());
+      case CompatibilityRequest.After(var duration) ->
           view.snapshot().pods().stream()
                   .flatMap(pod -> pod.mongod().stream())
                   .allMatch(mongod -> !mongod.since().plus(duration).isAfter(time))

@@ -10,9 +10,9 @@ import io.setkeeper.core.quorum.Quorum;
 import io.setkeeper.core.state.FailoverSettings;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.Mongod;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.ReplicaSetConfig;
-import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.SidecarMemory;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StartedRecovery;
@@ -132,14 +132,14 @@ public final class Fencing {
 
   /** Whether the set has replaced this config, or is about to. */
   public static boolean isReplaced(Snapshot snapshot, ReplicaSetConfig config) {
-    return snapshot.record() instanceof SetRecord.Initiated record
+    return snapshot.record() instanceof PersistedState.Initiated record
         && record.isOf(config)
         && (record.hasReplaced(config) || awaited(snapshot, config, record).isPresent());
   }
 
   /** The order that another member is about to carry out, and that will replace the config. */
   private static Optional<StartedRecovery> awaited(
-      Snapshot snapshot, ReplicaSetConfig config, SetRecord.Initiated record) {
+      Snapshot snapshot, ReplicaSetConfig config, PersistedState.Initiated record) {
     return record
         .lastOrder()
         .filter(order -> order.replaces(config) && !order.awaits(snapshot.self(), config));
@@ -150,7 +150,7 @@ public final class Fencing {
     if (!(snapshot.ownMongod() instanceof Mongod.InSet own) || isRecovery(decision)) {
       return decision;
     }
-    if (snapshot.record() instanceof SetRecord.Initiated record && record.isOf(own.config())) {
+    if (snapshot.record() instanceof PersistedState.Initiated record && record.isOf(own.config())) {
       Optional<Decision> kept = keepOut(snapshot, own, record, now);
       if (kept.isPresent()) {
         return kept.get();
@@ -171,7 +171,7 @@ public final class Fencing {
   }
 
   private static Optional<Decision> keepOut(
-      Snapshot snapshot, Mongod.InSet own, SetRecord.Initiated record, Instant now) {
+      Snapshot snapshot, Mongod.InSet own, PersistedState.Initiated record, Instant now) {
     Optional<StartedRecovery> inForce =
         record.lastOrder().filter(it -> it.oldestVersion() <= record.oldestVersion());
     if (inForce.filter(it -> it.replaces(own.config())).isPresent()) {
@@ -225,7 +225,7 @@ public final class Fencing {
   }
 
   private static Decision correctRecord(
-      Snapshot snapshot, Mongod.InSet own, SetRecord.Initiated record) {
+      Snapshot snapshot, Mongod.InSet own, PersistedState.Initiated record) {
     long version = own.config().version().version();
     return snapshot.statefulSet() instanceof StatefulSetView.Known set && set.fresh()
         ? new Decision.Act(
@@ -282,7 +282,7 @@ public final class Fencing {
   }
 
   private static String why(
-      Snapshot snapshot, ReplicaSetConfig config, SetRecord.Initiated record) {
+      Snapshot snapshot, ReplicaSetConfig config, PersistedState.Initiated record) {
     return "its config has version %d, but the set has had version %d: a member with that version must come back%s"
         .formatted(
             config.version().version(),
@@ -328,11 +328,11 @@ public final class Fencing {
 
   private static boolean isUnreadable(Snapshot snapshot) {
     return snapshot.statefulSet() instanceof StatefulSetView.Unknown
-        || snapshot.record() instanceof SetRecord.Unknown;
+        || snapshot.record() instanceof PersistedState.Unknown;
   }
 
   private static String whyUnread(Snapshot snapshot) {
-    return snapshot.record() instanceof SetRecord.Unknown(String why)
+    return snapshot.record() instanceof PersistedState.Unknown(String why)
         ? why
         : "the API server does not answer";
   }

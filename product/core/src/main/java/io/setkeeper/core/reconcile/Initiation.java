@@ -7,14 +7,14 @@ import io.setkeeper.core.decision.Policy;
 import io.setkeeper.core.decision.Reason;
 import io.setkeeper.core.quorum.MemberNames;
 import io.setkeeper.core.state.Annotations;
-import io.setkeeper.core.state.Claim;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.LeaseView;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.Mongod;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Pod;
+import io.setkeeper.core.state.Pvc;
 import io.setkeeper.core.state.ReplicaSetConfig;
-import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import java.time.Instant;
@@ -111,7 +111,7 @@ public final class Initiation {
    */
   private static Decision hasData(Snapshot snapshot, StatefulSetView.Known wanted, Policy policy) {
     boolean first =
-        snapshot.record() instanceof SetRecord.None
+        snapshot.record() instanceof PersistedState.None
             && snapshot.selfPod().filter(p -> p.ordinal() == wanted.firstOrdinal()).isPresent();
     return new Decision.Refuse(
         Reason.of(
@@ -128,16 +128,21 @@ public final class Initiation {
   private static Decision byRecord(
       Snapshot snapshot, StatefulSetView.Known wanted, Policy policy, Instant now) {
     return switch (snapshot.record()) {
-      case SetRecord.Unknown(String why) ->
+      case PersistedState.Unknown(String why) ->
           waits(policy, "the state ConfigMap can't be read: " + why);
-      case SetRecord.Initiated record -> afterInitiation(snapshot, wanted, record, policy, now);
-      case SetRecord.Initiating record -> resume(snapshot, wanted, record, policy, now);
-      case SetRecord.None none -> begin(snapshot, wanted, none, policy, now);
+      case PersistedState.Initiated record ->
+          afterInitiation(snapshot, wanted, record, policy, now);
+      case PersistedState.Initiating record -> resume(snapshot, wanted, record, policy, now);
+      case PersistedState.None none -> begin(snapshot, wanted, none, policy, now);
     };
   }
 
   private static Decision begin(
-      Snapshot snapshot, StatefulSetView.Known wanted, SetRecord from, Policy policy, Instant now) {
+      Snapshot snapshot,
+      StatefulSetView.Known wanted,
+      PersistedState from,
+      Policy policy,
+      Instant now) {
     Optional<Pod> self = snapshot.selfPod();
     if (self.isEmpty()) {
       return waits(policy, "the API server does not show this pod yet");
@@ -161,16 +166,16 @@ public final class Initiation {
         && now.isBefore(until))) {
       return takeLease(snapshot.lease(), policy, now);
     }
-    SetRecord.Initiating record =
-        new SetRecord.Initiating(
-            "", pod.name(), pod.uid(), snapshot.claims().stream().map(Claim::uid).toList());
+    PersistedState.Initiating record =
+        new PersistedState.Initiating(
+            "", pod.name(), pod.uid(), snapshot.claims().stream().map(Pvc::uid).toList());
     return new Decision.Act(
         new Action.WriteRecord(from, record),
         Reason.of(
             RULE,
             "Recording that " + pod.name() + " initiates the set",
             "every volume of the set is known to be empty, and "
-                + (from instanceof SetRecord.None
+                + (from instanceof PersistedState.None
                     ? "there is no record of a set"
                     : "an annotation requests a new set in place of " + from.identity())));
   }
@@ -194,7 +199,7 @@ public final class Initiation {
   private static Decision resume(
       Snapshot snapshot,
       StatefulSetView.Known wanted,
-      SetRecord.Initiating record,
+      PersistedState.Initiating record,
       Policy policy,
       Instant now) {
     if (!record.pod().equals(snapshot.self())) {
@@ -204,7 +209,7 @@ public final class Initiation {
     if (unlisted.isPresent()) {
       return waits(policy, unlisted.get());
     }
-    List<String> claims = snapshot.claims().stream().map(Claim::uid).toList();
+    List<String> claims = snapshot.claims().stream().map(Pvc::uid).toList();
     if (!claims.containsAll(record.claimUids())) {
       if (isGivenUp(wanted, record)) {
         return begin(snapshot, wanted, record, policy, now);
@@ -247,7 +252,7 @@ public final class Initiation {
   private static Decision waitForRecordedPod(
       Snapshot snapshot,
       StatefulSetView.Known wanted,
-      SetRecord.Initiating record,
+      PersistedState.Initiating record,
       Policy policy,
       Instant now) {
     String why = "the state ConfigMap names that pod";
@@ -303,7 +308,7 @@ public final class Initiation {
   private static Decision afterInitiation(
       Snapshot snapshot,
       StatefulSetView.Known wanted,
-      SetRecord.Initiated record,
+      PersistedState.Initiated record,
       Policy policy,
       Instant now) {
     boolean asksForAll =
@@ -340,7 +345,7 @@ public final class Initiation {
   }
 
   /** Whether a person ordered a new set in place of the one in the record. */
-  public static boolean isGivenUp(StatefulSetView.Known wanted, SetRecord record) {
+  public static boolean isGivenUp(StatefulSetView.Known wanted, PersistedState record) {
     return wanted.annotations().startAfresh().filter(record.identity()::equals).isPresent();
   }
 
@@ -348,7 +353,7 @@ public final class Initiation {
    * The command that orders a new set. The order names what it gives up, so it applies to no later
    * set if the annotation stays.
    */
-  private static String howToStartAfresh(StatefulSetView.Known wanted, SetRecord record) {
+  private static String howToStartAfresh(StatefulSetView.Known wanted, PersistedState record) {
     return "; if you don't need the old data, request a new set: "
         + KubectlCommands.annotate(wanted, Annotations.START_AFRESH, record.identity());
   }

@@ -6,8 +6,8 @@ import io.setkeeper.core.decision.KubectlCommands;
 import io.setkeeper.core.decision.Reason;
 import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.state.Join;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Plural;
-import io.setkeeper.core.state.SetRecord;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -20,13 +20,13 @@ import java.util.stream.Stream;
  * reconfig. So the source's votes and priorities are recorded before the first one changes, and
  * stay recorded until all are restored.
  */
-record JoinRecording(PrimaryView view, SetRecord.Initiated record, Join join) {
+record JoinRecording(PrimaryView view, PersistedState.Initiated record, Join join) {
 
   /** After so many removals by somebody else, the pods are not added again. */
   private static final int MAX_REMOVALS = 3;
 
   static Optional<JoinRecording> of(PrimaryView view) {
-    return view.snapshot().record() instanceof SetRecord.Initiated record
+    return view.snapshot().record() instanceof PersistedState.Initiated record
         ? view.snapshot().join().map(join -> new JoinRecording(view, record, join))
         : Optional.empty();
   }
@@ -138,13 +138,13 @@ record JoinRecording(PrimaryView view, SetRecord.Initiated record, Join join) {
   }
 
   /** The record without a reservation for an earlier config, so that a removal counts once. */
-  private SetRecord.Initiated withoutUsedReservation() {
+  private PersistedState.Initiated withoutUsedReservation() {
     return record.reserved().filter(it -> configsSince(it) > 0).isPresent()
         ? record.withHighestId(record.highestId())
         : record;
   }
 
-  private long configsSince(SetRecord.SetApart reservation) {
+  private long configsSince(PersistedState.SetApart reservation) {
     return view.config().version().version() - reservation.base().version();
   }
 

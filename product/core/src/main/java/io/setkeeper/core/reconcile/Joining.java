@@ -15,8 +15,8 @@ import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.Mongod;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Pod;
-import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import java.time.Instant;
@@ -98,7 +98,7 @@ final class Joining {
         ? waitsForSource(snapshot)
         : new Decision.Act(
             new Action.WriteRecord(
-                snapshot.record(), new SetRecord.Initiated("", ids.getFirst(), 0).with(join)),
+                snapshot.record(), new PersistedState.Initiated("", ids.getFirst(), 0).with(join)),
             Reason.of(
                 RULE,
                 "Recording that the pods join set " + ids.getFirst(),
@@ -196,7 +196,7 @@ final class Joining {
   private static Decision waitsForSource(Snapshot snapshot) {
     List<String> ids =
         snapshot.sources().values().stream().flatMap(it -> idOf(it).stream()).toList();
-    if (snapshot.record() instanceof SetRecord.Initiated record
+    if (snapshot.record() instanceof PersistedState.Initiated record
         && !ids.isEmpty()
         && !ids.contains(record.replicaSetId())) {
       return refuses(

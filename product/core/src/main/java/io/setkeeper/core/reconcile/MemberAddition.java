@@ -6,9 +6,9 @@ import io.setkeeper.core.decision.Reason;
 import io.setkeeper.core.state.AnnotatedSettings;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.Mongod;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.ReplicaSetConfig;
-import io.setkeeper.core.state.SetRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -182,7 +182,7 @@ final class MemberAddition {
    * number. Each {@code _id} is used once ({@link MemberIdReservation}).
    */
   private static int id(PrimaryView view, Pod pod, int highest) {
-    boolean recorded = view.snapshot().record() instanceof SetRecord.Initiated;
+    boolean recorded = view.snapshot().record() instanceof PersistedState.Initiated;
     return recorded && pod.ordinal() > highest ? pod.ordinal() : highest + 1;
   }
 

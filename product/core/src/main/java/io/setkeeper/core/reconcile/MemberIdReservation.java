@@ -5,8 +5,8 @@ import io.setkeeper.core.decision.Decision;
 import io.setkeeper.core.decision.Reason;
 import io.setkeeper.core.quorum.MemberNames;
 import io.setkeeper.core.state.Member;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.ReplicaSetConfig;
-import io.setkeeper.core.state.SetRecord;
 import java.util.stream.Collectors;
 
 /**
@@ -36,7 +36,7 @@ public final class MemberIdReservation {
   static Decision reserveBefore(PrimaryView view, Decision decision) {
     if (!(decision instanceof Decision.Act(Action.Reconfig(var from, var to), var reason))
         || !assignsIds(from, to)
-        || !(view.snapshot().record() instanceof SetRecord.Initiated record)
+        || !(view.snapshot().record() instanceof PersistedState.Initiated record)
         || record.allows(to.highestId(), view.reservationBase())) {
       return decision;
     }
@@ -51,8 +51,8 @@ public final class MemberIdReservation {
 
   /** Whether this write reserves {@code _id}s. */
   public static boolean isReservation(Action.WriteRecord write) {
-    return write.from() instanceof SetRecord.Initiated from
-        && write.to() instanceof SetRecord.Initiated to
+    return write.from() instanceof PersistedState.Initiated from
+        && write.to() instanceof PersistedState.Initiated to
         && to.reserved().isPresent()
         && !to.reserved().equals(from.reserved());
   }
@@ -62,7 +62,10 @@ public final class MemberIdReservation {
   }
 
   private static Decision reserve(
-      PrimaryView view, SetRecord.Initiated record, ReplicaSetConfig from, ReplicaSetConfig to) {
+      PrimaryView view,
+      PersistedState.Initiated record,
+      ReplicaSetConfig from,
+      ReplicaSetConfig to) {
     String newcomers =
         to.members().stream()
             .filter(member -> from.member(member.id()).isEmpty())

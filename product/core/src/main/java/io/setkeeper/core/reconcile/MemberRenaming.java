@@ -8,9 +8,9 @@ import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.Mongod;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.ReplicaSetConfig;
-import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import java.util.Comparator;
@@ -80,7 +80,7 @@ final class MemberRenaming {
   private static Optional<String> changedDuringJoin(
       Snapshot snapshot, StatefulSetView.Known wanted) {
     if (snapshot.join().isEmpty()
-        || !(snapshot.record() instanceof SetRecord.Initiated)
+        || !(snapshot.record() instanceof PersistedState.Initiated)
         || snapshot.selfPod().isEmpty()
         || !(snapshot.ownMongod() instanceof Mongod.InSet own)) {
       return Optional.empty();

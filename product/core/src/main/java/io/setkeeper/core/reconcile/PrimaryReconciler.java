@@ -55,7 +55,7 @@ final class PrimaryReconciler {
           Promotion::decide,
           MemberAttributes::decide,
           QuickFailover::decide,
-          RecordMaintenance::noteConfig,
+          PersistedStateMaintenance::noteConfig,
           ConvergenceStatus::decide);
 
   private PrimaryReconciler() {}
@@ -74,7 +74,7 @@ final class PrimaryReconciler {
 
   /** Applies the rules that hold for any primary, also for one in a migration's source. */
   static Decision apply(PrimaryView view, Instant now) {
-    return RecordMaintenance.decide(view)
+    return PersistedStateMaintenance.decide(view)
         .or(() -> ConfigCommitment.decide(view))
         .or(() -> JoinRecording.of(view).flatMap(JoinRecording::decide))
         .orElseGet(
@@ -99,7 +99,7 @@ final class PrimaryReconciler {
         new ArrayList<>(
             List.of(WipedVoters::decide, MemberRemoval::decide, MemberRenaming::decide));
     rules.addAll(JoinRules.of(view, join));
-    rules.add(RecordMaintenance::noteConfig);
+    rules.add(PersistedStateMaintenance::noteConfig);
     if (join.phase() != Join.Phase.LEAVE) {
       rules.add(ConvergenceStatus::decide);
     }

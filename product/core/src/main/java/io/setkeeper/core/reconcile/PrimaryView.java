@@ -15,9 +15,9 @@ import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.core.state.PeerView;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.ReplicaSetConfig;
-import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import java.util.ArrayList;
@@ -283,7 +283,7 @@ final class PrimaryView {
 
   /** The highest {@code _id} that may have been used, as far as record and config show. */
   int highestId() {
-    return snapshot.record() instanceof SetRecord.Initiated record
+    return snapshot.record() instanceof PersistedState.Initiated record
         ? Math.max(record.highestIdBefore(reservationBase()), config().highestId())
         : config().highestId();
   }

@@ -5,7 +5,7 @@ import io.setkeeper.core.decision.Policy;
 import io.setkeeper.core.decision.Reason;
 import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.Mongod;
-import io.setkeeper.core.state.SetRecord;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import java.time.Instant;
@@ -94,7 +94,7 @@ public final class Reconciler {
                     !snapshot.pods().isEmpty()
                         || !(snapshot.ownMongod() instanceof Mongod.Unknown));
     Optional<Decision> begun =
-        join.filter(_ -> snapshot.record() instanceof SetRecord.None)
+        join.filter(_ -> snapshot.record() instanceof PersistedState.None)
             .flatMap(it -> Joining.begin(snapshot, wanted, it));
     if (begun.isPresent()) {
       return begun.get();

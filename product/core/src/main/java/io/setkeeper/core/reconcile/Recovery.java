@@ -7,16 +7,16 @@ import io.setkeeper.core.decision.KubectlCommands;
 import io.setkeeper.core.decision.Reason;
 import io.setkeeper.core.quorum.MemberNames;
 import io.setkeeper.core.quorum.MemberPods;
-import io.setkeeper.core.state.Claim;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.OpTime;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Pod;
-import io.setkeeper.core.state.RecoveryOrder;
+import io.setkeeper.core.state.Pvc;
+import io.setkeeper.core.state.RecoveryRequest;
 import io.setkeeper.core.state.ReplicaSetConfig;
-import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StartedRecovery;
 import io.setkeeper.core.state.StatefulSetView;
@@ -71,7 +71,7 @@ public final class Recovery {
    * The order for this sidecar's member, until it is carried out. From then on, the config has
    * another version.
    */
-  public static Optional<RecoveryOrder> pending(Snapshot snapshot, StatefulSetView.Known wanted) {
+  public static Optional<RecoveryRequest> pending(Snapshot snapshot, StatefulSetView.Known wanted) {
     return wanted
         .annotations()
         .recoverFrom()
@@ -84,7 +84,7 @@ public final class Recovery {
   }
 
   private static Decision decide(
-      Snapshot snapshot, StatefulSetView.Known wanted, RecoveryOrder order, Survivor survivor) {
+      Snapshot snapshot, StatefulSetView.Known wanted, RecoveryRequest order, Survivor survivor) {
     List<Member> givenUp =
         survivor.config().members().stream()
             .filter(m -> isNamed(snapshot, order, m.host()))
@@ -106,13 +106,13 @@ public final class Recovery {
               "a cache may be out of date"));
     }
     return switch (snapshot.record()) {
-      case SetRecord.Unknown(String why) ->
+      case PersistedState.Unknown(String why) ->
           new Decision.Wait(Reason.of(RULE, "Waiting for the state ConfigMap to be read", why));
-      case SetRecord.Initiated record when record.hasBegun(order) ->
+      case PersistedState.Initiated record when record.hasBegun(order) ->
           force(snapshot, wanted, survivor, givenUp, record);
-      case SetRecord.Initiated record -> writeRecord(record, record.begun(order));
-      case SetRecord.None none -> writeRecord(none, adopted(survivor).begun(order));
-      case SetRecord.Initiating initiating ->
+      case PersistedState.Initiated record -> writeRecord(record, record.begun(order));
+      case PersistedState.None none -> writeRecord(none, adopted(survivor).begun(order));
+      case PersistedState.Initiating initiating ->
           writeRecord(initiating, adopted(survivor).begun(order));
     };
   }
@@ -124,7 +124,7 @@ public final class Recovery {
    * happen.
    */
   private static Optional<Decision> withdraw(Snapshot snapshot, StatefulSetView.Known wanted) {
-    if (!(snapshot.record() instanceof SetRecord.Initiated record)
+    if (!(snapshot.record() instanceof PersistedState.Initiated record)
         || record.lastOrder().filter(it -> awaits(it, snapshot)).isEmpty()) {
       return Optional.empty();
     }
@@ -155,17 +155,17 @@ public final class Recovery {
     return own.filter(config -> order.awaits(snapshot.self(), config)).isPresent();
   }
 
-  static boolean isNamed(Snapshot snapshot, RecoveryOrder order, HostPort host) {
+  static boolean isNamed(Snapshot snapshot, RecoveryRequest order, HostPort host) {
     return order.givenUp().contains(host.toString())
         || MemberNames.presumedPod(snapshot, host).filter(order.givenUp()::contains).isPresent();
   }
 
-  private static SetRecord.Initiated adopted(Survivor survivor) {
+  private static PersistedState.Initiated adopted(Survivor survivor) {
     ReplicaSetConfig config = survivor.config();
-    return new SetRecord.Initiated("", config.replicaSetId().orElse(""), config.highestId());
+    return new PersistedState.Initiated("", config.replicaSetId().orElse(""), config.highestId());
   }
 
-  private static Decision writeRecord(SetRecord from, SetRecord.Initiated to) {
+  private static Decision writeRecord(PersistedState from, PersistedState.Initiated to) {
     return new Decision.Act(
         new Action.WriteRecord(from, to),
         Reason.of(
@@ -179,7 +179,7 @@ public final class Recovery {
       StatefulSetView.Known wanted,
       Survivor survivor,
       List<Member> givenUp,
-      SetRecord.Initiated record) {
+      PersistedState.Initiated record) {
     StartedRecovery order = record.lastOrder().orElseThrow();
     ReplicaSetConfig next =
         survivor.configWithout(givenUp, record.highestId()).withVersion(order.forcedVersion());
@@ -210,7 +210,7 @@ public final class Recovery {
         : "; new members need external addresses (" + before.suggestion() + ")";
   }
 
-  private static boolean namesPod(RecoveryOrder order, String pod) {
+  private static boolean namesPod(RecoveryRequest order, String pod) {
     return order.givenUp().stream().anyMatch(name -> firstLabel(name).equals(pod));
   }
 
@@ -223,11 +223,11 @@ public final class Recovery {
    * config: see {@link Fencing}.
    */
   private static String claimsOf(
-      Snapshot snapshot, StatefulSetView.Known wanted, RecoveryOrder order) {
+      Snapshot snapshot, StatefulSetView.Known wanted, RecoveryRequest order) {
     List<String> claims =
         snapshot.claims().stream()
             .filter(claim -> namesPod(order, wanted.name() + "-" + claim.ordinal()))
-            .map(Claim::name)
+            .map(Pvc::name)
             .toList();
     return claims.isEmpty()
         ? ""

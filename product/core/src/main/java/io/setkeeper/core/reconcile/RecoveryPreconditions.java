@@ -8,9 +8,9 @@ import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.OpTime;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Pod;
-import io.setkeeper.core.state.RecoveryOrder;
-import io.setkeeper.core.state.SetRecord;
+import io.setkeeper.core.state.RecoveryRequest;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import java.util.List;
@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
 record RecoveryPreconditions(
     Snapshot snapshot,
     StatefulSetView.Known wanted,
-    RecoveryOrder order,
+    RecoveryRequest order,
     Recovery.Survivor survivor,
     List<Member> givenUp) {
 
@@ -40,7 +40,7 @@ record RecoveryPreconditions(
 
   private Optional<String> wrongSet() {
     String id = survivor.config().replicaSetId().orElse("");
-    return snapshot.record() instanceof SetRecord.Initiated record
+    return snapshot.record() instanceof PersistedState.Initiated record
             && !record.replicaSetId().equals(id)
         ? Optional.of(
             "the state ConfigMap names set %s, but the survivor's config %s"

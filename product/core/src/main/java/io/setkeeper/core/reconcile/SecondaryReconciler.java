@@ -10,10 +10,10 @@ import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.PeerView;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Pod;
-import io.setkeeper.core.state.RecoveryOrder;
+import io.setkeeper.core.state.RecoveryRequest;
 import io.setkeeper.core.state.ReplicaSetConfig;
-import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import java.util.List;
@@ -144,7 +144,8 @@ final class SecondaryReconciler {
 
   /** Whether the set has had a newer config, according to its record. */
   private static boolean isOutdated(Snapshot snapshot, ReplicaSetConfig config) {
-    return snapshot.record() instanceof SetRecord.Initiated record && record.hasReplaced(config);
+    return snapshot.record() instanceof PersistedState.Initiated record
+        && record.hasReplaced(config);
   }
 
   /**
@@ -154,7 +155,7 @@ final class SecondaryReconciler {
    * forced config has the term -1.)
    */
   private static boolean hadPrimary(Snapshot snapshot, ReplicaSetConfig config) {
-    return config.version().term() != 0 || snapshot.record() instanceof SetRecord.Initiated;
+    return config.version().term() != 0 || snapshot.record() instanceof PersistedState.Initiated;
   }
 
   private static boolean hasWritten(Snapshot snapshot, Pod pod) {
@@ -216,7 +217,7 @@ final class SecondaryReconciler {
                 config.version().term(),
                 config.version().version(),
                 givenUp.isEmpty()
-                    ? RecoveryOrder.NOBODY
+                    ? RecoveryRequest.NOBODY
                     : givenUp.stream()
                         .map(m -> MemberNames.of(snapshot, m))
                         .collect(Collectors.joining(","))));

@@ -10,9 +10,9 @@ import io.setkeeper.core.state.Durations;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.Mongod;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.ReplicaSetConfig;
-import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import java.time.Duration;
@@ -63,7 +63,7 @@ final class TerminationGrants {
   /** What a member's sidecar does about its entry in the record; empty if nothing is due. */
   static Optional<Decision> decide(Snapshot snapshot, Mongod.InSet own, Instant now) {
     Optional<Pod> self = snapshot.selfPod();
-    if (!(snapshot.record() instanceof SetRecord.Initiated record) || self.isEmpty()) {
+    if (!(snapshot.record() instanceof PersistedState.Initiated record) || self.isEmpty()) {
       return Optional.empty();
     }
     boolean isRecorded = record.departures().contains(snapshot.self());
@@ -112,7 +112,7 @@ final class TerminationGrants {
   }
 
   private static Decision write(
-      SetRecord.Initiated from, SetRecord.Initiated to, String what, String why) {
+      PersistedState.Initiated from, PersistedState.Initiated to, String what, String why) {
     return new Decision.Act(new Action.WriteRecord(from, to), Reason.of(RULE, what, why));
   }
 
@@ -121,7 +121,7 @@ final class TerminationGrants {
    */
   static boolean mustBeRecorded(Snapshot snapshot, Mongod.InSet own) {
     return isRecordWritten(snapshot)
-        && snapshot.record() instanceof SetRecord.Initiated record
+        && snapshot.record() instanceof PersistedState.Initiated record
         && record.isOf(own.config())
         && !record.departures().contains(snapshot.self());
   }
@@ -143,7 +143,7 @@ final class TerminationGrants {
   }
 
   private static Stream<String> recordedPods(Snapshot snapshot) {
-    return isRecordWritten(snapshot) && snapshot.record() instanceof SetRecord.Initiated record
+    return isRecordWritten(snapshot) && snapshot.record() instanceof PersistedState.Initiated record
         ? record.departures().stream()
         : Stream.empty();
   }

@@ -21,7 +21,7 @@ public record ClusterPart(
     StatefulSetView.Known statefulSet,
     String uid,
     String version,
-    ClusterOrders orders,
+    ClusterRequests orders,
     List<HostPort> hosts,
     List<Pod> pods) {
   public ClusterPart {
@@ -34,7 +34,7 @@ public record ClusterPart(
       ClusterRole role,
       StatefulSetView.Known statefulSet,
       String uid,
-      ClusterOrders orders,
+      ClusterRequests orders,
       List<HostPort> hosts,
       List<Pod> pods) {
     this(role, statefulSet, uid, "", orders, hosts, pods);

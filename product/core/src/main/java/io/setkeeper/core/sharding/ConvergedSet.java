@@ -9,9 +9,9 @@ import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.PeerView;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.ReplicaSetConfig;
-import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import java.util.List;
@@ -43,7 +43,7 @@ public final class ConvergedSet {
             set,
             pods,
             List.of(),
-            new SetRecord.None(),
+            new PersistedState.None(),
             new LeaseView.Free(),
             Map.of(self, primary));
     for (DesiredMembers.Wanted wanted :

@@ -16,7 +16,7 @@ import java.util.Set;
  * @param members the settings of single members, by ordinal
  * @param recoverFrom the order to continue with a survivor
  * @param startAfresh the order to form a new set: the identity of the set, or of the initiation,
- *     that is given up ({@link SetRecord#identity})
+ *     that is given up ({@link PersistedState#identity})
  * @param removals members to remove that are not pods, as {@code host:port}
  * @param compatibility the FCV that the set should have
  * @param electionTimeout how long the set waits for a silent primary
@@ -31,10 +31,10 @@ public record AnnotationSpec(
     boolean paused,
     OptionalInt size,
     Map<Integer, MemberSpec> members,
-    Optional<RecoveryOrder> recoverFrom,
+    Optional<RecoveryRequest> recoverFrom,
     Optional<String> startAfresh,
     Set<HostPort> removals,
-    CompatibilityOrder compatibility,
+    CompatibilityRequest compatibility,
     Optional<Duration> electionTimeout,
     Optional<ExternalAccess> external,
     Join.Request join,
@@ -51,7 +51,7 @@ public record AnnotationSpec(
           Optional.empty(),
           Optional.empty(),
           Set.of(),
-          new CompatibilityOrder.Unasked(),
+          new CompatibilityRequest.Unasked(),
           Optional.empty(),
           Optional.empty(),
           Join.Request.NONE,
@@ -78,7 +78,7 @@ public record AnnotationSpec(
       boolean paused,
       OptionalInt size,
       Map<Integer, MemberSpec> members,
-      Optional<RecoveryOrder> recoverFrom,
+      Optional<RecoveryRequest> recoverFrom,
       Optional<String> startAfresh,
       Set<HostPort> removals,
       List<Fault> faults) {
@@ -89,7 +89,7 @@ public record AnnotationSpec(
         recoverFrom,
         startAfresh,
         removals,
-        new CompatibilityOrder.Unasked(),
+        new CompatibilityRequest.Unasked(),
         Optional.empty(),
         Optional.empty(),
         Join.Request.NONE,
@@ -104,7 +104,7 @@ public record AnnotationSpec(
   }
 
   /** The same annotations with another order for the FCV. */
-  public AnnotationSpec with(CompatibilityOrder order) {
+  public AnnotationSpec with(CompatibilityRequest order) {
     return copy(paused, order, electionTimeout, external);
   }
 
@@ -195,7 +195,7 @@ public record AnnotationSpec(
 
   private AnnotationSpec copy(
       boolean pause,
-      CompatibilityOrder order,
+      CompatibilityRequest order,
       Optional<Duration> timeout,
       Optional<ExternalAccess> access) {
     return new AnnotationSpec(

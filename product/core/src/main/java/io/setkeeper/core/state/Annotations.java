@@ -27,12 +27,12 @@ public final class Annotations {
    */
   public static final String MEMBER = "setkeeper.io/member-";
 
-  /** The order to continue with one survivor: see {@link RecoveryOrder}. */
+  /** The order to continue with one survivor: see {@link RecoveryRequest}. */
   public static final String RECOVER_FROM = "setkeeper.io/recover-from";
 
   /**
    * The order to form a new set when no volume has the recorded set any more. The value is {@link
-   * SetRecord#identity}, which the sidecar prints when it refuses to initiate.
+   * PersistedState#identity}, which the sidecar prints when it refuses to initiate.
    */
   public static final String START_AFRESH = "setkeeper.io/start-afresh";
 

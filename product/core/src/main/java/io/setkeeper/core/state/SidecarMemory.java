@@ -119,7 +119,7 @@ public record SidecarMemory(
           case StatefulSetView.Absent absent -> true;
           case StatefulSetView.Unknown unknown -> false;
         };
-    boolean wasRead = isUpToDate && !(snapshot.record() instanceof SetRecord.Unknown);
+    boolean wasRead = isUpToDate && !(snapshot.record() instanceof PersistedState.Unknown);
     boolean known = own.seesMajority() && (ordersKnown || wasRead || own.primary().isPresent());
     return known == ordersKnown
         ? this

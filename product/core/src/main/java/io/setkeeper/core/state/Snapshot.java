@@ -28,8 +28,8 @@ public record Snapshot(
     String self,
     StatefulSetView statefulSet,
     List<Pod> pods,
-    List<Claim> claims,
-    SetRecord record,
+    List<Pvc> claims,
+    PersistedState record,
     LeaseView lease,
     Map<String, Mongod> mongods,
     SidecarMemory memory,
@@ -53,8 +53,8 @@ public record Snapshot(
       String self,
       StatefulSetView statefulSet,
       List<Pod> pods,
-      List<Claim> claims,
-      SetRecord record,
+      List<Pvc> claims,
+      PersistedState record,
       LeaseView lease,
       Map<String, Mongod> mongods,
       SidecarMemory memory) {
@@ -78,8 +78,8 @@ public record Snapshot(
       String self,
       StatefulSetView statefulSet,
       List<Pod> pods,
-      List<Claim> claims,
-      SetRecord record,
+      List<Pvc> claims,
+      PersistedState record,
       LeaseView lease,
       Map<String, Mongod> mongods) {
     this(self, statefulSet, pods, claims, record, lease, mongods, SidecarMemory.NONE);
@@ -259,10 +259,10 @@ public record Snapshot(
    * not matter if they are lost later, or applied again after the migration.
    */
   public Optional<Join> join() {
-    if (record instanceof SetRecord.Initiated initiated) {
+    if (record instanceof PersistedState.Initiated initiated) {
       return initiated.join().filter(it -> it.phase() != Join.Phase.FINISHED);
     }
-    return record instanceof SetRecord.None
+    return record instanceof PersistedState.None
             && statefulSet instanceof StatefulSetView.Known set
             && set.annotations().joins()
         ? Optional.of(
@@ -271,7 +271,7 @@ public record Snapshot(
   }
 
   /** This snapshot with another record. */
-  public Snapshot recorded(SetRecord other) {
+  public Snapshot recorded(PersistedState other) {
     return new Snapshot(
         self,
         statefulSet,

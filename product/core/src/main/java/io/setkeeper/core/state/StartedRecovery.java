@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  *     with a lower version is from before the recovery, whatever its term. It is 0 if that is not
  *     known, as in the record's first format.
  */
-public record StartedRecovery(RecoveryOrder order, long oldestVersion) {
+public record StartedRecovery(RecoveryRequest order, long oldestVersion) {
   /** The least that mongod adds to the version of a forced config (recorded: majority_lost). */
   private static final long FORCED = 10_000;
 
@@ -31,7 +31,7 @@ public record StartedRecovery(RecoveryOrder order, long oldestVersion) {
    * @param newest the highest version that the record has. The survivor may not know that config,
    *     so the next one must have a higher version than any that followed from it.
    */
-  static StartedRecovery after(long newest, RecoveryOrder order) {
+  static StartedRecovery after(long newest, RecoveryRequest order) {
     return new StartedRecovery(order, Math.max(order.version().version(), newest) + APART);
   }
 
@@ -42,7 +42,7 @@ public record StartedRecovery(RecoveryOrder order, long oldestVersion) {
       return Optional.empty();
     }
     try {
-      RecoveryOrder order = RecoveryOrder.parse(matcher.group(1));
+      RecoveryRequest order = RecoveryRequest.parse(matcher.group(1));
       String oldest = matcher.group(2);
       return Optional.of(new StartedRecovery(order, oldest == null ? 0 : Long.parseLong(oldest)));
     } catch (IllegalArgumentException e) {

@@ -101,7 +101,7 @@ class HistoryTest {
     WritePace pace = WritePace.START;
     int writes = 0;
     for (Instant now = START; now.isBefore(START.plusSeconds(3600)); writes++) {
-      now = now.plus(pace.delay(Sighting.NONE, now));
+      now = now.plus(pace.delay(HistoryObservation.NONE, now));
       pace = pace.after(true, now);
     }
 

@@ -13,7 +13,7 @@ import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.OpTime;
-import io.setkeeper.core.state.SetRecord;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.SidecarMemory;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +41,7 @@ class DryRunTest {
   void theNextStepsChangeIsALineAMember() {
     Scene growing = Scene.wholeSetOf(1).replicas(2).pod(1).empty(1);
     growing.record(
-        new SetRecord.Initiated("7", Scene.SET_ID, 0).reserving(1, new ConfigVersion(1, 5)));
+        new PersistedState.Initiated("7", Scene.SET_ID, 0).reserving(1, new ConfigVersion(1, 5)));
     assertThat(growing.explanation().diff())
         .containsExactly("+ %s: added (_id 1, votes 0, priority 0)".formatted(Scene.host(1)));
   }
@@ -79,12 +79,14 @@ class DryRunTest {
 
   @Test
   void aStepThatChangesNoConfigHasNoLines() {
-    assertThat(Scene.wholeSetOf(3).record(new SetRecord.None()).explanation().diff()).isEmpty();
+    assertThat(Scene.wholeSetOf(3).record(new PersistedState.None()).explanation().diff())
+        .isEmpty();
   }
 
   @Test
   void anInitiationIsALineAMember() {
-    SetRecord record = new SetRecord.Initiating("1", "mongo-0", "uid", List.of("claim-0"));
+    PersistedState record =
+        new PersistedState.Initiating("1", "mongo-0", "uid", List.of("claim-0"));
     assertThat(Scene.emptyPods(1, 1).record(record).explanation().diff())
         .containsExactly("+ %s: added (_id 0, votes 1, priority 1)".formatted(Scene.host(0)));
   }

@@ -8,7 +8,7 @@ import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.core.decision.Reason;
 import io.setkeeper.core.reconcile.PreStopCheck;
 import io.setkeeper.core.state.LeaseView;
-import io.setkeeper.core.state.SetRecord;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.SidecarMemory;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
@@ -25,7 +25,8 @@ class PreStopWaitTest {
   private static final Reason REASON = Reason.of("rule", "what", "why");
   private static final Decision RESTS = new Decision.Converged(REASON);
   private static final Decision NOTES =
-      new Decision.Act(new Action.WriteRecord(new SetRecord.None(), new SetRecord.None()), REASON);
+      new Decision.Act(
+          new Action.WriteRecord(new PersistedState.None(), new PersistedState.None()), REASON);
   private static final PreStopCheck.Answer OPEN = new PreStopCheck.Open("a majority stays");
   private static final PreStopCheck.Answer GRANTED = new PreStopCheck.Granted("a majority stays");
   private static final PreStopCheck.Answer SHUT = new PreStopCheck.Shut("it is the primary");
@@ -42,7 +43,7 @@ class PreStopWaitTest {
             new StatefulSetView.Absent(),
             List.of(),
             List.of(),
-            new SetRecord.None(),
+            new PersistedState.None(),
             new LeaseView.Free(),
             Map.of());
     return new PreStopWait.Seen(

@@ -8,7 +8,7 @@ import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.OpTime;
-import io.setkeeper.core.state.SetRecord;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.StatefulSetView;
 import java.time.Duration;
 import java.util.Map;
@@ -89,7 +89,7 @@ class ReadinessTest {
   @Test
   void aMemberThatARecoveryLeftOutIsNotReadyHoweverManyItSees() {
     Scene leftOut = replaced().sees(0, MemberState.SECONDARY, Scene.HEAD);
-    leftOut.record(new SetRecord.Initiated("7", Scene.SET_ID, 2).withOldestVersion(1_000_005));
+    leftOut.record(new PersistedState.Initiated("7", Scene.SET_ID, 2).withOldestVersion(1_000_005));
     isNotReady(leftOut, "replaced");
   }
 

@@ -22,8 +22,8 @@ class SessionLossTest {
     ", REQUIRED, UNKNOWN"
   })
   void oneSuccessorThatDiffersOrIsUnknownCounts(
-      @Nullable LoginMode own, @Nullable LoginMode other, SessionLoss loss) {
-    Optional<LoginMode> mode = Optional.ofNullable(own);
+      @Nullable AuthMode own, @Nullable AuthMode other, SessionLoss loss) {
+    Optional<AuthMode> mode = Optional.ofNullable(own);
 
     assertThat(SessionLoss.of(mode, List.of(mode, Optional.ofNullable(other)))).isEqualTo(loss);
   }

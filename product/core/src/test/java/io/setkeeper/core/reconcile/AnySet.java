@@ -3,7 +3,6 @@ package io.setkeeper.core.reconcile;
 import io.setkeeper.core.decision.Policy;
 import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.core.state.Annotations;
-import io.setkeeper.core.state.Claim;
 import io.setkeeper.core.state.ConfigVersion;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.LeaseView;
@@ -13,10 +12,11 @@ import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.core.state.PeerView;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Pod;
-import io.setkeeper.core.state.RecoveryOrder;
+import io.setkeeper.core.state.Pvc;
+import io.setkeeper.core.state.RecoveryRequest;
 import io.setkeeper.core.state.ReplicaSetConfig;
-import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.SidecarMemory;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
@@ -48,7 +48,7 @@ final class AnySet {
   private final List<Member> members = new ArrayList<>();
   private final List<PeerView> peers = new ArrayList<>();
   private final int self;
-  private final Optional<RecoveryOrder> ordered;
+  private final Optional<RecoveryRequest> ordered;
   private boolean alone = false;
 
   private AnySet(Random random) {
@@ -165,8 +165,8 @@ final class AnySet {
         mongods.put(pod.name(), ordinal == ownOrdinal ? own : answer(ordinal));
       }
     }
-    List<Claim> claims =
-        pods.stream().map(p -> new Claim("data-" + p.name(), p.ordinal(), "claim")).toList();
+    List<Pvc> claims =
+        pods.stream().map(p -> new Pvc("data-" + p.name(), p.ordinal(), "claim")).toList();
     return new Snapshot(
         "mongo-" + ownOrdinal,
         statefulSet(),
@@ -230,16 +230,16 @@ final class AnySet {
     };
   }
 
-  private SetRecord record() {
+  private PersistedState record() {
     int highest = members.stream().mapToInt(Member::id).max().orElse(0);
     return switch (random.nextInt(20)) {
-      case 0 -> new SetRecord.None();
-      case 1 -> new SetRecord.Unknown("forbidden");
-      case 2 -> new SetRecord.Initiating("1", "mongo-0", "uid-0", List.of("claim"));
-      case 3 -> new SetRecord.Initiated("1", Scene.SET_ID, highest - 1);
-      case 4 -> new SetRecord.Initiated("1", "000000000000000000000000", highest);
+      case 0 -> new PersistedState.None();
+      case 1 -> new PersistedState.Unknown("forbidden");
+      case 2 -> new PersistedState.Initiating("1", "mongo-0", "uid-0", List.of("claim"));
+      case 3 -> new PersistedState.Initiated("1", Scene.SET_ID, highest - 1);
+      case 4 -> new PersistedState.Initiated("1", "000000000000000000000000", highest);
       case 5, 6, 7, 8 ->
-          new SetRecord.Initiated(
+          new PersistedState.Initiated(
               "1",
               Scene.SET_ID,
               highest,
@@ -248,9 +248,9 @@ final class AnySet {
               random.nextInt(7),
               departures());
       case 9, 10, 11, 12, 13, 14, 15, 16, 17 ->
-          new SetRecord.Initiated("1", Scene.SET_ID, highest)
+          new PersistedState.Initiated("1", Scene.SET_ID, highest)
               .reserving(highest + 1 + random.nextInt(5), new ConfigVersion(1, chance(8) ? 4 : 5));
-      default -> new SetRecord.Initiated("1", Scene.SET_ID, highest + random.nextInt(3));
+      default -> new PersistedState.Initiated("1", Scene.SET_ID, highest + random.nextInt(3));
     };
   }
 
@@ -315,7 +315,7 @@ final class AnySet {
   }
 
   /** A recovery order, which usually gives up all other members. */
-  private RecoveryOrder order() {
+  private RecoveryRequest order() {
     int own = members.get(self).id();
     List<String> givenUp = new ArrayList<>();
     for (Member member : members) {
@@ -324,7 +324,7 @@ final class AnySet {
       }
     }
     givenUp.add("mongo-" + PODS);
-    return new RecoveryOrder("mongo-" + own, new ConfigVersion(1, chance(8) ? 4 : 5), givenUp);
+    return new RecoveryRequest("mongo-" + own, new ConfigVersion(1, chance(8) ? 4 : 5), givenUp);
   }
 
   private SidecarMemory memory() {

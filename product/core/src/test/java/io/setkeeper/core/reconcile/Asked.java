@@ -3,7 +3,7 @@ package io.setkeeper.core.reconcile;
 import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.MemberSpec;
-import io.setkeeper.core.state.RecoveryOrder;
+import io.setkeeper.core.state.RecoveryRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -80,7 +80,7 @@ public final class Asked {
   }
 
   public static AnnotationSpec recoverFrom(String order) {
-    return orders(Optional.of(RecoveryOrder.parse(order)), Optional.empty(), Set.of());
+    return orders(Optional.of(RecoveryRequest.parse(order)), Optional.empty(), Set.of());
   }
 
   public static AnnotationSpec startAfresh(String identity) {
@@ -125,7 +125,7 @@ public final class Asked {
   }
 
   private static AnnotationSpec orders(
-      Optional<RecoveryOrder> recover, Optional<String> afresh, Set<HostPort> removals) {
+      Optional<RecoveryRequest> recover, Optional<String> afresh, Set<HostPort> removals) {
     return new AnnotationSpec(
         false, OptionalInt.empty(), Map.of(), recover, afresh, removals, List.of());
   }

@@ -6,7 +6,6 @@ import io.setkeeper.core.decision.Action;
 import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.core.loop.ClusterAccess;
 import io.setkeeper.core.state.AnnotationSpec;
-import io.setkeeper.core.state.Claim;
 import io.setkeeper.core.state.ConfigVersion;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.LeaseView;
@@ -15,9 +14,10 @@ import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.core.state.PeerView;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Pod;
+import io.setkeeper.core.state.Pvc;
 import io.setkeeper.core.state.ReplicaSetConfig;
-import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import java.time.Duration;
@@ -45,7 +45,7 @@ public final class CalmWorld implements ClusterAccess {
   private final Map<Integer, HostPort> idsUsed = new HashMap<>();
   private Optional<ReplicaSetConfig> config = Optional.empty();
   private HostPort primary = host(0);
-  private SetRecord record = new SetRecord.None();
+  private PersistedState record = new PersistedState.None();
   private LeaseView lease = new LeaseView.Free();
   private AnnotationSpec annotations = AnnotationSpec.NONE;
   private int replicas;
@@ -95,7 +95,7 @@ public final class CalmWorld implements ClusterAccess {
         new StatefulSetView.Known(
             "default", "mongo", replicas, 0, false, freshness == Freshness.FRESH, annotations),
         pods.stream().map(CalmWorld::pod).toList(),
-        pods.stream().map(o -> new Claim("data-mongo-" + o, o, "claim-" + o)).toList(),
+        pods.stream().map(o -> new Pvc("data-mongo-" + o, o, "claim-" + o)).toList(),
         record,
         lease,
         answers);
@@ -106,11 +106,11 @@ public final class CalmWorld implements ClusterAccess {
     switch (action) {
       case Action.TakeLease() ->
           lease = new LeaseView.Held("mongo-0", NOW.plus(Duration.ofSeconds(15)));
-      case Action.WriteRecord(SetRecord from, SetRecord to) -> {
+      case Action.WriteRecord(PersistedState from, PersistedState to) -> {
         assertThat(from).isEqualTo(record);
         record = to;
       }
-      case Action.Initiate(SetRecord from, ReplicaSetConfig initial) -> {
+      case Action.Initiate(PersistedState from, ReplicaSetConfig initial) -> {
         assertThat(from).isEqualTo(record);
         assertThat(config).as("there is one initiation").isEmpty();
         config =

@@ -7,16 +7,16 @@ import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.core.state.PeerView;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.ReplicaSetConfig;
-import io.setkeeper.core.state.SetRecord;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ElectionTriggerTest {
-  private static final SetRecord BY_MONGO_0 =
-      new SetRecord.Initiating("1", "mongo-0", "uid-mongo-0", List.of());
+  private static final PersistedState BY_MONGO_0 =
+      new PersistedState.Initiating("1", "mongo-0", "uid-mongo-0", List.of());
 
   @Test
   void aSetThatWasJustInitiatedDoesNotWaitForTheElectionTimeOut() {
@@ -37,14 +37,15 @@ class ElectionTriggerTest {
   void onlyTheMemberThatWasInitiatedOnStands() {
     Expect.waits(
         initiated(0, MemberState.SECONDARY)
-            .record(new SetRecord.Initiating("1", "mongo-1", "uid-mongo-1", List.of())),
+            .record(new PersistedState.Initiating("1", "mongo-1", "uid-mongo-1", List.of())),
         "MongoDB to elect");
   }
 
   @Test
   void aSetWhoseRecordSaysInitiatedElectsByItself() {
     Expect.waits(
-        initiated(0, MemberState.SECONDARY).record(new SetRecord.Initiated("7", Scene.SET_ID, 1)),
+        initiated(0, MemberState.SECONDARY)
+            .record(new PersistedState.Initiated("7", Scene.SET_ID, 1)),
         "MongoDB to elect");
   }
 

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.setkeeper.core.decision.Action;
 import io.setkeeper.core.decision.Decision;
 import io.setkeeper.core.state.Member;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.ReplicaSetConfig;
-import io.setkeeper.core.state.SetRecord;
 import java.util.List;
 
 /** Assertions on the decision for a scene. */
@@ -27,7 +27,7 @@ final class Expect {
    */
   static ReplicaSetConfig reconfig(Scene scene) {
     if (scene.decision() instanceof Decision.Act(Action.WriteRecord(var from, var to), var reason)
-        && to instanceof SetRecord.Initiated record
+        && to instanceof PersistedState.Initiated record
         && record.reserved().isPresent()) {
       scene.record(record);
     }

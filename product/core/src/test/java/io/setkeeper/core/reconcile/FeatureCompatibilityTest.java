@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.setkeeper.core.decision.Action;
 import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.core.state.Compatibility;
-import io.setkeeper.core.state.CompatibilityOrder;
+import io.setkeeper.core.state.CompatibilityRequest;
 import io.setkeeper.core.state.DefaultWriteConcern;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Member;
@@ -19,7 +19,7 @@ class FeatureCompatibilityTest {
   private static final MongoVersion V6 = new MongoVersion(6, 0);
   private static final MongoVersion V7 = new MongoVersion(7, 0);
   private static final Duration HOUR = Duration.ofHours(1);
-  private static final CompatibilityOrder TO_6 = new CompatibilityOrder.Exactly(V6);
+  private static final CompatibilityRequest TO_6 = new CompatibilityRequest.Exactly(V6);
 
   /** Three members that run 6.0 on data of 5.0. */
   private static Scene upgraded() {
@@ -30,7 +30,7 @@ class FeatureCompatibilityTest {
     return scene;
   }
 
-  private static AnnotationSpec asked(CompatibilityOrder order) {
+  private static AnnotationSpec asked(CompatibilityRequest order) {
     return AnnotationSpec.NONE.with(order);
   }
 
@@ -87,7 +87,7 @@ class FeatureCompatibilityTest {
 
   @Test
   void anOrderWithATimeWaitsUntilTheYoungestMongodHasRunForIt() {
-    AnnotationSpec after = asked(new CompatibilityOrder.After(HOUR));
+    AnnotationSpec after = asked(new CompatibilityRequest.After(HOUR));
 
     Expect.action(upgraded().annotations(after), Action.RaiseCompatibility.class);
     Expect.rests(upgraded().runs(1, "mongo@6", HOUR.minusSeconds(1)).annotations(after));
@@ -95,12 +95,12 @@ class FeatureCompatibilityTest {
 
   @Test
   void anOrderForAReleaseThatIsStillToComeWaitsQuietly() {
-    Expect.rests(upgraded().annotations(asked(new CompatibilityOrder.Exactly(V7))));
+    Expect.rests(upgraded().annotations(asked(new CompatibilityRequest.Exactly(V7))));
   }
 
   @Test
   void anOrderForThePresentVersionKeepsIt() {
-    Scene scene = upgraded().annotations(asked(new CompatibilityOrder.Exactly(V5)));
+    Scene scene = upgraded().annotations(asked(new CompatibilityRequest.Exactly(V5)));
 
     Expect.rests(scene);
     assertThat(scene.decision().reason().what()).contains("still 5.0");
@@ -110,7 +110,7 @@ class FeatureCompatibilityTest {
   void anEarlyOrderDoesNotHideThatTheNextReleaseWouldNotStart() {
     Scene scene =
         upgraded()
-            .annotations(asked(new CompatibilityOrder.Exactly(V7)))
+            .annotations(asked(new CompatibilityRequest.Exactly(V7)))
             .writeConcern(
                 new DefaultWriteConcern(
                     DefaultWriteConcern.Source.FIXED, Optional.of("{\"w\": 2}")));
@@ -123,7 +123,7 @@ class FeatureCompatibilityTest {
     Expect.refuses(
         upgraded()
             .versions(new Compatibility(V6, V6, false))
-            .annotations(asked(new CompatibilityOrder.Exactly(V5))),
+            .annotations(asked(new CompatibilityRequest.Exactly(V5))),
         "never lowers it");
   }
 
@@ -135,9 +135,11 @@ class FeatureCompatibilityTest {
   void aSetOfAShardedClusterRefusesEveryOrderThatWouldChangeTheVersion() {
     Expect.refuses(upgradedShard().annotations(asked(TO_6)), "run on a mongos");
     Expect.refuses(
-        upgradedShard().annotations(asked(new CompatibilityOrder.After(HOUR))), "sharded cluster");
+        upgradedShard().annotations(asked(new CompatibilityRequest.After(HOUR))),
+        "sharded cluster");
     Expect.refuses(
-        upgradedShard().annotations(asked(new CompatibilityOrder.Exactly(V7))), "sharded cluster");
+        upgradedShard().annotations(asked(new CompatibilityRequest.Exactly(V7))),
+        "sharded cluster");
   }
 
   @Test

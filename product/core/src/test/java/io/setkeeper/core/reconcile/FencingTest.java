@@ -11,8 +11,8 @@ import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.OpTime;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.ReplicaSetConfig;
-import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.SidecarMemory;
 import io.setkeeper.core.state.StatefulSetView;
 import java.time.Duration;
@@ -28,16 +28,16 @@ class FencingTest {
   private static final StatefulSetView API_AWAY = new StatefulSetView.Unknown("no answer in time");
 
   /** The set continued with mongo-0 alone, in a config with version 1000005 or higher. */
-  private static SetRecord recoveredFromMongo0() {
+  private static PersistedState recoveredFromMongo0() {
     return recovered("mongo-0@1/5 without mongo-1,mongo-2; configs from 1000005");
   }
 
-  private static SetRecord recovered(String order) {
+  private static PersistedState recovered(String order) {
     return recorded(1_000_005, order);
   }
 
-  private static SetRecord recorded(long newestConfig, String... orders) {
-    return new SetRecord.Initiated(
+  private static PersistedState recorded(long newestConfig, String... orders) {
+    return new PersistedState.Initiated(
         "7", Scene.SET_ID, 2, Optional.empty(), List.of(orders), newestConfig, Set.of());
   }
 
@@ -240,7 +240,7 @@ class FencingTest {
 
   @Test
   void soItIsWhereTheRecordAloneCantBeRead() {
-    Expect.action(withoutPrimary().record(new SetRecord.Unknown("403")), Action.Freeze.class);
+    Expect.action(withoutPrimary().record(new PersistedState.Unknown("403")), Action.Freeze.class);
   }
 
   @Test

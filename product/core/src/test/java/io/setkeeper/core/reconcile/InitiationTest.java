@@ -6,7 +6,7 @@ import io.setkeeper.core.decision.Action;
 import io.setkeeper.core.state.LeaseView;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.Mongod;
-import io.setkeeper.core.state.SetRecord;
+import io.setkeeper.core.state.PersistedState;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -15,8 +15,8 @@ class InitiationTest {
   private static final Mongod UNSEEN =
       new Mongod.Uninitiated(Mongod.Contents.UNSEEN, Optional.empty());
 
-  private static final SetRecord.Initiating BY_MONGO_0 =
-      new SetRecord.Initiating("1", "mongo-0", "uid-mongo-0", List.of("claim-0"));
+  private static final PersistedState.Initiating BY_MONGO_0 =
+      new PersistedState.Initiating("1", "mongo-0", "uid-mongo-0", List.of("claim-0"));
 
   @Test
   void theFirstPodTakesTheLeaseFirst() {
@@ -27,9 +27,9 @@ class InitiationTest {
   void underTheLeaseItCreatesTheRecordWithItsPodAndTheClaims() {
     var write = Expect.action(Scene.emptyPods(1, 3).ownLease(), Action.WriteRecord.class);
 
-    assertThat(write.from()).isEqualTo(new SetRecord.None());
+    assertThat(write.from()).isEqualTo(new PersistedState.None());
     assertThat(write.to())
-        .isEqualTo(new SetRecord.Initiating("", "mongo-0", "uid-mongo-0", List.of("claim-0")));
+        .isEqualTo(new PersistedState.Initiating("", "mongo-0", "uid-mongo-0", List.of("claim-0")));
   }
 
   @Test
@@ -74,7 +74,7 @@ class InitiationTest {
         Scene.emptyPods(2, 3)
             .self(1)
             .mongod(1, UNSEEN)
-            .record(new SetRecord.Initiated("1", "set", 0)),
+            .record(new PersistedState.Initiated("1", "set", 0)),
         "SETKEEPER_KEY_FILE");
   }
 
@@ -160,7 +160,7 @@ class InitiationTest {
   void aRecordWhoseVolumeIsGoneMayHaveBeenInitiatedThere() {
     Expect.refuses(
         Scene.emptyPods(1, 3)
-            .record(new SetRecord.Initiating("1", "mongo-0", "old", List.of("old-claim"))),
+            .record(new PersistedState.Initiating("1", "mongo-0", "old", List.of("old-claim"))),
         "setkeeper.io/start-afresh");
   }
 
@@ -177,7 +177,7 @@ class InitiationTest {
   @Test
   void anUnreadableRecordIsNoMissingRecord() {
     Expect.waits(
-        Scene.emptyPods(1, 3).ownLease().record(new SetRecord.Unknown("forbidden")),
+        Scene.emptyPods(1, 3).ownLease().record(new PersistedState.Unknown("forbidden")),
         "the state ConfigMap can't be read: forbidden");
   }
 
@@ -235,7 +235,7 @@ class InitiationTest {
                 .ownLease()
                 .annotations(Asked.startAfresh(Scene.SET_ID)),
             Action.WriteRecord.class);
-    assertThat(write.to()).isInstanceOf(SetRecord.Initiating.class);
+    assertThat(write.to()).isInstanceOf(PersistedState.Initiating.class);
   }
 
   @Test
@@ -258,7 +258,8 @@ class InitiationTest {
 
   @Test
   void anOrderThatNamesTheLostInitiationBeginsAfresh() {
-    SetRecord lost = new SetRecord.Initiating("1", "mongo-0", "old", List.of("old-claim"));
+    PersistedState lost =
+        new PersistedState.Initiating("1", "mongo-0", "old", List.of("old-claim"));
     var write =
         Expect.action(
             Scene.emptyPods(1, 3).record(lost).ownLease().annotations(Asked.startAfresh("old")),
@@ -278,7 +279,8 @@ class InitiationTest {
 
   @Test
   void aPodThatBeganAndIsNoMoreIsGivenUpByOrderOnly() {
-    SetRecord gone = new SetRecord.Initiating("1", "mongo-9", "uid-of-9", List.of("claim-0"));
+    PersistedState gone =
+        new PersistedState.Initiating("1", "mongo-9", "uid-of-9", List.of("claim-0"));
     Expect.waits(
         Scene.emptyPods(1, 1).record(gone).ownLease(), "setkeeper.io/start-afresh=uid-of-9");
     Expect.action(

@@ -16,8 +16,8 @@ import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.core.state.PeerView;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.ReplicaSetConfig;
-import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.Snapshot;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -43,7 +43,7 @@ final class JoinWorld {
   long term = 1;
   boolean writeConcernSet = true;
   ReplicaSetConfig config;
-  SetRecord record = new SetRecord.None();
+  PersistedState record = new PersistedState.None();
   AnnotationSpec annotations = AnnotationSpec.NONE;
 
   private JoinWorld(List<Member> source) {

@@ -11,8 +11,8 @@ import io.setkeeper.core.state.FailoverSettings;
 import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.Join.Phase;
 import io.setkeeper.core.state.Member;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.ReplicaSetConfig;
-import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.users.UserAnnotations;
 import io.setkeeper.core.users.UserScene;
@@ -118,7 +118,7 @@ class JoiningTest {
   void invalidSeedsStartNoSet() {
     world.annotations = Asked.unreadable(Annotations.JOIN_SEEDS);
     assertThat(world.settle()).isInstanceOf(Decision.Refuse.class);
-    assertThat(world.record).isInstanceOf(SetRecord.None.class);
+    assertThat(world.record).isInstanceOf(PersistedState.None.class);
   }
 
   @Test
@@ -139,7 +139,7 @@ class JoiningTest {
     complete(world, Phase.FINISH);
     world.changes.clear();
     assertThat(world.reach(Phase.LEAVE).reason().rule()).isEqualTo("whole");
-    world.record = new SetRecord.None();
+    world.record = new PersistedState.None();
     assertThat(world.settle().reason().rule()).isEqualTo("whole");
     assertThat(world.changes).isEmpty();
     assertThat(JoinProgress.of(world.snapshot(0))).isEmpty();
@@ -253,7 +253,7 @@ class JoiningTest {
     world.settle();
     assertThat(objection(world.snapshot(0))).contains("this member is STARTUP2");
     assertThat(objection(world.snapshot(1))).isEmpty();
-    world.record = new SetRecord.Initiated("1", Scene.SET_ID, 5);
+    world.record = new PersistedState.Initiated("1", Scene.SET_ID, 5);
     assertThat(objection(world.snapshot(0))).contains("this member is STARTUP2");
   }
 

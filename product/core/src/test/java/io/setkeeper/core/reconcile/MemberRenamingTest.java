@@ -9,8 +9,8 @@ import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.ReplicaSetConfig;
-import io.setkeeper.core.state.SetRecord;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -91,7 +91,7 @@ class MemberRenamingTest {
 
   private static Scene joining(Scene scene) {
     return scene.record(
-        new SetRecord.Initiated("7", Scene.SET_ID, 2)
+        new PersistedState.Initiated("7", Scene.SET_ID, 2)
             .with(new Join(Join.Phase.FINISH, List.of(OLD), List.of(), Set.of())));
   }
 

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.setkeeper.core.decision.Action;
 import io.setkeeper.core.state.ConfigVersion;
 import io.setkeeper.core.state.Member;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.ReplicaSetConfig;
-import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.StatefulSetView;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -55,13 +55,14 @@ class PrimaryReconcilerTest {
   @Test
   void aSetWithoutARecordIsTakenOver() {
     var write =
-        Expect.action(Scene.wholeSetOf(3).record(new SetRecord.None()), Action.WriteRecord.class);
-    assertThat(write.to()).isEqualTo(new SetRecord.Initiated("", Scene.SET_ID, 2));
+        Expect.action(
+            Scene.wholeSetOf(3).record(new PersistedState.None()), Action.WriteRecord.class);
+    assertThat(write.to()).isEqualTo(new PersistedState.Initiated("", Scene.SET_ID, 2));
   }
 
   @Test
   void anIdInUseIsNotedBeforeAnythingElse() {
-    var before = new SetRecord.Initiated("7", Scene.SET_ID, 1);
+    var before = new PersistedState.Initiated("7", Scene.SET_ID, 1);
     Scene scene = Scene.wholeSetOf(3).replicas(1).record(before);
     assertThat(Expect.action(scene, Action.WriteRecord.class).to())
         .isEqualTo(before.withHighestId(2));
@@ -71,7 +72,7 @@ class PrimaryReconcilerTest {
   void theConfigThatTheSetSettlesOnIsNoted() {
     Scene settled = Scene.wholeSetOf(3);
     Expect.rests(settled);
-    SetRecord.Initiated before = new SetRecord.Initiated("7", Scene.SET_ID, 2);
+    PersistedState.Initiated before = new PersistedState.Initiated("7", Scene.SET_ID, 2);
     var write = Expect.action(settled.record(before), Action.WriteRecord.class);
     assertThat(write.to()).isEqualTo(before.havingCommitted(settled.config()));
   }
@@ -79,21 +80,21 @@ class PrimaryReconcilerTest {
   @Test
   void newIdsAreSetApartBeforeAConfigHasThem() {
     var write = Expect.action(growing(), Action.WriteRecord.class);
-    var record = (SetRecord.Initiated) write.to();
+    var record = (PersistedState.Initiated) write.to();
     assertThat(record.highestId()).isEqualTo(4);
     assertThat(ids(Expect.reconfig(growing().record(record)))).containsExactly(0, 1, 2, 3, 4);
   }
 
   @Test
   void whatAnotherPrimaryHasSetApartIsUsedToThisOne() {
-    var others = new SetRecord.Initiated("7", Scene.SET_ID, 2);
+    var others = new PersistedState.Initiated("7", Scene.SET_ID, 2);
     var record = others.reserving(4, new ConfigVersion(0, 9));
     assertThat(ids(Expect.reconfig(growing().record(record)))).containsExactly(0, 1, 2, 5, 6);
   }
 
   @Test
   void alsoWhereAForcedConfigKeepsItsTermUnderBoth() {
-    var others = new SetRecord.Initiated("7", Scene.SET_ID, 2);
+    var others = new PersistedState.Initiated("7", Scene.SET_ID, 2);
     var record = others.reserving(4, new ConfigVersion(1, 5));
     assertThat(ids(Expect.reconfig(growing().term(2).record(record))))
         .containsExactly(0, 1, 2, 5, 6);
@@ -102,7 +103,7 @@ class PrimaryReconcilerTest {
   @Test
   void andSoIsWhatWasSetApartForAnEarlierConfig() {
     var record =
-        new SetRecord.Initiated("7", Scene.SET_ID, 2).reserving(4, new ConfigVersion(1, 4));
+        new PersistedState.Initiated("7", Scene.SET_ID, 2).reserving(4, new ConfigVersion(1, 4));
     assertThat(ids(Expect.reconfig(growing().record(record)))).containsExactly(0, 1, 2, 5, 6);
   }
 
@@ -117,7 +118,8 @@ class PrimaryReconcilerTest {
   @Test
   void aRecordThatCantBeReadStopsEverything() {
     Expect.waits(
-        Scene.wholeSetOf(5).replicas(3).record(new SetRecord.Unknown("forbidden")), "forbidden");
+        Scene.wholeSetOf(5).replicas(3).record(new PersistedState.Unknown("forbidden")),
+        "forbidden");
   }
 
   @Test
@@ -125,15 +127,15 @@ class PrimaryReconcilerTest {
     Expect.refuses(
         Scene.wholeSetOf(5)
             .replicas(3)
-            .record(new SetRecord.Initiated("7", "000000000000000000000000", 4)),
+            .record(new PersistedState.Initiated("7", "000000000000000000000000", 4)),
         "not the set that the state ConfigMap names");
   }
 
   @Test
   void aSetWithoutAnIdentityIsNotTakenOverAndTheReasonSaysWhatCanBeDone() {
     Scene set = Scene.wholeSetOf(3).replicas(1).withoutSetId();
-    Expect.refuses(set.record(new SetRecord.None()), "no settings.replicaSetId");
-    Expect.refuses(set.record(new SetRecord.Unknown("broken")), "drop its database local");
+    Expect.refuses(set.record(new PersistedState.None()), "no settings.replicaSetId");
+    Expect.refuses(set.record(new PersistedState.Unknown("broken")), "drop its database local");
   }
 
   @Test

@@ -10,8 +10,8 @@ import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.OpTime;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.ReplicaSetConfig;
-import io.setkeeper.core.state.SetRecord;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,8 +31,8 @@ class RecoveryTest {
    * A record with these orders. All of them are for config version 5, so the forced config has
    * version 1000005 or higher.
    */
-  private static SetRecord.Initiated noting(int highestId, String... orders) {
-    return new SetRecord.Initiated(
+  private static PersistedState.Initiated noting(int highestId, String... orders) {
+    return new PersistedState.Initiated(
         "7",
         Scene.SET_ID,
         highestId,
@@ -115,13 +115,13 @@ class RecoveryTest {
 
   @Test
   void nothingIsForcedWhereTheRecordCantBeRead() {
-    Expect.waits(ordered().record(new SetRecord.Unknown("forbidden")), "forbidden");
+    Expect.waits(ordered().record(new PersistedState.Unknown("forbidden")), "forbidden");
   }
 
   @Test
   void nothingIsForcedWhereTheRecordNamesAnotherSet() {
     Expect.refuses(
-        ordered().record(new SetRecord.Initiated("7", "000000000000000000000000", 2)),
+        ordered().record(new PersistedState.Initiated("7", "000000000000000000000000", 2)),
         "the state ConfigMap names set 000000000000000000000000");
   }
 

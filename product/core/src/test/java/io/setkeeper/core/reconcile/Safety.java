@@ -5,15 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.setkeeper.core.decision.Action;
 import io.setkeeper.core.decision.Decision;
 import io.setkeeper.core.decision.Reason;
-import io.setkeeper.core.invariant.ForcedByOrder;
+import io.setkeeper.core.invariant.ForcedOnRequest;
 import io.setkeeper.core.state.ConfigVersion;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.PeerView;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.ReplicaSetConfig;
-import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import java.time.Duration;
@@ -103,7 +103,8 @@ public final class Safety {
                     .isInstanceOfSatisfying(
                         Action.ForceReconfig.class,
                         force ->
-                            assertThat(ForcedByOrder.isFence(force.from(), force.to())).isTrue()));
+                            assertThat(ForcedOnRequest.isFence(force.from(), force.to()))
+                                .isTrue()));
   }
 
   private static void checkReconfig(
@@ -132,8 +133,8 @@ public final class Safety {
   }
 
   private static void checkIds(Snapshot snapshot, ReplicaSetConfig from, ReplicaSetConfig to) {
-    assertThat(snapshot.record()).isInstanceOf(SetRecord.Initiated.class);
-    SetRecord.Initiated record = (SetRecord.Initiated) snapshot.record();
+    assertThat(snapshot.record()).isInstanceOf(PersistedState.Initiated.class);
+    PersistedState.Initiated record = (PersistedState.Initiated) snapshot.record();
     long term = ((Mongod.InSet) snapshot.ownMongod()).term();
     ConfigVersion base = new ConfigVersion(term, from.version().version());
     assertThat(from.members()).allMatch(m -> m.id() <= record.highestId());

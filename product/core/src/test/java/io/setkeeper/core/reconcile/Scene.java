@@ -5,7 +5,6 @@ import io.setkeeper.core.decision.Policy;
 import io.setkeeper.core.loop.DryRun;
 import io.setkeeper.core.state.AddressPattern;
 import io.setkeeper.core.state.AnnotationSpec;
-import io.setkeeper.core.state.Claim;
 import io.setkeeper.core.state.Compatibility;
 import io.setkeeper.core.state.ConfigVersion;
 import io.setkeeper.core.state.DefaultWriteConcern;
@@ -18,10 +17,11 @@ import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.MongodContainer;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.core.state.PeerView;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Placement;
 import io.setkeeper.core.state.Pod;
+import io.setkeeper.core.state.Pvc;
 import io.setkeeper.core.state.ReplicaSetConfig;
-import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.SidecarMemory;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
@@ -48,7 +48,7 @@ public final class Scene {
 
   private AnnotationSpec annotations = AnnotationSpec.NONE;
   private final List<Pod> pods = new ArrayList<>();
-  private final List<Claim> claims = new ArrayList<>();
+  private final List<Pvc> claims = new ArrayList<>();
   private final Map<String, Mongod> mongods = new HashMap<>();
   private final Map<String, Integer> memberOf = new HashMap<>();
   private final List<Member> members = new ArrayList<>();
@@ -59,7 +59,7 @@ public final class Scene {
   private boolean deleting = false;
   private boolean fresh = true;
   private boolean committed = true;
-  private SetRecord record = new SetRecord.None();
+  private PersistedState record = new PersistedState.None();
   private LeaseView lease = new LeaseView.Free();
   private Optional<StatefulSetView> statefulSet = Optional.empty();
   private SidecarMemory memory =
@@ -179,12 +179,12 @@ public final class Scene {
 
   Scene unlistedClaims(String why) {
     claims.clear();
-    claims.add(Claim.unlisted(why));
+    claims.add(Pvc.unlisted(why));
     return this;
   }
 
   public Scene claim(int ordinal) {
-    claims.add(new Claim("data-mongo-" + ordinal, ordinal, "claim-" + ordinal));
+    claims.add(new Pvc("data-mongo-" + ordinal, ordinal, "claim-" + ordinal));
     return this;
   }
 
@@ -315,13 +315,13 @@ public final class Scene {
             none.faults()));
   }
 
-  public Scene record(SetRecord now) {
+  public Scene record(PersistedState now) {
     record = now;
     return this;
   }
 
   public Scene highestId(int highestId) {
-    return record(new SetRecord.Initiated("7", SET_ID, highestId).havingCommitted(config()));
+    return record(new PersistedState.Initiated("7", SET_ID, highestId).havingCommitted(config()));
   }
 
   /** The last primary that the sidecar saw is this member, in this term. */
@@ -407,7 +407,7 @@ public final class Scene {
   /** The set was initiated by mongo-0 a moment ago, and has had no primary yet. */
   Scene justInitiated() {
     configTerm = 0;
-    return record(new SetRecord.Initiating("7", "mongo-0", "uid-mongo-0", List.of()));
+    return record(new PersistedState.Initiating("7", "mongo-0", "uid-mongo-0", List.of()));
   }
 
   Scene term(long now) {

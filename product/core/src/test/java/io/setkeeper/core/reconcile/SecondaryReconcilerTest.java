@@ -9,8 +9,8 @@ import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.OpTime;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.ReplicaSetConfig;
-import io.setkeeper.core.state.SetRecord;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -78,8 +78,9 @@ class SecondaryReconcilerTest {
             new ConfigVersion(1, 7),
             List.of(Member.voter(2, HostPort.parse("10.0.0.3:27017"))),
             Optional.of(Scene.SET_ID));
-    SetRecord record =
-        new SetRecord.Initiated("7", Scene.SET_ID, 2, Optional.empty(), List.of(), 7, Set.of());
+    PersistedState record =
+        new PersistedState.Initiated(
+            "7", Scene.SET_ID, 2, Optional.empty(), List.of(), 7, Set.of());
     Expect.refuses(
         Scene.wholeSetOf(3)
             .self(2)
@@ -99,8 +100,8 @@ class SecondaryReconcilerTest {
     List<Member> others = List.of(Member.voter(0, Scene.host(0)), Member.voter(1, Scene.host(1)));
     ReplicaSetConfig without =
         new ReplicaSetConfig("rs0", new ConfigVersion(1, 7), others, Optional.of(Scene.SET_ID));
-    SetRecord record =
-        new SetRecord.Initiated(
+    PersistedState record =
+        new PersistedState.Initiated(
             "7", Scene.SET_ID, 2, Optional.empty(), List.of(), newest, Set.of());
     Scene scene =
         Scene.wholeSetOf(3)
@@ -126,8 +127,9 @@ class SecondaryReconcilerTest {
    */
   @Test
   void noOrderThatGivesUpNobodyIsCarriedOutWhileThePodWithTheNewestConfigIsSilent() {
-    SetRecord record =
-        new SetRecord.Initiated("7", Scene.SET_ID, 2, Optional.empty(), List.of(), 8, Set.of());
+    PersistedState record =
+        new PersistedState.Initiated(
+            "7", Scene.SET_ID, 2, Optional.empty(), List.of(), 8, Set.of());
     Scene scene = new Scene().replicas(3).self(0).record(record);
     for (int i = 0; i < 2; i++) {
       scene.pod(i).member(Member.voter(i, Scene.host(i)));

@@ -4,13 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.decision.Action;
 import io.setkeeper.core.state.MemberState;
-import io.setkeeper.core.state.SetRecord;
+import io.setkeeper.core.state.PersistedState;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class TerminationGrantsTest {
-  private static SetRecord.Initiated record(String... departures) {
-    SetRecord.Initiated record = new SetRecord.Initiated("7", Scene.SET_ID, 2).withOldestVersion(5);
+  private static PersistedState.Initiated record(String... departures) {
+    PersistedState.Initiated record =
+        new PersistedState.Initiated("7", Scene.SET_ID, 2).withOldestVersion(5);
     for (String pod : departures) {
       record = record.departing(pod);
     }
@@ -26,7 +27,7 @@ class TerminationGrantsTest {
         .record(record(departures));
   }
 
-  private static SetRecord written(Scene scene) {
+  private static PersistedState written(Scene scene) {
     return Expect.action(scene, Action.WriteRecord.class).to();
   }
 

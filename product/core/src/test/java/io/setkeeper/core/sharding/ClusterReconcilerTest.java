@@ -227,7 +227,7 @@ class ClusterReconcilerTest {
         role,
         new StatefulSetView.Known("test", name, 1, 0, false, true, AnnotationSpec.NONE),
         name,
-        ClusterOrders.of(orders),
+        ClusterRequests.of(orders),
         List.of(host(name)),
         List.of(
             new Pod(

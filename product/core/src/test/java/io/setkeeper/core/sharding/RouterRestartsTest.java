@@ -203,7 +203,7 @@ class RouterRestartsTest {
             true,
             AnnotationSpec.NONE.pausing(name.equals(paused)).with(timeout)),
         name,
-        ClusterOrders.of(Map.of()),
+        ClusterRequests.of(Map.of()),
         pods.stream().map(Pod::host).toList(),
         pods);
   }

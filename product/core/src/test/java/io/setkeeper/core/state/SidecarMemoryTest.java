@@ -88,7 +88,7 @@ class SidecarMemoryTest {
         statefulSet,
         List.of(),
         List.of(),
-        new SetRecord.Unknown("no answer"),
+        new PersistedState.Unknown("no answer"),
         new LeaseView.Free(),
         Map.of("mongo-1", new Mongod.Unknown("no answer", false)));
   }

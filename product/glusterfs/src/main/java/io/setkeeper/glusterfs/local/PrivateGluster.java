@@ -1,7 +1,7 @@
 package io.setkeeper.glusterfs.local;
 
 import io.setkeeper.glusterfs.gluster.Brick;
-import io.setkeeper.glusterfs.gluster.FolderTree;
+import io.setkeeper.glusterfs.gluster.DirectoryTree;
 import io.setkeeper.glusterfs.gluster.Gluster;
 import io.setkeeper.glusterfs.gluster.GlusterFailure;
 import io.setkeeper.glusterfs.gluster.MountedVolume;
@@ -129,7 +129,7 @@ public final class PrivateGluster implements AutoCloseable {
       }
       gluster.delete(volume);
     }
-    FolderTree.delete(bricks().resolve(volume));
+    DirectoryTree.delete(bricks().resolve(volume));
   }
 
   private Optional<VolumeInfo> find(String volume) throws GlusterFailure, InterruptedException {

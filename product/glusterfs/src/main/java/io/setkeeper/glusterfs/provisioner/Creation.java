@@ -72,7 +72,7 @@ final class Creation {
 
   private static Task task(
       PersistentVolumeClaim claim, StorageClass storageClass, Set<String> taken) {
-    ClaimId id = Observed.id(claim);
+    PvcId id = Observed.id(claim);
     try {
       int size = check(claim);
       ClassParameters parameters = parameters(storageClass);

@@ -40,8 +40,8 @@ record Observed(
     return annotations == null ? "" : annotations.getOrDefault(name, "");
   }
 
-  static ClaimId id(PersistentVolumeClaim claim) {
-    return new ClaimId(
+  static PvcId id(PersistentVolumeClaim claim) {
+    return new PvcId(
         claim.getMetadata().getNamespace(),
         claim.getMetadata().getName(),
         claim.getMetadata().getUid());

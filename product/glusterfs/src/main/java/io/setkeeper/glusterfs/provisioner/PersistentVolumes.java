@@ -41,7 +41,7 @@ final class PersistentVolumes {
         .build();
   }
 
-  static ObjectReference reference(ClaimId claim) {
+  static ObjectReference reference(PvcId claim) {
     return new ObjectReferenceBuilder()
         .withApiVersion("v1")
         .withKind("PersistentVolumeClaim")

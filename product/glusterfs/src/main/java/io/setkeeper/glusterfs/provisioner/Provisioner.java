@@ -140,11 +140,11 @@ public final class Provisioner implements AutoCloseable {
 
   private void report(Task task, String reason) {
     switch (task) {
-      case Task.Create(ClaimId claim, _, _, _) ->
+      case Task.Create(PvcId claim, _, _, _) ->
           events.warning(PersistentVolumes.reference(claim), "ProvisioningFailed", reason);
-      case Task.Refuse(ClaimId claim, _) ->
+      case Task.Refuse(PvcId claim, _) ->
           events.warning(PersistentVolumes.reference(claim), "ProvisioningFailed", reason);
-      case Task.Expand(ClaimId claim, _, _, _, _) ->
+      case Task.Expand(PvcId claim, _, _, _, _) ->
           events.warning(PersistentVolumes.reference(claim), "VolumeResizeFailed", reason);
       case Task.Delete(String volume, _, _) ->
           events.warning(PersistentVolumes.reference(volume), "VolumeFailedDelete", reason);

@@ -21,18 +21,18 @@ sealed interface Task {
    * @param request what the volume service is asked for
    * @param volume the PersistentVolume without what only the service knows
    */
-  record Create(ClaimId claim, ServiceAccess service, VolumeRequest request, VolumePlan volume)
+  record Create(PvcId claim, ServiceAccess service, VolumeRequest request, VolumePlan volume)
       implements Task {}
 
   /** Grows a volume, and reports it to Kubernetes. */
-  record Expand(ClaimId claim, ServiceAccess service, String volume, String handle, int size)
+  record Expand(PvcId claim, ServiceAccess service, String volume, String handle, int size)
       implements Task {}
 
   /** Deletes a volume, and then its PersistentVolume. */
   record Delete(String volume, ServiceAccess service, String handle) implements Task {}
 
   /** Says why a claim gets no volume. */
-  record Refuse(ClaimId claim, String reason) implements Task {}
+  record Refuse(PvcId claim, String reason) implements Task {}
 
   /** Says why a released volume is not deleted. */
   record Keep(String volume, String reason) implements Task {}

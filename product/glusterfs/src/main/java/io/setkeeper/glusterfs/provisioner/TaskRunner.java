@@ -113,7 +113,7 @@ record TaskRunner(KubernetesClient client, HttpClient http, Duration timeout) {
       return;
     }
     ObjectReference owner = volume.get().getSpec().getClaimRef();
-    if (claim(new ClaimId(owner.getNamespace(), owner.getName(), owner.getUid())).isPresent()) {
+    if (claim(new PvcId(owner.getNamespace(), owner.getName(), owner.getUid())).isPresent()) {
       return;
     }
     service(task.service()).delete(task.handle());
@@ -133,7 +133,7 @@ record TaskRunner(KubernetesClient client, HttpClient http, Duration timeout) {
   }
 
   /** The claim as it is now; empty if it is gone, or another one has its name. */
-  private Optional<PersistentVolumeClaim> claim(ClaimId id) {
+  private Optional<PersistentVolumeClaim> claim(PvcId id) {
     return Optional.ofNullable(
             client.persistentVolumeClaims().inNamespace(id.namespace()).withName(id.name()).get())
         .filter(claim -> id.uid().equals(claim.getMetadata().getUid()));

@@ -74,7 +74,7 @@ final class Upkeep {
     if (!allowed || reported == 0 || wanted <= Math.min(size, reported)) {
       return Optional.empty();
     }
-    ClaimId id = Observed.id(claim);
+    PvcId id = Observed.id(claim);
     try {
       return Optional.of(
           new Task.Expand(

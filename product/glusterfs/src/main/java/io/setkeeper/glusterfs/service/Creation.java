@@ -3,7 +3,7 @@ package io.setkeeper.glusterfs.service;
 import static java.util.stream.Collectors.joining;
 
 import io.setkeeper.glusterfs.gluster.Brick;
-import io.setkeeper.glusterfs.gluster.FolderTree;
+import io.setkeeper.glusterfs.gluster.DirectoryTree;
 import io.setkeeper.glusterfs.gluster.Gluster;
 import io.setkeeper.glusterfs.gluster.GlusterFailure;
 import io.setkeeper.glusterfs.gluster.MountedVolume;
@@ -154,7 +154,7 @@ record Creation(
   private void undo(String id, Path folder) throws InterruptedException {
     try {
       removal.delete(id);
-      FolderTree.delete(folder); // Gluster makes the folder before it asks the other machines
+      DirectoryTree.delete(folder); // Gluster makes the folder before it asks the other machines
     } catch (GlusterFailure | IOException e) {
       LOG.warn("The unfinished volume {} stays until the next creation: {}", id, e.getMessage());
     }

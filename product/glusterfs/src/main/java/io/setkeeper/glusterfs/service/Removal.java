@@ -3,7 +3,7 @@ package io.setkeeper.glusterfs.service;
 import static java.util.stream.Collectors.joining;
 
 import io.setkeeper.glusterfs.gluster.Brick;
-import io.setkeeper.glusterfs.gluster.FolderTree;
+import io.setkeeper.glusterfs.gluster.DirectoryTree;
 import io.setkeeper.glusterfs.gluster.Gluster;
 import io.setkeeper.glusterfs.gluster.GlusterFailure;
 import io.setkeeper.glusterfs.gluster.MountedVolume;
@@ -86,7 +86,7 @@ record Removal(Gluster gluster, PoolReader reader, ServiceSettings settings) {
             .map(brick -> Path.of(brick.path()))
             .toList();
     for (Path folder : local) {
-      FolderTree.delete(folder);
+      DirectoryTree.delete(folder);
     }
     LOG.info("Deleted the volume {} with its files", info.name());
   }
@@ -94,7 +94,7 @@ record Removal(Gluster gluster, PoolReader reader, ServiceSettings settings) {
   private void empty(String volume) throws GlusterFailure, IOException, InterruptedException {
     try (MountedVolume mounted =
         MountedVolume.mount(settings.address().getHostAddress(), volume, mounts(settings))) {
-      FolderTree.empty(mounted.root());
+      DirectoryTree.empty(mounted.root());
     }
   }
 

@@ -68,7 +68,7 @@ public sealed interface Placement {
             .thenComparing(Peer::host);
     Optional<String> set = request.set();
     if (set.isPresent()) {
-      Predicate<Volume> sameSet = volume -> volume.claim().map(ClaimName::set).equals(set);
+      Predicate<Volume> sameSet = volume -> volume.claim().map(PvcName::set).equals(set);
       return Comparator.<Peer>comparingLong(peer -> count(peer, volumes, sameSet))
           .thenComparing(connected)
           .thenComparingLong(peer -> count(peer, volumes, _ -> true))

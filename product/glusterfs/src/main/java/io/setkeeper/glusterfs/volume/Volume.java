@@ -50,8 +50,8 @@ public record Volume(
   }
 
   /** The claim that the volume was created for, if its name shows it. */
-  public Optional<ClaimName> claim() {
-    return ClaimName.parse(name);
+  public Optional<PvcName> claim() {
+    return PvcName.parse(name);
   }
 
   /** Whether the volume has a copy on a machine. */

@@ -41,13 +41,13 @@ public record VolumeRequest(
   }
 
   /** The claim that the volume is for, if its name shows it. */
-  Optional<ClaimName> claim() {
-    return name.flatMap(ClaimName::parse);
+  Optional<PvcName> claim() {
+    return name.flatMap(PvcName::parse);
   }
 
   /** The set that the claim belongs to, if the volume's name shows it. */
   Optional<String> set() {
-    return claim().map(ClaimName::set);
+    return claim().map(PvcName::set);
   }
 
   /** Whether a repetition of this request may get the other one's volume. */

@@ -61,6 +61,6 @@ class BackoffTest {
   }
 
   private static Task refuse(String reason) {
-    return new Task.Refuse(new ClaimId("default", "data", "1"), reason);
+    return new Task.Refuse(new PvcId("default", "data", "1"), reason);
   }
 }

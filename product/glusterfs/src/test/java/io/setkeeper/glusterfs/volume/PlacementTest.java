@@ -155,7 +155,7 @@ class PlacementTest {
   }
 
   private static boolean isOf(Volume volume, int set) {
-    return volume.claim().map(ClaimName::set).equals(Optional.of("default/data-mongo" + set));
+    return volume.claim().map(PvcName::set).equals(Optional.of("default/data-mongo" + set));
   }
 
   private static List<Peer> peers(int number) {

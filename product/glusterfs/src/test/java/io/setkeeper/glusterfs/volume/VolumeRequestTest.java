@@ -15,7 +15,7 @@ class VolumeRequestTest {
   void theNameTellsTheClaimAndItsSet() {
     String name = "fast_prod_data-mongo-12_0d8f0f2e-7a3f-4a52-9a3a-52f0a4c1d7e0";
 
-    assertThat(ClaimName.parse(name)).contains(new ClaimName("prod", "data-mongo-12"));
+    assertThat(PvcName.parse(name)).contains(new PvcName("prod", "data-mongo-12"));
     assertThat(new VolumeRequest(Optional.of(name), 1, 0, 1, List.of()).set())
         .contains("prod/data-mongo");
   }
@@ -23,7 +23,7 @@ class VolumeRequestTest {
   @ParameterizedTest
   @ValueSource(strings = {"vol_0d8f0f2e7a3f4a529a3a52f0a4c1d7e0", "a_b_c_d", "mine", "a__c_d"})
   void anotherNameTellsNothing(String name) {
-    assertThat(ClaimName.parse(name)).isEmpty();
+    assertThat(PvcName.parse(name)).isEmpty();
   }
 
   @ParameterizedTest

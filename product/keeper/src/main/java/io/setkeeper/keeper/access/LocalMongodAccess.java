@@ -5,7 +5,7 @@ import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.core.loop.ClusterAccess;
 import io.setkeeper.core.state.LeaseView;
 import io.setkeeper.core.state.Mongod;
-import io.setkeeper.core.state.SetRecord;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import java.time.Duration;
@@ -32,7 +32,7 @@ public record LocalMongodAccess(
         new StatefulSetView.Unknown(why),
         List.of(),
         List.of(),
-        new SetRecord.Unknown(why),
+        new PersistedState.Unknown(why),
         new LeaseView.Unknown(why),
         Map.of(pod, mongod.get()));
   }

@@ -1,7 +1,7 @@
 package io.setkeeper.keeper.access;
 
 import io.setkeeper.core.decision.Outcome;
-import io.setkeeper.core.plan.LoginMode;
+import io.setkeeper.core.plan.AuthMode;
 import io.setkeeper.core.plan.SessionLoss;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Mongod;
@@ -71,8 +71,8 @@ record Switchover(Mongods mongods, HostPort own, Consumer<String> warn) {
 
   /** A set without a key file needs no further requests. */
   private SessionLoss loss(Snapshot snapshot) {
-    Optional<LoginMode> mode = mongods.logins(own).mode();
-    return mode.equals(Optional.of(LoginMode.OFF))
+    Optional<AuthMode> mode = mongods.logins(own).mode();
+    return mode.equals(Optional.of(AuthMode.OFF))
         ? SessionLoss.NONE
         : SessionLoss.of(
             mode,
@@ -89,7 +89,7 @@ record Switchover(Mongods mongods, HostPort own, Consumer<String> warn) {
   }
 
   /** A member that has just not answered is not asked again, which would delay the step-down. */
-  private Optional<LoginMode> modeOf(Snapshot snapshot, Pod pod) {
+  private Optional<AuthMode> modeOf(Snapshot snapshot, Pod pod) {
     return AddressResolver.POD_ADDRESS
         .to(pod)
         .filter(_ -> snapshot.mongod(pod.name()) instanceof Mongod.InSet)

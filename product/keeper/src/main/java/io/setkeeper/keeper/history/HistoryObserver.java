@@ -1,9 +1,9 @@
 package io.setkeeper.keeper.history;
 
+import io.setkeeper.core.history.HistoryObservation;
 import io.setkeeper.core.history.Mark;
 import io.setkeeper.core.history.News;
 import io.setkeeper.core.history.PassMarks;
-import io.setkeeper.core.history.Sighting;
 import io.setkeeper.core.loop.Reconciliation;
 import io.setkeeper.core.quorum.NodeFailure;
 import io.setkeeper.core.state.Mongod;
@@ -13,7 +13,7 @@ import io.setkeeper.kubernetes.history.PodMarks;
 import io.setkeeper.kubernetes.history.StatefulSetMarks;
 import io.setkeeper.kubernetes.history.WatchedObjects;
 import io.setkeeper.mongodb.backup.BackupReport;
-import io.setkeeper.mongodb.backup.ProofResult;
+import io.setkeeper.mongodb.backup.RestoreTestResult;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -46,7 +46,7 @@ public final class HistoryObserver implements ControlLoop.Listener {
   /** The last pass in which the own mongod answered, or refused the connection. */
   private Optional<Reconciliation> answered = Optional.empty();
 
-  private Sighting sighting = Sighting.NONE;
+  private HistoryObservation sighting = HistoryObservation.NONE;
   private WatchedObjects objects = WatchedObjects.NONE;
   private Optional<ObjectNode> statefulSet = Optional.empty();
   private List<NodeFailure> failures = List.of();
@@ -110,7 +110,7 @@ public final class HistoryObserver implements ControlLoop.Listener {
     while (!added.isEmpty()) {
       own.add(added.remove());
     }
-    Sighting next =
+    HistoryObservation next =
         sighting.next(step, objects.roles().filter(_ -> !snapshot.pods().isEmpty()), sidecarStarts);
     if (!next.equals(sighting) || !common.isEmpty() || !own.isEmpty()) {
       common.replaceAll(steadied);
@@ -174,7 +174,7 @@ public final class HistoryObserver implements ControlLoop.Listener {
       return marks;
     }
 
-    private static Mark proof(ProofResult proof) {
+    private static Mark proof(RestoreTestResult proof) {
       return proof.fault().isEmpty()
           ? Mark.of(
               proof.ended(),

@@ -1,6 +1,6 @@
 package io.setkeeper.keeper.hook;
 
-import io.setkeeper.core.plan.LoginMode;
+import io.setkeeper.core.plan.AuthMode;
 import io.setkeeper.core.plan.TlsMode;
 import io.setkeeper.core.sharding.ClusterAnnotations;
 import io.setkeeper.core.sharding.ClusterRole;
@@ -32,7 +32,7 @@ record Revision(
     int replicas,
     String image,
     TlsMode tlsMode,
-    LoginMode login,
+    AuthMode login,
     String size,
     String storageClass,
     String issuer,
@@ -67,11 +67,11 @@ record Revision(
     return wanted.name().equalsIgnoreCase(role);
   }
 
-  private static LoginMode login(JsonNode fields) {
+  private static AuthMode login(JsonNode fields) {
     if (!Fields.flag(fields, "login")) {
-      return LoginMode.OFF;
+      return AuthMode.OFF;
     }
-    return Fields.flag(fields, "transition") ? LoginMode.TRANSITION : LoginMode.REQUIRED;
+    return Fields.flag(fields, "transition") ? AuthMode.TRANSITION : AuthMode.REQUIRED;
   }
 
   /**

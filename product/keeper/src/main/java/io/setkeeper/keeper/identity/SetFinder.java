@@ -5,7 +5,7 @@ import io.setkeeper.core.state.HostPort;
 import io.setkeeper.keeper.settings.SidecarSettings;
 import io.setkeeper.kubernetes.OwnerResolver;
 import io.setkeeper.kubernetes.SetScope;
-import io.setkeeper.kubernetes.exit.MongodEnd;
+import io.setkeeper.kubernetes.exit.MongodTermination;
 import io.setkeeper.mongodb.SetName;
 import io.setkeeper.observe.ExitedMongods;
 import java.util.Optional;
@@ -52,7 +52,7 @@ public final class SetFinder {
    * @param byApiServer whether the API server refused the request or did not answer
    * @param end the last failure of this pod's mongod
    */
-  public record NotYet(String why, boolean byApiServer, Optional<MongodEnd> end)
+  public record NotYet(String why, boolean byApiServer, Optional<MongodTermination> end)
       implements Result {}
 
   /** There is no set that the sidecar can manage. The reason includes the remedy. */

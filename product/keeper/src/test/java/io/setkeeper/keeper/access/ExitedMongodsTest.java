@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.keeper.Ends;
 import io.setkeeper.keeper.Sets;
-import io.setkeeper.kubernetes.exit.MongodEnd;
+import io.setkeeper.kubernetes.exit.MongodTermination;
 import io.setkeeper.observe.ExitedMongods;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -17,7 +17,7 @@ class ExitedMongodsTest {
   private static final String WHY =
       "it exited because its volume is full (No space left on device)";
 
-  private static Mongod explained(Mongod answer, MongodEnd end) {
+  private static Mongod explained(Mongod answer, MongodTermination end) {
     return ExitedMongods.explained(Map.of("mongo-0", answer), Map.of("mongo-0", end))
         .getOrDefault("mongo-0", SILENT);
   }

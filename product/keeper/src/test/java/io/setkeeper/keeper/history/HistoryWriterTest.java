@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.core.history.History;
+import io.setkeeper.core.history.HistoryObservation;
 import io.setkeeper.core.history.News;
-import io.setkeeper.core.history.Sighting;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +21,7 @@ class HistoryWriterTest {
   private final List<History> written = new CopyOnWriteArrayList<>();
 
   private News news() {
-    Sighting primary = new Night().is("P").sidecar(0).journal.sighting();
+    HistoryObservation primary = new Night().is("P").sidecar(0).journal.sighting();
     return new News(clock.instant(), primary, Map.of(), List.of(), List.of());
   }
 

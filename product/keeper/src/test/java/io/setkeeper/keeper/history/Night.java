@@ -13,9 +13,9 @@ import io.setkeeper.core.state.LeaseView;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.PeerView;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Placement;
 import io.setkeeper.core.state.Pod;
-import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.SidecarMemory;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.keeper.Sets;
@@ -138,7 +138,7 @@ final class Night {
             Sets.statefulSet(),
             IntStream.range(0, labels.length()).mapToObj(this::pod).toList(),
             List.of(),
-            new SetRecord.Initiated("1", "id", 2),
+            new PersistedState.Initiated("1", "id", 2),
             new LeaseView.Free(),
             Map.of(
                 "mongo-" + self,

@@ -8,7 +8,7 @@ import io.setkeeper.core.decision.Reason;
 import io.setkeeper.core.history.History;
 import io.setkeeper.core.history.Journal;
 import io.setkeeper.mongodb.backup.BackupReport;
-import io.setkeeper.mongodb.backup.ProofResult;
+import io.setkeeper.mongodb.backup.RestoreTestResult;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -219,7 +219,7 @@ class NightTest {
                 List.of(),
                 Optional.of(Night.START.plusSeconds(50)),
                 Optional.of(
-                    new ProofResult(Night.START.plusSeconds(90), Duration.ofSeconds(30), "")),
+                    new RestoreTestResult(Night.START.plusSeconds(90), Duration.ofSeconds(30), "")),
                 ""));
     night.at(100).sees(0, "PSS").write().at(5000).sees(1, "PSS").write();
 

@@ -7,8 +7,8 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.setkeeper.core.sharding.Balancer;
 import io.setkeeper.core.sharding.Catalog;
 import io.setkeeper.core.sharding.ClusterLayout;
-import io.setkeeper.core.sharding.ClusterOrders;
 import io.setkeeper.core.sharding.ClusterPart;
+import io.setkeeper.core.sharding.ClusterRequests;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.core.sharding.ClusterSnapshot;
 import io.setkeeper.core.sharding.NameList;
@@ -80,7 +80,7 @@ class ClusterMetricsTest {
         role,
         new StatefulSetView.Known("shop", name, 1, 0, false, true, AnnotationSpec.NONE),
         name,
-        ClusterOrders.NONE,
+        ClusterRequests.NONE,
         hosts(name),
         List.of(
             new Pod(

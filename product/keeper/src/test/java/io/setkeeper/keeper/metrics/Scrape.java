@@ -10,8 +10,8 @@ import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.keeper.Sets;
 import io.setkeeper.kubernetes.exit.ExitReason;
 import io.setkeeper.mongodb.backup.BackupReport;
-import io.setkeeper.mongodb.backup.CopyProgress;
-import io.setkeeper.mongodb.backup.ProofResult;
+import io.setkeeper.mongodb.backup.BaseBackupProgress;
+import io.setkeeper.mongodb.backup.RestoreTestResult;
 import io.setkeeper.mongodb.backup.Window;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,9 +27,11 @@ final class Scrape {
               NOW,
               List.of(new Window(1, 2)),
               Optional.of(NOW),
-              Optional.of(new ProofResult(NOW, Duration.ofSeconds(7), "")),
+              Optional.of(new RestoreTestResult(NOW, Duration.ofSeconds(7), "")),
               "")
-          .with(CopyProgress.NONE.with(new CopyProgress.Lock("mongo-2", NOW, NOW, false, "")));
+          .with(
+              BaseBackupProgress.NONE.with(
+                  new BaseBackupProgress.Lock("mongo-2", NOW, NOW, false, "")));
 
   private Scrape() {}
 

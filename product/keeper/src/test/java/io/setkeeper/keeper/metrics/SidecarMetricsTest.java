@@ -14,7 +14,7 @@ import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.core.state.PeerView;
-import io.setkeeper.core.state.SetRecord;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.core.users.UserAnnotations;
@@ -133,7 +133,7 @@ class SidecarMetricsTest {
     Snapshot snapshot =
         Sets.snapshot(Sets.pods(), new Mongod.Unknown("Connection refused", true))
             .with(Sets.statefulSet().withAnnotations(afresh))
-            .recorded(new SetRecord.Initiating("1", "mongo-0", "uid-0", List.of()));
+            .recorded(new PersistedState.Initiating("1", "mongo-0", "uid-0", List.of()));
     meters.taken(Sets.rests(snapshot), now);
     assertThat(registry.scrape())
         .contains("setkeeper_orders_pending{order=\"start-afresh\"} 1.0")

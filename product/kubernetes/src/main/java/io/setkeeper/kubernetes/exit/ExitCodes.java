@@ -26,7 +26,7 @@ final class ExitCodes {
   private ExitCodes() {}
 
   /** The reason if exit code and Kubernetes' own reason leave no doubt, whatever the log says. */
-  static Optional<ExitReason> certain(MongodEnd end) {
+  static Optional<ExitReason> certain(MongodTermination end) {
     if (end.cause().equals("OOMKilled")) {
       return Optional.of(
           new ExitReason(
@@ -53,7 +53,7 @@ final class ExitCodes {
     };
   }
 
-  private static Optional<String> limit(MongodEnd end) {
+  private static Optional<String> limit(MongodTermination end) {
     return Fields.optional(end.container().tree(), "resources", "limits", "memory");
   }
 
@@ -62,7 +62,7 @@ final class ExitCodes {
    *
    * @param error the last error in the log
    */
-  static ExitReason likely(MongodEnd end, Optional<String> error) {
+  static ExitReason likely(MongodTermination end, Optional<String> error) {
     return switch (end.exitCode()) {
       case BAD_OPTIONS ->
           reason(

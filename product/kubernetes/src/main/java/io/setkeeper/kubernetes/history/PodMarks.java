@@ -1,7 +1,7 @@
 package io.setkeeper.kubernetes.history;
 
 import io.setkeeper.core.history.Mark;
-import io.setkeeper.kubernetes.exit.MongodEnd;
+import io.setkeeper.kubernetes.exit.MongodTermination;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.PodObject;
@@ -133,7 +133,7 @@ public final class PodMarks {
    */
   private static Optional<Mark> mongodEnd(PodObject pod, JsonNode run, Instant at) {
     Optional<String> failure =
-        MongodEnd.of(pod.tree())
+        MongodTermination.of(pod.tree())
             .map(end -> end.why().how().split(": ", 2)[0].replaceFirst("^(because|with) ", ""));
     if (ends(pod)
         && (failure.isEmpty() || Json.text(run, "reason").equals("ContainerStatusUnknown"))) {

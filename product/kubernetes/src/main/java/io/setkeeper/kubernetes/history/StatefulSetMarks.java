@@ -1,7 +1,7 @@
 package io.setkeeper.kubernetes.history;
 
 import io.setkeeper.core.history.Mark;
-import io.setkeeper.core.plan.LoginMode;
+import io.setkeeper.core.plan.AuthMode;
 import io.setkeeper.core.plan.UnfinishedPlans;
 import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.state.Join;
@@ -111,7 +111,7 @@ public final class StatefulSetMarks {
   }
 
   private static String login(Mongod mongod) {
-    if (mongod.loginMode() == LoginMode.TRANSITION) {
+    if (mongod.loginMode() == AuthMode.TRANSITION) {
       return "optional";
     }
     return mongod.demandsLogin() ? "required" : "off";

@@ -39,7 +39,7 @@ class ExitReasonTest {
   }
 
   private static ExitReason why(int exitCode, String log) {
-    return MongodEnd.of(pod(exitCode, "Error", log)).orElseThrow().why();
+    return MongodTermination.of(pod(exitCode, "Error", log)).orElseThrow().why();
   }
 
   @Test
@@ -219,7 +219,7 @@ class ExitReasonTest {
 
   @Test
   void aMongodThatWasKilledForMemoryNamesItsLimit() {
-    assertThat(MongodEnd.of(pod(137, "OOMKilled", "")).orElseThrow().why().how())
+    assertThat(MongodTermination.of(pod(137, "OOMKilled", "")).orElseThrow().why().how())
         .isEqualTo("because it needs more memory than its limit of 2Gi");
   }
 
@@ -269,6 +269,6 @@ class ExitReasonTest {
 
   @Test
   void aMongodThatWasAskedToEndHasNotFailed() {
-    assertThat(MongodEnd.of(pod(0, "Completed", ""))).isEqualTo(Optional.empty());
+    assertThat(MongodTermination.of(pod(0, "Completed", ""))).isEqualTo(Optional.empty());
   }
 }

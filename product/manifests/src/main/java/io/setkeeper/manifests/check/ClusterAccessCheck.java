@@ -1,6 +1,6 @@
 package io.setkeeper.manifests.check;
 
-import io.setkeeper.core.plan.LoginMode;
+import io.setkeeper.core.plan.AuthMode;
 import io.setkeeper.core.plan.TlsMode;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.manifests.model.Bundle;
@@ -34,7 +34,7 @@ final class ClusterAccessCheck implements Check {
 
   private static Optional<Finding> login(DeclaredSet set, DeclaredSet config) {
     return EnumSet.of(set.member().loginMode(), config.member().loginMode())
-            .equals(EnumSet.of(LoginMode.OFF, LoginMode.REQUIRED))
+            .equals(EnumSet.of(AuthMode.OFF, AuthMode.REQUIRED))
         ? Optional.of(
             Finding.error(
                 KEY,

@@ -5,7 +5,7 @@ import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Item;
 import io.setkeeper.manifests.model.ToolAnnotations;
-import io.setkeeper.manifests.rule.ClaimClasses;
+import io.setkeeper.manifests.rule.PvcStorageClasses;
 import io.setkeeper.manifests.rule.RemovedProvisioners;
 import java.util.Map;
 import java.util.Optional;
@@ -30,7 +30,7 @@ final class StorageClassCheck implements Check {
   @Override
   public Stream<Finding> findings(DeclaredSet set, Scope scope) {
     return set.claims().stream()
-        .flatMap(claim -> ClaimClasses.of(claim).stream())
+        .flatMap(claim -> PvcStorageClasses.of(claim).stream())
         .filter(name -> !name.isEmpty() && !scope.storageClasses().contains(name))
         .distinct()
         .filter(

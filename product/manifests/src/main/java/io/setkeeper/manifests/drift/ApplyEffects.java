@@ -6,7 +6,7 @@ import io.setkeeper.manifests.check.Finding;
 import io.setkeeper.manifests.check.Severity;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.StatefulSetObject;
-import io.setkeeper.manifests.rule.ClaimClasses;
+import io.setkeeper.manifests.rule.PvcStorageClasses;
 import io.setkeeper.manifests.template.ImageVersion;
 import io.setkeeper.manifests.template.Mongod;
 import io.setkeeper.manifests.template.PodTemplate;
@@ -122,7 +122,7 @@ record ApplyEffects(PodTemplate declared, PodTemplate live, String fix) {
             .map(
                 it ->
                     Json.text(it, "spec", "resources", "requests", "storage")
-                        + ClaimClasses.of(it).map(" of class "::concat).orElse(""))
+                        + PvcStorageClasses.of(it).map(" of class "::concat).orElse(""))
             .collect(Collectors.joining(" and "));
   }
 

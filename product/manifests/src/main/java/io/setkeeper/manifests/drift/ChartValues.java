@@ -8,7 +8,7 @@ import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.model.ToolAnnotations;
 import io.setkeeper.manifests.pod.TlsSecret;
-import io.setkeeper.manifests.rule.ClaimClasses;
+import io.setkeeper.manifests.rule.PvcStorageClasses;
 import io.setkeeper.manifests.sharding.ClusterParts;
 import io.setkeeper.manifests.template.Mongod;
 import io.setkeeper.manifests.template.PodTemplate;
@@ -88,7 +88,7 @@ public record ChartValues(Patch patch, JsonNode statefulSet, LiveNamespace live)
     }
     if (aspect == Aspect.STORAGE) {
       set.claimTemplates().stream()
-          .map(it -> ClaimClasses.of(it).orElse(""))
+          .map(it -> PvcStorageClasses.of(it).orElse(""))
           .filter(it -> !it.equals(Json.text(patch.result(), "storage", "className")))
           .forEach(it -> set(section + "/storage/className", it));
     }
@@ -130,7 +130,7 @@ public record ChartValues(Patch patch, JsonNode statefulSet, LiveNamespace live)
   private void storage(String section, JsonNode claim) {
     String volume = section + "/storage";
     set(volume + "/size", Json.text(claim, "spec", "resources", "requests", "storage"));
-    setUnlessDefault(volume + "/className", ClaimClasses.of(claim).orElse(""), "");
+    setUnlessDefault(volume + "/className", PvcStorageClasses.of(claim).orElse(""), "");
   }
 
   private void tls(PodTemplate pod, Mongod mongod) {

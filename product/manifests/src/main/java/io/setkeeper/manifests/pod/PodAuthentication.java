@@ -1,6 +1,6 @@
 package io.setkeeper.manifests.pod;
 
-import io.setkeeper.core.plan.LoginMode;
+import io.setkeeper.core.plan.AuthMode;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
@@ -62,8 +62,8 @@ public record PodAuthentication(String secret, KeyDelivery delivery) {
           SidecarContract.KEY_FILE);
 
   /** The mode of a template, or of a pod. */
-  public static LoginMode modeOf(PodTemplate pod) {
-    return pod.server().map(Mongod::loginMode).orElse(LoginMode.OFF);
+  public static AuthMode modeOf(PodTemplate pod) {
+    return pod.server().map(Mongod::loginMode).orElse(AuthMode.OFF);
   }
 
   /** The Secret entry with its key file; empty if it has none, or has it from elsewhere. */
@@ -81,40 +81,40 @@ public record PodAuthentication(String secret, KeyDelivery delivery) {
   }
 
   /** Whether the server's options for a mode can be written in the StatefulSet. */
-  public static boolean canEdit(PodTemplate pod, LoginMode mode) {
+  public static boolean canEdit(PodTemplate pod, AuthMode mode) {
     return setOptions(PodEditor.ofCopy(pod), mode);
   }
 
   /** The patch that gives a template a mode, if {@link #canEdit}. */
-  public ObjectNode patch(PodTemplate pod, LoginMode mode) {
+  public ObjectNode patch(PodTemplate pod, AuthMode mode) {
     PodEditor editor = PodEditor.ofCopy(pod);
     applyTo(editor, mode);
     return editor.patchOfWholeLists();
   }
 
   /** Gives a pod a mode, if {@link #canEdit}. An existing key file stays. */
-  public void applyTo(PodEditor editor, LoginMode mode) {
-    LoginMode before = modeOf(editor.pod());
+  public void applyTo(PodEditor editor, AuthMode mode) {
+    AuthMode before = modeOf(editor.pod());
     if (!setOptions(editor, mode)) {
       throw new IllegalArgumentException("the server's options can't be edited");
     }
     JsonNode server = editor.pod().server().orElseThrow().container().tree();
-    if (mode == LoginMode.OFF) {
+    if (mode == AuthMode.OFF) {
       remove(editor, server);
-    } else if (before == LoginMode.OFF) {
+    } else if (before == AuthMode.OFF) {
       add(editor, server);
     }
   }
 
-  private static boolean setOptions(PodEditor editor, LoginMode mode) {
+  private static boolean setOptions(PodEditor editor, AuthMode mode) {
     Mongod server = editor.pod().server().orElseThrow();
     Predicate<String> removed =
-        flag -> SWITCHES.contains(flag) || (mode == LoginMode.OFF && MEMBER_OPTIONS.contains(flag));
+        flag -> SWITCHES.contains(flag) || (mode == AuthMode.OFF && MEMBER_OPTIONS.contains(flag));
     List<List<String>> added = new ArrayList<>();
-    if (mode != LoginMode.OFF && server.loginMode() == LoginMode.OFF) {
+    if (mode != AuthMode.OFF && server.loginMode() == AuthMode.OFF) {
       added.add(List.of(KEY_FILE, SERVER_FILE));
     }
-    if (mode == LoginMode.TRANSITION) {
+    if (mode == AuthMode.TRANSITION) {
       added.add(List.of(TRANSITION));
     }
     return server.showsAllOptions()

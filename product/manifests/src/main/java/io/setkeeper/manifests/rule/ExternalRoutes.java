@@ -1,6 +1,6 @@
 package io.setkeeper.manifests.rule;
 
-import io.setkeeper.core.plan.LoginMode;
+import io.setkeeper.core.plan.AuthMode;
 import io.setkeeper.core.plan.TlsMode;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.core.state.AddressPattern;
@@ -115,7 +115,7 @@ public final class ExternalRoutes implements Rule.OfSet {
               .formatted(present.standby()));
     }
     if (names.pattern().isPresent()
-        && set.member().loginMode() != LoginMode.REQUIRED
+        && set.member().loginMode() != AuthMode.REQUIRED
         && wish.externalType().isEmpty()
         && present.pattern().isEmpty()) {
       throw new UnusableManifest(
@@ -179,7 +179,7 @@ public final class ExternalRoutes implements Rule.OfSet {
   /** The same for the options of a mongod. */
   public static Optional<Protection.Lack> lacks(Mongod mongod) {
     boolean tls = mongod.tlsMode() != TlsMode.DISABLED;
-    boolean login = mongod.loginMode() == LoginMode.REQUIRED;
+    boolean login = mongod.loginMode() == AuthMode.REQUIRED;
     return new Protection(login, tls, Set.of()).lack();
   }
 

@@ -60,7 +60,7 @@ public interface Rule {
           withRouters(new SelectorRule()),
           each(new DistinctLabel()),
           withRouters(new HeadlessService()),
-          each(new ClaimClasses()),
+          each(new PvcStorageClasses()),
           new RemovedProvisioners(),
           each(new RefusedOptions()),
           withRouters(new BindAll()),

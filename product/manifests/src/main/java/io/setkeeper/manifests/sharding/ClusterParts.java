@@ -37,7 +37,9 @@ public record ClusterParts(
   /** The config servers for shards of so many members. They declare no users yet. */
   public ObjectNode configServers(int shardMembers) {
     return new MemberPod(this, ClusterRole.CONFIG)
-        .fill(new PartFrame(this, names().config()).of(Math.min(CONFIG_SERVERS, shardMembers)));
+        .fill(
+            new StatefulSetSkeleton(this, names().config())
+                .of(Math.min(CONFIG_SERVERS, shardMembers)));
   }
 
   /** The same with the users and roles that the model declares. */
@@ -50,13 +52,13 @@ public record ClusterParts(
   /** An empty shard. */
   public ObjectNode shard(int number, int members) {
     return new MemberPod(this, ClusterRole.SHARD)
-        .fill(new PartFrame(this, names().shard(number)).of(members));
+        .fill(new StatefulSetSkeleton(this, names().shard(number)).of(members));
   }
 
   /** An empty shard with these names of its StatefulSet and its replica set. */
   public ObjectNode shard(String name, String setName, int members) {
     return new MemberPod(this, ClusterRole.SHARD)
-        .fill(new PartFrame(this, name).of(members), setName);
+        .fill(new StatefulSetSkeleton(this, name).of(members), setName);
   }
 
   /**
@@ -66,7 +68,8 @@ public record ClusterParts(
    */
   public ObjectNode routers(JsonNode config, int replicas) {
     String address = ConfigDb.of(new StatefulSetObject(config), configMaps, namespace).seeds();
-    return new RouterPod(this, address).fill(new PartFrame(this, names().router()).of(replicas));
+    return new RouterPod(this, address)
+        .fill(new StatefulSetSkeleton(this, names().router()).of(replicas));
   }
 
   void copyAnnotations(ObjectNode part, String... keys) {

@@ -1,6 +1,6 @@
 package io.setkeeper.manifests.template;
 
-import io.setkeeper.core.plan.LoginMode;
+import io.setkeeper.core.plan.AuthMode;
 import io.setkeeper.core.plan.TlsMode;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.MongoVersion;
@@ -144,11 +144,11 @@ public record Mongod(Container container, List<MongodOption> options, List<Strin
   }
 
   /** Whether it asks for a login. */
-  public LoginMode loginMode() {
+  public AuthMode loginMode() {
     if (!demandsLogin()) {
-      return LoginMode.OFF;
+      return AuthMode.OFF;
     }
-    return has("--transitionToAuth") ? LoginMode.TRANSITION : LoginMode.REQUIRED;
+    return has("--transitionToAuth") ? AuthMode.TRANSITION : AuthMode.REQUIRED;
   }
 
   /** Whether the entry point of the official image starts it, and prepares its data. */

@@ -40,12 +40,12 @@ public record BackupReport(
     Instant at,
     List<Window> windows,
     Optional<Instant> copied,
-    Optional<ProofResult> proof,
+    Optional<RestoreTestResult> proof,
     String trouble,
     List<EarlierSet> earlier,
     String snapshotFault,
     Optional<Duration> period,
-    CopyProgress progress,
+    BaseBackupProgress progress,
     Optional<Topology> topology,
     List<String> maintenanceFaults) {
   /** The most windows, and the most earlier sets, in a report: an annotation can't be large. */
@@ -76,12 +76,12 @@ public record BackupReport(
       Instant at,
       List<Window> windows,
       Optional<Instant> copied,
-      Optional<ProofResult> proof,
+      Optional<RestoreTestResult> proof,
       String trouble,
       List<EarlierSet> earlier,
       String snapshotFault,
       Optional<Duration> period,
-      CopyProgress progress) {
+      BaseBackupProgress progress) {
     this(
         at,
         windows,
@@ -101,10 +101,19 @@ public record BackupReport(
       Instant at,
       List<Window> windows,
       Optional<Instant> copied,
-      Optional<ProofResult> proof,
+      Optional<RestoreTestResult> proof,
       String trouble,
       List<EarlierSet> earlier) {
-    this(at, windows, copied, proof, trouble, earlier, "", Optional.empty(), CopyProgress.NONE);
+    this(
+        at,
+        windows,
+        copied,
+        proof,
+        trouble,
+        earlier,
+        "",
+        Optional.empty(),
+        BaseBackupProgress.NONE);
   }
 
   /** The report on a StatefulSet that has had only one replica set. */
@@ -112,7 +121,7 @@ public record BackupReport(
       Instant at,
       List<Window> windows,
       Optional<Instant> copied,
-      Optional<ProofResult> proof,
+      Optional<RestoreTestResult> proof,
       String trouble) {
     this(at, windows, copied, proof, trouble, List.of());
   }
@@ -161,7 +170,7 @@ public record BackupReport(
   }
 
   /** The same report with another progress. */
-  public BackupReport with(CopyProgress next) {
+  public BackupReport with(BaseBackupProgress next) {
     return new BackupReport(
         at,
         windows,
@@ -204,7 +213,7 @@ public record BackupReport(
               part(json, "proof")
                   .map(
                       p ->
-                          new ProofResult(
+                          new RestoreTestResult(
                               time(p, "ended"),
                               Duration.ofSeconds(number(p, "seconds")),
                               p.getString("fault").getValue())),
@@ -217,7 +226,7 @@ public record BackupReport(
               json.containsKey("period")
                   ? Optional.of(Duration.ofSeconds(number(json, "period")))
                   : Optional.empty(),
-              part(json, "progress").map(CopyProgress::read).orElse(CopyProgress.NONE),
+              part(json, "progress").map(BaseBackupProgress::read).orElse(BaseBackupProgress.NONE),
               part(json, "topology").map(Topology::read),
               json.getArray("maintenanceFaults", new BsonArray()).stream()
                   .map(it -> it.asString().getValue())
@@ -264,7 +273,7 @@ public record BackupReport(
     if (!snapshotFault.isEmpty()) {
       json.append("snapshotFault", new BsonString(snapshotFault));
     }
-    if (!progress.equals(CopyProgress.NONE)) {
+    if (!progress.equals(BaseBackupProgress.NONE)) {
       json.append("progress", progress.document());
     }
     if (!maintenanceFaults.isEmpty()) {

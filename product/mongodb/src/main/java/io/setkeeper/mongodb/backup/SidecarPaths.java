@@ -8,7 +8,7 @@ public final class SidecarPaths {
   /** Its declared users and roles without passwords, and its routers, as a JSON array. */
   public static final String RELATED = "/related";
 
-  /** The text of the StatefulSet's {@link CopyOrder}. */
+  /** The text of the StatefulSet's {@link BackupRequest}. */
   public static final String COPY_ORDER = "/copy-order";
 
   /** The hosts of the members that are not pods of the StatefulSet, one per line. */

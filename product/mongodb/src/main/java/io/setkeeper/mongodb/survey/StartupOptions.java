@@ -1,6 +1,6 @@
 package io.setkeeper.mongodb.survey;
 
-import io.setkeeper.core.plan.LoginMode;
+import io.setkeeper.core.plan.AuthMode;
 import io.setkeeper.core.plan.TlsMode;
 import io.setkeeper.mongodb.connection.Replies;
 import java.util.List;
@@ -15,16 +15,16 @@ import org.bson.BsonDocument;
  * @param parsed as {@code getCmdLineOpts} reports them
  */
 public record StartupOptions(BsonDocument parsed) {
-  public LoginMode loginMode() {
+  public AuthMode loginMode() {
     BsonDocument security = section("security");
     if (Replies.flag(security, "transitionToAuth")) {
-      return LoginMode.TRANSITION;
+      return AuthMode.TRANSITION;
     }
     return keyFile().isPresent()
             || sendsX509()
             || Replies.text(security, "authorization").filter("enabled"::equals).isPresent()
-        ? LoginMode.REQUIRED
-        : LoginMode.OFF;
+        ? AuthMode.REQUIRED
+        : AuthMode.OFF;
   }
 
   public Optional<String> setName() {

@@ -17,7 +17,8 @@ class BackupReportTest {
           NOW,
           List.of(new Window(1, 2), new Window(1_797_000_000L, 1_797_500_000L)),
           Optional.of(NOW.minusSeconds(3600)),
-          Optional.of(new ProofResult(NOW, Duration.ofSeconds(252), "shop.\"orders\" differ")),
+          Optional.of(
+              new RestoreTestResult(NOW, Duration.ofSeconds(252), "shop.\"orders\" differ")),
           "the disk is full");
 
   @Test
@@ -32,18 +33,19 @@ class BackupReportTest {
   void theProgressOfACopyReachesThePod() {
     BackupReport report =
         FULL.with(
-            new CopyProgress(
+            new BaseBackupProgress(
                 "Running the restore test",
-                Optional.of(new CopyProgress.Lock("db-2", NOW, NOW.plusSeconds(3), false, "")),
-                Optional.of(new CopyProgress.Failure(NOW, "no space"))));
+                Optional.of(
+                    new BaseBackupProgress.Lock("db-2", NOW, NOW.plusSeconds(3), false, "")),
+                Optional.of(new BaseBackupProgress.Failure(NOW, "no space"))));
 
     assertThat(BackupReport.parse(report.at(NOW).json())).contains(report);
   }
 
   @Test
   void anOrderIsATimeWithItsOffset() {
-    assertThat(CopyOrder.parse(" 2026-12-17T10:00:00.5+01:00")).contains(NOW);
-    assertThat(CopyOrder.parse("now")).isEmpty();
+    assertThat(BackupRequest.parse(" 2026-12-17T10:00:00.5+01:00")).contains(NOW);
+    assertThat(BackupRequest.parse("now")).isEmpty();
   }
 
   @Test

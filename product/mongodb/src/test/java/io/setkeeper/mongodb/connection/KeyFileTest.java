@@ -12,15 +12,15 @@ import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.core.decision.Policy;
 import io.setkeeper.core.reconcile.Reconciler;
 import io.setkeeper.core.state.AnnotationSpec;
-import io.setkeeper.core.state.Claim;
 import io.setkeeper.core.state.ConfigVersion;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.LeaseView;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.Mongod;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Pod;
+import io.setkeeper.core.state.Pvc;
 import io.setkeeper.core.state.ReplicaSetConfig;
-import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.mongodb.FakeMongod;
@@ -66,7 +66,7 @@ class KeyFileTest {
     start(new KeyfileMongod(true), new KeyfileMongod(false), new KeyfileMongod(false));
     try (Mongods connections = connections(Optional.of(keyFile))) {
       Decision decision =
-          decide(connections, new SetRecord.Initiating("1", "mongo-0", "uid-0", claimUids()));
+          decide(connections, new PersistedState.Initiating("1", "mongo-0", "uid-0", claimUids()));
       assertThat(decision)
           .isInstanceOfSatisfying(
               Decision.Act.class,
@@ -85,7 +85,7 @@ class KeyFileTest {
   void aMongodWithDataIsNotTakenForEmpty() {
     start(new KeyfileMongod(true), new KeyfileMongod(false), new KeyfileMongod(false).withData());
     try (Mongods connections = connections(Optional.of(keyFile))) {
-      assertThat(decide(connections, new SetRecord.None()).reason().why())
+      assertThat(decide(connections, new PersistedState.None()).reason().why())
           .contains("mongo-2 already has data");
     }
   }
@@ -94,7 +94,7 @@ class KeyFileTest {
   void withoutTheKeyFileAnInitiationWaitsAndNamesTheSetting() {
     start(new KeyfileMongod(true), new KeyfileMongod(false), new KeyfileMongod(false));
     try (Mongods connections = connections(Optional.empty())) {
-      Decision decision = decideWithoutSet(connections, new SetRecord.None());
+      Decision decision = decideWithoutSet(connections, new PersistedState.None());
       assertThat(decision).isInstanceOf(Decision.Wait.class);
       assertThat(decision.reason().why()).contains("mongo-1", "SETKEEPER_KEY_FILE");
     }
@@ -246,7 +246,7 @@ class KeyFileTest {
   }
 
   /** The decision once the driver's heartbeat has shown that the mongods are in no set. */
-  private Decision decideWithoutSet(Mongods connections, SetRecord record) {
+  private Decision decideWithoutSet(Mongods connections, PersistedState record) {
     return await()
         .atMost(1, MINUTES)
         .until(() -> decide(connections, record), it -> it.reason().toString().contains("no set"));
@@ -261,10 +261,10 @@ class KeyFileTest {
   }
 
   /** The decision of the sidecar of mongo-0. */
-  private Decision decide(Mongods connections, SetRecord record) {
+  private Decision decide(Mongods connections, PersistedState record) {
     Map<String, Mongod> answers = new HashMap<>();
     List<Pod> pods = new ArrayList<>();
-    List<Claim> claims = new ArrayList<>();
+    List<Pvc> claims = new ArrayList<>();
     for (int i = 0; i < mongods.size(); i++) {
       answers.put("mongo-" + i, answer(mongods.get(i), connections));
       pods.add(
@@ -292,14 +292,14 @@ class KeyFileTest {
     return Reconciler.decide(snapshot, Policy.of("rs0"), Instant.EPOCH);
   }
 
-  private SetRecord initiated() {
+  private PersistedState initiated() {
     Mongod primary;
     try (Mongods connections = connections(Optional.of(keyFile))) {
       primary = mongods.getFirst().askedBy(connections);
     }
     Mongod.InSet own = (Mongod.InSet) primary;
     ReplicaSetConfig config = own.config();
-    return new SetRecord.Initiated("1", config.replicaSetId().orElseThrow(), 0)
+    return new PersistedState.Initiated("1", config.replicaSetId().orElseThrow(), 0)
         .havingCommitted(config)
         .reserving(mongods.size() - 1, new ConfigVersion(own.term(), config.version().version()));
   }
@@ -312,7 +312,7 @@ class KeyFileTest {
     return HostPort.parse("mongo-%d.mongo.default.svc.cluster.local:27017".formatted(ordinal));
   }
 
-  private static Claim claim(int ordinal) {
-    return new Claim("data-mongo-" + ordinal, ordinal, "claim-" + ordinal);
+  private static Pvc claim(int ordinal) {
+    return new Pvc("data-mongo-" + ordinal, ordinal, "claim-" + ordinal);
   }
 }

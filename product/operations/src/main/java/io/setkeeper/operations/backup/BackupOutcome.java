@@ -2,8 +2,8 @@ package io.setkeeper.operations.backup;
 
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.mongodb.backup.BackupReport;
-import io.setkeeper.mongodb.backup.CopyProgress;
-import io.setkeeper.mongodb.backup.ProofResult;
+import io.setkeeper.mongodb.backup.BaseBackupProgress;
+import io.setkeeper.mongodb.backup.RestoreTestResult;
 import io.setkeeper.operations.StepResult;
 import io.setkeeper.repository.report.ReportText;
 import java.time.Duration;
@@ -28,11 +28,11 @@ record BackupOutcome(Instant order, ReportText text) {
    * @param idle for how long the reports have shown no copy under way
    */
   StepResult of(BackupReport report, Duration idle) {
-    CopyProgress progress = report.progress();
+    BaseBackupProgress progress = report.progress();
     if (!progress.step().isEmpty()) {
       return new StepResult.Waiting(BackupReason.UNDER_WAY.with(progress.step()));
     }
-    Optional<CopyProgress.Failure> failure =
+    Optional<BaseBackupProgress.Failure> failure =
         progress.failure().filter(it -> !it.order().isBefore(order));
     if (failure.isPresent()) {
       return failed(BackupReason.NOT_COPIED.with(failure.get().why()));
@@ -50,7 +50,7 @@ record BackupOutcome(Instant order, ReportText text) {
   }
 
   private StepResult made(BackupReport report, Instant copied) {
-    Optional<ProofResult> proof = report.proof().filter(it -> !it.ended().isBefore(copied));
+    Optional<RestoreTestResult> proof = report.proof().filter(it -> !it.ended().isBefore(copied));
     if (proof.filter(it -> !it.fault().isEmpty()).isPresent()) {
       return failed(BackupReason.PROOF_FAILED.with(text.words(copied), proof.get().fault()));
     }

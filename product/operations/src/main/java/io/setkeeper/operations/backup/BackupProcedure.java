@@ -5,7 +5,7 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.pod.BackupContainer;
 import io.setkeeper.mongodb.backup.BackupReport;
-import io.setkeeper.mongodb.backup.CopyOrder;
+import io.setkeeper.mongodb.backup.BackupRequest;
 import io.setkeeper.operations.BlockedException;
 import io.setkeeper.operations.Plan;
 import io.setkeeper.operations.Procedure;
@@ -185,7 +185,7 @@ public final class BackupProcedure implements Procedure<List<JsonNode>> {
       Instant newest = Collections.max(List.of(begun, report.at(), report.copied().orElse(begun)));
       time = newest.truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
       ObjectNode patch = Json.object();
-      Json.with(patch, "metadata", "annotations").put(CopyOrder.ANNOTATION, time.toString());
+      Json.with(patch, "metadata", "annotations").put(BackupRequest.ANNOTATION, time.toString());
       kube.patch(set.ref(), patch);
       logged = about(set, BackupReason.ORDERED.with(text().words(time)));
       log(logged);

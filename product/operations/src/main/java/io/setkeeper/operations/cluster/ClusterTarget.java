@@ -85,7 +85,7 @@ public record ClusterTarget(OperationTarget any, ShardedCluster cluster) {
   /**
    * Reads the parts that want pods, also those that have appeared since.
    *
-   * @throws Refusal if one is gone: its pods may still run, and must not be left behind
+   * @throws CommandException if one is gone: its pods may still run, and must not be left behind
    */
   public List<ShardedCluster.Part> parts() {
     MongoSet config = config().set();

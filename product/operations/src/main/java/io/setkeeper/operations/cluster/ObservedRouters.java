@@ -1,7 +1,7 @@
 package io.setkeeper.operations.cluster;
 
 import io.setkeeper.core.state.LeaseView;
-import io.setkeeper.core.state.SetRecord;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.kubernetes.ClusterLayouts;
@@ -45,7 +45,7 @@ final class ObservedRouters {
             Optional.empty(),
             Optional.empty(),
             List.of(),
-            new SetStatus.Keeping(
+            new SetStatus.SidecarStatus(
                 Optional.empty(),
                 "%d of %d routers are ready"
                     .formatted(ready, Math.max(objects.replicas(), objects.pods().size())),
@@ -63,7 +63,7 @@ final class ObservedRouters {
             new StatefulSetView.Absent(),
             ClusterLayouts.pods(new StatefulSetObject(objects.statefulSet()), objects.pods()),
             List.of(),
-            new SetRecord.None(),
+            new PersistedState.None(),
             new LeaseView.Free(),
             Map.of());
     return new ObservedSet(

@@ -1,6 +1,6 @@
 package io.setkeeper.operations.create;
 
-import io.setkeeper.core.plan.LoginMode;
+import io.setkeeper.core.plan.AuthMode;
 import io.setkeeper.core.plan.TlsUse;
 import io.setkeeper.manifests.model.ToolAnnotations;
 import io.setkeeper.manifests.pod.KeyDelivery;
@@ -79,7 +79,7 @@ record BaseManifest(NewSet set) {
   private String forSource(String yaml) {
     String text =
         set.declaresUser() ? yaml : yaml.replaceFirst(" +#.*\\R +setkeeper.io/users: .*\\R", "");
-    if (set.loginMode() == LoginMode.OFF) {
+    if (set.loginMode() == AuthMode.OFF) {
       text = text.replaceFirst(" +initContainers:\\R.*\\R.*\\R", "");
     }
     String annotations = set.join().map(it -> Yaml.map(it.allAnnotations(), 4) + "\n").orElse("");
@@ -114,7 +114,7 @@ record BaseManifest(NewSet set) {
 
   private List<Edit.Within> security(PodTemplate pod) {
     PodEditor editor = PodEditor.ofCopy(pod);
-    if (set.loginMode() != LoginMode.OFF) {
+    if (set.loginMode() != AuthMode.OFF) {
       // The file only has the name of the init container, to hold its place and its comment.
       editor.initContainers().set(List.of());
       new PodAuthentication(set.authSecret(), KeyDelivery.COPY).applyTo(editor, set.loginMode());

@@ -8,7 +8,7 @@ import io.setkeeper.manifests.model.ModernizeOptions;
 import io.setkeeper.manifests.modernize.Source;
 import io.setkeeper.manifests.text.Yaml;
 import io.setkeeper.operations.certificate.CertificateSource;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.ShellWord;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -63,7 +63,7 @@ public record JoinValues(NewSet set, Joining join) {
   /** Refuses an option of {@code create} that would have no effect on the values. */
   public static void requireSupported(String option) {
     if (!OPTIONS.contains(option) && !option.startsWith("--join")) {
-      throw new Refusal(
+      throw new CommandException(
           option + " can't be combined with --chart-values",
           "Omit it, and add the chart's value to the written file: docs/deploy/helm.md");
     }
@@ -71,7 +71,7 @@ public record JoinValues(NewSet set, Joining join) {
 
   public SetFiles files(Instant now) {
     if (!join.setName().matches("[A-Za-z0-9][A-Za-z0-9._-]*")) {
-      throw new Refusal(
+      throw new CommandException(
           "The chart does not accept the source's replica set name '%s'".formatted(join.setName()),
           "Omit --chart-values, to get manifests");
     }

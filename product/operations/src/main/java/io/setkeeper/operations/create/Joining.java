@@ -1,6 +1,6 @@
 package io.setkeeper.operations.create;
 
-import io.setkeeper.core.plan.LoginMode;
+import io.setkeeper.core.plan.AuthMode;
 import io.setkeeper.core.plan.TlsMode;
 import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.state.HostPort;
@@ -53,7 +53,7 @@ public record Joining(
    * @param declaresUser whether the application's user is declared. An existing one is not
    */
   public record Authentication(
-      LoginMode mode, MemberKeys keys, Credentials sidecar, boolean declaresUser) {}
+      AuthMode mode, MemberKeys keys, Credentials sidecar, boolean declaresUser) {}
 
   public Joining {
     annotations = Collections.unmodifiableMap(new TreeMap<>(annotations));

@@ -3,8 +3,8 @@ package io.setkeeper.operations.create;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.KubernetesVersion;
-import io.setkeeper.remote.Refusal;
-import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.CommandException;
+import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.ClusterNetwork;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.KubeContext;
@@ -25,7 +25,7 @@ public record KubernetesFacts(KubernetesVersion version, String namespace, boole
    * Reads the facts from a cluster.
    *
    * @param storageClass a StorageClass that must exist
-   * @throws Refusal if the API server does not answer, or if there is no such class
+   * @throws CommandException if the API server does not answer, or if there is no such class
    */
   public static KubernetesFacts ask(
       Optional<Path> kubeconfig, Optional<String> context, Optional<String> storageClass) {
@@ -35,8 +35,8 @@ public record KubernetesFacts(KubernetesVersion version, String namespace, boole
       storageClass.ifPresent(name -> check(kube, name, cluster.name()));
       return new KubernetesFacts(
           version, cluster.namespace(), new ClusterNetwork(kube).beginsWithIpv6());
-    } catch (ApiRefusal e) {
-      throw new Refusal(
+    } catch (ApiException e) {
+      throw new CommandException(
           "Context %s, %s, does not report its version: %s"
               .formatted(cluster.name(), cluster.server(), e.getMessage()),
           "Set it: --kubernetes VERSION");
@@ -47,11 +47,11 @@ public record KubernetesFacts(KubernetesVersion version, String namespace, boole
     try {
       List<String> there = kube.list(Kind.STORAGE_CLASS, "").stream().map(Json::name).toList();
       if (!there.contains(name)) {
-        throw new Refusal(
+        throw new CommandException(
             "There is no StorageClass %s in context %s".formatted(name, context),
             "There are: " + String.join(", ", there));
       }
-    } catch (ApiRefusal e) {
+    } catch (ApiException e) {
       // An account that may not list StorageClasses may still use one.
     }
   }

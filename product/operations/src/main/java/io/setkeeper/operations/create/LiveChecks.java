@@ -8,8 +8,8 @@ import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.modernize.Source;
 import io.setkeeper.manifests.rule.ExternalRoutes;
 import io.setkeeper.manifests.text.ParsedFile;
-import io.setkeeper.remote.Refusal;
-import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.CommandException;
+import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.KubeContext;
 import io.setkeeper.remote.cluster.MongoSet;
@@ -42,7 +42,7 @@ public record LiveChecks(KubeContext context, Bundle files) {
           List<String> taken =
               files.items().stream().flatMap(item -> taken(kube, item)).distinct().toList();
           if (!taken.isEmpty()) {
-            throw new Refusal(
+            throw new CommandException(
                 "Context %s already has these objects, and the files would overwrite them: %s"
                     .formatted(context.name(), String.join(", ", taken)),
                 remedy);
@@ -109,7 +109,7 @@ public record LiveChecks(KubeContext context, Bundle files) {
         .flatMap(ExternalRoutes::lacks)
         .ifPresent(
             lack -> {
-              throw new Refusal(
+              throw new CommandException(
                   "--external: the pod %s in context %s %s, so it must not be reachable from outside"
                       .formatted(Json.name(pod), context.name(), lack.what()),
                   "First run " + lack.remedy());
@@ -119,8 +119,8 @@ public record LiveChecks(KubeContext context, Bundle files) {
   private void with(Consumer<Kube> check) {
     try (Kube kube = context.open()) {
       check.accept(kube);
-    } catch (ApiRefusal e) {
-      throw new Refusal(
+    } catch (ApiException e) {
+      throw new CommandException(
           "Context %s can't be compared with the files: %s"
               .formatted(context.name(), e.getMessage()),
           "To write them without this check, omit --context and --kubeconfig");

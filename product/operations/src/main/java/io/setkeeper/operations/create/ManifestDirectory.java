@@ -7,7 +7,7 @@ import io.setkeeper.manifests.text.ParsedFile;
 import io.setkeeper.operations.files.SourceFile;
 import io.setkeeper.operations.files.SourceReader;
 import io.setkeeper.operations.files.SourceWriter;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.ShellWord;
 import java.io.File;
 import java.io.IOException;
@@ -57,7 +57,7 @@ public record ManifestDirectory(Path path) {
   /**
    * Writes all files or none. The Secrets are private, and ignored by Git, from their first moment.
    *
-   * @throws Refusal if one of them exists, or can't be written
+   * @throws CommandException if one of them exists, or can't be written
    */
   public void write(SetFiles files) {
     checkFree(files);
@@ -67,7 +67,7 @@ public record ManifestDirectory(Path path) {
   /**
    * Writes the files that an interrupted command has not written yet.
    *
-   * @throws Refusal if one of them has other content, or can't be written
+   * @throws CommandException if one of them has other content, or can't be written
    */
   public void complete(SetFiles files) {
     Deque<Path> made = new ArrayDeque<>();
@@ -83,12 +83,12 @@ public record ManifestDirectory(Path path) {
       }
     } catch (FileAlreadyExistsException e) {
       made.stream().map(Path::toFile).forEach(File::delete);
-      throw new Refusal(
+      throw new CommandException(
           e.getFile() + " already exists, with other content",
           "Move it away, and run the same command again");
     } catch (IOException e) {
       made.stream().map(Path::toFile).forEach(File::delete);
-      throw new Refusal(
+      throw new CommandException(
           "Can't write into %s: %s".formatted(path, e),
           "Make it writable for you, or specify another directory: -o DIR");
     }
@@ -97,12 +97,12 @@ public record ManifestDirectory(Path path) {
   /**
    * Writes one more manifest, and returns its path.
    *
-   * @throws Refusal if it exists, or can't be written
+   * @throws CommandException if it exists, or can't be written
    */
   public Path add(Source manifest) {
     Path file = path.resolve(manifest.name());
     if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
-      throw new Refusal(
+      throw new CommandException(
           file + " already exists", "Apply or remove it, or specify another directory: -o DIR");
     }
     Deque<Path> made = new ArrayDeque<>();
@@ -112,7 +112,7 @@ public record ManifestDirectory(Path path) {
       return file;
     } catch (IOException e) {
       made.stream().map(Path::toFile).forEach(File::delete);
-      throw new Refusal(
+      throw new CommandException(
           "Can't write %s: %s".formatted(file, e), "Specify another directory: -o DIR");
     }
   }
@@ -121,7 +121,7 @@ public record ManifestDirectory(Path path) {
    * Overwrites manifests, and moves their new Secrets into the private folder.
    *
    * @return what the user must do with those
-   * @throws Refusal if a file can't be written; then no file with Secrets is left
+   * @throws CommandException if a file can't be written; then no file with Secrets is left
    */
   public static List<Note> replace(List<SourceFile> sources, List<Source> texts) {
     Deque<Path> made = new ArrayDeque<>();
@@ -131,7 +131,7 @@ public record ManifestDirectory(Path path) {
         rest.add(moveNewSecrets(sources.get(i), texts.get(i), made));
       }
       SourceWriter.replace(sources, rest);
-    } catch (Refusal e) {
+    } catch (CommandException e) {
       made.stream().map(Path::toFile).forEach(File::delete);
       throw e;
     }
@@ -172,7 +172,7 @@ public record ManifestDirectory(Path path) {
     try {
       write(file, String.join("", added), made, mode("rw-------"));
     } catch (IOException e) {
-      throw new Refusal(
+      throw new CommandException(
           "Can't create %s: %s".formatted(file, e),
           "If it has the Secrets of these backups, name it beside the directory");
     }
@@ -184,7 +184,7 @@ public record ManifestDirectory(Path path) {
   /**
    * Checks that any files can be written later.
    *
-   * @throws Refusal if the directory has files, or can't be created
+   * @throws CommandException if the directory has files, or can't be created
    */
   public void checkEmpty() {
     Path existing = path.toAbsolutePath();
@@ -193,17 +193,17 @@ public record ManifestDirectory(Path path) {
     }
     String remedy = "Specify a new directory: --output-dir DIR";
     if (!Files.isDirectory(existing) || !Files.isWritable(existing)) {
-      throw new Refusal(existing + " is not a writable directory", remedy);
+      throw new CommandException(existing + " is not a writable directory", remedy);
     }
     String[] files = path.toAbsolutePath().toFile().list((_, name) -> !name.startsWith("."));
     if (files != null && files.length > 0) {
-      throw new Refusal("The directory %s is not empty".formatted(path), remedy);
+      throw new CommandException("The directory %s is not empty".formatted(path), remedy);
     }
   }
 
   private void checkFree(SetFiles files) {
     if (Files.exists(path) && !Files.isDirectory(path)) {
-      throw new Refusal(path + " is a file", "Specify a directory: -o DIR");
+      throw new CommandException(path + " is a file", "Specify a directory: -o DIR");
     }
     Stream.concat(
             Stream.of(secrets(), privateFolder()),
@@ -212,7 +212,7 @@ public record ManifestDirectory(Path path) {
         .findFirst()
         .ifPresent(
             file -> {
-              throw new Refusal(
+              throw new CommandException(
                   file + " already exists, and a replica set may depend on it",
                   "To change that set, edit its files or use setkeeper modernize --in-place. For"
                       + " a new one, name another directory: -o DIR");

@@ -1,6 +1,6 @@
 package io.setkeeper.operations.create;
 
-import io.setkeeper.core.plan.LoginMode;
+import io.setkeeper.core.plan.AuthMode;
 import io.setkeeper.core.plan.TlsMode;
 import io.setkeeper.core.users.UserAnnotations;
 import io.setkeeper.manifests.json.Quantity;
@@ -95,10 +95,10 @@ public record NewSet(
         Map.of("app.kubernetes.io/name", "mongodb", "app.kubernetes.io/instance", name));
   }
 
-  LoginMode loginMode() {
+  AuthMode loginMode() {
     return join.map(
-            it -> it.authentication().map(Joining.Authentication::mode).orElse(LoginMode.OFF))
-        .orElse(LoginMode.REQUIRED);
+            it -> it.authentication().map(Joining.Authentication::mode).orElse(AuthMode.OFF))
+        .orElse(AuthMode.REQUIRED);
   }
 
   TlsMode tlsMode() {

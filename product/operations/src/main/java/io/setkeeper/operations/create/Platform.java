@@ -3,7 +3,7 @@ package io.setkeeper.operations.create;
 import io.setkeeper.manifests.template.ImageVersion;
 import io.setkeeper.manifests.template.Mongod;
 import io.setkeeper.operations.upgrade.Kernels;
-import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.KubeContext;
 import java.util.Collections;
@@ -44,7 +44,7 @@ public record Platform(Map<String, String> env, boolean isOpenShift) {
   private static boolean servesOpenShift(Kube kube) {
     try {
       return kube.findAt("/apis/security.openshift.io/v1").isPresent();
-    } catch (ApiRefusal unknown) {
+    } catch (ApiException unknown) {
       return false;
     }
   }

@@ -1,6 +1,6 @@
 package io.setkeeper.operations.create;
 
-import io.setkeeper.core.plan.LoginMode;
+import io.setkeeper.core.plan.AuthMode;
 import io.setkeeper.manifests.UnusableManifest;
 import io.setkeeper.manifests.check.Checks;
 import io.setkeeper.manifests.check.Finding;
@@ -110,7 +110,7 @@ public record SetFiles(List<Source> manifests, String secrets, List<Finding> fin
   private static SetFiles ofReplicaSet(NewSet set, Instant now) {
     BaseManifest base = new BaseManifest(set);
     List<String> credentials = new ArrayList<>();
-    if (set.loginMode() != LoginMode.OFF) {
+    if (set.loginMode() != AuthMode.OFF) {
       credentials.add(auth(set));
     }
     if (set.declaresUser()) {

@@ -20,7 +20,7 @@ import tools.jackson.databind.JsonNode;
  * @param running the place of the cluster; empty if only its files were read
  */
 public record ShardSteps(
-    ShardedCluster cluster, FurtherShard shard, Path file, Optional<Place> running) {
+    ShardedCluster cluster, NewShardManifest shard, Path file, Optional<Place> running) {
   public String text() {
     return Stream.of(
             "Wrote %s: the shard %s with %s, set up like %s."

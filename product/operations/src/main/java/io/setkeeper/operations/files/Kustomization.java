@@ -1,8 +1,8 @@
 package io.setkeeper.operations.files;
 
 import io.setkeeper.manifests.Limits;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -45,13 +45,13 @@ public final class Kustomization {
   /**
    * Checks that no name after {@code -f} stands for a kustomization, which is no object.
    *
-   * @throws Refusal that names {@code -k}
+   * @throws CommandException that names {@code -k}
    */
   public static void refuse(List<String> names) {
     for (String name : names) {
       Optional<Path> file = file(SourceReader.path(name));
       if (file.isPresent()) {
-        throw new Refusal(
+        throw new CommandException(
             file.get() + " is a kustomization, and -f reads only manifests",
             "Render it with -k " + file.map(Path::getParent).orElse(Path.of(".")));
       }
@@ -61,13 +61,13 @@ public final class Kustomization {
   /**
    * Renders a folder.
    *
-   * @throws Refusal if this fails, or if no program for it is installed
+   * @throws CommandException if this fails, or if no program for it is installed
    */
   public static SourceFile render(String folder, Environment environment)
       throws InterruptedException {
     Path path = SourceReader.path(folder);
     if (!Files.isDirectory(path) || file(path).isEmpty()) {
-      throw new Refusal(
+      throw new CommandException(
           "There is no kustomization.yaml in the directory " + folder,
           "Specify a directory with one, or files with -f");
     }
@@ -86,11 +86,11 @@ public final class Kustomization {
         throw SourceReader.tooLarge(words);
       }
       if (process.waitFor() != 0) {
-        throw new Refusal("'%s' failed".formatted(words), "Fix the error above");
+        throw new CommandException("'%s' failed".formatted(words), "Fix the error above");
       }
       return SourceFile.made(words, new String(text, StandardCharsets.UTF_8));
     } catch (IOException e) {
-      throw new Refusal(
+      throw new CommandException(
           "'%s' can't be run: %s".formatted(words, e.getMessage()), "Install it again");
     }
   }
@@ -101,7 +101,7 @@ public final class Kustomization {
         .findFirst()
         .orElseThrow(
             () ->
-                new Refusal(
+                new CommandException(
                     "-k needs kubectl or kustomize, and neither is on the PATH",
                     "Install one: https://kubernetes.io/docs/tasks/tools/"));
   }

@@ -5,7 +5,7 @@ import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.modernize.Source;
 import io.setkeeper.manifests.text.Encoding;
 import io.setkeeper.manifests.text.ParsedFile;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.AccessDeniedException;
@@ -38,7 +38,7 @@ public final class SourceReader {
    * Reads files, the YAML and JSON files in folders, and standard input.
    *
    * @param names paths, and - for standard input
-   * @throws Refusal if something can't be read, or if it is too much
+   * @throws CommandException if something can't be read, or if it is too much
    */
   public static List<SourceFile> read(List<String> names) {
     SourceReader reader = new SourceReader();
@@ -62,7 +62,8 @@ public final class SourceReader {
     byte[] bytes = bytes(path, name);
     Encoding encoding =
         Encoding.of(bytes)
-            .orElseThrow(() -> new Refusal(name + " is not text", "Specify a YAML or JSON file"));
+            .orElseThrow(
+                () -> new CommandException(name + " is not text", "Specify a YAML or JSON file"));
     files.add(
         new SourceFile(
             path,
@@ -85,8 +86,8 @@ public final class SourceReader {
   }
 
   /** The refusal of something that exceeds the limit. */
-  static Refusal tooLarge(String name) {
-    return new Refusal(
+  static CommandException tooLarge(String name) {
+    return new CommandException(
         "%s is too large: the limit is %d MiB for all files together"
             .formatted(name, Limits.BYTES >> 20),
         "Name only the files with the StatefulSet and what belongs to it");
@@ -97,7 +98,7 @@ public final class SourceReader {
     try {
       return Path.of(name);
     } catch (InvalidPathException e) {
-      throw new Refusal(
+      throw new CommandException(
           "The name '%s' has characters that this locale can't encode".formatted(name),
           "Set LC_ALL=C.UTF-8");
     }
@@ -106,7 +107,7 @@ public final class SourceReader {
   /** The file itself, or the YAML and JSON files in a folder. */
   private static List<Path> files(Path path) {
     if (!Files.exists(path)) {
-      throw new Refusal("There is no file or directory " + path, "Check the path");
+      throw new CommandException("There is no file or directory " + path, "Check the path");
     }
     if (!Files.isDirectory(path)) {
       return List.of(path);
@@ -118,7 +119,7 @@ public final class SourceReader {
               .sorted()
               .toList();
       if (files.isEmpty()) {
-        throw new Refusal(
+        throw new CommandException(
             "The directory " + path + " has no .yaml, .yml or .json file", "Check the path");
       }
       return files;
@@ -127,9 +128,9 @@ public final class SourceReader {
     }
   }
 
-  private static Refusal unreadable(String name, IOException e) {
+  private static CommandException unreadable(String name, IOException e) {
     String why = e instanceof AccessDeniedException ? "no permission" : e.toString();
-    return new Refusal(
+    return new CommandException(
         "Can't read %s: %s".formatted(name, why),
         "Make it readable for you, or specify another file");
   }

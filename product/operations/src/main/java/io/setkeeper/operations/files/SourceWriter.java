@@ -1,7 +1,7 @@
 package io.setkeeper.operations.files;
 
 import io.setkeeper.manifests.modernize.Source;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +19,7 @@ public final class SourceWriter {
   /**
    * Writes the texts into a folder, under the names of their sources.
    *
-   * @throws Refusal if a file exists already or can't be written; then none is written
+   * @throws CommandException if a file exists already or can't be written; then none is written
    */
   public static void write(Path folder, List<SourceFile> sources, List<Source> texts) {
     Map<Path, byte[]> wanted = new LinkedHashMap<>();
@@ -29,12 +29,12 @@ public final class SourceWriter {
         continue;
       }
       if (wanted.put(target, sources.get(i).encoding().encode(texts.get(i).text())) != null) {
-        throw new Refusal(
+        throw new CommandException(
             "Two of the files are called %s".formatted(target.getFileName()),
             "Modernize them one after the other, into two directories");
       }
       if (Files.exists(target)) {
-        throw new Refusal(
+        throw new CommandException(
             target + " already exists", "Specify another directory, or use --in-place");
       }
     }
@@ -49,7 +49,7 @@ public final class SourceWriter {
   /**
    * Overwrites the sources that were changed, and deletes those that are empty now.
    *
-   * @throws Refusal if a file can't be written
+   * @throws CommandException if a file can't be written
    */
   public static void replace(List<SourceFile> sources, List<Source> texts) {
     Map<Path, byte[]> wanted = new LinkedHashMap<>();
@@ -68,7 +68,7 @@ public final class SourceWriter {
     if (!Files.isRegularFile(file)
         || !Files.isWritable(file)
         || !Files.isWritable(file.resolveSibling("."))) {
-      throw new Refusal(
+      throw new CommandException(
           "Can't write " + source.source().name(), "Make the file and its directory writable");
     }
   }
@@ -127,8 +127,8 @@ public final class SourceWriter {
     }
   }
 
-  private static Refusal unwritable(Path path, IOException e) {
-    return new Refusal(
+  private static CommandException unwritable(Path path, IOException e) {
+    return new CommandException(
         "Can't write %s: %s".formatted(path, e),
         "Make it writable for you, or specify a directory: -o");
   }

@@ -1,7 +1,7 @@
 package io.setkeeper.operations.join;
 
 import io.setkeeper.core.state.HostPort;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -21,14 +21,14 @@ public sealed interface JoinAddress {
    * Parses the argument.
    *
    * @param namespace that of a workload which names none
-   * @throws Refusal if it has none of the known forms
+   * @throws CommandException if it has none of the known forms
    */
   static JoinAddress parse(String text, String namespace) {
     return Uri.parse(text.strip())
         .or(() -> Workload.parse(text.strip(), namespace))
         .orElseThrow(
             () ->
-                new Refusal(
+                new CommandException(
                     "--join names neither a valid connection string nor a workload",
                     "Use mongodb://HOST:PORT, [NAMESPACE/]statefulset/NAME or [NAMESPACE/]deployment/NAME. Percent-encode special characters in a password"));
   }

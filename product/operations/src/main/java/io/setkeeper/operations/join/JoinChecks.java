@@ -1,6 +1,6 @@
 package io.setkeeper.operations.join;
 
-import io.setkeeper.core.plan.LoginMode;
+import io.setkeeper.core.plan.AuthMode;
 import io.setkeeper.core.plan.TlsMode;
 import io.setkeeper.core.state.ExternalAccess;
 import io.setkeeper.core.state.MemberState;
@@ -180,7 +180,7 @@ final class JoinChecks {
       add(
           "Its members authenticate with X.509, and the new members use a key file",
           "Give them a key file in two rolling restarts: first with clusterAuthMode sendX509, then with sendKeyFile.");
-    } else if (options.loginMode() != LoginMode.OFF && server.keys().isEmpty()) {
+    } else if (options.loginMode() != AuthMode.OFF && server.keys().isEmpty()) {
       add(
           request.key().isPresent()
               ? "It rejects the key of --join-key-from"

@@ -1,7 +1,7 @@
 package io.setkeeper.operations.join;
 
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.ShellWord;
 import java.util.List;
 import java.util.Optional;
@@ -43,7 +43,7 @@ public record JoinRequest(
                     JoinNetwork.cidr(it)
                         .orElseThrow(
                             () ->
-                                new Refusal(
+                                new CommandException(
                                     "--join-allow: '%s' is not a network".formatted(it),
                                     "Use an IP address, or a CIDR such as 10.1.0.0/24")))
             .toList();

@@ -14,8 +14,8 @@ import io.setkeeper.mongodb.survey.ServerSurvey;
 import io.setkeeper.mongodb.survey.SurveyProbe.Role;
 import io.setkeeper.mongodb.tls.CertificateText;
 import io.setkeeper.mongodb.tls.TlsSettings;
-import io.setkeeper.operations.PrivateFolder;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.operations.PrivateDirectory;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.Forwards;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.SidecarSecrets;
@@ -92,7 +92,7 @@ final class JoinSourceReader {
   private static String requireKey(String text) {
     Optional<String> fault = KeyText.fault(text);
     if (fault.isPresent()) {
-      throw new Refusal(
+      throw new CommandException(
           "The key of --join-key-from " + fault.get(),
           "Name the file that the source's mongod reads with --keyFile or security.keyFile");
     }
@@ -103,7 +103,7 @@ final class JoinSourceReader {
    * Reads a source.
    *
    * @param namespace that of the new StatefulSet
-   * @throws Refusal if something that the request names does not exist
+   * @throws CommandException if something that the request names does not exist
    */
   static JoinSource read(JoinRequest request, Optional<Kube> kube, String namespace, Instant now) {
     return switch (request.address()) {
@@ -122,7 +122,7 @@ final class JoinSourceReader {
         Kube api =
             kube.orElseThrow(
                 () ->
-                    new Refusal(
+                    new CommandException(
                         "--join names a workload, but no Kubernetes cluster is named",
                         "Add --context CONTEXT"));
         SourceWorkload workload = workload(api, address);
@@ -154,7 +154,7 @@ final class JoinSourceReader {
         kube.findAt(address.path())
             .orElseThrow(
                 () ->
-                    new Refusal(
+                    new CommandException(
                         "There is no %s %s in namespace %s"
                             .formatted(address.kind(), address.name(), namespace),
                         "Name its namespace, as in --join NAMESPACE/%s/%s. To find it: kubectl get statefulsets,deployments -A"
@@ -190,7 +190,7 @@ final class JoinSourceReader {
     if (known.isPresent()) {
       return new JoinSource(workload, Optional.empty(), certificate, List.of(known.get()));
     }
-    try (PrivateFolder files = PrivateFolder.create()) {
+    try (PrivateDirectory files = PrivateDirectory.create()) {
       List<Attempt> attempts =
           hosts.stream()
               .distinct()
@@ -208,7 +208,7 @@ final class JoinSourceReader {
     }
   }
 
-  private Attempt contact(HostPort host, PrivateFolder files, UnaryOperator<String> silence) {
+  private Attempt contact(HostPort host, PrivateDirectory files, UnaryOperator<String> silence) {
     Optional<CertificateText> served;
     try (Mongods mongods =
         open(Optional.empty(), Optional.of(TlsSettings.DEFAULT.acceptingAnyServer()))) {
@@ -242,7 +242,7 @@ final class JoinSourceReader {
   }
 
   /** A forwarded port has no host name to verify: the API server has chosen the pod. */
-  private TlsSettings settings(SourceTls tls, HostPort host, PrivateFolder files) {
+  private TlsSettings settings(SourceTls tls, HostPort host, PrivateDirectory files) {
     Optional<CertificateText> client =
         tls.authority()
             .map(it -> it.issue("CN=setkeeper", List.of("localhost"), now))

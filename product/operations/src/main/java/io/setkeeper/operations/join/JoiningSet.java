@@ -13,8 +13,8 @@ import io.setkeeper.operations.certificate.CertificateSource;
 import io.setkeeper.operations.create.Joining;
 import io.setkeeper.operations.create.NewSet;
 import io.setkeeper.operations.rotate.NewPassword;
-import io.setkeeper.remote.Refusal;
-import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.CommandException;
+import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.KubeContext;
 import java.time.Instant;
@@ -53,12 +53,12 @@ public final class JoiningSet {
    * Reads the source, without changing it, and returns the set that can join it.
    *
    * @param cluster the options that name the context, with a space before each
-   * @throws Refusal with all obstacles
+   * @throws CommandException with all obstacles
    */
   public static NewSet read(
       JoinRequest request, NewSet set, Optional<KubeContext> context, String cluster, Instant now) {
     if (set.sharding().isPresent()) {
-      throw new Refusal(
+      throw new CommandException(
           "--join can't be combined with --shards",
           "Migrate the replica set first, and then run setkeeper shard");
     }
@@ -71,8 +71,8 @@ public final class JoiningSet {
     try {
       return fit(
           request, JoinSourceReader.read(request, kube, set.namespace(), now), set, cluster, now);
-    } catch (ApiRefusal e) {
-      throw new Refusal(
+    } catch (ApiException e) {
+      throw new CommandException(
           "Can't read %s: %s".formatted(request.address(), e.getMessage()),
           "In its namespace, you need to get the workload, Secrets and ConfigMaps, to list pods, Services, PVCs and NetworkPolicies, and to port-forward");
     } finally {

@@ -1,6 +1,6 @@
 package io.setkeeper.operations.join;
 
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -19,8 +19,8 @@ record Obstacle(String problem, String remedy, boolean isRisk) {
   }
 
   /** One error that lists all obstacles. */
-  static Refusal refusal(JoinAddress source, List<Obstacle> obstacles) {
-    return new Refusal(
+  static CommandException refusal(JoinAddress source, List<Obstacle> obstacles) {
+    return new CommandException(
         "Can't join %s. Nothing was written or changed.\n\n%s"
             .formatted(
                 source, obstacles.stream().map(Obstacle::text).collect(Collectors.joining("\n"))),

@@ -3,8 +3,8 @@ package io.setkeeper.operations.join;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.text.Encoding;
 import io.setkeeper.manifests.users.KeyText;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Ref;
 import java.io.IOException;
@@ -31,7 +31,7 @@ record SecretReferences(Environment environment, Optional<Kube> kube, String nam
   /**
    * Reads a value, without its final line break.
    *
-   * @throws Refusal if it is missing or empty
+   * @throws CommandException if it is missing or empty
    */
   String read(String option, String reference) {
     Matcher secret = SECRET.matcher(reference);
@@ -49,7 +49,7 @@ record SecretReferences(Environment environment, Optional<Kube> kube, String nam
       value = file(option, reference);
     }
     if (value.isBlank()) {
-      throw new Refusal(
+      throw new CommandException(
           "%s: %s is empty or not set".formatted(option, reference), "Give it a value");
     }
     return value.replaceFirst("[\\r\\n]+\\z", "");
@@ -59,14 +59,14 @@ record SecretReferences(Environment environment, Optional<Kube> kube, String nam
     Kube api =
         kube.orElseThrow(
             () ->
-                new Refusal(
+                new CommandException(
                     option + " names a Secret, but no Kubernetes cluster is named",
                     "Add --context CONTEXT"));
     return api.find(Ref.to(Kind.SECRET, in, name))
         .flatMap(it -> KeyText.in(it, key))
         .orElseThrow(
             () ->
-                new Refusal(
+                new CommandException(
                     "%s: namespace %s has no Secret %s with the key %s"
                         .formatted(option, in, name, key),
                     "Check the names: kubectl describe secret %s -n %s".formatted(name, in)));
@@ -78,7 +78,7 @@ record SecretReferences(Environment environment, Optional<Kube> kube, String nam
       byte[] bytes = in.readNBytes(MOST_BYTES);
       return Encoding.of(bytes).orElseThrow(IOException::new).decode(bytes);
     } catch (IOException | InvalidPathException e) {
-      throw new Refusal(
+      throw new CommandException(
           option + " names no readable text file",
           "Specify a file, env:VARIABLE or [NAMESPACE/]secret/NAME/KEY");
     }

@@ -19,7 +19,7 @@ import io.setkeeper.manifests.template.SecretEntry;
 import io.setkeeper.manifests.users.KeyText;
 import io.setkeeper.mongodb.connection.Credentials;
 import io.setkeeper.operations.certificate.CertificateSecrets;
-import io.setkeeper.remote.cluster.SetLogin;
+import io.setkeeper.remote.cluster.SetCredentials;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -120,7 +120,7 @@ record SourceWorkload(
 
   /** The user of Setkeeper's sidecar. */
   Optional<Credentials> sidecarUser() {
-    return SetLogin.of(template(), sources).user();
+    return SetCredentials.of(template(), sources).user();
   }
 
   /** An administrator, from the variables of the sidecar or of the well-known images. */

@@ -1,6 +1,6 @@
 package io.setkeeper.operations.join;
 
-import io.setkeeper.core.plan.LoginMode;
+import io.setkeeper.core.plan.AuthMode;
 import io.setkeeper.core.plan.TlsMode;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.manifests.backup.Passwords;
@@ -65,7 +65,7 @@ record StandaloneRestart(
   }
 
   private boolean needsKey() {
-    return options().loginMode() != LoginMode.OFF && options().keyFile().isEmpty();
+    return options().loginMode() != AuthMode.OFF && options().keyFile().isEmpty();
   }
 
   /** The official image declares a volume at its data directory, which hides a mount above it. */
@@ -204,7 +204,7 @@ record StandaloneRestart(
           .certificateFile()
           .ifPresent(it -> shell.append(" --tlsCertificateKeyFile ").append(ShellWord.of(it)));
     }
-    if (options().loginMode() != LoginMode.OFF) {
+    if (options().loginMode() != AuthMode.OFF) {
       String file =
           options()
               .keyFile()

@@ -25,11 +25,11 @@ record ConnectedClients(List<ClientConnection> connections, Map<String, List<Str
     List<StepReason> found = new ArrayList<>();
     List<String> anonymous = anonymous();
     if (!anonymous.isEmpty()) {
-      found.add(LoginReason.ANONYMOUS_CLIENTS.with(anonymous));
+      found.add(AuthReason.ANONYMOUS_CLIENTS.with(anonymous));
     }
     users()
         .filter(user -> List.<String>of().equals(roles.get(user)))
-        .forEach(user -> found.add(LoginReason.USER_WITHOUT_ROLES.with(user)));
+        .forEach(user -> found.add(AuthReason.USER_WITHOUT_ROLES.with(user)));
     return found;
   }
 
@@ -38,11 +38,9 @@ record ConnectedClients(List<ClientConnection> connections, Map<String, List<Str
     List<StepReason> users =
         users()
             .filter(roles::containsKey)
-            .map(user -> LoginReason.USER.with(user, roles.getOrDefault(user, List.of())))
+            .map(user -> AuthReason.USER.with(user, roles.getOrDefault(user, List.of())))
             .toList();
-    return users.isEmpty()
-        ? Optional.empty()
-        : Optional.of(LoginReason.CONNECTED_USERS.with(users));
+    return users.isEmpty() ? Optional.empty() : Optional.of(AuthReason.CONNECTED_USERS.with(users));
   }
 
   private Stream<String> users() {

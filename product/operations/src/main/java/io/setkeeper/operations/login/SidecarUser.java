@@ -32,7 +32,7 @@ record SidecarUser(
   String name() {
     return login
         .map(Credentials::toString)
-        .orElse(LoginSecret.NEW_USER + "@" + Credentials.DEFAULT_SOURCE);
+        .orElse(AuthSecret.NEW_USER + "@" + Credentials.DEFAULT_SOURCE);
   }
 
   /**
@@ -47,16 +47,15 @@ record SidecarUser(
       return users.map(_ -> List.of());
     }
     if (login.isEmpty()) {
-      return Optional.of(List.of(LoginReason.USER_TAKEN.with(name())));
+      return Optional.of(List.of(AuthReason.USER_TAKEN.with(name())));
     }
     if (isNew && !roles().orElseThrow().contains("root@admin")) {
-      return Optional.of(List.of(LoginReason.USER_IS_NOT_ROOT.with(name())));
+      return Optional.of(List.of(AuthReason.USER_IS_NOT_ROOT.with(name())));
     }
     return accepts
         .apply(login.get())
         .map(
-            isAccepted ->
-                isAccepted ? List.of() : List.of(LoginReason.OTHER_PASSWORD.with(name())));
+            isAccepted -> isAccepted ? List.of() : List.of(AuthReason.OTHER_PASSWORD.with(name())));
   }
 
   private Optional<List<String>> roles() {

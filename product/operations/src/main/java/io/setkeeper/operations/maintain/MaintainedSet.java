@@ -25,7 +25,7 @@ import io.setkeeper.operations.ObservedSet;
 import io.setkeeper.operations.progress.OperationProgress;
 import io.setkeeper.operations.progress.ProgressReason;
 import io.setkeeper.operations.replace.RebuildRecord;
-import io.setkeeper.operations.resize.ClaimExpansion;
+import io.setkeeper.operations.resize.PvcExpansion;
 import io.setkeeper.operations.unfinished.UnfinishedOperations;
 import io.setkeeper.status.migration.MigrationStatus;
 import java.time.Duration;
@@ -105,11 +105,11 @@ record MaintainedSet(
     return new Quantity(size.toString(), size.bytes());
   }
 
-  Optional<ClaimExpansion> claim(String name) {
+  Optional<PvcExpansion> claim(String name) {
     return claims.stream()
         .filter(it -> Json.name(it).equals(name))
         .findFirst()
-        .map(ClaimExpansion::new);
+        .map(PvcExpansion::new);
   }
 
   private MaintenancePolicy policy() {
@@ -161,7 +161,7 @@ record MaintainedSet(
             .findFirst(),
         claimTemplate
             .flatMap(it -> claim(it + "-" + pod))
-            .filter(ClaimExpansion::isPossible)
+            .filter(PvcExpansion::isPossible)
             .map(it -> it.forMaintenance(pod(pod), Optional.ofNullable(disks.get(pod)))),
         rebuild.stage(claims),
         rebuild.begunAt(),

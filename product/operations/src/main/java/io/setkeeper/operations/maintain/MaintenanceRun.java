@@ -23,8 +23,8 @@ import io.setkeeper.operations.replace.ReplaceRequest;
 import io.setkeeper.operations.resize.VolumeReason;
 import io.setkeeper.operations.rotate.OwnCertificate;
 import io.setkeeper.operations.wording.Wording;
-import io.setkeeper.remote.Refusal;
-import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.CommandException;
+import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
@@ -148,7 +148,7 @@ public final class MaintenanceRun implements AutoCloseable {
                 .map(Failure::message)
                 .distinct()
                 .toList());
-      } catch (ApiRefusal e) {
+      } catch (ApiException e) {
         failures.add(failure(set.name(), e));
       }
     }
@@ -199,7 +199,7 @@ public final class MaintenanceRun implements AutoCloseable {
   private <T> Optional<T> tryToRead(MongoSet set, Supplier<T> read) {
     try {
       return Optional.of(read.get());
-    } catch (BlockedException | Refusal | ApiRefusal | IllegalArgumentException e) {
+    } catch (BlockedException | CommandException | ApiException | IllegalArgumentException e) {
       failuresOfPass.add(failure(set.name(), e));
       return Optional.empty();
     }
@@ -218,8 +218,8 @@ public final class MaintenanceRun implements AutoCloseable {
         return Optional.empty();
       }
       return Optional.of(carryOut(task, seen));
-    } catch (BlockedException | Refusal | ApiRefusal e) {
-      if (e instanceof ApiRefusal refusal && refusal.code() == HttpURLConnection.HTTP_CONFLICT) {
+    } catch (BlockedException | CommandException | ApiException e) {
+      if (e instanceof ApiException refusal && refusal.code() == HttpURLConnection.HTTP_CONFLICT) {
         return Optional.of(SOON);
       }
       closed.add(subject(task));
@@ -366,7 +366,7 @@ public final class MaintenanceRun implements AutoCloseable {
     RuntimeException worded =
         switch (e) {
           case BlockedException it -> wording(statefulSet).refusal(it.blocked());
-          case ApiRefusal it -> deployment.place().refusal(it, PERMISSIONS);
+          case ApiException it -> deployment.place().refusal(it, PERMISSIONS);
           default -> e;
         };
     return new Failure(

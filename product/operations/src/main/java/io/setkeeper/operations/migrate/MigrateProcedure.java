@@ -18,7 +18,7 @@ import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.template.SidecarContract;
-import io.setkeeper.mongodb.backup.CopyOrder;
+import io.setkeeper.mongodb.backup.BackupRequest;
 import io.setkeeper.operations.BlockedException;
 import io.setkeeper.operations.ObservedSet;
 import io.setkeeper.operations.Operation;
@@ -260,7 +260,7 @@ public final class MigrateProcedure implements SetProcedure {
     if (order.isEmpty() || hasRequestedBackup) {
       return check.flatMap(RestoreTestCheck::obstacle);
     }
-    patches.annotate(set, Map.of(CopyOrder.ANNOTATION, order.map(Instant::toString)));
+    patches.annotate(set, Map.of(BackupRequest.ANNOTATION, order.map(Instant::toString)));
     hasRequestedBackup = true;
     return Optional.of(new StepResult.Applied(MigrateReason.REQUESTING_BACKUP.with()));
   }

@@ -3,7 +3,7 @@ package io.setkeeper.operations.migrate;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.manifests.pod.BackupContainer;
 import io.setkeeper.mongodb.backup.BackupReport;
-import io.setkeeper.mongodb.backup.ProofResult;
+import io.setkeeper.mongodb.backup.RestoreTestResult;
 import io.setkeeper.operations.ObservedSet;
 import io.setkeeper.operations.StepResult;
 import io.setkeeper.status.backup.SetBackups;
@@ -29,7 +29,7 @@ record RestoreTestCheck(BackupReport report) {
 
   /** Empty if the last restore test has passed. */
   Optional<StepResult> obstacle() {
-    Optional<String> fault = report.proof().map(ProofResult::fault);
+    Optional<String> fault = report.proof().map(RestoreTestResult::fault);
     if (fault.filter(String::isEmpty).isPresent()) {
       return Optional.empty();
     }
@@ -47,7 +47,7 @@ record RestoreTestCheck(BackupReport report) {
         .or(() -> Optional.of(new StepResult.Waiting(missing)));
   }
 
-  /** The {@link CopyOrder} for the second base backup, which the first restore test needs. */
+  /** The {@link BackupRequest} for the second base backup, which the first restore test needs. */
   Optional<Instant> secondBackup() {
     return report
         .copied()

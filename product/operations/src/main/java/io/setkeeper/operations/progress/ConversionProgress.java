@@ -1,7 +1,7 @@
 package io.setkeeper.operations.progress;
 
 import io.setkeeper.core.plan.sharding.Conversion;
-import io.setkeeper.core.sharding.ClusterOrders;
+import io.setkeeper.core.sharding.ClusterRequests;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.operations.ObservedSet;
 import java.util.List;
@@ -14,7 +14,7 @@ public final class ConversionProgress {
   /** The conversion that has begun; it lasts until the clients have moved. */
   public static Optional<OperationProgress> of(ObservedSet set) {
     boolean hasRole =
-        ClusterOrders.of(Fields.strings(set.statefulSet(), "metadata", "annotations"))
+        ClusterRequests.of(Fields.strings(set.statefulSet(), "metadata", "annotations"))
             .directClients();
     if (set.annotation(Conversion.MARK).isEmpty()) {
       return hasRole

@@ -6,7 +6,7 @@ import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.PodObject;
-import io.setkeeper.manifests.rule.ClaimClasses;
+import io.setkeeper.manifests.rule.PvcStorageClasses;
 import io.setkeeper.operations.ObservedSet;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Ref;
@@ -75,7 +75,7 @@ record MemberReader(Kube kube, String namespace) {
   /** A StorageClass of the claim templates that is known not to exist. */
   Optional<String> missingClass(MemberObjects member) {
     return member.set().view().claimTemplates().stream()
-        .flatMap(template -> ClaimClasses.of(template).stream())
+        .flatMap(template -> PvcStorageClasses.of(template).stream())
         .filter(
             name ->
                 !name.isEmpty() && ask(Kind.STORAGE_CLASS, name, Optional::isEmpty).orElse(false))

@@ -19,9 +19,9 @@ import io.setkeeper.operations.Plan;
 import io.setkeeper.operations.SetProcedure;
 import io.setkeeper.operations.StatefulSetPatches;
 import io.setkeeper.operations.StepResult;
-import io.setkeeper.operations.resize.ClaimDeletion;
-import io.setkeeper.operations.resize.ClaimExpansion;
 import io.setkeeper.operations.resize.InitialSync;
+import io.setkeeper.operations.resize.PvcDeletion;
+import io.setkeeper.operations.resize.PvcExpansion;
 import io.setkeeper.operations.resize.VolumeReason;
 import io.setkeeper.operations.resize.VoteHold;
 import java.time.InstantSource;
@@ -37,7 +37,7 @@ public final class ReplaceProcedure implements SetProcedure {
   private final InstantSource clock;
   private final ReplaceRequest request;
   private final MemberReader reader;
-  private final ClaimDeletion deletion;
+  private final PvcDeletion deletion;
 
   /** How far this call has seen the replacement come. One call replaces the member once. */
   private Stage reached = Stage.NOT_BEGUN;
@@ -52,7 +52,7 @@ public final class ReplaceProcedure implements SetProcedure {
     this.clock = clock;
     this.request = request;
     this.reader = new MemberReader(patches.kube(), patches.statefulSet().namespace());
-    this.deletion = new ClaimDeletion(patches.kube(), patches.statefulSet().namespace());
+    this.deletion = new PvcDeletion(patches.kube(), patches.statefulSet().namespace());
   }
 
   /** The operation that gives a member new volumes. */
@@ -146,8 +146,8 @@ public final class ReplaceProcedure implements SetProcedure {
   private void checkExpansion(MemberObjects member, ExpandedStorage storage) {
     if (member.claims().stream()
         .filter(it -> Json.name(it).equals(storage.claimOf(member.name())))
-        .map(ClaimExpansion::new)
-        .filter(ClaimExpansion::isPossible)
+        .map(PvcExpansion::new)
+        .filter(PvcExpansion::isPossible)
         .anyMatch(
             it ->
                 !it.allowsSuccessor(
@@ -191,7 +191,7 @@ public final class ReplaceProcedure implements SetProcedure {
   private Optional<StepResult> expand(MemberObjects member) {
     Optional<ExpandedStorage> storage = ExpandedStorage.of(member.set().statefulSet());
     for (JsonNode claim : member.claims()) {
-      ClaimExpansion expansion = new ClaimExpansion(claim);
+      PvcExpansion expansion = new PvcExpansion(claim);
       if (storage.isPresent()
           && storage.get().claimOf(member.name()).equals(Json.name(claim))
           && storage.get().exceeds(claim)

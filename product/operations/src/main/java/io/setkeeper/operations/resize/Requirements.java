@@ -6,7 +6,7 @@ import io.setkeeper.core.state.Member;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Quantity;
-import io.setkeeper.manifests.rule.ClaimClasses;
+import io.setkeeper.manifests.rule.PvcStorageClasses;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.operations.RollOutChecks;
 import java.time.Instant;
@@ -55,7 +55,7 @@ record Requirements(
   }
 
   private static Optional<String> classOf(JsonNode claim) {
-    return ClaimClasses.of(claim).filter(name -> !name.isEmpty());
+    return PvcStorageClasses.of(claim).filter(name -> !name.isEmpty());
   }
 
   private boolean mayGrow(JsonNode claim) {

@@ -6,7 +6,7 @@ import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.ExpandedStorage;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.operations.BlockedException;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
@@ -70,7 +70,7 @@ public record ResizeRequest(
         .filter(size -> size.bytes() > 0)
         .orElseThrow(
             () ->
-                new Refusal(
+                new CommandException(
                     "--storage %s is not a size".formatted(text),
                     "Write it as in a manifest, such as 200Gi or 1Ti"));
   }

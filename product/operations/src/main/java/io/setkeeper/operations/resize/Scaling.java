@@ -9,7 +9,7 @@ import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.operations.RollbackFilesReason;
 import io.setkeeper.operations.wording.Wording;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.ObjectArgument;
@@ -31,10 +31,10 @@ public record Scaling(Kube kube, Ref ref, ObjectNode current, int replicas, bool
   /** Refuses a number of members that no replica set can have. */
   public static void check(int replicas) {
     if (replicas < 0) {
-      throw new Refusal("--replicas=%d is below 0".formatted(replicas), "Use 0 or more");
+      throw new CommandException("--replicas=%d is below 0".formatted(replicas), "Use 0 or more");
     }
     if (replicas > MAX_MEMBERS) {
-      throw new Refusal(
+      throw new CommandException(
           "--replicas=%d is more than the %d members that a replica set can have"
               .formatted(replicas, MAX_MEMBERS),
           "Use %d or less".formatted(MAX_MEMBERS));
@@ -47,7 +47,7 @@ public record Scaling(Kube kube, Ref ref, ObjectNode current, int replicas, bool
     boolean areRouters =
         MongoSet.template(kube, statefulSet).role().equals(Optional.of(ClusterRole.ROUTER));
     if (!areRouters && MongoSet.of(statefulSet).isEmpty()) {
-      throw new Refusal(
+      throw new CommandException(
           "%s in namespace '%s' has no mongod --replSet".formatted(ref, ref.namespace()),
           "Its pods are not members of a replica set: scale it with kubectl");
     }
@@ -57,7 +57,7 @@ public record Scaling(Kube kube, Ref ref, ObjectNode current, int replicas, bool
   /** Refuses to stop the members whose votes the source of a migration needs. */
   public void checkMigration(Place place) {
     if (replicas == 0 && UnfinishedMigration.read(kube, ref).filter(Join::needsPods).isPresent()) {
-      throw new Refusal(
+      throw new CommandException(
           ref + " is being migrated, and the source would have no primary without its votes",
           "Finish the migration, or return the votes first: setkeeper migrate --back statefulset/"
               + ref.name()

@@ -5,8 +5,8 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.operations.StepResult;
-import io.setkeeper.remote.Refusal;
-import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.CommandException;
+import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.remote.cluster.SavedStatefulSet;
@@ -73,12 +73,12 @@ final class StatefulSetRecreation {
               : Recreation.next(seen.state());
       apply(step, seen);
       return result(step, seen);
-    } catch (ApiRefusal | Refusal e) {
+    } catch (ApiException | CommandException e) {
       if (!mayWorkLater(e) && isThere()) {
         throw e;
       }
       return Optional.of(
-          e instanceof ApiRefusal refusal && refusal.code() == HttpURLConnection.HTTP_CONFLICT
+          e instanceof ApiException refusal && refusal.code() == HttpURLConnection.HTTP_CONFLICT
               ? waiting()
               : new StepResult.Waiting(
                   VolumeReason.REPLACEMENT_FAILS.with(
@@ -106,7 +106,7 @@ final class StatefulSetRecreation {
   }
 
   private static boolean mayWorkLater(RuntimeException e) {
-    return e instanceof ApiRefusal refusal
+    return e instanceof ApiException refusal
         && (refusal.code() == HttpURLConnection.HTTP_CONFLICT
             || refusal.code() == NO_ANSWER
             || refusal.code() == TOO_MANY_REQUESTS
@@ -119,7 +119,7 @@ final class StatefulSetRecreation {
   private boolean isThere() {
     try {
       return kube.find(statefulSet).filter(live -> !Json.terminating(live)).isPresent();
-    } catch (ApiRefusal | Refusal unknown) {
+    } catch (ApiException | CommandException unknown) {
       return false;
     }
   }
@@ -218,7 +218,7 @@ final class StatefulSetRecreation {
     Json.with(patch, "metadata").set("managedFields", managers.deepCopy());
     try {
       kube.patch(statefulSet, patch);
-    } catch (ApiRefusal e) {
+    } catch (ApiException e) {
       if (mayWorkLater(e)) {
         throw e;
       }

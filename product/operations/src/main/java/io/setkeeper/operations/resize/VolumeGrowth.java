@@ -19,7 +19,7 @@ record VolumeGrowth(OperationTarget target, MemberVolumes volumes, ResizeRequest
     String pod = volumes.pod(ordinal);
     Quantity size = volumes.wanted().size();
     if (WantedVolume.requested(claim).compareTo(size) < 0) {
-      new ClaimExpansion(claim)
+      new PvcExpansion(claim)
           .request(
               target.kube(), target.set().namespace(), size, target.clock().instant(), request);
       return new StepResult.Applied(

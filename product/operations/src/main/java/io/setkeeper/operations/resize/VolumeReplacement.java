@@ -34,7 +34,7 @@ record VolumeReplacement(StatefulSetPatches patches, MemberVolumes volumes) {
     checkSettings();
     JsonNode claim = volumes.claim(ordinal).orElseThrow();
     String pod = volumes.pod(ordinal);
-    ClaimDeletion deletion = new ClaimDeletion(patches.kube(), patches.statefulSet().namespace());
+    PvcDeletion deletion = new PvcDeletion(patches.kube(), patches.statefulSet().namespace());
     deletion.askForSuccessors(volumes.set().statefulSet(), pod);
     deletion.delete(List.of(claim), pod);
     return new StepResult.Applied(VolumeReason.RENEWING.with(pod, volumes.wanted().asFact()));

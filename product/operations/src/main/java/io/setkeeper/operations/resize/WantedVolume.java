@@ -4,7 +4,7 @@ import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.StatefulSetObject;
-import io.setkeeper.manifests.rule.ClaimClasses;
+import io.setkeeper.manifests.rule.PvcStorageClasses;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -42,7 +42,7 @@ record WantedVolume(String template, Quantity size, Optional<String> storageClas
   /** Whether a claim, or a claim template, asks for exactly such a volume. */
   boolean isAskedFor(JsonNode claim) {
     return requested(claim).bytes() == size.bytes()
-        && (storageClass.isEmpty() || storageClass.equals(ClaimClasses.of(claim)));
+        && (storageClass.isEmpty() || storageClass.equals(PvcStorageClasses.of(claim)));
   }
 
   /** Whether a claim has got as much storage. */

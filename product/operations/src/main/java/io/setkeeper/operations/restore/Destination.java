@@ -9,7 +9,7 @@ import io.setkeeper.operations.StepResult;
 import io.setkeeper.operations.restore.state.RestoreState;
 import io.setkeeper.operations.restore.state.RestoreStore;
 import io.setkeeper.operations.restore.state.ResumeReason;
-import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.Creation;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Manifest;
@@ -162,7 +162,7 @@ final class Destination {
       try {
         boolean isOwn = new RestoreStore(kube()).create(own, object.ref(), object.object());
         report.add(object.ref() + (isOwn ? " created" : " kept"));
-      } catch (ApiRefusal e) {
+      } catch (ApiException e) {
         if (e.code() != HttpURLConnection.HTTP_FORBIDDEN
             && e.code() != HttpURLConnection.HTTP_NOT_FOUND) {
           throw e;

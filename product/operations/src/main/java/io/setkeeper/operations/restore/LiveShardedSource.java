@@ -6,13 +6,13 @@ import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.backup.Topology;
 import io.setkeeper.mongodb.backup.Window;
 import io.setkeeper.operations.BlockedException;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.ShardedCluster;
+import io.setkeeper.repository.report.ReplicaSetLineage;
 import io.setkeeper.repository.report.ReportText;
-import io.setkeeper.repository.report.Succession;
 import io.setkeeper.repository.sharding.ClusterBackups;
 import io.setkeeper.status.backup.SetBackups;
 import java.time.InstantSource;
@@ -37,7 +37,7 @@ public record LiveShardedSource(
         .config()
         .orElseThrow(
             () ->
-                new Refusal(
+                new CommandException(
                     cluster + " has no StatefulSet of config servers",
                     "Restore it from its repository: --from REPOSITORY"));
   }
@@ -60,7 +60,7 @@ public record LiveShardedSource(
     BackupReport own = SetBackups.report(pods.stream().filter(it -> set().owns(Json.name(it))));
     ClusterBackups backups = new ClusterBackups(reported.config(), reported.topology(), sets);
     return new Archive(
-        backups.windows(), true, true, Succession.of(own), Optional.of(backups), silent);
+        backups.windows(), true, true, ReplicaSetLineage.of(own), Optional.of(backups), silent);
   }
 
   /** Without a report, the shards are taken to be the present ones. The restored data decides. */

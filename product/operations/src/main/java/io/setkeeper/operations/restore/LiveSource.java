@@ -5,14 +5,14 @@ import io.setkeeper.manifests.pod.BackupContainer;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.operations.BlockedException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.repository.history.Backups;
-import io.setkeeper.repository.report.Succession;
-import io.setkeeper.status.backup.BackupFolder;
+import io.setkeeper.repository.report.ReplicaSetLineage;
+import io.setkeeper.status.backup.BackupDirectory;
 import io.setkeeper.status.backup.SetBackups;
 import java.net.HttpURLConnection;
 import java.util.List;
@@ -55,17 +55,17 @@ public record LiveSource(Kube kube, MongoSet set, Environment environment, Consu
   @Override
   public Archive archive() {
     List<JsonNode> pods = set.pods(kube);
-    Optional<BackupFolder> folder = SetBackups.folder(statefulSet());
+    Optional<BackupDirectory> folder = SetBackups.folder(statefulSet());
     if (folder.isPresent()) {
       Backups backups = backups(folder.get());
       return new Archive(
-          backups.windows(), true, !pods.isEmpty(), Succession.of(backups.restorable()));
+          backups.windows(), true, !pods.isEmpty(), ReplicaSetLineage.of(backups.restorable()));
     }
     BackupReport report = SetBackups.report(pods.stream());
-    return new Archive(report.windows(), false, !pods.isEmpty(), Succession.of(report));
+    return new Archive(report.windows(), false, !pods.isEmpty(), ReplicaSetLineage.of(report));
   }
 
-  private Backups backups(BackupFolder folder) {
+  private Backups backups(BackupDirectory folder) {
     try {
       return folder.repository(set.namespace() + "/" + set.name(), environment).list();
     } catch (BackupFailure e) {
@@ -80,7 +80,7 @@ public record LiveSource(Kube kube, MongoSet set, Environment environment, Consu
   private List<JsonNode> claims() {
     try {
       return kube.list(Kind.PERSISTENT_VOLUME_CLAIM, set.namespace());
-    } catch (ApiRefusal e) {
+    } catch (ApiException e) {
       if (e.code() != HttpURLConnection.HTTP_FORBIDDEN) {
         throw e;
       }

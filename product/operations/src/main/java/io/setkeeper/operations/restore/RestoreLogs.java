@@ -4,7 +4,7 @@ import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.operations.restore.state.ResumeReason;
-import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Ref;
 import java.util.HashMap;
@@ -47,7 +47,7 @@ public final class RestoreLogs {
       logged.merge(pod.run(), log.size(), Math::max);
       unreadable.remove(ref.name());
       return log;
-    } catch (ApiRefusal e) {
+    } catch (ApiException e) {
       if (unreadable.add(ref.name())) {
         out.accept(ResumeReason.NO_LOG.with(ref.name(), String.valueOf(e.getMessage())));
       }

@@ -4,12 +4,15 @@ import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.mongodb.backup.Topology;
 import io.setkeeper.mongodb.backup.Window;
 import io.setkeeper.remote.cluster.MongoSet;
-import io.setkeeper.repository.report.Succession;
+import io.setkeeper.repository.report.ReplicaSetLineage;
 import io.setkeeper.repository.sharding.ClusterBackups;
 import java.util.List;
 import java.util.Optional;
 
-/** The replica set or sharded cluster that was backed up. Each read may throw a {@link Refusal}. */
+/**
+ * The replica set or sharded cluster that was backed up. Each read may throw a {@link
+ * CommandException}.
+ */
 public interface RestoreSource {
   /** The replica set, or the config servers. Neither it nor its namespace has to exist. */
   MongoSet set();
@@ -53,7 +56,7 @@ public interface RestoreSource {
       List<Window> windows,
       boolean isComplete,
       boolean mayGrow,
-      Optional<Succession> succession,
+      Optional<ReplicaSetLineage> succession,
       Optional<ClusterBackups> cluster,
       List<String> silent) {
     /** The archive of a replica set. */
@@ -61,7 +64,7 @@ public interface RestoreSource {
         List<Window> windows,
         boolean isComplete,
         boolean mayGrow,
-        Optional<Succession> succession) {
+        Optional<ReplicaSetLineage> succession) {
       this(windows, isComplete, mayGrow, succession, Optional.empty(), List.of());
     }
   }

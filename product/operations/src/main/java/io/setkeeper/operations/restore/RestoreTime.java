@@ -1,6 +1,6 @@
 package io.setkeeper.operations.restore;
 
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.repository.history.Limit;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -60,7 +60,7 @@ public final class RestoreTime {
    * not count.
    *
    * @param zone this machine's, for a time that names none
-   * @throws Refusal if the text is none of these, or could mean two seconds
+   * @throws CommandException if the text is none of these, or could mean two seconds
    */
   public static RestoreTarget target(String text, Instant now, ZoneId zone) {
     String plain = text.replaceAll("[\\h\\v]+", " ").strip();
@@ -72,14 +72,14 @@ public final class RestoreTime {
           Limit.parseBefore(plain)
               .orElseThrow(
                   () ->
-                      new Refusal(
+                      new CommandException(
                           "'%s' is not the timestamp of an oplog entry".formatted(text),
                           "Write it as setkeeper backup log prints it, such as before:1797516187,12")));
     }
     try {
       return new RestoreTarget.Second(second(timeIn(plain), now, zone));
     } catch (DateTimeException e) {
-      throw new Refusal(
+      throw new CommandException(
           "'%s' is not a time".formatted(text),
           "Write it as '2026-12-17 14:03:07', as 14:03:07 for today, or as latest");
     }
@@ -91,7 +91,7 @@ public final class RestoreTime {
       return logged.getFirst();
     }
     if (ANY_TIME.matcher(text).results().count() > 1) {
-      throw new Refusal(
+      throw new CommandException(
           "'%s' has several times".formatted(text), "Name only one, such as '2026-12-17 14:03:07'");
     }
     Matcher quoted = QUOTED.matcher(text);
@@ -229,7 +229,7 @@ public final class RestoreTime {
      * The zone of a name such as {@code Europe/Berlin}, or of an abbreviation. One that this
      * machine's own zone uses in summer or in winter means what {@code date} means by it here.
      *
-     * @throws Refusal if it is unknown or has several meanings
+     * @throws CommandException if it is unknown or has several meanings
      */
     static ZoneId named(String name, ZoneId own, Instant now) {
       String upper = name.toUpperCase(Locale.ROOT);
@@ -248,7 +248,7 @@ public final class RestoreTime {
           .findFirst()
           .orElseThrow(
               () ->
-                  new Refusal(
+                  new CommandException(
                       "The time zone '%s' is unknown or ambiguous".formatted(name),
                       "Use a UTC offset or a region instead, such as +08:00 or America/Chicago"));
     }
@@ -256,14 +256,14 @@ public final class RestoreTime {
     /**
      * The moment at which the clocks of a zone show a time.
      *
-     * @throws Refusal if they show it twice or never
+     * @throws CommandException if they show it twice or never
      */
     static Instant instant(LocalDateTime time, ZoneId zone) {
       ZoneOffsetTransition change = zone.getRules().getTransition(time);
       if (change == null) {
         return time.atZone(zone).toInstant();
       }
-      throw new Refusal(
+      throw new CommandException(
           (change.isGap()
                   ? "%s %s does not exist in %s: the clocks were put forward"
                   : "%s %s occurs twice in %s: the clocks were put back")

@@ -3,8 +3,8 @@ package io.setkeeper.operations.restore;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.operations.BlockedException;
+import io.setkeeper.repository.report.ReplicaSetLineage;
 import io.setkeeper.repository.report.ReportText;
-import io.setkeeper.repository.report.Succession;
 import io.setkeeper.repository.sharding.ClusterBackups;
 import java.time.Duration;
 import java.time.Instant;
@@ -74,7 +74,7 @@ public record RestoreWindows(
    */
   public Optional<StepReason> whichSet(RestoreRequest request) {
     ReportText text = new ReportText(now, zone);
-    Optional<Succession> sets =
+    Optional<ReplicaSetLineage> sets =
         archive.succession().filter(_ -> request.to() instanceof RestoreTarget.Latest);
     if (sets.isPresent() && sets.get().isYoung(now)) {
       throw new BlockedException(

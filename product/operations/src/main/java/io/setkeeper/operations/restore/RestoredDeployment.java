@@ -107,8 +107,8 @@ public final class RestoredDeployment {
   /**
    * Whether the first member answers.
    *
-   * @throws Refusal if it rejects the credentials. It has its users from the start, so no wait
-   *     helps.
+   * @throws CommandException if it rejects the credentials. It has its users from the start, so no
+   *     wait helps.
    */
   public boolean answers(StatusReader reader) {
     String first = set().name() + "-" + set().firstOrdinal();
@@ -127,7 +127,7 @@ public final class RestoredDeployment {
    * Reads the further members, which start only now, and passes the new lines of their logs on.
    *
    * @return what those wait for that are restoring their data or pulling an image
-   * @throws Refusal if one has a volume with other data
+   * @throws CommandException if one has a volume with other data
    */
   public List<StepResult.Waiting> followMembers(Consumer<String> out) {
     List<StepResult.Waiting> waits = watch.readOtherPods(line -> out.accept(wording().of(line)));

@@ -8,7 +8,7 @@ import io.setkeeper.operations.StepResult;
 import io.setkeeper.operations.restore.state.ResumeReason;
 import io.setkeeper.repository.BackupSettings;
 import io.setkeeper.repository.RestoreProtocol;
-import io.setkeeper.repository.report.Succession;
+import io.setkeeper.repository.report.ReplicaSetLineage;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -172,7 +172,7 @@ public record RestoringPod(JsonNode pod) {
     if (last.startsWith(RestoreProtocol.UNSAFE)) {
       return RestoreReason.UNSAFE_SECOND.with(last.substring(RestoreProtocol.UNSAFE.length()));
     }
-    if (last.startsWith(Succession.UNCLEAR) && last.contains(". ")) {
+    if (last.startsWith(ReplicaSetLineage.UNCLEAR) && last.contains(". ")) {
       int stop = last.indexOf(". ");
       return RestoreReason.YOUNG_SET.with(last.substring(0, stop), last.substring(stop + 2));
     }

@@ -3,7 +3,7 @@ package io.setkeeper.operations.restore;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.pod.PodEditor;
 import io.setkeeper.manifests.template.Container;
-import io.setkeeper.status.backup.BackupFolder;
+import io.setkeeper.status.backup.BackupDirectory;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -21,7 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
  * of the backup process.
  */
 public final class SeparateRepository {
-  private static final String PARENT = "$(" + BackupFolder.ADDRESS + ")";
+  private static final String PARENT = "$(" + BackupDirectory.ADDRESS + ")";
   private static final String PREFIX = "/restored-";
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss").withZone(ZoneOffset.UTC);
@@ -31,7 +31,7 @@ public final class SeparateRepository {
   /** Redirects a container that gets the repository's address from {@code envFrom}. */
   public static void addTo(ObjectNode container, Instant now) {
     PodEditor.env(container)
-        .put(PodEditor.variable(BackupFolder.ADDRESS, PARENT + PREFIX + TIME.format(now)));
+        .put(PodEditor.variable(BackupDirectory.ADDRESS, PARENT + PREFIX + TIME.format(now)));
   }
 
   /** What a container appends to the address, such as {@code /restored-20261217-140307}. */

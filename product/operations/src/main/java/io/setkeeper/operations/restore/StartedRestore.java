@@ -15,13 +15,13 @@ import io.setkeeper.operations.restore.state.Invocation;
 import io.setkeeper.operations.restore.state.RestoreState;
 import io.setkeeper.operations.restore.state.RestoreStore;
 import io.setkeeper.operations.restore.state.ResumeReason;
-import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.remote.cluster.Ref;
-import io.setkeeper.remote.cluster.SetLogin;
+import io.setkeeper.remote.cluster.SetCredentials;
 import io.setkeeper.remote.cluster.SidecarSecrets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -173,7 +173,7 @@ public record StartedRestore(Kube kube, RestoreState state) {
         var _ = new RestoreStore(kube).create(state, map.ref(), map.object());
       }
       return true;
-    } catch (ApiRefusal e) {
+    } catch (ApiException e) {
       return false;
     }
   }
@@ -208,7 +208,8 @@ public record StartedRestore(Kube kube, RestoreState state) {
         kube.find(set.ref())
             .filter(_ -> set.demandsLogin() && given.credentials().isEmpty())
             .flatMap(StartedRestore::restoring)
-            .flatMap(it -> SetLogin.userOf(it, SidecarSecrets.readable(kube, set.namespace())));
+            .flatMap(
+                it -> SetCredentials.userOf(it, SidecarSecrets.readable(kube, set.namespace())));
     return new MongodAccess(user.or(found::credentials), found.tls(), found.keyFile()).onLoopback();
   }
 
@@ -225,7 +226,7 @@ public record StartedRestore(Kube kube, RestoreState state) {
     for (Ref secret : credentials()) {
       try {
         kube.find(secret).filter(state::owns).ifPresent(it -> kube.deleteIfSame(secret.path(), it));
-      } catch (ApiRefusal e) {
+      } catch (ApiException e) {
         left.add(secret);
       }
     }

@@ -7,7 +7,7 @@ import io.setkeeper.operations.restore.state.RestoreState;
 import io.setkeeper.operations.restore.state.RestoreStore;
 import io.setkeeper.operations.wording.Wording;
 import io.setkeeper.remote.ShellWord;
-import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.remote.cluster.Ref;
@@ -84,7 +84,7 @@ public record UnfinishedRestore(
           .forEach(it -> pods.put(Json.name(it), it));
       pods.forEach(
           (name, pod) -> lines.add(name + ": " + progress(restore, new RestoringPod(pod), words)));
-    } catch (ApiRefusal e) {
+    } catch (ApiException e) {
       lines.add("Its pods can't be read: " + e.getMessage());
     }
     return lines.isEmpty() ? List.of("It has no pod") : lines;
@@ -110,7 +110,7 @@ public record UnfinishedRestore(
           .lastLines(restore.ref(Kind.POD, pod), RestoreManifests.RESTORE, 1)
           .lines()
           .reduce((_, later) -> later);
-    } catch (ApiRefusal _) {
+    } catch (ApiException _) {
       return Optional.empty();
     }
   }

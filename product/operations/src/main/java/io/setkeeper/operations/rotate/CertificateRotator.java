@@ -167,7 +167,7 @@ record CertificateRotator(
       case WRITE_CERTIFICATE -> RotationReason.WRITE_CERTIFICATE.with(files.certificate().secret());
       case LOAD -> RotationReason.AWAIT_LOAD.with();
       case REMOVE_FORMER_CA -> RotationReason.REMOVE_CA.with(files.ca().secret());
-      case REPLACE_PODS -> Replacer.describe(set);
+      case REPLACE_PODS -> RollingRestart.describe(set);
     };
   }
 
@@ -232,8 +232,8 @@ record CertificateRotator(
     return new StepResult.Applied(done.with(secret.name()));
   }
 
-  private Replacer pods() {
-    return new Replacer(patches, MARK);
+  private RollingRestart pods() {
+    return new RollingRestart(patches, MARK);
   }
 
   @Override

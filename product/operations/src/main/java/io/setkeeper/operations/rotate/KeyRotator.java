@@ -23,7 +23,7 @@ import java.util.function.Predicate;
 final class KeyRotator implements Rotator<KeyFileEntry.Read, KeyStep> {
   private final KeyFileEntry file;
   private final Optional<String> wanted;
-  private final Replacer pods;
+  private final RollingRestart pods;
   private Predicate<String> isDue = _ -> false;
   private boolean hasAdded;
 
@@ -33,7 +33,7 @@ final class KeyRotator implements Rotator<KeyFileEntry.Read, KeyStep> {
   KeyRotator(KeyFileEntry file, Optional<String> wanted, StatefulSetPatches patches) {
     this.file = file;
     this.wanted = wanted;
-    this.pods = new Replacer(patches, UnfinishedPlans.KEY_FILE);
+    this.pods = new RollingRestart(patches, UnfinishedPlans.KEY_FILE);
   }
 
   @Override
@@ -83,7 +83,7 @@ final class KeyRotator implements Rotator<KeyFileEntry.Read, KeyStep> {
   public StepReason describe(KeyStep step, ObservedSet set) {
     return switch (step) {
       case ADD_KEY -> RotationReason.ADD_KEY.with(file.entry().secret());
-      case REPLACE_PODS -> Replacer.describe(set);
+      case REPLACE_PODS -> RollingRestart.describe(set);
       case REMOVE_FORMER_KEY -> RotationReason.REMOVE_KEY.with(file.entry().secret());
     };
   }

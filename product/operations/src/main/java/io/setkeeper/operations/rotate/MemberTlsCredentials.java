@@ -8,7 +8,7 @@ import io.setkeeper.mongodb.tls.CertificateText;
 import io.setkeeper.mongodb.tls.TlsSettings;
 import io.setkeeper.operations.BlockedException;
 import io.setkeeper.operations.OperationTarget;
-import io.setkeeper.operations.PrivateFolder;
+import io.setkeeper.operations.PrivateDirectory;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -26,7 +26,7 @@ record MemberTlsCredentials(
     MongodAccess given,
     Optional<CertificateEntries> files,
     Optional<CertificateText> next,
-    PrivateFolder folder,
+    PrivateDirectory folder,
     InstantSource clock)
     implements AutoCloseable {
   private static final String TRUSTED = "ca.pem";
@@ -45,7 +45,7 @@ record MemberTlsCredentials(
                     given,
                     Optional.empty(),
                     Optional.empty(),
-                    PrivateFolder.create(),
+                    PrivateDirectory.create(),
                     target.clock()));
   }
 
@@ -60,7 +60,7 @@ record MemberTlsCredentials(
       CertificateText cas,
       Optional<CertificateText> next,
       InstantSource clock) {
-    PrivateFolder folder = PrivateFolder.create();
+    PrivateDirectory folder = PrivateDirectory.create();
     folder.write(TRUSTED, cas.text());
     return new MemberTlsCredentials(given, Optional.of(files), next, folder, clock);
   }

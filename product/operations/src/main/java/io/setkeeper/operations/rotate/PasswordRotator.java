@@ -25,7 +25,7 @@ final class PasswordRotator implements Rotator<PasswordEntry.Read, PasswordStep>
   private final PasswordEntry password;
   private final Optional<String> wanted;
   private final Members members;
-  private final Replacer pods;
+  private final RollingRestart pods;
   private final InstantSource clock;
   private Predicate<String> isDue = _ -> false;
   private boolean hasStored;
@@ -42,7 +42,7 @@ final class PasswordRotator implements Rotator<PasswordEntry.Read, PasswordStep>
     this.password = password;
     this.wanted = wanted;
     this.members = members;
-    this.pods = new Replacer(patches, PasswordEntry.MARK);
+    this.pods = new RollingRestart(patches, PasswordEntry.MARK);
     this.clock = clock;
   }
 
@@ -101,7 +101,7 @@ final class PasswordRotator implements Rotator<PasswordEntry.Read, PasswordStep>
     return switch (step) {
       case STORE_NEXT -> RotationReason.STORE_PASSWORD.with(secret());
       case CHANGE_USER -> RotationReason.CHANGE_USER.with(password.user(), secret());
-      case REPLACE_PODS -> Replacer.describe(set);
+      case REPLACE_PODS -> RollingRestart.describe(set);
     };
   }
 

@@ -11,7 +11,7 @@ import io.setkeeper.mongodb.tls.TlsSettings;
 import io.setkeeper.operations.ObservedSet;
 import io.setkeeper.operations.OperationTarget;
 import io.setkeeper.operations.Plan;
-import io.setkeeper.operations.PrivateFolder;
+import io.setkeeper.operations.PrivateDirectory;
 import io.setkeeper.operations.SetClient;
 import io.setkeeper.operations.SetProcedure;
 import io.setkeeper.operations.StepResult;
@@ -96,7 +96,7 @@ record SecretRepair(
             .orElse(List.of(target));
     List<ObservedSet> sets = new ArrayList<>();
     List<CertificateText> served = new ArrayList<>();
-    try (PrivateFolder folder = PrivateFolder.create()) {
+    try (PrivateDirectory folder = PrivateDirectory.create()) {
       // The CA only spares the reading its timeouts. The certificates can be read without
       // credentials.
       MongodAccess access =

@@ -10,7 +10,7 @@ import io.setkeeper.operations.OperationTarget;
 import io.setkeeper.operations.SetClient;
 import io.setkeeper.operations.progress.ConversionReason;
 import io.setkeeper.remote.cluster.MongoSet;
-import io.setkeeper.remote.cluster.SetLogin;
+import io.setkeeper.remote.cluster.SetCredentials;
 import io.setkeeper.remote.cluster.ShardedCluster;
 import io.setkeeper.remote.cluster.SidecarSecrets;
 import io.setkeeper.status.ClusterStatusReader;
@@ -47,7 +47,7 @@ final class ConversionClient implements AutoCloseable {
 
   /** The sidecar's user; empty if the set has no login, or if its Secrets do not show one. */
   Optional<Credentials> sidecarLogin() {
-    return SetLogin.of(
+    return SetCredentials.of(
             target.template(), SidecarSecrets.readable(target.kube(), target.set().namespace()))
         .user()
         .filter(_ -> target.set().demandsLogin());

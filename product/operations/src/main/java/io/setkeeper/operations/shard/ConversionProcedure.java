@@ -224,12 +224,12 @@ public final class ConversionProcedure implements SetProcedure {
     return new ClusterObjects(target.kube(), target.set().namespace(), now.wanted());
   }
 
-  private ManifestFolder folder(ObservedConversion now) {
+  private ConversionFiles folder(ObservedConversion now) {
     List<PartFile> files = new ArrayList<>(now.wanted().parts());
     if (!request.editsManifest() && !ChartValues.isOfChart(now.set().statefulSet())) {
       files.add(now.wanted().shard());
     }
-    return new ManifestFolder(request.folder(), files);
+    return new ConversionFiles(request.folder(), files);
   }
 
   @Override

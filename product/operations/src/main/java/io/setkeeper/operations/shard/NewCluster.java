@@ -19,7 +19,7 @@ import io.setkeeper.manifests.text.ParsedFile;
 import io.setkeeper.manifests.text.Yaml;
 import io.setkeeper.operations.BlockedException;
 import io.setkeeper.operations.progress.ConversionReason;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.Kube;
 import java.util.List;
 import java.util.Set;
@@ -72,7 +72,7 @@ record NewCluster(ObjectNode set, PodTemplate template, int routers, List<JsonNo
       ObjectNode config = parts.configServersWithUsers(new StatefulSetObject(set).replicas());
       return List.of(PartFile.of(config), withPolicies(parts.routers(config, routers)));
     } catch (UnusableManifest e) {
-      throw new Refusal(e.what(), e.remedy());
+      throw new CommandException(e.what(), e.remedy());
     }
   }
 

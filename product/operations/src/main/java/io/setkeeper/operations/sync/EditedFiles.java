@@ -13,9 +13,9 @@ import io.setkeeper.operations.migrate.MigrateReason;
 import io.setkeeper.operations.progress.ConversionReason;
 import io.setkeeper.operations.rotate.RotationReason;
 import io.setkeeper.operations.rotate.UserPasswordReason;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.ShellWord;
-import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.cluster.ApiException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -40,7 +40,7 @@ public final class EditedFiles implements ManifestSync {
   /**
    * Validates the files, and writes nothing.
    *
-   * @throws Refusal if they do not declare the sets, or can't be edited
+   * @throws CommandException if they do not declare the sets, or can't be edited
    */
   public EditedFiles(List<String> paths, LiveSets live) {
     this.paths = paths;
@@ -93,7 +93,7 @@ public final class EditedFiles implements ManifestSync {
   public void changed() {
     try {
       var _ = update();
-    } catch (Refusal | UnusableManifest | ApiRefusal e) {
+    } catch (CommandException | UnusableManifest | ApiException e) {
       // A file must not stop an operation halfway. finish() tries again, and reports the error.
     }
   }
@@ -126,7 +126,7 @@ public final class EditedFiles implements ManifestSync {
     List<String> lines = new ArrayList<>();
     try {
       lines.addAll(update());
-    } catch (Refusal e) {
+    } catch (CommandException e) {
       throw notUpdated(e.what());
     } catch (UnusableManifest e) {
       throw notUpdated(e.what());
@@ -145,8 +145,8 @@ public final class EditedFiles implements ManifestSync {
     return lines;
   }
 
-  private Refusal notUpdated(String why) {
-    return new Refusal(
+  private CommandException notUpdated(String why) {
+    return new CommandException(
         "The operation has finished, but the files are not up to date: " + why,
         live.reader().get().stream().anyMatch(ChartValues::isOfChart)
             ? "Correct that. helm upgrade names the values that are out of date"

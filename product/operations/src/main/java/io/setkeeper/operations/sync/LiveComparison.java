@@ -8,7 +8,7 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Kind;
-import io.setkeeper.manifests.rule.ClaimClasses;
+import io.setkeeper.manifests.rule.PvcStorageClasses;
 import io.setkeeper.remote.cluster.KubeSession;
 import io.setkeeper.remote.cluster.Ref;
 import java.util.List;
@@ -35,7 +35,7 @@ public record LiveComparison(KubeSession at, List<String> paths) {
     if (files
         .sets()
         .flatMap(set -> set.claims().stream())
-        .allMatch(it -> ClaimClasses.of(it).isEmpty())) {
+        .allMatch(it -> PvcStorageClasses.of(it).isEmpty())) {
       return Set.of();
     }
     return at.kube().listIfAllowed(Kind.STORAGE_CLASS, "").orElse(List.of()).stream()

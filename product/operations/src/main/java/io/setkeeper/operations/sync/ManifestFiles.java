@@ -22,7 +22,7 @@ import io.setkeeper.operations.files.Kustomization;
 import io.setkeeper.operations.files.SourceFile;
 import io.setkeeper.operations.files.SourceReader;
 import io.setkeeper.operations.files.SourceWriter;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -51,7 +51,7 @@ public final class ManifestFiles {
    */
   public static ManifestFiles read(List<String> paths, String namespace, boolean withSecrets) {
     if (paths.contains("-")) {
-      throw new Refusal("Standard input can't be edited", "Specify a file or a directory");
+      throw new CommandException("Standard input can't be edited", "Specify a file or a directory");
     }
     List<SourceFile> read = new ArrayList<>(SourceReader.read(paths));
     if (withSecrets) {
@@ -117,7 +117,7 @@ public final class ManifestFiles {
     try {
       return files.get(item.fileIndex()).edit(item.text(), edits);
     } catch (UnusableManifest e) {
-      throw new Refusal(
+      throw new CommandException(
           e.what(), "Write that part with one entry per line and without YAML anchors");
     }
   }
@@ -142,7 +142,7 @@ public final class ManifestFiles {
    * The values of a set. Empty if the files have its manifest, or if it is a drained shard that has
    * been removed from them.
    *
-   * @throws Refusal unless exactly one document declares it
+   * @throws CommandException unless exactly one document declares it
    */
   Optional<Item> valuesOf(JsonNode set, List<String> paths) {
     List<Item> manifests = Drift.manifests(objects(), set);
@@ -155,13 +155,13 @@ public final class ManifestFiles {
             : manifests;
     String name = "StatefulSet %s of namespace '%s'".formatted(Json.name(set), Json.namespace(set));
     if (found.size() > 1) {
-      throw new Refusal(
+      throw new CommandException(
           "More than one document may declare %s: %s"
               .formatted(name, found.stream().map(Item::file).collect(Collectors.joining(", "))),
           "Name only the file to edit with -f");
     }
     if (found.isEmpty() && !isRemoved(set)) {
-      throw new Refusal(
+      throw new CommandException(
           "%s is not in %s".formatted(name, String.join(", ", paths)),
           "Name %s with -f, or omit -f to have the change printed"
               .formatted(

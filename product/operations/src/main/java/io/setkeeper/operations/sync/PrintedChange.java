@@ -9,7 +9,7 @@ import io.setkeeper.manifests.template.MongodOption;
 import io.setkeeper.manifests.text.Yaml;
 import io.setkeeper.operations.ManifestSync;
 import io.setkeeper.remote.ShellWord;
-import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.cluster.ApiException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +36,7 @@ public final class PrintedChange implements ManifestSync {
   public List<String> finish() {
     try {
       return lines();
-    } catch (ApiRefusal e) {
+    } catch (ApiException e) {
       // The change has been made, and may need fewer permissions than its description.
       return List.of(
           "Update your manifests or Helm values. The change can't be shown: " + e.getMessage());

@@ -8,7 +8,7 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Item;
 import io.setkeeper.operations.ManifestSync;
 import io.setkeeper.operations.drain.DrainReason;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
@@ -26,7 +26,7 @@ public final class RemovedShard implements ManifestSync {
   /**
    * Validates the files, and writes nothing.
    *
-   * @throws Refusal if they do not declare the shard, or can't be edited
+   * @throws CommandException if they do not declare the shard, or can't be edited
    */
   public RemovedShard(List<String> paths, LiveSets live) {
     this.paths = paths;
@@ -50,7 +50,7 @@ public final class RemovedShard implements ManifestSync {
   private void omit(ManifestFiles files, Item values, JsonNode shard) {
     Patch patch = new Patch(values.tree());
     if (!new ChartValues(patch, shard, live).omit()) {
-      throw new Refusal(
+      throw new CommandException(
           "The chart has no value that removes the converted shard " + Json.name(shard), "Omit -f");
     }
     files.requireEditable(values, patch);

@@ -6,7 +6,7 @@ import io.setkeeper.manifests.pod.TlsSecret;
 import io.setkeeper.mongodb.tls.CertificateText;
 import io.setkeeper.mongodb.tls.TlsSettings;
 import io.setkeeper.operations.BlockedException;
-import io.setkeeper.operations.PrivateFolder;
+import io.setkeeper.operations.PrivateDirectory;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Ref;
 import java.nio.charset.StandardCharsets;
@@ -65,7 +65,7 @@ record SecretContent(TlsSecret secret, Map<String, String> files) {
 
   /** Does some work with the files, which are deleted at its end. */
   <T> T with(Function<TlsSettings, T> work) {
-    try (PrivateFolder folder = PrivateFolder.create()) {
+    try (PrivateDirectory folder = PrivateDirectory.create()) {
       return work.apply(
           new TlsSettings(
               Optional.of(folder.write(secret.ca(), ca().text())),

@@ -11,7 +11,7 @@ import io.setkeeper.operations.BlockedException;
 import io.setkeeper.operations.ObservedSet;
 import io.setkeeper.operations.OperationTarget;
 import io.setkeeper.operations.SetClient;
-import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Ref;
 import java.util.List;
@@ -79,13 +79,13 @@ record TlsClients(OperationTarget target, SetClient plain, Optional<SetClient> w
           .distinct()
           .sorted()
           .toList();
-    } catch (ApiRefusal e) {
+    } catch (ApiException e) {
       throw new BlockedException(TlsReason.LOG_NOT_READABLE.with(String.valueOf(e.getMessage())));
     }
   }
 
   private List<String> plainClientsOf(Ref pod) {
-    return PlainClients.in(target.kube().lastLines(pod, set().container(), LOG_LINES))
+    return NonTlsClients.in(target.kube().lastLines(pod, set().container(), LOG_LINES))
         .orElseThrow(
             () -> new BlockedException(TlsReason.LOG_WITHOUT_CONNECTIONS.with(pod.name())));
   }

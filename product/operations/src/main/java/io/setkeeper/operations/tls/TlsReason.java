@@ -2,7 +2,7 @@ package io.setkeeper.operations.tls;
 
 import io.setkeeper.core.plan.StepReason;
 
-/** The reason codes of {@link TlsSwitch}. */
+/** The reason codes of {@link TlsOperation}. */
 public enum TlsReason implements StepReason.Code {
   // What the operation finds, plans and does
   STATE("mode"),

@@ -4,7 +4,7 @@ import io.setkeeper.manifests.pod.TlsSecret;
 import io.setkeeper.operations.certificate.CertificateSource;
 import java.util.Optional;
 
-/** What the user wants of {@link TlsSwitch}. */
+/** What the user wants of {@link TlsOperation}. */
 public sealed interface TlsRequest {
   /**
    * Switch TLS on. A set that requires it already goes on to do so.

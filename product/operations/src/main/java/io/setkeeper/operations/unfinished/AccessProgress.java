@@ -1,6 +1,6 @@
 package io.setkeeper.operations.unfinished;
 
-import io.setkeeper.core.plan.LoginMode;
+import io.setkeeper.core.plan.AuthMode;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.TlsMode;
 import io.setkeeper.core.plan.TlsTransition;
@@ -90,9 +90,9 @@ final class AccessProgress {
   }
 
   private static Optional<OperationProgress> login(TemplateChange change) {
-    LoginMode mode = change.present(Mongod::loginMode).orElse(LoginMode.OFF);
-    Optional<LoginMode> former = change.former(Mongod::loginMode);
-    boolean isHalfway = mode == LoginMode.TRANSITION;
+    AuthMode mode = change.present(Mongod::loginMode).orElse(AuthMode.OFF);
+    Optional<AuthMode> former = change.former(Mongod::loginMode);
+    boolean isHalfway = mode == AuthMode.TRANSITION;
     if (former.isEmpty() && !isHalfway) {
       return Optional.empty();
     }

@@ -6,8 +6,8 @@ import io.setkeeper.core.state.Mongod;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.operations.progress.ClusterChange;
 import io.setkeeper.operations.progress.OperationProgress;
-import io.setkeeper.operations.rotate.ClusterRotationUnderWay;
-import io.setkeeper.operations.upgrade.ClusterUpgradeUnderWay;
+import io.setkeeper.operations.rotate.ClusterRotationProgress;
+import io.setkeeper.operations.upgrade.ClusterUpgradeProgress;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.ShardedCluster;
 import io.setkeeper.status.ClusterStatus;
@@ -46,8 +46,8 @@ public final class UnfinishedClusterOperations {
         .flatMap(
             change ->
                 Stream.concat(
-                    ClusterUpgradeUnderWay.of(change, versions).stream(),
-                    ClusterRotationUnderWay.of(change).stream()))
+                    ClusterUpgradeProgress.of(change, versions).stream(),
+                    ClusterRotationProgress.of(change).stream()))
         .toList();
   }
 }

@@ -11,10 +11,10 @@ import io.setkeeper.operations.progress.ConversionProgress;
 import io.setkeeper.operations.progress.OperationProgress;
 import io.setkeeper.operations.progress.ProgressReason;
 import io.setkeeper.operations.progress.TemplateChange;
-import io.setkeeper.operations.replace.ReplaceUnderWay;
-import io.setkeeper.operations.resize.ResizeUnderWay;
-import io.setkeeper.operations.rotate.RotationUnderWay;
-import io.setkeeper.operations.upgrade.UpgradeUnderWay;
+import io.setkeeper.operations.replace.ReplaceProgress;
+import io.setkeeper.operations.resize.ResizeProgress;
+import io.setkeeper.operations.rotate.RotationProgress;
+import io.setkeeper.operations.upgrade.UpgradeProgress;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.status.SetStatus;
@@ -65,11 +65,11 @@ public final class UnfinishedOperations {
         Stream.of(
                 ConversionProgress.of(set).stream(),
                 DrainProcedure.underWay(set).stream(),
-                ReplaceUnderWay.of(set, claims, replaced).stream(),
-                ResizeUnderWay.of(set, claims).stream(),
-                UpgradeUnderWay.of(change).stream().filter(_ -> isAlone),
+                ReplaceProgress.of(set, claims, replaced).stream(),
+                ResizeProgress.of(set, claims).stream(),
+                UpgradeProgress.of(change).stream().filter(_ -> isAlone),
                 AccessProgress.of(change),
-                RotationUnderWay.of(change).stream().filter(_ -> isAlone))
+                RotationProgress.of(change).stream().filter(_ -> isAlone))
             .flatMap(Function.identity())
             .collect(Collectors.toCollection(ArrayList::new));
     if (change.isRollingOut() && all.stream().noneMatch(OperationProgress::isRunning)) {

@@ -77,7 +77,7 @@ record ClusterChecks(List<ObservedSet> parts) {
   private List<StepReason> otherImages() {
     ObservedSet config = parts.getFirst();
     List<String> repositories =
-        Stream.concat(Stream.of(config.image()), FormerRelease.image(config).stream())
+        Stream.concat(Stream.of(config.image()), UpgradeAnnotations.image(config).stream())
             .map(ImageName::untagged)
             .toList();
     return parts.stream()

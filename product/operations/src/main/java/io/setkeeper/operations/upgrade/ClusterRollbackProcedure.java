@@ -23,11 +23,12 @@ import java.util.stream.Stream;
  *
  * @param named the image to return to; empty for that one
  */
-record ClusterRollbackProcedure(HeldCluster cluster, Optional<String> named)
+record ClusterRollbackProcedure(ClusterUpgradeClient cluster, Optional<String> named)
     implements SetProcedure {
   ClusterRollbackProcedure(ClusterTarget target, Optional<String> named) {
     this(
-        new HeldCluster(target, "upgrade --back" + named.map(" --image "::concat).orElse("")),
+        new ClusterUpgradeClient(
+            target, "upgrade --back" + named.map(" --image "::concat).orElse("")),
         named);
   }
 
@@ -97,9 +98,9 @@ record ClusterRollbackProcedure(HeldCluster cluster, Optional<String> named)
   private StepResult release() {
     cluster.parts().stream()
         .skip(1)
-        .filter(it -> FormerRelease.image(it).isPresent())
-        .forEach(it -> cluster.patches(it).annotate(it, FormerRelease.FORGOTTEN));
-    cluster.release(FormerRelease.FORGOTTEN);
+        .filter(it -> UpgradeAnnotations.image(it).isPresent())
+        .forEach(it -> cluster.patches(it).annotate(it, UpgradeAnnotations.FORGOTTEN));
+    cluster.release(UpgradeAnnotations.FORGOTTEN);
     return new StepResult.Done(summary());
   }
 

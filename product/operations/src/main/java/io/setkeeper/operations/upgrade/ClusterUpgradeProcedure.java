@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  * each part.
  */
 final class ClusterUpgradeProcedure implements SetProcedure {
-  private final HeldCluster cluster;
+  private final ClusterUpgradeClient cluster;
   private final UpgradeRequest request;
 
   /** The image that this command has given to a part. */
@@ -40,7 +40,7 @@ final class ClusterUpgradeProcedure implements SetProcedure {
   private Optional<UpgradeTarget> target;
 
   ClusterUpgradeProcedure(ClusterTarget on, UpgradeRequest request) {
-    this.cluster = new HeldCluster(on, request.command());
+    this.cluster = new ClusterUpgradeClient(on, request.command());
     this.request = request;
     this.target = request.target();
   }
@@ -160,7 +160,7 @@ final class ClusterUpgradeProcedure implements SetProcedure {
   public StepResult step(ObservedSet focus) {
     if (cluster.parts().stream()
         .anyMatch(it -> !written.getOrDefault(it.name(), it.image()).equals(it.image()))) {
-      throw HeldCluster.takenBack();
+      throw ClusterUpgradeClient.takenBack();
     }
     ClusterUpgrade upgrade = upgrade();
     Next<ClusterStep<UpgradeStep>> next = upgrade.next();
@@ -194,7 +194,7 @@ final class ClusterUpgradeProcedure implements SetProcedure {
         // With the notes, the way back can release the hold even before the first pod is replaced.
         Lockstep.Turn<UpgradeStep> first = upgrade.left().getFirst();
         boolean isStart = first.part() == 0 && first.step() instanceof UpgradeStep.ReplacePods;
-        yield cluster.take(isStart ? FormerRelease.of(cluster.config()) : Map.of());
+        yield cluster.take(isStart ? UpgradeAnnotations.of(cluster.config()) : Map.of());
       }
       case NOTE_BALANCER -> cluster.noteBalancer();
       case STOP_BALANCER -> cluster.setBalancer(false);

@@ -4,7 +4,7 @@ import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.operations.ObservedSet;
-import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.Kube;
 import java.util.List;
 import java.util.Optional;
@@ -49,7 +49,7 @@ public record Kernels(List<String> versions) {
                       !Json.text(node, "status", "nodeInfo", "operatingSystem").equals("windows"))
               .map(Kernels::version)
               .toList());
-    } catch (ApiRefusal forbidden) {
+    } catch (ApiException forbidden) {
       return new Kernels(List.of());
     }
   }

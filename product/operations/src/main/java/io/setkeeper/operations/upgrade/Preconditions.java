@@ -44,7 +44,7 @@ record Preconditions(
     List<StepReason> found = new ArrayList<>(RollOutChecks.obstacles(set, template));
     if (!dropsOptions) {
       found.addAll(options(by));
-      found.addAll(shells(ReleaseImage.like(set.image(), by.toString())));
+      found.addAll(shells(VersionedImage.like(set.image(), by.toString())));
     }
     lastErrorDefaults(by).ifPresent(found::add);
     return List.copyOf(found);
@@ -69,7 +69,7 @@ record Preconditions(
   /** A warning about an image whose name was derived, if the repository may have other tags. */
   Optional<StepReason> guess(String image) {
     return set.versions()
-        .filter(now -> !ReleaseImage.hasVersionsAsTags(set.image(), now.release()))
+        .filter(now -> !VersionedImage.hasVersionsAsTags(set.image(), now.release()))
         .map(now -> UpgradeReason.GUESSED_IMAGE.with(image, set.image(), now.release()));
   }
 

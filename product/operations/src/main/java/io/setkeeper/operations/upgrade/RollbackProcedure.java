@@ -73,7 +73,7 @@ record RollbackProcedure(UpgradeClient client, Optional<String> named) implement
       }
       case REMOVE_NOTES -> {
         // Without the notes, a further step would not know the former image.
-        client.patches().annotate(set, FormerRelease.FORGOTTEN);
+        client.patches().annotate(set, UpgradeAnnotations.FORGOTTEN);
         yield new StepResult.Done(summary(set));
       }
     };
@@ -91,9 +91,9 @@ record RollbackProcedure(UpgradeClient client, Optional<String> named) implement
   Rollback rollback(ObservedSet set, ObservedSet part) {
     String image =
         named
-            .or(() -> FormerRelease.image(set))
+            .or(() -> UpgradeAnnotations.image(set))
             .orElseThrow(() -> new BlockedException(UpgradeReason.NO_FORMER_IMAGE.with()));
-    Optional<MongoVersion> noted = FormerRelease.series(set);
+    Optional<MongoVersion> noted = UpgradeAnnotations.series(set);
     MongoVersion release =
         release(image, set)
             .orElseThrow(
@@ -112,8 +112,8 @@ record RollbackProcedure(UpgradeClient client, Optional<String> named) implement
    * a tag counts only if it names the former release, or that of the FCV.
    */
   private static Optional<MongoVersion> release(String image, ObservedSet set) {
-    Optional<MongoVersion> noted = FormerRelease.series(set);
-    if (FormerRelease.image(set).equals(Optional.of(image)) && noted.isPresent()) {
+    Optional<MongoVersion> noted = UpgradeAnnotations.series(set);
+    if (UpgradeAnnotations.image(set).equals(Optional.of(image)) && noted.isPresent()) {
       return noted;
     }
     Optional<MongoVersion> inTag = ImageVersion.inTag(image);

@@ -162,7 +162,7 @@ final class UpgradeProcedure implements SetProcedure {
       return StepResult.Blocked.before(obstacles, it -> UpgradeReason.CANT_REPLACE.with(by, it));
     }
     request.provide().accept(by, target(set));
-    Map<String, Optional<String>> notes = new HashMap<>(FormerRelease.of(set));
+    Map<String, Optional<String>> notes = new HashMap<>(UpgradeAnnotations.of(set));
     if (set.view().cluster().isPresent()) {
       // An order from before the set became a shard would contradict the cluster's next FCV.
       notes.put(Annotations.COMPATIBILITY, Optional.empty());
@@ -186,7 +186,7 @@ final class UpgradeProcedure implements SetProcedure {
   @Override
   public int progress(ObservedSet set) {
     Optional<String> present = Optional.of(set.image());
-    boolean isBack = FormerRelease.image(set).equals(present);
+    boolean isBack = UpgradeAnnotations.image(set).equals(present);
     // An image without a version is noted with one, and that may be the wanted image itself.
     return isBack && !target(set).exactImage(set.image()).equals(present) ? 0 : 1;
   }
@@ -199,7 +199,7 @@ final class UpgradeProcedure implements SetProcedure {
     }
     StepReason again = OperationReason.RUN_AGAIN.with();
     return List.of(
-        FormerRelease.image(set).isPresent() ? UpgradeReason.OR_RETURN.with(again) : again);
+        UpgradeAnnotations.image(set).isPresent() ? UpgradeReason.OR_RETURN.with(again) : again);
   }
 
   private Upgrade upgrade(ObservedSet set) {

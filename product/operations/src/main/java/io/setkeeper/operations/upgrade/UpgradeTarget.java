@@ -30,7 +30,7 @@ public record UpgradeTarget(
    */
   String image(MongoVersion of, String present) {
     return named(of)
-        .orElseGet(() -> ReleaseImage.like(present, of.equals(release) ? tag : of.toString()));
+        .orElseGet(() -> VersionedImage.like(present, of.equals(release) ? tag : of.toString()));
   }
 
   /** The image that the user has named for a release. */

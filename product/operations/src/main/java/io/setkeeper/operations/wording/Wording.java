@@ -5,7 +5,7 @@ import io.setkeeper.core.plan.sharding.ClusterPlanReason;
 import io.setkeeper.core.state.Plural;
 import io.setkeeper.operations.ManifestSync;
 import io.setkeeper.operations.StepResult;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.ShellWord;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Place;
@@ -65,14 +65,16 @@ public record Wording(Place place, MongoSet set, Optional<String> cluster, Strin
   }
 
   /** The error for the user: the reason, its remedy, and the advice. */
-  public Refusal refusal(StepResult.Blocked blocked) {
+  public CommandException refusal(StepResult.Blocked blocked) {
     String what = of(blocked.why());
     String remedy =
         String.join(
             "\n  ",
             Stream.concat(remedy(blocked.why()).stream(), blocked.advice().stream().map(this::of))
                 .toList());
-    return blocked.isAboutHealth() ? Refusal.notHealthy(what, remedy) : new Refusal(what, remedy);
+    return blocked.isAboutHealth()
+        ? CommandException.notHealthy(what, remedy)
+        : new CommandException(what, remedy);
   }
 
   public Optional<String> remedy(StepReason reason) {

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.mongodb.backup.BackupReport;
-import io.setkeeper.mongodb.backup.CopyProgress;
-import io.setkeeper.mongodb.backup.ProofResult;
+import io.setkeeper.mongodb.backup.BaseBackupProgress;
+import io.setkeeper.mongodb.backup.RestoreTestResult;
 import io.setkeeper.mongodb.backup.Window;
 import io.setkeeper.operations.StepResult;
 import io.setkeeper.repository.report.ReportText;
@@ -26,7 +26,8 @@ class BackupOutcomeTest {
         ORDER,
         List.of(new Window(0, 1010)),
         Optional.of(Instant.ofEpochSecond(copied)),
-        Optional.of(new ProofResult(Instant.ofEpochSecond(proved), Duration.ofSeconds(7), fault)),
+        Optional.of(
+            new RestoreTestResult(Instant.ofEpochSecond(proved), Duration.ofSeconds(7), fault)),
         trouble);
   }
 
@@ -40,8 +41,9 @@ class BackupOutcomeTest {
     };
   }
 
-  private static CopyProgress failed(Instant order) {
-    return CopyProgress.NONE.with(Optional.of(new CopyProgress.Failure(order, "no space")));
+  private static BaseBackupProgress failed(Instant order) {
+    return BaseBackupProgress.NONE.with(
+        Optional.of(new BaseBackupProgress.Failure(order, "no space")));
   }
 
   @Test
@@ -54,7 +56,7 @@ class BackupOutcomeTest {
   void aSavedCopyIsNotDoneBeforeItsProofAndItsOplog() {
     BackupReport saved = report(1002, 900, "", "");
 
-    assertThat(said(saved.with(CopyProgress.NONE.withStep("Running the restore test")), 0))
+    assertThat(said(saved.with(BaseBackupProgress.NONE.withStep("Running the restore test")), 0))
         .isEqualTo("waits: UNDER_WAY");
     assertThat(said(report(1020, 1030, "", ""), 0)).isEqualTo("waits: NOT_ARCHIVED");
     assertThat(said(report(1002, 1030, "", ""), 0)).isEqualTo("done: [COPIED, PROVED]");

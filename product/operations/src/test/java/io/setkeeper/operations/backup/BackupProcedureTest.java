@@ -6,13 +6,13 @@ import io.setkeeper.kubernetes.OwnPod;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.mongodb.backup.BackupReport;
-import io.setkeeper.mongodb.backup.CopyProgress;
-import io.setkeeper.mongodb.backup.ProofResult;
+import io.setkeeper.mongodb.backup.BaseBackupProgress;
+import io.setkeeper.mongodb.backup.RestoreTestResult;
 import io.setkeeper.mongodb.backup.Topology;
 import io.setkeeper.mongodb.backup.Window;
 import io.setkeeper.operations.Operation;
+import io.setkeeper.operations.ProcedureFixture;
 import io.setkeeper.operations.StepResult;
-import io.setkeeper.operations.Trial;
 import io.setkeeper.operations.create.NewSet;
 import io.setkeeper.operations.restore.ShardedRestoreTest;
 import io.setkeeper.operations.wording.Wording;
@@ -32,14 +32,14 @@ class BackupProcedureTest {
   private static final List<ObjectNode> CLUSTER =
       ShardedRestoreTest.created(Optional.of(new NewSet.Sharding(1, 2)));
 
-  @AutoClose private final Trial trial = new Trial();
-  @AutoClose private final KubeSession session = KubeSession.open(trial.context(), "prod");
+  @AutoClose private final ProcedureFixture fixture = new ProcedureFixture();
+  @AutoClose private final KubeSession session = KubeSession.open(fixture.context(), "prod");
   private final MongoDeployment cluster;
   private final Wording wording;
   private Instant now = Instant.ofEpochSecond(1000);
 
   BackupProcedureTest() {
-    trial.store("prod", CLUSTER);
+    fixture.store("prod", CLUSTER);
     cluster =
         new MongoDeployment.Sharded(
             session.kube(), session.place(), ShardedCluster.in(session.kube(), "prod").getFirst());
@@ -114,16 +114,16 @@ class BackupProcedureTest {
             saved,
             List.of(new Window(1, 1100)),
             Optional.of(saved),
-            Optional.of(new ProofResult(saved, Duration.ofSeconds(1), fault)),
+            Optional.of(new RestoreTestResult(saved, Duration.ofSeconds(1), fault)),
             "",
             List.of(),
             "",
             Optional.empty(),
-            CopyProgress.NONE,
+            BaseBackupProgress.NONE,
             Optional.of(topology),
             List.of());
     ObjectNode pod = Meta.create("v1", "Pod", "prod", set + "-2");
     Json.with(pod, "metadata", "annotations").put(OwnPod.BACKUP, report.json());
-    trial.store("prod", List.of(pod));
+    fixture.store("prod", List.of(pod));
   }
 }

@@ -9,8 +9,8 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.mongodb.tls.CertificateText;
 import io.setkeeper.mongodb.tls.MemberCertificate;
 import io.setkeeper.operations.BlockedException;
+import io.setkeeper.operations.ProcedureFixture;
 import io.setkeeper.operations.StepResult;
-import io.setkeeper.operations.Trial;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Base64;
@@ -31,16 +31,16 @@ class IssuanceTest {
   private static final CertificateSource NAMED =
       new CertificateSource.Issuer("ClusterIssuer", "vault");
 
-  @AutoClose private final Trial trial = new Trial();
+  @AutoClose private final ProcedureFixture fixture = new ProcedureFixture();
 
   /** Each call has a new one, like a command that was killed after each step. */
   private Issuance by(CertificateSource source) {
-    return new Issuance(trial.kube(), NAMES, source, InstantSource.system());
+    return new Issuance(fixture.kube(), NAMES, source, InstantSource.system());
   }
 
   private ObjectNode create(CertificateSource source) {
     assertThat(by(source).step()).containsInstanceOf(StepResult.Applied.class);
-    String[] request = trial.api().requests().getLast().split(" ", 3);
+    String[] request = fixture.api().requests().getLast().split(" ", 3);
     return Json.parse(request[2]);
   }
 
@@ -83,29 +83,29 @@ class IssuanceTest {
 
   @Test
   void aPlanChangesNothing() {
-    trial.api().with("GET " + API, "{}");
+    fixture.api().with("GET " + API, "{}");
 
     assertThat(by(OWN).left()).hasSize(2);
     assertThat(by(new CertificateSource.ManagedCa()).left()).hasSize(5);
-    assertThat(trial.api().requests()).allMatch(it -> it.startsWith("GET"));
+    assertThat(fixture.api().requests()).allMatch(it -> it.startsWith("GET"));
   }
 
   @Test
   void theWaitForCertManagerNamesTheFirstCause() {
-    trial.api().with("GET " + API, "{}").forbidding(VAULT, "no");
+    fixture.api().with("GET " + API, "{}").forbidding(VAULT, "no");
     ObjectNode certificate = create(NAMED);
     String get = "GET " + CERTIFICATES + "/db-tls";
     assertThat(by(NAMED).step())
         .contains(new StepResult.Waiting(IssuanceReason.NOT_SEEN.with("Certificate", "db-tls")));
 
     ObjectNode failed = Json.parse(with(certificate.deepCopy(), "Ready", "False", "no Secret"));
-    trial.api().with(get, with(failed, "Issuing", "False", "denied"));
+    fixture.api().with(get, with(failed, "Issuing", "False", "denied"));
     assertThat(by(NAMED).step())
         .contains(
             new StepResult.Waiting(
                 IssuanceReason.NOT_READY.with("Certificate", "db-tls", "denied")));
 
-    trial
+    fixture
         .api()
         .with(VAULT, with(NAMES.object("", "ClusterIssuer", "vault"), "Ready", "False", "sealed"));
     assertThat(by(NAMED).step())
@@ -113,24 +113,24 @@ class IssuanceTest {
             new StepResult.Waiting(
                 IssuanceReason.NOT_READY.with("ClusterIssuer", "vault", "sealed")));
 
-    trial.api().with(get, with(certificate, "Ready", "True", ""));
+    fixture.api().with(get, with(certificate, "Ready", "True", ""));
     assertThat(by(NAMED).step()).isEmpty();
   }
 
   @Test
   void anIssuerThatCantHelpIsRefusedAtOnce() {
     assertRefused(NAMED, IssuanceReason.NO_CERT_MANAGER.with());
-    trial.api().with("GET " + API, "{}");
+    fixture.api().with("GET " + API, "{}");
     assertRefused(NAMED, IssuanceReason.NO_ISSUER.with("ClusterIssuer", "vault"));
     ObjectNode issuer = NAMES.object("", "ClusterIssuer", "vault");
     Json.with(issuer, "spec", "acme");
-    trial.api().with(VAULT, issuer.toString());
+    fixture.api().with(VAULT, issuer.toString());
     assertRefused(NAMED, IssuanceReason.PUBLIC_ISSUER.with("ClusterIssuer", "vault"));
   }
 
   @Test
   void aSecretOfSomebodyElseIsNeitherUsedAsTheCaNorOverwritten() {
-    trial.api().with("GET " + API, "{}").with("GET " + SECRETS + "/db-ca", "{}");
+    fixture.api().with("GET " + API, "{}").with("GET " + SECRETS + "/db-ca", "{}");
 
     assertRefused(OWN, IssuanceReason.CA_NAME_TAKEN.with("db-ca"));
     assertRefused(new CertificateSource.ManagedCa(), IssuanceReason.SECRET_TAKEN.with("db-ca"));
@@ -138,7 +138,7 @@ class IssuanceTest {
 
   @Test
   void aSecondCallWithAnotherSourceIsRefused() {
-    trial.api().with("GET " + API, "{}").with(VAULT, "{}");
+    fixture.api().with("GET " + API, "{}").with(VAULT, "{}");
     create(NAMED);
 
     assertRefused(OWN, IssuanceReason.CERTIFICATE_EXISTS.with("db-tls"));

@@ -10,8 +10,8 @@ import io.setkeeper.core.sharding.Candidate;
 import io.setkeeper.core.sharding.Catalog;
 import io.setkeeper.core.sharding.ClusterAnnotations;
 import io.setkeeper.core.sharding.ClusterLayout;
-import io.setkeeper.core.sharding.ClusterOrders;
 import io.setkeeper.core.sharding.ClusterPart;
+import io.setkeeper.core.sharding.ClusterRequests;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.core.sharding.ClusterSnapshot;
 import io.setkeeper.core.sharding.CollectionSize;
@@ -67,7 +67,7 @@ class DrainTest {
         role,
         new StatefulSetView.Known("shop", name, 1, 0, false, true, AnnotationSpec.NONE),
         name,
-        ClusterOrders.of(annotations.getOrDefault(name, Map.of())),
+        ClusterRequests.of(annotations.getOrDefault(name, Map.of())),
         hosts(name),
         List.of(
             new Pod(

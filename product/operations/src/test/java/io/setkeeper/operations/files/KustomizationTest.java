@@ -3,8 +3,8 @@ package io.setkeeper.operations.files;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,7 +48,7 @@ class KustomizationTest {
   @Test
   void withoutEitherTheRefusalSaysWhatToInstall() {
     assertThatThrownBy(() -> render(shop))
-        .isInstanceOf(Refusal.class)
+        .isInstanceOf(CommandException.class)
         .hasMessageContaining("kubectl or kustomize")
         .hasMessageContaining("Install one");
   }

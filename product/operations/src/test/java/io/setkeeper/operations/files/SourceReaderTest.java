@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.setkeeper.manifests.text.Remark;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -60,7 +60,7 @@ class SourceReaderTest {
   @Test
   void aMissingFileAnEmptyFolderAndAPictureAreNamed() throws IOException {
     assertThatThrownBy(() -> read(Path.of("nowhere.yaml")))
-        .isInstanceOf(Refusal.class)
+        .isInstanceOf(CommandException.class)
         .hasMessageContaining("nowhere.yaml");
     assertThatThrownBy(() -> read(folder)).hasMessageContaining("no .yaml");
     Path picture = Files.write(folder.resolve("picture.yaml"), new byte[] {(byte) 0xff, 0, 1});

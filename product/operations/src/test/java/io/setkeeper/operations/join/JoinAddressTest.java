@@ -3,7 +3,7 @@ package io.setkeeper.operations.join;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -45,7 +45,7 @@ class JoinAddressTest {
       })
   void aMalformedAddressIsRefusedWithoutBeingRepeated(String given) {
     assertThatThrownBy(() -> JoinAddress.parse(given, "here"))
-        .isInstanceOf(Refusal.class)
+        .isInstanceOf(CommandException.class)
         .hasMessageNotContaining("hunter2");
   }
 

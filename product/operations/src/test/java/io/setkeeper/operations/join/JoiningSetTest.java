@@ -29,7 +29,7 @@ import io.setkeeper.operations.create.NewSet;
 import io.setkeeper.operations.create.NextSteps;
 import io.setkeeper.operations.create.Platform;
 import io.setkeeper.operations.create.SetFiles;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.testkit.Authority;
 import io.setkeeper.testkit.ExpectedFile;
 import java.nio.file.Path;
@@ -70,7 +70,7 @@ class JoiningSetTest {
 
   private void assertRefused(String... parts) {
     assertThatThrownBy(source::join)
-        .isInstanceOf(Refusal.class)
+        .isInstanceOf(CommandException.class)
         .hasMessageContainingAll(parts)
         .hasMessageNotContainingAny("hunter2", "oldkey123");
   }
@@ -247,7 +247,7 @@ class JoiningSetTest {
     assertThat(PodTemplate.of(object("StatefulSet shop")).member().flatMap(Mongod::setName))
         .contains(name);
     assertThatThrownBy(this::chartFiles)
-        .isInstanceOf(Refusal.class)
+        .isInstanceOf(CommandException.class)
         .hasMessageContaining("Omit --chart-values");
   }
 

@@ -12,7 +12,7 @@ import io.setkeeper.mongodb.ClientConnection;
 import io.setkeeper.mongodb.connection.Credentials;
 import io.setkeeper.operations.FakeSet;
 import io.setkeeper.operations.ObservedSet;
-import io.setkeeper.operations.Trial;
+import io.setkeeper.operations.ProcedureFixture;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** The users and clients of a {@link FakeSet} of three members with MongoDB 8.0. */
-final class FakeMembers implements LoginMembers {
+final class FakeMembers implements AuthMembers {
   final FakeSet set;
   final Map<String, List<String>> users = new HashMap<>();
   Optional<List<ClientConnection>> connections = Optional.of(List.of());
@@ -31,9 +31,9 @@ final class FakeMembers implements LoginMembers {
   private final Consumer<String> changes;
 
   /** Reports each new user and each new mode of the pod template to {@code changes}. */
-  FakeMembers(Trial trial, String name, Consumer<String> changes) {
+  FakeMembers(ProcedureFixture fixture, String name, Consumer<String> changes) {
     this.changes = changes;
-    set = new FakeSet(trial, name, 3);
+    set = new FakeSet(fixture, name, 3);
     set.mongod().put("image", "mongo").withObject("/lifecycle/preStop/httpGet").put("port", 8427);
     set.afterPatch(
         _ -> changes.accept(PodAuthentication.modeOf(PodTemplate.of(set.statefulSet)).name()));

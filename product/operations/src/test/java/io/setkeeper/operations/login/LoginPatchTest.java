@@ -2,7 +2,7 @@ package io.setkeeper.operations.login;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.setkeeper.core.plan.LoginMode;
+import io.setkeeper.core.plan.AuthMode;
 import io.setkeeper.manifests.drift.Aspect;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.pod.KeyDelivery;
@@ -29,9 +29,9 @@ class LoginPatchTest {
     return new PodTemplate(spec, ConfigMaps.NONE);
   }
 
-  private static JsonNode with(JsonNode spec, KeyDelivery delivery, LoginMode... modes) {
+  private static JsonNode with(JsonNode spec, KeyDelivery delivery, AuthMode... modes) {
     ObjectNode template = Json.object().set("spec", spec.deepCopy());
-    for (LoginMode mode : modes) {
+    for (AuthMode mode : modes) {
       ObjectNode patch =
           new PodAuthentication("users", delivery).patch(read(template.path("spec")), mode);
       ObjectNode next = StrategicMerge.patched(template, patch);
@@ -54,11 +54,11 @@ class LoginPatchTest {
   void itMakesThePodsThatTheChartMakes(String tls) throws IOException {
     JsonNode chart = PatchSeries.chartPod(tls);
 
-    JsonNode open = with(chart, KeyDelivery.COPY, LoginMode.TRANSITION, LoginMode.OFF);
+    JsonNode open = with(chart, KeyDelivery.COPY, AuthMode.TRANSITION, AuthMode.OFF);
 
     assertThat(open.toString())
         .doesNotContain("/key", "keeper-key", ":\"key\"", "MONGODB_", "Auth");
-    assertThat(with(open, KeyDelivery.COPY, LoginMode.TRANSITION, LoginMode.REQUIRED))
+    assertThat(with(open, KeyDelivery.COPY, AuthMode.TRANSITION, AuthMode.REQUIRED))
         .isEqualTo(chart);
   }
 
@@ -74,13 +74,13 @@ class LoginPatchTest {
     JsonNode open = pod("'image': 'mongo', " + command);
     KeyDelivery delivery = KeyDelivery.of(read(open));
 
-    JsonNode required = with(open, delivery, LoginMode.TRANSITION, LoginMode.REQUIRED);
+    JsonNode required = with(open, delivery, AuthMode.TRANSITION, AuthMode.REQUIRED);
 
-    assertThat(PodAuthentication.modeOf(read(required))).isEqualTo(LoginMode.REQUIRED);
+    assertThat(PodAuthentication.modeOf(read(required))).isEqualTo(AuthMode.REQUIRED);
     assertThat(PodAuthentication.keyOf(read(required))).contains(new SecretEntry("users", "key"));
     assertThat(new KeyFileAccess(required, read(required).member().orElseThrow()).fault())
         .isEmpty();
-    assertThat(with(required, delivery, LoginMode.TRANSITION, LoginMode.OFF)).isEqualTo(open);
+    assertThat(with(required, delivery, AuthMode.TRANSITION, AuthMode.OFF)).isEqualTo(open);
   }
 
   @ParameterizedTest
@@ -104,20 +104,20 @@ class LoginPatchTest {
   void aKeyOfTheUsersOwnStaysAndAuthYieldsToTheTransition() {
     String mongod = "'image': 'mongo', 'args': ['--replSet=rs0', '%s', '--keyFile=/own']";
 
-    assertThat(with(pod(mongod.formatted("--auth")), KeyDelivery.COPY, LoginMode.TRANSITION))
+    assertThat(with(pod(mongod.formatted("--auth")), KeyDelivery.COPY, AuthMode.TRANSITION))
         .isEqualTo(pod(mongod.formatted("--transitionToAuth")));
   }
 
   @Test
   void thePatchesAreTheExpectedOnes() throws IOException {
     PatchSeries chart = PatchSeries.ofChart();
-    for (LoginMode mode : List.of(LoginMode.OFF, LoginMode.TRANSITION, LoginMode.REQUIRED)) {
+    for (AuthMode mode : List.of(AuthMode.OFF, AuthMode.TRANSITION, AuthMode.REQUIRED)) {
       chart.apply(new PodAuthentication("users", KeyDelivery.COPY).patch(chart.pod(), mode));
     }
     chart.check("auth-chart");
     PatchSeries plain = new PatchSeries(pod("'image': 'mongo', 'args': ['--replSet=rs0']"));
     for (KeyDelivery delivery : KeyDelivery.values()) {
-      for (LoginMode mode : List.of(LoginMode.TRANSITION, LoginMode.OFF)) {
+      for (AuthMode mode : List.of(AuthMode.TRANSITION, AuthMode.OFF)) {
         plain.apply(new PodAuthentication("users", delivery).patch(plain.pod(), mode));
       }
     }

@@ -2,7 +2,7 @@ package io.setkeeper.operations.login;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.setkeeper.core.plan.LoginMode;
+import io.setkeeper.core.plan.AuthMode;
 import io.setkeeper.core.plan.RollOutReason;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.sharding.ClusterPlanReason;
@@ -15,10 +15,10 @@ import io.setkeeper.operations.ObservedSet;
 import io.setkeeper.operations.Operation;
 import io.setkeeper.operations.OperationReason;
 import io.setkeeper.operations.Plan;
+import io.setkeeper.operations.ProcedureFixture;
 import io.setkeeper.operations.StepResult;
-import io.setkeeper.operations.Trial;
 import io.setkeeper.operations.cluster.LockstepProcedure;
-import io.setkeeper.operations.login.LoginRequest.Change;
+import io.setkeeper.operations.login.AuthRequest.Change;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -34,9 +34,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A {@link LockstepProcedure} with a {@link LoginProcedure} for each part. */
+/** A {@link LockstepProcedure} with an {@link AuthProcedure} for each part. */
 class ShardedAuthenticationTest implements LockstepProcedure.Parts {
-  @AutoClose private final Trial trial = new Trial();
+  @AutoClose private final ProcedureFixture fixture = new ProcedureFixture();
   private final List<FakeMembers> parts = new ArrayList<>();
   private final List<String> changes = new ArrayList<>();
   private final FakeMembers config = add("config", "mongod --replSet c --configsvr");
@@ -48,11 +48,11 @@ class ShardedAuthenticationTest implements LockstepProcedure.Parts {
   ShardedAuthenticationTest() {
     routers.set.statefulSet.withArray("/spec/template/spec/containers").remove(1);
     routers.set.mongod().putObject("readinessProbe");
-    trial.objects().after("create secrets", _ -> changes.add("Secret"));
+    fixture.objects().after("create secrets", _ -> changes.add("Secret"));
   }
 
   private FakeMembers add(String name, String command) {
-    FakeMembers members = new FakeMembers(trial, name, it -> changes.add(name + " " + it));
+    FakeMembers members = new FakeMembers(fixture, name, it -> changes.add(name + " " + it));
     members.set.statefulSet.withObject("/metadata/labels").put(ClusterAnnotations.LABEL, "db");
     members.set.command(command);
     parts.add(members);
@@ -66,15 +66,15 @@ class ShardedAuthenticationTest implements LockstepProcedure.Parts {
 
   private LockstepProcedure.Part read(FakeMembers part) {
     ObservedSet set = part.read();
-    LoginRequest request = new LoginRequest(change, Optional.empty(), false, false);
+    AuthRequest request = new AuthRequest(change, Optional.empty(), false, false);
     return new LockstepProcedure.Part(
         set,
-        new LoginProcedure(
+        new AuthProcedure(
             part,
-            trial.patches().of(set),
-            new LoginSecret(trial.kube(), "shop", "db-auth"),
+            fixture.patches().of(set),
+            new AuthSecret(fixture.kube(), "shop", "db-auth"),
             request,
-            request.target(LoginMode.OFF)));
+            request.target(AuthMode.OFF)));
   }
 
   @Override
@@ -95,7 +95,7 @@ class ShardedAuthenticationTest implements LockstepProcedure.Parts {
     try (Operation operation = operation(wanted)) {
       StepResult first = operation.step();
       StepResult result = first instanceof StepResult.Begun ? operation.step() : first;
-      List<LoginMode> modes =
+      List<AuthMode> modes =
           read().stream().map(it -> PodAuthentication.modeOf(config.template(it.set()))).toList();
       assertThat(Collections.min(modes).mixesWith(Collections.max(modes)))
           .as("%s", changes)
@@ -140,11 +140,11 @@ class ShardedAuthenticationTest implements LockstepProcedure.Parts {
               "router");
       assertThat(plan.notes())
           .containsExactly(
-              LoginReason.ROLES_COUNT.with(),
+              AuthReason.ROLES_COUNT.with(),
               ClusterPlanReason.IN_PART.with(
-                  "router", LoginReason.ROUTERS_RESTART.with(Duration.ofSeconds(5))));
+                  "router", AuthReason.ROUTERS_RESTART.with(Duration.ofSeconds(5))));
     }
-    assertThat(trial.api().requests()).allMatch(it -> it.startsWith("GET"));
+    assertThat(fixture.api().requests()).allMatch(it -> it.startsWith("GET"));
   }
 
   @ParameterizedTest
@@ -179,8 +179,8 @@ class ShardedAuthenticationTest implements LockstepProcedure.Parts {
     assertRefused(
         ClusterPlanReason.IN_PART.with(
             "router",
-            LoginReason.WOULD_SHUT_OUT.with(
-                LoginReason.ANONYMOUS_CLIENTS.with(List.of("10.0.0.7 (cron)")))));
+            AuthReason.WOULD_SHUT_OUT.with(
+                AuthReason.ANONYMOUS_CLIENTS.with(List.of("10.0.0.7 (cron)")))));
   }
 
   @Test
@@ -196,8 +196,8 @@ class ShardedAuthenticationTest implements LockstepProcedure.Parts {
     assertRefused(
         ClusterPlanReason.IN_PART.with(
             "shard",
-            LoginReason.DOUBLES_NOT_ACCEPTED.with(
-                LoginReason.DOUBLES.with(LoginReason.NO_SUCCESSOR.with()))));
+            AuthReason.DOUBLES_NOT_ACCEPTED.with(
+                AuthReason.DOUBLES.with(AuthReason.NO_SUCCESSOR.with()))));
     annotations.removeAll();
     assertThat(run(Change.REQUIRE)).isInstanceOf(StepResult.Done.class);
   }
@@ -211,11 +211,13 @@ class ShardedAuthenticationTest implements LockstepProcedure.Parts {
   @Test
   void allRoutersAreDeletedInTheStepThatRequiresAuthentication() {
     List<String> deletions =
-        IntStream.range(0, 3).mapToObj(i -> "DELETE " + Trial.PODS + "/router-" + i).toList();
+        IntStream.range(0, 3)
+            .mapToObj(i -> "DELETE " + ProcedureFixture.PODS + "/router-" + i)
+            .toList();
     run(Change.ON);
-    assertThat(trial.api().requests()).noneMatch(it -> it.startsWith("DELETE"));
+    assertThat(fixture.api().requests()).noneMatch(it -> it.startsWith("DELETE"));
     run(Change.REQUIRE);
-    assertThat(trial.api().requests())
+    assertThat(fixture.api().requests())
         .map(it -> it.replaceFirst(" \\{.*", ""))
         .containsSequence(deletions);
   }

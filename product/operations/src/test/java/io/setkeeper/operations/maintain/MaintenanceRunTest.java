@@ -10,7 +10,7 @@ import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.MaintenanceAnnotations;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.operations.OperationTarget;
-import io.setkeeper.operations.Trial;
+import io.setkeeper.operations.ProcedureFixture;
 import io.setkeeper.operations.certificate.CertificateAuthority;
 import io.setkeeper.operations.certificate.CertificateSecrets;
 import io.setkeeper.operations.certificate.SetNames;
@@ -52,11 +52,11 @@ class MaintenanceRunTest {
                "volumeMounts": [{"name": "tls", "mountPath": "/tls"}, {"name": "data", "mountPath": "/data/db"}]}]}}}}
           """);
   private final Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
-  @AutoClose private final Trial trial = new Trial();
-  private final FakeApi api = trial.api();
+  @AutoClose private final ProcedureFixture fixture = new ProcedureFixture();
+  private final FakeApi api = fixture.api();
   private final MongoSet set = MongoSet.of(statefulSet).orElseThrow();
   private final List<String> lines = new ArrayList<>();
-  @AutoClose private final KubeSession session = KubeSession.open(trial.context(), "shop");
+  @AutoClose private final KubeSession session = KubeSession.open(fixture.context(), "shop");
   private final Kube kube = session.kube();
 
   MaintenanceRunTest() {
@@ -148,7 +148,8 @@ class MaintenanceRunTest {
             {"metadata": {"name": "data-db-0"}, "spec": {"resources": {"requests": {"storage": "35Gi"}}},
              "status": {"capacity": {"storage": "35Gi"}}}
             """));
-    api.with("GET " + Trial.SET + "/scale", "{}").with("PUT " + Trial.SET + "/scale", "{}");
+    api.with("GET " + ProcedureFixture.SET + "/scale", "{}")
+        .with("PUT " + ProcedureFixture.SET + "/scale", "{}");
 
     assertThat(run(false)).isEmpty();
     Scaling.of(kube, set.ref(), 3).apply();

@@ -10,7 +10,7 @@ import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.core.state.PeerView;
-import io.setkeeper.core.state.SetRecord;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.kubernetes.OwnPod;
@@ -20,7 +20,7 @@ import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.mongodb.ConnectedClient;
 import io.setkeeper.mongodb.backup.BackupReport;
-import io.setkeeper.mongodb.backup.ProofResult;
+import io.setkeeper.mongodb.backup.RestoreTestResult;
 import io.setkeeper.operations.FakeSet;
 import io.setkeeper.operations.ObservedSet;
 import io.setkeeper.remote.cluster.Kube;
@@ -68,7 +68,7 @@ final class JoinedSet implements MigrateClient {
   }
 
   /** Adds a backup container, which has taken one base backup. */
-  void backups(Optional<ProofResult> restoreTest) {
+  void backups(Optional<RestoreTestResult> restoreTest) {
     kube.patch(
         REF,
         Json.parse(
@@ -104,7 +104,7 @@ final class JoinedSet implements MigrateClient {
             .with(new StatefulSetView.Known("shop", "db", 1, 0, false, true, annotations))
             .withPods(List.of(FakeSet.pod(0, "uid", NEW)))
             .recorded(
-                new SetRecord.Initiated("1", "65aa", 1)
+                new PersistedState.Initiated("1", "65aa", 1)
                     .with(new Join(phase, List.of(OLD), List.of(), Set.of(0))))
             .withMongods(Map.of("db-0", mongod()));
     return new ObservedSet(object, "mongo", snapshot, SetStatus.unknown("rs0"), List.of(pod));

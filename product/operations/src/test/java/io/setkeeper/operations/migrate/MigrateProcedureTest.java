@@ -7,10 +7,10 @@ import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.state.Join.Phase;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.mongodb.ConnectedClient;
-import io.setkeeper.mongodb.backup.CopyOrder;
-import io.setkeeper.mongodb.backup.ProofResult;
+import io.setkeeper.mongodb.backup.BackupRequest;
+import io.setkeeper.mongodb.backup.RestoreTestResult;
 import io.setkeeper.operations.Operation;
-import io.setkeeper.operations.Trial;
+import io.setkeeper.operations.ProcedureFixture;
 import io.setkeeper.testkit.FakeApi;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,9 +24,9 @@ import org.junit.jupiter.api.Test;
 class MigrateProcedureTest {
   private static final ConnectedClient REPORTS = new ConnectedClient("10.0.0.7", "reports", 1);
 
-  @AutoClose private final Trial trial = new Trial();
-  private final FakeApi api = trial.api();
-  private final JoinedSet set = new JoinedSet(trial.kube());
+  @AutoClose private final ProcedureFixture fixture = new ProcedureFixture();
+  private final FakeApi api = fixture.api();
+  private final JoinedSet set = new JoinedSet(fixture.kube());
   private Instant now = Instant.EPOCH;
 
   private Instant tick() {
@@ -37,19 +37,19 @@ class MigrateProcedureTest {
   private Operation operation(Goal goal, boolean skipsChecks) {
     MigrateRequest request = new MigrateRequest(goal, skipsChecks, skipsChecks);
     return new Operation(
-        () -> new MigrateProcedure(set, trial.patches(), " --context prod", this::tick, request));
+        () -> new MigrateProcedure(set, fixture.patches(), " --context prod", this::tick, request));
   }
 
   private String run(Goal goal) {
-    return Trial.results(operation(goal, false)).toString();
+    return ProcedureFixture.results(operation(goal, false)).toString();
   }
 
   private String runAnyway(Goal goal) {
-    return Trial.results(operation(goal, true)).toString();
+    return ProcedureFixture.results(operation(goal, true)).toString();
   }
 
   private void policy(String peer) {
-    trial.create(
+    fixture.create(
         Kind.NETWORK_POLICY,
         "shop",
         "db-join",
@@ -75,7 +75,7 @@ class MigrateProcedureTest {
 
   @Test
   void aClientThatDoesNotConnectToTheNewMembersIsNamedByItsPodAndStopsTheTakeOver() {
-    trial.create(Kind.POD, "legacy", "reports-1", "{'status': {'podIP': '10.0.0.7'}}");
+    fixture.create(Kind.POD, "legacy", "reports-1", "{'status': {'podIP': '10.0.0.7'}}");
     set.oldClients.add(REPORTS);
 
     assertThat(run(Goal.NEW_MEMBERS))
@@ -99,13 +99,14 @@ class MigrateProcedureTest {
     set.backups(Optional.empty());
     assertThat(run(Goal.NEW_MEMBERS)).containsSubsequence("REQUESTING_BACKUP", "NO_RESTORE_TEST");
 
-    set.backups(Optional.of(new ProofResult(Instant.EPOCH, Duration.ZERO, "shop.orders differs")));
+    set.backups(
+        Optional.of(new RestoreTestResult(Instant.EPOCH, Duration.ZERO, "shop.orders differs")));
     assertThat(run(Goal.NEW_MEMBERS)).contains("Blocked[why=RESTORE_TEST_FAILED");
     assertThat(set.annotations())
-        .containsKey(CopyOrder.ANNOTATION)
+        .containsKey(BackupRequest.ANNOTATION)
         .doesNotContainKey(Annotations.JOIN_PHASE);
 
-    set.backups(Optional.of(new ProofResult(Instant.EPOCH, Duration.ZERO, "")));
+    set.backups(Optional.of(new RestoreTestResult(Instant.EPOCH, Duration.ZERO, "")));
     assertThat(run(Goal.NEW_MEMBERS)).contains("TAKEN_OVER");
   }
 
@@ -144,7 +145,7 @@ class MigrateProcedureTest {
 
   @Test
   void aHelmReleaseIsStoppedWithItsArbiterBeforeOnlyItsOwnClaimsAreDeleted() {
-    trial.create(
+    fixture.create(
         Kind.STATEFUL_SET,
         "legacy",
         "old",
@@ -152,13 +153,13 @@ class MigrateProcedureTest {
         {'metadata': {'annotations': {'meta.helm.sh/release-name': 'mongodb'}},
          'spec': {'volumeClaimTemplates': [{'metadata': {'name': 'datadir'}}]}}
         """);
-    trial.create(
+    fixture.create(
         Kind.STATEFUL_SET,
         "legacy",
         "old-arbiter",
         "{'metadata': {'annotations': {'meta.helm.sh/release-name': 'mongodb'}}}");
-    trial.create(Kind.PERSISTENT_VOLUME_CLAIM, "legacy", "datadir-old-0", "{}");
-    trial.create(Kind.PERSISTENT_VOLUME_CLAIM, "legacy", "datadir-old-new-0", "{}");
+    fixture.create(Kind.PERSISTENT_VOLUME_CLAIM, "legacy", "datadir-old-0", "{}");
+    fixture.create(Kind.PERSISTENT_VOLUME_CLAIM, "legacy", "datadir-old-new-0", "{}");
 
     assertThat(run(Goal.NEW_MEMBERS) + run(Goal.FINISH))
         .containsSubsequence(
@@ -177,7 +178,7 @@ class MigrateProcedureTest {
 
   @Test
   void aSetkeeperSourceMustStillBePaused() {
-    trial.create(
+    fixture.create(
         Kind.STATEFUL_SET,
         "legacy",
         "old",

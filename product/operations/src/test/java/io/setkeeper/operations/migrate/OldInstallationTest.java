@@ -6,8 +6,8 @@ import io.setkeeper.core.plan.migration.Migration.Goal;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.operations.FakeSet;
+import io.setkeeper.operations.ProcedureFixture;
 import io.setkeeper.operations.StepResult;
-import io.setkeeper.operations.Trial;
 import io.setkeeper.operations.wording.Wording;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
@@ -27,14 +27,14 @@ class OldInstallationTest {
   private static final String TEMPLATES =
       "'volumeClaimTemplates': [{'metadata': {'name': 'data'}}]";
 
-  @AutoClose private final Trial trial = new Trial();
-  private final FakeApi api = trial.api();
-  private final Kube kube = trial.kube();
+  @AutoClose private final ProcedureFixture fixture = new ProcedureFixture();
+  private final FakeApi api = fixture.api();
+  private final Kube kube = fixture.kube();
   private final JoinedSet set = new JoinedSet(kube);
 
   OldInstallationTest() {
     for (String claim : List.of("data-old-0", "data", "config", "backups")) {
-      trial.create(Kind.PERSISTENT_VOLUME_CLAIM, "legacy", claim, "{}");
+      fixture.create(Kind.PERSISTENT_VOLUME_CLAIM, "legacy", claim, "{}");
     }
   }
 
@@ -65,13 +65,13 @@ class OldInstallationTest {
     MigrateProcedure procedure =
         new MigrateProcedure(
             set,
-            trial.patches(),
+            fixture.patches(),
             " --context prod",
             () -> Instant.EPOCH,
             new MigrateRequest(Goal.FINISH, false, false));
-    StepResult.Done done = (StepResult.Done) Trial.results(procedure).getLast();
+    StepResult.Done done = (StepResult.Done) ProcedureFixture.results(procedure).getLast();
     return done.summary().stream()
-        .map(new Wording(trial.place(), SET)::of)
+        .map(new Wording(fixture.place(), SET)::of)
         .collect(Collectors.joining("\n"));
   }
 
@@ -89,12 +89,12 @@ class OldInstallationTest {
 
   @Test
   void aStatefulSetIsStoppedBeforeItsClaimsAndOnlyTheMigrationsPolicyIsDeleted() {
-    trial.create(Kind.STATEFUL_SET, "legacy", "old", "{'spec': {%s}}".formatted(TEMPLATES));
+    fixture.create(Kind.STATEFUL_SET, "legacy", "old", "{'spec': {%s}}".formatted(TEMPLATES));
     String policy =
         "{'spec': {'ingress': [{'from': [{'podSelector': {'matchLabels': {'app': 'db'}}}]}]}}";
-    trial.create(Kind.NETWORK_POLICY, "legacy", "db-join-old", policy);
-    trial.create(Kind.NETWORK_POLICY, "legacy", "old", policy);
-    String where = " -n legacy" + trial.place().kubectlOptions() + "\n";
+    fixture.create(Kind.NETWORK_POLICY, "legacy", "db-join-old", policy);
+    fixture.create(Kind.NETWORK_POLICY, "legacy", "old", policy);
+    String where = " -n legacy" + fixture.place().kubectlOptions() + "\n";
 
     assertThat(finish())
         .containsSubsequence(
@@ -107,16 +107,16 @@ class OldInstallationTest {
 
   @Test
   void theArbiterAndTheHiddenMembersAreRemovedToo() {
-    trial.create(
+    fixture.create(
         Kind.STATEFUL_SET, "legacy", "old", "{%s, 'spec': {%s}}".formatted(HELM, TEMPLATES));
-    trial.create(
+    fixture.create(
         Kind.STATEFUL_SET,
         "legacy",
         "old-arbiter",
         "{'metadata': {'labels': {'app.kubernetes.io/instance': 'mongodb'}}}");
-    trial.create(
+    fixture.create(
         Kind.STATEFUL_SET, "legacy", "old-hidden", "{%s, 'spec': {%s}}".formatted(HELM, TEMPLATES));
-    trial.create(Kind.PERSISTENT_VOLUME_CLAIM, "legacy", "data-old-hidden-0", "{}");
+    fixture.create(Kind.PERSISTENT_VOLUME_CLAIM, "legacy", "data-old-hidden-0", "{}");
 
     assertThat(finish())
         .containsSubsequence(
@@ -126,16 +126,17 @@ class OldInstallationTest {
 
   @Test
   void aStatefulSetThatOnlyHasASimilarNameIsKept() {
-    trial.create(Kind.STATEFUL_SET, "legacy", "old", "{'spec': {%s}}".formatted(TEMPLATES));
-    trial.create(Kind.STATEFUL_SET, "legacy", "old-hidden", "{'spec': {%s}}".formatted(TEMPLATES));
-    trial.create(Kind.PERSISTENT_VOLUME_CLAIM, "legacy", "data-old-hidden-0", "{}");
+    fixture.create(Kind.STATEFUL_SET, "legacy", "old", "{'spec': {%s}}".formatted(TEMPLATES));
+    fixture.create(
+        Kind.STATEFUL_SET, "legacy", "old-hidden", "{'spec': {%s}}".formatted(TEMPLATES));
+    fixture.create(Kind.PERSISTENT_VOLUME_CLAIM, "legacy", "data-old-hidden-0", "{}");
 
     assertThat(finish()).contains("pvc/data-old-0").doesNotContain("old-hidden");
   }
 
   @Test
   void aRetentionPolicyThatDeletesClaimsGetsAWarningFirst() {
-    trial.create(
+    fixture.create(
         Kind.STATEFUL_SET,
         "legacy",
         "old",
@@ -171,7 +172,7 @@ class OldInstallationTest {
   @Test
   void anOperatorsStatefulSetIsRemovedThroughItsOwner() {
     String owner = "{'kind': 'PerconaServerMongoDB', 'name': 'orders', 'controller': true}";
-    trial.create(
+    fixture.create(
         Kind.STATEFUL_SET,
         "legacy",
         "old",
@@ -187,7 +188,7 @@ class OldInstallationTest {
 
   @Test
   void aSetkeeperSourceStaysPausedAndKeepsTheClaimOfItsBackups() {
-    trial.create(
+    fixture.create(
         Kind.STATEFUL_SET,
         "legacy",
         "old",

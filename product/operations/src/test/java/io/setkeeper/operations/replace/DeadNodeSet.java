@@ -15,7 +15,7 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.mongodb.StoredData;
 import io.setkeeper.operations.FakeSet;
 import io.setkeeper.operations.ObservedSet;
-import io.setkeeper.operations.Trial;
+import io.setkeeper.operations.ProcedureFixture;
 import io.setkeeper.status.problem.Problem;
 import io.setkeeper.testkit.FakeApi;
 import io.setkeeper.testkit.kubernetes.FakeObjects;
@@ -45,9 +45,9 @@ final class DeadNodeSet implements ReplaceClient {
   private final FakeSet set;
   private final FakeObjects objects;
 
-  DeadNodeSet(Trial trial) {
-    objects = trial.objects();
-    set = new FakeSet(trial, "db", 3).withClaims("10Gi");
+  DeadNodeSet(ProcedureFixture fixture) {
+    objects = fixture.objects();
+    set = new FakeSet(fixture, "db", 3).withClaims("10Gi");
     annotations = set.annotations();
     useStorageClass("local");
     ObjectNode pod = set.pod(2);
@@ -60,10 +60,12 @@ final class DeadNodeSet implements ReplaceClient {
         .withObject("/resources/requests")
         .put("storage", "35Gi");
     // No kubelet stops the pod, so only a forced deletion removes it.
-    trial.controller().holding(it -> it.equals("db-2") && objects.list(Trial.PODS).contains(pod));
+    fixture
+        .controller()
+        .holding(it -> it.equals("db-2") && objects.list(ProcedureFixture.PODS).contains(pod));
     objects.after(
         "DELETE " + POD, _ -> Json.with(pod, "metadata").put("deletionTimestamp", DEADLINE));
-    FakeApi api = trial.api();
+    FakeApi api = fixture.api();
     api.with(NODE, node("Unknown")).with("GET /api/v1/nodes/node-2", node("True"));
     api.with(VOLUME, volume("kubernetes.io/hostname")).with(CLASS + "local", "{}");
   }

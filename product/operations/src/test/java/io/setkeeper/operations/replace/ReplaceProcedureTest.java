@@ -13,10 +13,10 @@ import io.setkeeper.manifests.model.ExpandedStorage;
 import io.setkeeper.operations.Operation;
 import io.setkeeper.operations.OperationReason;
 import io.setkeeper.operations.Plan;
+import io.setkeeper.operations.ProcedureFixture;
 import io.setkeeper.operations.RollbackFilesReason;
 import io.setkeeper.operations.StatefulSetPatches;
 import io.setkeeper.operations.StepResult;
-import io.setkeeper.operations.Trial;
 import io.setkeeper.operations.resize.VolumeReason;
 import io.setkeeper.status.problem.Problem;
 import java.time.Instant;
@@ -41,9 +41,9 @@ class ReplaceProcedureTest {
               + DeadNodeSet.POD
               + " {\"gracePeriodSeconds\":0,\"preconditions\":{\"uid\":\"pod-2\"}}");
 
-  @AutoClose private final Trial trial = new Trial();
-  private final DeadNodeSet set = new DeadNodeSet(trial);
-  private final StatefulSetPatches patches = trial.patches();
+  @AutoClose private final ProcedureFixture fixture = new ProcedureFixture();
+  private final DeadNodeSet set = new DeadNodeSet(fixture);
+  private final StatefulSetPatches patches = fixture.patches();
   private Instant now = Instant.parse(DeadNodeSet.DEADLINE);
 
   @Test
@@ -52,7 +52,7 @@ class ReplaceProcedureTest {
 
     assertThat(run(false)).endsWith(DONE);
 
-    assertThat(trial.requests("DELETE")).isEqualTo(DELETIONS);
+    assertThat(fixture.requests("DELETE")).isEqualTo(DELETIONS);
     assertThat(set.annotations).isEqualTo(Json.object().put(MEMBER, "{\"priority\":2}"));
   }
 
@@ -66,7 +66,7 @@ class ReplaceProcedureTest {
     }
 
     assertThat(run(false)).endsWith(DONE);
-    assertThat(trial.requests("DELETE")).isEqualTo(DELETIONS);
+    assertThat(fixture.requests("DELETE")).isEqualTo(DELETIONS);
   }
 
   @Test
@@ -80,7 +80,7 @@ class ReplaceProcedureTest {
               ReplaceReason.FORCE_DELETE.with("db-2", "c"),
               VolumeReason.RETURN_VOTE.with("db-2"));
     }
-    assertThat(trial.api().requests()).allMatch(request -> request.startsWith("GET"));
+    assertThat(fixture.api().requests()).allMatch(request -> request.startsWith("GET"));
   }
 
   @Test
@@ -110,7 +110,7 @@ class ReplaceProcedureTest {
 
   @Test
   void aVolumeThatCanFollowItsPodIsDeletedOnlyOnRequest() {
-    trial.api().with(DeadNodeSet.VOLUME, "{\"spec\": {\"csi\": {}}}");
+    fixture.api().with(DeadNodeSet.VOLUME, "{\"spec\": {\"csi\": {}}}");
 
     isRefused(ReplaceReason.VOLUME_CAN_FOLLOW);
     assertThat(run(true)).endsWith(DONE);
@@ -118,15 +118,15 @@ class ReplaceProcedureTest {
 
   @Test
   void aVolumeOfAZoneIsKeptAlsoBeforeKubernetesNoticesTheDeadNode() {
-    trial.api().with(DeadNodeSet.VOLUME, DeadNodeSet.volume("topology.kubernetes.io/zone"));
-    trial.api().with(DeadNodeSet.NODE, DeadNodeSet.node("True"));
+    fixture.api().with(DeadNodeSet.VOLUME, DeadNodeSet.volume("topology.kubernetes.io/zone"));
+    fixture.api().with(DeadNodeSet.NODE, DeadNodeSet.node("True"));
 
     isRefused(ReplaceReason.VOLUME_CAN_FOLLOW);
   }
 
   @Test
   void aVolumeWithAnUnknownAffinityIsNotTakenForLocal() {
-    trial.api().with(DeadNodeSet.VOLUME, DeadNodeSet.volume("example.org/rack"));
+    fixture.api().with(DeadNodeSet.VOLUME, DeadNodeSet.volume("example.org/rack"));
 
     isRefused(ReplaceReason.VOLUME_UNKNOWN);
   }
@@ -140,7 +140,7 @@ class ReplaceProcedureTest {
 
   @Test
   void aPodOfAnUnknownNodeIsForcedOnlyAfterItsGracePeriod() {
-    trial.api().forbidding(DeadNodeSet.NODE, "no").forbidding(DeadNodeSet.VOLUME, "no");
+    fixture.api().forbidding(DeadNodeSet.NODE, "no").forbidding(DeadNodeSet.VOLUME, "no");
     isRefused(ReplaceReason.VOLUME_UNKNOWN);
     assertThat(run(true))
         .endsWith(new StepResult.Waiting(ReplacePlanReason.OLD_POD_ENDING.with("db-2")));
@@ -151,7 +151,7 @@ class ReplaceProcedureTest {
 
   @Test
   void withoutTheRightToReadNodesThePodsStatusShowsTheDeadNode() {
-    trial.api().forbidding(DeadNodeSet.NODE, "no");
+    fixture.api().forbidding(DeadNodeSet.NODE, "no");
     String status =
         """
         {"conditions": [{"type": "ContainersReady", "status": "True"},
@@ -178,7 +178,7 @@ class ReplaceProcedureTest {
 
   @Test
   void aFullQuotaIsFoundBeforeTheVoteIsTaken() {
-    trial.api().forbidding("POST " + DeadNodeSet.CLAIMS, "exceeded quota: storage");
+    fixture.api().forbidding("POST " + DeadNodeSet.CLAIMS, "exceeded quota: storage");
 
     isRefused(VolumeReason.QUOTA_EXCEEDED);
   }
@@ -193,7 +193,7 @@ class ReplaceProcedureTest {
       assertThat(operation.step())
           .isEqualTo(new StepResult.Blocked(OperationReason.TAKEN_BACK.with(), true, List.of()));
     }
-    assertThat(trial.requests("DELETE")).isEmpty();
+    assertThat(fixture.requests("DELETE")).isEmpty();
   }
 
   @Test
@@ -209,7 +209,7 @@ class ReplaceProcedureTest {
     set.bytes = 20L << 30;
     set.annotations.put(ExpandedStorage.KEY, "data=35Gi");
     List<String> requests = new CopyOnWriteArrayList<>();
-    trial.api().reacting((request, body) -> requests.add(request + body));
+    fixture.api().reacting((request, body) -> requests.add(request + body));
 
     assertThat(run(false)).endsWith(DONE);
 
@@ -227,22 +227,22 @@ class ReplaceProcedureTest {
   })
   void aVolumeStaysIfItsSuccessorCouldNotBeExpanded(String size, String refusal, String code) {
     set.annotations.put(ExpandedStorage.KEY, "data=" + size);
-    trial.api().forbidding("PATCH " + DeadNodeSet.CLAIM, refusal);
+    fixture.api().forbidding("PATCH " + DeadNodeSet.CLAIM, refusal);
 
     assertThat(run(false)).singleElement().asString().contains(code);
-    assertThat(trial.requests("DELETE")).isEmpty();
+    assertThat(fixture.requests("DELETE")).isEmpty();
   }
 
   @Test
   void anAutomaticRebuildChangesNothingWithTheEvidenceOfAnEarlierPod() {
-    assertThat(Trial.results(rebuild("earlier")))
+    assertThat(ProcedureFixture.results(rebuild("earlier")))
         .endsWith(new StepResult.Waiting(MaintenanceReason.NO_EVIDENCE.with("db-2")));
-    assertThat(trial.api().requests()).noneMatch(it -> it.matches("(PATCH|DELETE) .*"));
+    assertThat(fixture.api().requests()).noneMatch(it -> it.matches("(PATCH|DELETE) .*"));
   }
 
   @Test
   void anAutomaticRebuildLeavesThePodOfASilentNodeToAPerson() {
-    assertThat(Trial.results(rebuild("pod-2")))
+    assertThat(ProcedureFixture.results(rebuild("pod-2")))
         .endsWith(new StepResult.Waiting(ReplaceReason.NOT_FORCED.with("db-2")));
     assertThat(new RebuildRecord(set.read(), 2).stage(List.of()))
         .isEqualTo(RebuildStage.VOLUME_DELETED);
@@ -287,11 +287,11 @@ class ReplaceProcedureTest {
         .singleElement()
         .isInstanceOfSatisfying(
             StepResult.Blocked.class, it -> assertThat(it.why().code()).isEqualTo(code));
-    assertThat(trial.api().requests()).noneMatch(it -> it.matches("(PATCH|DELETE) .*"));
+    assertThat(fixture.api().requests()).noneMatch(it -> it.matches("(PATCH|DELETE) .*"));
   }
 
   private List<StepResult> run(boolean discardsVolume) {
-    return Trial.results(procedure(discardsVolume));
+    return ProcedureFixture.results(procedure(discardsVolume));
   }
 
   private Operation operation() {

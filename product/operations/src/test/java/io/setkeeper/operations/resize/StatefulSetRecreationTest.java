@@ -8,8 +8,8 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.operations.FakeSet;
+import io.setkeeper.operations.ProcedureFixture;
 import io.setkeeper.operations.StepResult;
-import io.setkeeper.operations.Trial;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.remote.cluster.SavedStatefulSet;
@@ -31,8 +31,8 @@ class StatefulSetRecreationTest {
   private static final StepResult REPLACED =
       new StepResult.Applied(VolumeReason.REPLACED.with(WANTED.asFact()));
 
-  @AutoClose private final Trial trial = new Trial();
-  private final Kube kube = trial.kube();
+  @AutoClose private final ProcedureFixture fixture = new ProcedureFixture();
+  private final Kube kube = fixture.kube();
   private int steps;
 
   private static WantedVolume wanted(String size) {
@@ -40,13 +40,13 @@ class StatefulSetRecreationTest {
   }
 
   StatefulSetRecreationTest() {
-    FakeSet set = new FakeSet(trial, "db", 3).withClaims("1Gi");
+    FakeSet set = new FakeSet(fixture, "db", 3).withClaims("1Gi");
     set.annotations().put("meta.helm.sh/release-name", "db");
     set.statefulSet.withObject("/metadata/labels").put("team", "shop");
     set.statefulSet
         .withObject("/spec/persistentVolumeClaimRetentionPolicy")
         .put("whenDeleted", "Delete");
-    trial.controller().settle();
+    fixture.controller().settle();
     assertThat(owned(Kind.POD)).hasSize(3);
     assertThat(owned(Kind.PERSISTENT_VOLUME_CLAIM)).hasSize(3);
   }
@@ -79,7 +79,7 @@ class StatefulSetRecreationTest {
   private <T> T until(Supplier<T> step, Predicate<T> isLast) {
     while (steps++ < 100) {
       if (steps % 3 == 0) {
-        trial.controller().settle();
+        fixture.controller().settle();
       }
       T result = step.get();
       if (isLast.test(result)) {
@@ -128,7 +128,7 @@ class StatefulSetRecreationTest {
 
     assertThat(toItsEnd(begun())).contains(REPLACED);
 
-    trial.controller().settle();
+    fixture.controller().settle();
     assertThat(owned(Kind.POD)).isEqualTo(pods);
     assertThat(owned(Kind.PERSISTENT_VOLUME_CLAIM)).isEqualTo(claims);
     assertThat(Json.uid(statefulSet())).isNotEqualTo(Json.uid(before));
@@ -150,7 +150,7 @@ class StatefulSetRecreationTest {
 
     assertThat(WANTED.isIn(statefulSet())).isTrue();
     assertThat(new SavedStatefulSet(kube, SET).read()).isEmpty();
-    trial.controller().settle();
+    fixture.controller().settle();
     assertThat(owned(Kind.POD)).isEqualTo(pods);
     assertThat(owned(Kind.PERSISTENT_VOLUME_CLAIM)).isEqualTo(claims);
   }
@@ -198,7 +198,7 @@ class StatefulSetRecreationTest {
   void aStatefulSetThatIsMissingAfterAKillIsCreatedFromWhatWasSaved() {
     SavedStatefulSet saved = saveSuccessor();
     kube.deleteAlone(SET, statefulSet());
-    trial.controller().settle();
+    fixture.controller().settle();
     List<String> said = new ArrayList<>();
 
     SavedStatefulSet.createMissing(kube, "shop", Optional.empty(), said::add);
@@ -215,7 +215,7 @@ class StatefulSetRecreationTest {
   void aMissingStatefulSetThatCantBeCreatedIsTriedAgainAndReportedWithTheWayToCreateIt() {
     String command = saveSuccessor().howToCreate();
     kube.delete(SET);
-    trial.api().forbidding("create statefulsets", "the token has expired");
+    fixture.api().forbidding("create statefulsets", "the token has expired");
     StatefulSetRecreation recreation = begun();
 
     assertThat(List.of(recreation.step(), recreation.step()))
@@ -224,33 +224,33 @@ class StatefulSetRecreationTest {
                 new StepResult.Waiting(
                     VolumeReason.REPLACEMENT_FAILS.with("the token has expired", command))));
     assertThat(command).contains("kubectl get configmap db-resize");
-    assertThat(trial.requests("POST /apis")).hasSizeGreaterThan(1);
+    assertThat(fixture.requests("POST /apis")).hasSizeGreaterThan(1);
   }
 
   /** What is saved could bring the set back after somebody has deleted it. */
   @Test
   void nothingIsSavedOfAStatefulSetThatCantBeCreated() {
-    trial.api().forbidding("create statefulsets", "ann may not create statefulsets");
+    fixture.api().forbidding("create statefulsets", "ann may not create statefulsets");
 
     assertThatThrownBy(() -> begun().step())
         .hasMessageContaining("ann may not create statefulsets");
-    assertThat(trial.api().requests()).noneMatch(it -> it.startsWith("POST /api/v1"));
+    assertThat(fixture.api().requests()).noneMatch(it -> it.startsWith("POST /api/v1"));
   }
 
   /** The API server is asked whether it would create the new one. */
   @Test
   void aStatefulSetThatCantBeCreatedAgainIsNotDeleted() {
-    trial
+    fixture
         .objects()
-        .get(Trial.SET)
+        .get(ProcedureFixture.SET)
         .withObject("/spec")
         .remove("persistentVolumeClaimRetentionPolicy");
-    trial.controller().settle();
+    fixture.controller().settle();
     saveSuccessor();
-    trial.api().forbidding("create statefulsets", "ann may not create statefulsets");
+    fixture.api().forbidding("create statefulsets", "ann may not create statefulsets");
 
     assertThatThrownBy(() -> begun().step())
         .hasMessageContaining("ann may not create statefulsets");
-    assertThat(trial.api().requests()).noneMatch(request -> request.startsWith("DELETE"));
+    assertThat(fixture.api().requests()).noneMatch(request -> request.startsWith("DELETE"));
   }
 }

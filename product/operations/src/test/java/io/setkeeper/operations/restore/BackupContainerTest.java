@@ -16,7 +16,7 @@ import io.setkeeper.operations.BlockedException;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Ref;
-import io.setkeeper.status.backup.BackupFolder;
+import io.setkeeper.status.backup.BackupDirectory;
 import io.setkeeper.status.backup.SetBackups;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,7 +34,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 class BackupContainerTest {
-  private static final BackupFolder FOLDER = new BackupFolder(Path.of("/backups"));
+  private static final BackupDirectory FOLDER = new BackupDirectory(Path.of("/backups"));
 
   private static ObjectNode statefulSet(String options) {
     return Json.parse(

@@ -28,7 +28,7 @@ import io.setkeeper.manifests.users.Declarations;
 import io.setkeeper.manifests.users.SecretData;
 import io.setkeeper.mongodb.backup.Window;
 import io.setkeeper.mongodb.tls.CertificateText;
-import io.setkeeper.operations.Trial;
+import io.setkeeper.operations.ProcedureFixture;
 import io.setkeeper.operations.certificate.SetNames;
 import io.setkeeper.operations.create.SetFiles;
 import io.setkeeper.operations.restore.RestoreRequest.BackupMode;
@@ -68,8 +68,8 @@ class CompleteSetTest {
   private static final String ADDRESS = "rest:http://127.0.0.1/shop";
   private static final List<ObjectNode> CREATED = ShardedRestoreTest.created(Optional.empty());
 
-  @AutoClose private final Trial trial = new Trial();
-  private final Kube kube = trial.kube();
+  @AutoClose private final ProcedureFixture fixture = new ProcedureFixture();
+  private final Kube kube = fixture.kube();
   private List<ObjectNode> original = CREATED;
   private List<ObjectNode> given = List.of();
   private boolean hasRelated = true;
@@ -126,7 +126,7 @@ class CompleteSetTest {
         .filteredOn(it -> Meta.kind(it).equals("PersistentVolumeClaim"))
         .map(it -> Json.name(it) + " " + VolumeSizes.size(it))
         .containsExactly("data-shop-0 3Ti", "data-shop-1 3Ti", "data-shop-2 3Ti");
-    trial.store("prod", restored);
+    fixture.store("prod", restored);
     assertThat(RestoredFiles.of(kube, List.of(MongoSet.of(statefulSet).orElseThrow())).manifests())
         .noneMatch(it -> it.text().contains("3Ti"));
   }
@@ -262,7 +262,7 @@ class CompleteSetTest {
   @Test
   void theWrittenManifestsPassTheChecksAndHaveNoRestore() {
     List<ObjectNode> restored = lost(BackupMode.ON);
-    trial.store("prod", restored);
+    fixture.store("prod", restored);
     MongoSet set = MongoSet.of(find(restored, "StatefulSet/shop")).orElseThrow();
 
     SetFiles files = RestoredFiles.of(kube, List.of(set));
@@ -357,7 +357,7 @@ class CompleteSetTest {
   }
 
   private List<ObjectNode> live(BackupMode mode) {
-    trial.store("prod", original);
+    fixture.store("prod", original);
     MongoSet set = MongoSet.of(find(original, "StatefulSet/shop")).orElseThrow();
     return restore(new LiveSource(kube, set, new Environment(Map.of()), _ -> {}), "past", mode);
   }

@@ -9,8 +9,8 @@ import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.rule.MaintenanceCronJob;
 import io.setkeeper.operations.BlockedException;
+import io.setkeeper.operations.ProcedureFixture;
 import io.setkeeper.operations.StepResult;
-import io.setkeeper.operations.Trial;
 import io.setkeeper.operations.restore.state.Invocation;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Manifest;
@@ -48,9 +48,9 @@ class DestinationTest {
   private final RestoreManifests restored =
       new RestoreManifests(
           "mine", statefulSet, List.of(copy(Kind.SECRET, "key"), copy(Kind.NETWORK_POLICY, "all")));
-  @AutoClose private final Trial trial = new Trial();
-  private final FakeApi api = trial.api();
-  private final Kube kube = trial.kube();
+  @AutoClose private final ProcedureFixture fixture = new ProcedureFixture();
+  private final FakeApi api = fixture.api();
+  private final Kube kube = fixture.kube();
   private final Destination destination = new Destination(Optional.of(kube), into("mine"));
 
   DestinationTest() {

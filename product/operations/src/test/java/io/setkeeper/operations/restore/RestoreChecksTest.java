@@ -6,8 +6,8 @@ import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.operations.Operation;
+import io.setkeeper.operations.ProcedureFixture;
 import io.setkeeper.operations.StepResult;
-import io.setkeeper.operations.Trial;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.testkit.FakeApi;
@@ -40,9 +40,9 @@ class RestoreChecksTest {
                              {"name": "ca", "mountPath": "/etc/dir/", "subPath": "tls/"}]}],
          "volumes": [{"name": "ca", VOLUME}]}}}}""";
 
-  @AutoClose private final Trial trial = new Trial();
-  private final FakeApi api = trial.api();
-  private final Kube kube = trial.kube();
+  @AutoClose private final ProcedureFixture fixture = new ProcedureFixture();
+  private final FakeApi api = fixture.api();
+  private final Kube kube = fixture.kube();
   private final Map<String, String> variables =
       new HashMap<>(Map.of("RESTIC_REPOSITORY", "s3:example.org/shop"));
 

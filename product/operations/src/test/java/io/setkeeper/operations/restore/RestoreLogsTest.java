@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.operations.FakeSet;
-import io.setkeeper.operations.Trial;
+import io.setkeeper.operations.ProcedureFixture;
 import io.setkeeper.operations.wording.Wording;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,10 +12,10 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class RestoreLogsTest {
-  private static final String LOG = "GET " + Trial.PODS + "/db-0/log";
+  private static final String LOG = "GET " + ProcedureFixture.PODS + "/db-0/log";
 
-  @AutoClose private final Trial trial = new Trial();
-  private final RestoreLogs logs = new RestoreLogs(trial.kube());
+  @AutoClose private final ProcedureFixture fixture = new ProcedureFixture();
+  private final RestoreLogs logs = new RestoreLogs(fixture.kube());
 
   private List<String> newLines(int restarts) {
     String pod =
@@ -24,7 +24,7 @@ class RestoreLogsTest {
          "status": {"initContainerStatuses": [{"name": "restore", "restartCount": %d, "state": {"running": {}}}]}}
         """
             .formatted(restarts);
-    Wording words = new Wording(trial.place(), FakeSet.described("db", "rs0", 1));
+    Wording words = new Wording(fixture.place(), FakeSet.described("db", "rs0", 1));
     List<String> lines = new ArrayList<>();
     var _ =
         logs.follow(new RestoringPod(Json.parse(pod)), "", it -> lines.add(words.of(it).strip()));
@@ -33,20 +33,20 @@ class RestoreLogsTest {
 
   @Test
   void anUnreachableKubeletIsReportedOnceAndNoLineIsLostOrRepeated() {
-    var _ = trial.api().with(LOG, "Fetching\n");
+    var _ = fixture.api().with(LOG, "Fetching\n");
     assertThat(newLines(0)).containsExactly("Fetching");
 
-    trial.api().failNext(500, 500);
+    fixture.api().failNext(500, 500);
     assertThat(newLines(0)).singleElement().asString().startsWith("The restore continues");
     assertThat(newLines(0)).isEmpty();
 
-    var _ = trial.api().with(LOG, "Fetching\nReplaying\n");
+    var _ = fixture.api().with(LOG, "Fetching\nReplaying\n");
     assertThat(newLines(0)).containsExactly("Replaying");
   }
 
   @Test
   void theLogOfARestartedContainerIsPassedOnFromItsFirstLine() {
-    var _ = trial.api().with(LOG, "Fetching\n");
+    var _ = fixture.api().with(LOG, "Fetching\n");
 
     assertThat(newLines(0)).containsExactly("Fetching");
     assertThat(newLines(1)).containsExactly("Fetching");

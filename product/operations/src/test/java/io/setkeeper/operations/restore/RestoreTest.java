@@ -11,8 +11,8 @@ import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.mongodb.backup.Window;
 import io.setkeeper.operations.Operation;
 import io.setkeeper.operations.Plan;
+import io.setkeeper.operations.ProcedureFixture;
 import io.setkeeper.operations.StepResult;
-import io.setkeeper.operations.Trial;
 import io.setkeeper.operations.restore.repository.RebuiltSet;
 import io.setkeeper.operations.restore.repository.RepositorySource;
 import io.setkeeper.operations.restore.state.Invocation;
@@ -63,9 +63,9 @@ class RestoreTest {
   private static final String RUNNING = "'state': {'running': {}}";
   private static final String DONE = "'state': {'terminated': {'exitCode': 0}}";
 
-  @AutoClose private final Trial trial = new Trial();
-  private final FakeApi api = trial.api();
-  private final Kube kube = trial.kube();
+  @AutoClose private final ProcedureFixture fixture = new ProcedureFixture();
+  private final FakeApi api = fixture.api();
+  private final Kube kube = fixture.kube();
   private final MongoSet set = MongoSet.of(Json.parse(SET)).orElseThrow();
   private final Operation restore = new Operation(() -> restore(kube, set, REQUEST));
 

@@ -3,7 +3,7 @@ package io.setkeeper.operations.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.repository.history.Limit;
 import io.setkeeper.repository.report.ReportText;
 import java.time.Instant;
@@ -128,7 +128,7 @@ class RestoreTimeTest {
       })
   void anythingElseIsNoTime(String text) {
     assertThatThrownBy(() -> RestoreTime.target(text, NOW, BERLIN))
-        .isInstanceOf(Refusal.class)
+        .isInstanceOf(CommandException.class)
         .hasMessageContaining("is not a time");
   }
 
@@ -156,7 +156,7 @@ class RestoreTimeTest {
       })
   void otherTextWithSeveralTimesIsRefused(String text) {
     assertThatThrownBy(() -> RestoreTime.target(text, NOW, BERLIN))
-        .isInstanceOf(Refusal.class)
+        .isInstanceOf(CommandException.class)
         .hasMessageContaining("has several times");
   }
 

@@ -11,7 +11,7 @@ import io.setkeeper.operations.BlockedException;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.repository.BackupSettings;
 import io.setkeeper.repository.history.Limit;
-import io.setkeeper.repository.report.Succession;
+import io.setkeeper.repository.report.ReplicaSetLineage;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -87,8 +87,9 @@ class RestoreWindowsTest {
   private static Optional<StepReason> whichSet(int daysOld, RestoreTarget to) {
     Window own =
         new Window(NOW.minus(Duration.ofDays(daysOld)).getEpochSecond(), NOW.getEpochSecond());
-    Optional<Succession> sets =
-        Succession.of(List.of(new EarlierSet("old", new Window(1, 2)), new EarlierSet("new", own)));
+    Optional<ReplicaSetLineage> sets =
+        ReplicaSetLineage.of(
+            List.of(new EarlierSet("old", new Window(1, 2)), new EarlierSet("new", own)));
     return new RestoreWindows(
             new RestoreSource.Archive(List.of(own), true, true, sets), NOW, NOW, ZoneOffset.UTC)
         .whichSet(request(to));

@@ -15,8 +15,8 @@ import io.setkeeper.manifests.text.ParsedFile;
 import io.setkeeper.mongodb.backup.Topology;
 import io.setkeeper.mongodb.backup.Window;
 import io.setkeeper.operations.Operation;
+import io.setkeeper.operations.ProcedureFixture;
 import io.setkeeper.operations.StepResult;
-import io.setkeeper.operations.Trial;
 import io.setkeeper.operations.create.NewSet;
 import io.setkeeper.operations.restore.repository.LostSet;
 import io.setkeeper.operations.restore.repository.Overrides;
@@ -68,9 +68,9 @@ class RestoredObjectsTest {
           "set", ShardedRestoreTest.created(Optional.empty()),
           "sharded", ShardedRestoreTest.created(Optional.of(new NewSet.Sharding(1, 2))));
 
-  @AutoClose private final Trial trial = new Trial();
-  private final FakeApi api = trial.api();
-  private final Kube kube = trial.kube();
+  @AutoClose private final ProcedureFixture fixture = new ProcedureFixture();
+  private final FakeApi api = fixture.api();
+  private final Kube kube = fixture.kube();
 
   @ParameterizedTest
   @CsvSource({
@@ -93,7 +93,7 @@ class RestoredObjectsTest {
     String namespace =
         request.namespace(
             kind.equals("recipe") ? "mongo" : "shop", new RestorePoint(TIME), ZoneOffset.UTC);
-    trial.store("prod", objects);
+    fixture.store("prod", objects);
     // A restore does not depend on writing in the namespace of its source.
     api.with("POST /api/v1/namespaces/prod/configmaps", ApiResponse.NOT_FOUND);
     RestoreSource source = source(objects, command, namespace);
@@ -120,7 +120,7 @@ class RestoredObjectsTest {
   @Test
   void aShardThatIsAddedAfterARestoreIntoASandboxCanReadItsKeyFile() throws IOException {
     List<ObjectNode> objects = CREATED.getOrDefault("sharded", List.of());
-    trial.store("prod", objects);
+    fixture.store("prod", objects);
     Original restored =
         source(objects, "from-sandbox", "back")
             .shards(List.of(new Topology.Shard("shop-shard-0", "shop-shard-0", 0)))

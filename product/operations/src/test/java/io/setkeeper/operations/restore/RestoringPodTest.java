@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.operations.StepResult;
 import io.setkeeper.repository.RestoreProtocol;
-import io.setkeeper.repository.report.Succession;
+import io.setkeeper.repository.report.ReplicaSetLineage;
 import org.junit.jupiter.api.Test;
 
 class RestoringPodTest {
@@ -87,7 +87,10 @@ class RestoringPodTest {
 
   @Test
   void thePodsRefusalOfLatestKeepsItsOwnRemedy() {
-    assertThat(pod(ended(0, ""), ended(1, Succession.UNCLEAR + "why. Name one. Or two")).failure())
-        .contains(RestoreReason.YOUNG_SET.with(Succession.UNCLEAR + "why", "Name one. Or two"));
+    assertThat(
+            pod(ended(0, ""), ended(1, ReplicaSetLineage.UNCLEAR + "why. Name one. Or two"))
+                .failure())
+        .contains(
+            RestoreReason.YOUNG_SET.with(ReplicaSetLineage.UNCLEAR + "why", "Name one. Or two"));
   }
 }

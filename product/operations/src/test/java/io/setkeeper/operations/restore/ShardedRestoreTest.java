@@ -24,11 +24,11 @@ import io.setkeeper.manifests.template.MongodOption;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.text.ParsedFile;
 import io.setkeeper.mongodb.backup.BackupReport;
-import io.setkeeper.mongodb.backup.CopyProgress;
+import io.setkeeper.mongodb.backup.BaseBackupProgress;
 import io.setkeeper.mongodb.backup.Topology;
 import io.setkeeper.mongodb.backup.Window;
 import io.setkeeper.operations.BlockedException;
-import io.setkeeper.operations.Trial;
+import io.setkeeper.operations.ProcedureFixture;
 import io.setkeeper.operations.certificate.CertificateSource;
 import io.setkeeper.operations.create.NewSet;
 import io.setkeeper.operations.create.Platform;
@@ -86,9 +86,9 @@ public class ShardedRestoreTest {
 
   private final List<ObjectNode> objects =
       new ArrayList<>(CREATED.stream().map(ObjectNode::deepCopy).toList());
-  @AutoClose private final Trial trial = new Trial();
-  private final FakeApi api = trial.api();
-  private final Kube kube = trial.kube();
+  @AutoClose private final ProcedureFixture fixture = new ProcedureFixture();
+  private final FakeApi api = fixture.api();
+  private final Kube kube = fixture.kube();
 
   ShardedRestoreTest() {
     for (String set : List.of("shop-config", "shop-shard-0", "shop-shard-1")) {
@@ -103,7 +103,7 @@ public class ShardedRestoreTest {
               List.of(),
               "",
               Optional.empty(),
-              CopyProgress.NONE,
+              BaseBackupProgress.NONE,
               Optional.of(TOPOLOGY),
               List.of());
       Json.with(pod, "metadata", "annotations").put(OwnPod.BACKUP, report.json());
@@ -394,7 +394,7 @@ public class ShardedRestoreTest {
   }
 
   private LiveShardedSource live() {
-    trial.store("prod", objects);
+    fixture.store("prod", objects);
     return new LiveShardedSource(
         kube, ShardedCluster.in(kube, "prod").getFirst(), InstantSource.fixed(NOW), _ -> {});
   }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.operations.Operation;
+import io.setkeeper.operations.ProcedureFixture;
 import io.setkeeper.operations.StepResult;
-import io.setkeeper.operations.Trial;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.repository.RestoreProtocol;
 import java.time.Instant;
@@ -42,20 +42,20 @@ class ShardedSetTest {
   })
   void aRoleInTheManifestsIsRefusedBeforeAnythingIsCreated(
       String option, boolean readOnly, String role) throws Exception {
-    try (Trial trial = new Trial()) {
+    try (ProcedureFixture fixture = new ProcedureFixture()) {
       var _ =
-          trial
+          fixture
               .api()
               .with("GET /apis/apps/v1/namespaces/shop/statefulsets/mongo", statefulSet(option))
               .with("GET /api/v1/namespaces/shop/configmaps", "{\"items\": [" + CONFIG_MAP + "]}");
       MongoSet set = MongoSet.of(Json.parse(statefulSet(option))).orElseThrow();
       RestoreProcedure restore =
           RestoreTest.restore(
-              trial.kube(), set, Requests.of(Instant.EPOCH, readOnly, Optional.empty()));
+              fixture.kube(), set, Requests.of(Instant.EPOCH, readOnly, Optional.empty()));
 
       assertThat(new Operation(() -> restore).step())
           .isEqualTo(StepResult.Blocked.refused(RestoreReason.SHARDED_ROLE.with(role)));
-      assertThat(trial.api().requests()).allMatch(request -> request.startsWith("GET"));
+      assertThat(fixture.api().requests()).allMatch(request -> request.startsWith("GET"));
     }
   }
 

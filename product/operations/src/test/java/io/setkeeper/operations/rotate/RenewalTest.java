@@ -13,9 +13,9 @@ import io.setkeeper.operations.BlockedException;
 import io.setkeeper.operations.FakeSet;
 import io.setkeeper.operations.Operation;
 import io.setkeeper.operations.OperationTarget;
+import io.setkeeper.operations.ProcedureFixture;
 import io.setkeeper.operations.SetProcedure;
 import io.setkeeper.operations.StepResult;
-import io.setkeeper.operations.Trial;
 import io.setkeeper.operations.certificate.CertificateAuthority;
 import io.setkeeper.operations.certificate.CertificateSecrets;
 import io.setkeeper.operations.certificate.SetNames;
@@ -44,10 +44,10 @@ class RenewalTest {
 
   private final Instant now = Instant.now();
   private final CertificateText clientsCa = CertificateAuthority.create(now).certificate();
-  @AutoClose private final Trial trial = new Trial();
+  @AutoClose private final ProcedureFixture fixture = new ProcedureFixture();
   private final OperationTarget target =
-      trial.target(FakeSet.described("db", "rs0", 1), InstantSource.fixed(now));
-  private final CertificateEntries files = RotatingMembers.certificateEntries(trial.kube());
+      fixture.target(FakeSet.described("db", "rs0", 1), InstantSource.fixed(now));
+  private final CertificateEntries files = RotatingMembers.certificateEntries(fixture.kube());
 
   /** A set whose CA and certificate are this many days old. */
   private RotatingMembers aged(int caDays, int certificateDays) {
@@ -60,9 +60,9 @@ class RenewalTest {
     Map<String, String> texts = new HashMap<>(CertificateSecrets.apart(certificate));
     texts.put("tls.pem", certificate.text());
     texts.put("ca.crt", ca.certificate().with(clientsCa).text());
-    RotatingMembers objects = new RotatingMembers(trial, texts);
+    RotatingMembers objects = new RotatingMembers(fixture, texts);
     objects.annotateSecret(CertificateSecrets.CA_SECRET, "db-ca");
-    trial.objects().put(CA, CertificateSecrets.ofCa(NAMES, ca));
+    fixture.objects().put(CA, CertificateSecrets.ofCa(NAMES, ca));
     return objects;
   }
 
@@ -90,7 +90,9 @@ class RenewalTest {
   }
 
   private void run(RotatingMembers objects) {
-    assertThat(Trial.results(call(objects, false))).last().isInstanceOf(StepResult.Done.class);
+    assertThat(ProcedureFixture.results(call(objects, false)))
+        .last()
+        .isInstanceOf(StepResult.Done.class);
   }
 
   /** Each call is killed after one change. */
@@ -178,14 +180,16 @@ class RenewalTest {
     assertThat(new Operation(() -> call(objects, false)).plan().steps()).hasSize(3);
     objects.fallIll();
 
-    assertThat(Trial.results(call(objects, false))).last().isInstanceOf(StepResult.Blocked.class);
-    assertThat(trial.api().requests()).allMatch(it -> it.startsWith("GET"));
+    assertThat(ProcedureFixture.results(call(objects, false)))
+        .last()
+        .isInstanceOf(StepResult.Blocked.class);
+    assertThat(fixture.api().requests()).allMatch(it -> it.startsWith("GET"));
   }
 
   @Test
   void aCertificateThatTheCaCantRenewIsRefusedWithTheCause() {
     RotatingMembers objects = aged(10, 10);
-    trial.objects().put(CA, CertificateSecrets.ofCa(NAMES, CertificateAuthority.create(now)));
+    fixture.objects().put(CA, CertificateSecrets.ofCa(NAMES, CertificateAuthority.create(now)));
     assertRefused(objects, RenewalReason.OTHER_CA.with("access", "db-ca"));
     objects.annotateSecret(CertificateSecrets.CA_SECRET, "gone");
     assertRefused(objects, RenewalReason.NO_CA.with("gone"));
@@ -197,7 +201,7 @@ class RenewalTest {
   void aSecretThatWasOverwrittenIsRepairedAlthoughTheSetIsNotHealthy() {
     RotatingMembers objects = aged(10, 10);
     objects.fallIll();
-    trial
+    fixture
         .objects()
         .put(
             "/api/v1/namespaces/shop/secrets/db-tls",
@@ -213,10 +217,10 @@ class RenewalTest {
             Optional.of(damaged),
             CertificateSecrets.ofMembers(NAMES, ca, now));
 
-    assertThat(Trial.results(repair)).last().isInstanceOf(StepResult.Done.class);
+    assertThat(ProcedureFixture.results(repair)).last().isInstanceOf(StepResult.Done.class);
 
     assertThat(SecretRepair.isIntact(SetSecret.read(target.kube(), "shop", "db-tls"), ca)).isTrue();
-    assertThat(Trial.results(repair))
+    assertThat(ProcedureFixture.results(repair))
         .as("the Secret has changed since it was read")
         .last()
         .isInstanceOf(StepResult.Blocked.class);

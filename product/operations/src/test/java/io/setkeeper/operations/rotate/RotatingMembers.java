@@ -12,7 +12,7 @@ import io.setkeeper.mongodb.tls.CertificateText;
 import io.setkeeper.mongodb.tls.CertificateView;
 import io.setkeeper.operations.FakeSet;
 import io.setkeeper.operations.ObservedSet;
-import io.setkeeper.operations.Trial;
+import io.setkeeper.operations.ProcedureFixture;
 import io.setkeeper.remote.cluster.Kube;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -37,8 +37,8 @@ final class RotatingMembers implements Members {
   private Iterator<Outcome> outcomes = List.<Outcome>of().iterator();
   private Map<String, String> readByMongod;
 
-  RotatingMembers(Trial trial, Map<String, String> texts) {
-    set = new FakeSet(trial, "db", 1);
+  RotatingMembers(ProcedureFixture fixture, Map<String, String> texts) {
+    set = new FakeSet(fixture, "db", 1);
     readByMongod = texts;
     texts.forEach(
         (key, text) ->
@@ -47,8 +47,8 @@ final class RotatingMembers implements Members {
                     key,
                     Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8))));
     Json.with(secret, "metadata").put("resourceVersion", "7");
-    trial.objects().put(SECRET, secret);
-    trial.objects().after("PATCH " + SECRET, _ -> history.add(texts().toString()));
+    fixture.objects().put(SECRET, secret);
+    fixture.objects().after("PATCH " + SECRET, _ -> history.add(texts().toString()));
     set.afterPatch(
         _ -> {
           history.add("pods");

@@ -12,9 +12,9 @@ import io.setkeeper.operations.Operation;
 import io.setkeeper.operations.OperationReason;
 import io.setkeeper.operations.OperationTarget;
 import io.setkeeper.operations.Plan;
+import io.setkeeper.operations.ProcedureFixture;
 import io.setkeeper.operations.SetProcedure;
 import io.setkeeper.operations.StepResult;
-import io.setkeeper.operations.Trial;
 import io.setkeeper.testkit.TestCertificate;
 import java.time.InstantSource;
 import java.util.List;
@@ -28,12 +28,12 @@ import org.junit.jupiter.api.Test;
 class RotationProcedureTest {
   private static final SecretEntry KEY = new SecretEntry("access", "key");
 
-  @AutoClose private final Trial trial = new Trial();
+  @AutoClose private final ProcedureFixture fixture = new ProcedureFixture();
   private final OperationTarget target =
-      trial.target(FakeSet.described("db", "rs0", 1), InstantSource.system());
+      fixture.target(FakeSet.described("db", "rs0", 1), InstantSource.system());
 
   private RotatingMembers with(String key, String text) {
-    return new RotatingMembers(trial, Map.of(key, text));
+    return new RotatingMembers(fixture, Map.of(key, text));
   }
 
   private SetProcedure keyRotation(RotatingMembers objects, Optional<String> wanted) {
@@ -56,7 +56,7 @@ class RotationProcedureTest {
 
   private SetProcedure certificateRotation(
       RotatingMembers objects, TestCertificate next, boolean isCaOnly) throws Exception {
-    CertificateEntries files = RotatingMembers.certificateEntries(trial.kube());
+    CertificateEntries files = RotatingMembers.certificateEntries(fixture.kube());
     CertificateText ca = new CertificateText("ca.pem", next.pem());
     Optional<NewCertificate> certificate =
         Optional.of(
@@ -72,7 +72,7 @@ class RotationProcedureTest {
   private RotatingMembers withCertificate() throws Exception {
     TestCertificate former = TestCertificate.of("db", "db");
     return new RotatingMembers(
-        trial, Map.of("tls.pem", former.pem() + former.keyPem(), "ca.crt", former.pem()));
+        fixture, Map.of("tls.pem", former.pem() + former.keyPem(), "ca.crt", former.pem()));
   }
 
   private static Stream<StepReason.Code> applied(List<StepResult> results) {
@@ -88,13 +88,13 @@ class RotationProcedureTest {
   void theMembersHaveBothKeysBeforeTheFormerOneGoes() {
     RotatingMembers objects = with("key", "b2xk\n");
 
-    List<StepResult> results = Trial.results(keyRotation(objects, Optional.of("bmV3")));
+    List<StepResult> results = ProcedureFixture.results(keyRotation(objects, Optional.of("bmV3")));
 
     assertThat(objects.history())
         .containsExactly("{key=- b2xk\n- bmV3\n}", "pods", "{key=bmV3\n}", "pods");
     assertThat(results.getLast()).isInstanceOf(StepResult.Done.class);
     assertThat(results.toString()).doesNotContain("bmV3", "b2xk");
-    assertThat(trial.requests("PATCH /api/v1"))
+    assertThat(fixture.requests("PATCH /api/v1"))
         .satisfiesExactly(
             first -> assertThat(first).contains("\"resourceVersion\":\"7\""),
             second -> assertThat(second).contains("\"resourceVersion\":\"8\""));
@@ -113,7 +113,7 @@ class RotationProcedureTest {
             RotationReason.REPLACE_PODS,
             RotationReason.REMOVE_KEY,
             RotationReason.REPLACE_PODS);
-    assertThat(trial.api().requests()).allMatch(request -> request.startsWith("GET"));
+    assertThat(fixture.api().requests()).allMatch(request -> request.startsWith("GET"));
   }
 
   @Test
@@ -123,7 +123,7 @@ class RotationProcedureTest {
 
     assertThat(rotation.plan(rotation.read()).state())
         .containsExactly(RotationReason.KEY_BEGUN.with());
-    Trial.results(rotation);
+    ProcedureFixture.results(rotation);
 
     assertThat(objects.history()).containsExactly("pods", "{key=bmV3\n}", "pods");
   }
@@ -133,7 +133,7 @@ class RotationProcedureTest {
     RotatingMembers objects = with("key", "bmV3\n");
     objects.fallIll();
 
-    assertThat(Trial.results(keyRotation(objects, Optional.of("bmV3"))).getLast())
+    assertThat(ProcedureFixture.results(keyRotation(objects, Optional.of("bmV3"))).getLast())
         .isEqualTo(new StepResult.Done(List.of(RotationReason.KEY_IN_USE.with())));
   }
 
@@ -142,7 +142,7 @@ class RotationProcedureTest {
     RotatingMembers objects = with("key", "b2xk\n");
     objects.fallIll();
 
-    assertThat(Trial.results(keyRotation(objects, Optional.empty())))
+    assertThat(ProcedureFixture.results(keyRotation(objects, Optional.empty())))
         .containsExactly(
             new StepResult.Blocked(
                 SecretRotationReason.NOT_HEALTHY.with("No primary"),
@@ -157,7 +157,7 @@ class RotationProcedureTest {
     StepReason owned =
         RotationReason.SECRET_OWNED.with("Helm", "access", RotationReason.KEY_BY_HAND.with());
 
-    assertThat(Trial.results(keyRotation(objects, Optional.empty())))
+    assertThat(ProcedureFixture.results(keyRotation(objects, Optional.empty())))
         .containsExactly(
             new StepResult.Blocked(
                 RotationReason.CANT_BEGIN.with(owned),
@@ -170,7 +170,7 @@ class RotationProcedureTest {
     RotatingMembers objects = with("password", "old");
     objects.answer(new Outcome.Unknown("no answer"), new Outcome.Done());
 
-    List<StepResult> results = Trial.results(passwordRotation(objects));
+    List<StepResult> results = ProcedureFixture.results(passwordRotation(objects));
 
     assertThat(objects.history())
         .containsExactly(
@@ -188,7 +188,7 @@ class RotationProcedureTest {
     RotatingMembers objects = with("password", "old");
     objects.answer(new Outcome.Refused("11 UserNotFound"));
 
-    assertThat(Trial.results(passwordRotation(objects)).getLast())
+    assertThat(ProcedureFixture.results(passwordRotation(objects)).getLast())
         .isEqualTo(
             StepResult.Blocked.refused(
                 RotationReason.USER_REFUSED.with(
@@ -201,7 +201,7 @@ class RotationProcedureTest {
     RotatingMembers objects = withCertificate();
     TestCertificate next = TestCertificate.of("db", "db");
 
-    List<StepResult> results = Trial.results(certificateRotation(objects, next, false));
+    List<StepResult> results = ProcedureFixture.results(certificateRotation(objects, next, false));
 
     assertThat(applied(results))
         .containsExactly(
@@ -219,7 +219,8 @@ class RotationProcedureTest {
   @Test
   void aCaWithoutACertificateIsOnlyAdded() throws Exception {
     List<StepResult> results =
-        Trial.results(certificateRotation(withCertificate(), TestCertificate.of("db", "db"), true));
+        ProcedureFixture.results(
+            certificateRotation(withCertificate(), TestCertificate.of("db", "db"), true));
 
     assertThat(applied(results))
         .containsExactly(RotationReason.CA_ADDED, RotationReason.PODS_GET_FILES);

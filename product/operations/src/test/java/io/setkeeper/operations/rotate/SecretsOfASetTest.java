@@ -6,7 +6,7 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.SecretEntry;
-import io.setkeeper.operations.Trial;
+import io.setkeeper.operations.ProcedureFixture;
 import io.setkeeper.remote.cluster.Kube;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -19,8 +19,8 @@ class SecretsOfASetTest {
   private static final String KEY_FILE =
       "{\"name\": \"SETKEEPER_KEY_FILE\", \"value\": \"/etc/key\"}";
 
-  @AutoClose private final Trial trial = new Trial();
-  private final Kube kube = trial.kube();
+  @AutoClose private final ProcedureFixture fixture = new ProcedureFixture();
+  private final Kube kube = fixture.kube();
 
   private static PodTemplate template(String argument, String... variables) {
     return new PodTemplate(

@@ -7,8 +7,8 @@ import io.setkeeper.core.plan.sharding.ShardPlanReason;
 import io.setkeeper.core.sharding.ClusterAnnotations;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.operations.FakeShardedCluster;
+import io.setkeeper.operations.ProcedureFixture;
 import io.setkeeper.operations.StepResult;
-import io.setkeeper.operations.Trial;
 import io.setkeeper.operations.progress.ConversionReason;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -26,7 +26,7 @@ class ConversionProcedureTest {
   }
 
   private StepResult convert() {
-    return Trial.results(
+    return ProcedureFixture.results(
             ConversionProcedure.of(
                 cluster.target("db"),
                 new ConversionRequest(Optional.of(1), manifests, false, false)))

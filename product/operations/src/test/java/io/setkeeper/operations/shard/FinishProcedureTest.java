@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.setkeeper.core.plan.sharding.ShardPlanReason;
 import io.setkeeper.core.sharding.ClusterAnnotations;
 import io.setkeeper.operations.FakeShardedCluster;
+import io.setkeeper.operations.ProcedureFixture;
 import io.setkeeper.operations.StepResult;
-import io.setkeeper.operations.Trial;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -22,7 +22,8 @@ class FinishProcedureTest {
   }
 
   private StepResult finish(String... ignored) {
-    return Trial.results(FinishProcedure.of(cluster.target("db-shard"), List.of(ignored)))
+    return ProcedureFixture.results(
+            FinishProcedure.of(cluster.target("db-shard"), List.of(ignored)))
         .getLast();
   }
 

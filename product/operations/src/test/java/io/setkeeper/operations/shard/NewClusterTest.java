@@ -115,7 +115,7 @@ class NewClusterTest {
 
   @Test
   void filesCanBeWrittenAgainButNoOtherOneIsOverwritten(@TempDir Path path) throws IOException {
-    ManifestFolder folder = new ManifestFolder(path, cluster().parts());
+    ConversionFiles folder = new ConversionFiles(path, cluster().parts());
     folder.write();
     assertThat(folder.obstacle()).isEmpty();
     Path file = Files.writeString(path.resolve("db-router.yaml"), "mine");

@@ -9,8 +9,8 @@ import io.setkeeper.operations.FakeShardedCluster;
 import io.setkeeper.operations.Operation;
 import io.setkeeper.operations.OperationReason;
 import io.setkeeper.operations.Plan;
+import io.setkeeper.operations.ProcedureFixture;
 import io.setkeeper.operations.StepResult;
-import io.setkeeper.operations.Trial;
 import io.setkeeper.operations.certificate.CertificateSource;
 import io.setkeeper.operations.certificate.IssuanceReason;
 import java.util.List;
@@ -28,7 +28,7 @@ class ShardedTlsTest {
 
   @Test
   void thePlanIssuesOneCertificateAndCompletesEachModeInAllParts() {
-    try (Operation operation = TlsSwitch.of(cluster.target(), on())) {
+    try (Operation operation = TlsOperation.of(cluster.target(), on())) {
       List<StepReason> steps = operation.plan().steps().stream().map(Plan.Step::what).toList();
       assertThat(steps)
           .startsWith(
@@ -65,14 +65,14 @@ class ShardedTlsTest {
   }
 
   private void assertRefused(StepReason obstacle) {
-    assertThat(Trial.results(TlsSwitch.of(cluster.target(), on())))
+    assertThat(ProcedureFixture.results(TlsOperation.of(cluster.target(), on())))
         .containsExactly(
             StepResult.Blocked.before(List.of(obstacle), ClusterReason.CANT_BEGIN::with));
   }
 
   @Test
   void oneShardAloneIsRefused() {
-    assertThat(Trial.results(TlsSwitch.of(cluster.target("db-shard"), on())))
+    assertThat(ProcedureFixture.results(TlsOperation.of(cluster.target("db-shard"), on())))
         .containsExactly(
             StepResult.Blocked.refused(ClusterReason.ONLY_TOGETHER.with("db", "tls on")));
   }

@@ -15,8 +15,8 @@ import io.setkeeper.operations.ObservedSet;
 import io.setkeeper.operations.Operation;
 import io.setkeeper.operations.OperationReason;
 import io.setkeeper.operations.Plan;
+import io.setkeeper.operations.ProcedureFixture;
 import io.setkeeper.operations.StepResult;
-import io.setkeeper.operations.Trial;
 import io.setkeeper.operations.wording.Wording;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Place;
@@ -32,8 +32,8 @@ import tools.jackson.databind.node.ObjectNode;
 class TlsProcedureTest {
   private static final MongoSet SET = FakeSet.described("db", "rs0", 3);
 
-  @AutoClose private final Trial trial = new Trial();
-  private final FakeSet set = new FakeSet(trial, "db", 3);
+  @AutoClose private final ProcedureFixture fixture = new ProcedureFixture();
+  private final FakeSet set = new FakeSet(fixture, "db", 3);
   private final ObjectNode template =
       set.statefulSet.withObject("/spec").putObject("template").setAll(Template.plain());
   private final List<TlsMode> history = new ArrayList<>();
@@ -83,11 +83,12 @@ class TlsProcedureTest {
   private Operation operation(TlsMode mode, String... faults) {
     TlsChecks checks =
         new TlsChecks(new TlsGoal(mode, Optional.of(secret), false), List.of(faults), true);
-    return new Operation(() -> new TlsProcedure(new Reader(), trial.patches(), checks, List.of()));
+    return new Operation(
+        () -> new TlsProcedure(new Reader(), fixture.patches(), checks, List.of()));
   }
 
   private StepResult change(TlsMode mode, String... faults) {
-    return Trial.results(operation(mode, faults)).getLast();
+    return ProcedureFixture.results(operation(mode, faults)).getLast();
   }
 
   private static StepResult cantBegin(TlsMode mode, StepReason obstacle) {
@@ -186,11 +187,11 @@ class TlsProcedureTest {
   void aDeletedPodThatDoesNotGoIsNamed() {
     halt();
     set.pod(2).withObject("/metadata").put("deletionTimestamp", "2026-01-01T00:00:00Z");
-    trial.controller().holding("db-2"::equals);
+    fixture.controller().holding("db-2"::equals);
 
     assertThat(change(TlsMode.PREFER))
         .isEqualTo(new StepResult.Waiting(RollOutReason.POD_ENDING.with("db-2")));
-    assertThat(trial.requests("DELETE")).isEmpty();
+    assertThat(fixture.requests("DELETE")).isEmpty();
   }
 
   @Test
@@ -204,7 +205,7 @@ class TlsProcedureTest {
               assertThat(blocked.why().code()).isEqualTo(RollOutReason.POD_FAILS);
               assertThat(blocked.advice()).containsExactly(TlsReason.RUN_AGAIN_OR_RETURN.with());
             });
-    assertThat(trial.requests("DELETE")).hasSize(1);
+    assertThat(fixture.requests("DELETE")).hasSize(1);
   }
 
   @Test
@@ -215,7 +216,7 @@ class TlsProcedureTest {
         .isEqualTo(
             StepResult.Blocked.refused(
                 TlsReason.POD_CANT_USE_SECRET.with("mongo-tls", "it has expired")));
-    assertThat(trial.requests("DELETE")).isEmpty();
+    assertThat(fixture.requests("DELETE")).isEmpty();
   }
 
   @Test
@@ -264,15 +265,15 @@ class TlsProcedureTest {
               List.of(),
               List.of(TlsReason.CLIENTS_CHECKED_LATER.with()));
     }
-    assertThat(trial.api().requests()).noneMatch(request -> request.startsWith("PATCH"));
+    assertThat(fixture.api().requests()).noneMatch(request -> request.startsWith("PATCH"));
   }
 
   @Test
   void eachStepAndTheNextCommandAreReported() {
-    Place place = trial.place();
+    Place place = fixture.place();
     Operation operation = operation(TlsMode.PREFER);
     List<StepReason> reasons = new ArrayList<>(operation.plan().state());
-    for (StepResult result : Trial.results(operation)) {
+    for (StepResult result : ProcedureFixture.results(operation)) {
       switch (result) {
         case StepResult.Applied it -> reasons.add(it.what());
         case StepResult.Done it -> reasons.addAll(it.summary());

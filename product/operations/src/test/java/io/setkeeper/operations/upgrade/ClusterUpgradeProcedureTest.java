@@ -7,14 +7,14 @@ import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.operations.ClusterReason;
 import io.setkeeper.operations.FakeShardedCluster;
 import io.setkeeper.operations.Operation;
+import io.setkeeper.operations.ProcedureFixture;
 import io.setkeeper.operations.StepResult;
-import io.setkeeper.operations.Trial;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/** The upgrade of a sharded cluster, with its {@link HeldCluster}. */
+/** The upgrade of a sharded cluster, with its {@link ClusterUpgradeClient}. */
 class ClusterUpgradeProcedureTest {
   @AutoClose private final FakeShardedCluster cluster = new FakeShardedCluster().complete();
 
@@ -38,7 +38,7 @@ class ClusterUpgradeProcedureTest {
     }
     assertThat(cluster.annotations("db-config")).containsKey(ClusterAnnotations.HOLD);
 
-    assertThat(Trial.results(upgrade(true))).last().isInstanceOf(StepResult.Done.class);
+    assertThat(ProcedureFixture.results(upgrade(true))).last().isInstanceOf(StepResult.Done.class);
     assertThat(cluster.changes)
         .containsExactly(
             "db-router balancerStop",
@@ -54,7 +54,7 @@ class ClusterUpgradeProcedureTest {
   void aStoppedBalancerAndASetThatIsNoShardStayAsTheyAre() {
     cluster.isBalancing = false;
     cluster.add("db-spare", "mongod --replSet db-spare --shardsvr");
-    assertThat(Trial.results(upgrade(false)))
+    assertThat(ProcedureFixture.results(upgrade(false)))
         .startsWith(
             new StepResult.Begun(List.of(ClusterUpgradeReason.LEFT_OUT.with(List.of("db-spare")))))
         .last()
@@ -66,7 +66,7 @@ class ClusterUpgradeProcedureTest {
   @Test
   void aShardWithoutAStatefulSetIsRefusedBeforeTheHold() {
     cluster.shards.add("other");
-    assertThat(Trial.results(upgrade(true)))
+    assertThat(ProcedureFixture.results(upgrade(true)))
         .containsExactly(
             StepResult.Blocked.before(
                 List.of(ClusterReason.SHARDS_ELSEWHERE.with(List.of("other"))),
@@ -82,14 +82,14 @@ class ClusterUpgradeProcedureTest {
           .statefulSet("db-config")
           .withObject("/metadata/annotations")
           .remove(ClusterAnnotations.HOLD);
-      assertThat(operation.step()).isEqualTo(HeldCluster.takenBack().blocked());
+      assertThat(operation.step()).isEqualTo(ClusterUpgradeClient.takenBack().blocked());
     }
   }
 
   @Test
   void noPodIsReplacedIfTheRouterRefusesToStopTheBalancer() {
     cluster.replies.put("db-router balancerStop", "{ok: 0, code: 13, errmsg: 'not authorized'}");
-    assertThat(Trial.results(upgrade(true)))
+    assertThat(ProcedureFixture.results(upgrade(true)))
         .last()
         .isInstanceOfSatisfying(
             StepResult.Blocked.class,

@@ -8,8 +8,8 @@ import io.setkeeper.core.state.Annotations;
 import io.setkeeper.operations.FakeSet;
 import io.setkeeper.operations.ObservedSet;
 import io.setkeeper.operations.OperationReason;
+import io.setkeeper.operations.ProcedureFixture;
 import io.setkeeper.operations.StepResult;
-import io.setkeeper.operations.Trial;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -21,26 +21,27 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The way back from an upgrade that has stopped at its first pod. */
 class RollbackProcedureTest {
 
-  @AutoClose private final Trial trial = new Trial();
-  private final UpgradingSet mongods = new UpgradingSet(trial);
+  @AutoClose private final ProcedureFixture fixture = new ProcedureFixture();
+  private final UpgradingSet mongods = new UpgradingSet(fixture);
   private final FakeSet set = mongods.set;
 
   private List<StepResult> goBack(Supplier<ObservedSet> reader) {
-    return Trial.results(new RollbackProcedure(mongods.client(reader), Optional.empty()));
+    return ProcedureFixture.results(
+        new RollbackProcedure(mongods.client(reader), Optional.empty()));
   }
 
   private boolean isDeleted() {
-    return !trial.requests("DELETE " + Trial.PODS).isEmpty();
+    return !fixture.requests("DELETE " + ProcedureFixture.PODS).isEmpty();
   }
 
   /** The template was changed back, so both revisions are the former one from the beginning. */
   private void stopAtTheFirstPod() {
     set.statefulSet.withObject("/spec").put("replicas", 3);
     String former = set.read().image();
-    set.annotations().put(FormerRelease.IMAGE, former).put(FormerRelease.SERIES, "5.0");
+    set.annotations().put(UpgradeAnnotations.IMAGE, former).put(UpgradeAnnotations.SERIES, "5.0");
     set.fail("b", "it crashes", false);
     set.mongod().put("image", "mongo:6.0");
-    trial.controller().settle();
+    fixture.controller().settle();
     set.mongod().put("image", former);
   }
 
@@ -52,7 +53,7 @@ class RollbackProcedureTest {
         .contains(new StepResult.Applied(OperationReason.POD_DELETED.with("db-2")))
         .last()
         .isInstanceOf(StepResult.Done.class);
-    assertThat(trial.api().requests().getLast())
+    assertThat(fixture.api().requests().getLast())
         .contains("PATCH", "former-image\":null", "former-release\":null");
   }
 
@@ -71,7 +72,7 @@ class RollbackProcedureTest {
     set.statefulSet.withObject("/spec/updateStrategy/rollingUpdate").put("maxUnavailable", 2);
 
     assertThat(goBackWithoutPrimary("")).asString().contains("SEVERAL_PODS_AT_A_TIME");
-    assertThat(trial.api().requests()).isEmpty();
+    assertThat(fixture.api().requests()).isEmpty();
   }
 
   @Test
@@ -96,8 +97,8 @@ class RollbackProcedureTest {
       assertThat(back.plan(set.read()).closing())
           .containsExactly(UpgradeReason.WILL_RETURN.with(image));
     } else {
-      assertThat(Trial.results(back).getLast()).asString().contains(code);
-      assertThat(trial.api().requests()).noneMatch(request -> request.startsWith("PATCH"));
+      assertThat(ProcedureFixture.results(back).getLast()).asString().contains(code);
+      assertThat(fixture.api().requests()).noneMatch(request -> request.startsWith("PATCH"));
     }
   }
 
@@ -106,8 +107,8 @@ class RollbackProcedureTest {
     set.fail("b", "it crashes", false);
     set.mongod().put("image", "mongo:6.0");
     set.annotations()
-        .put(FormerRelease.IMAGE, "mongo:5.0")
-        .put(FormerRelease.SERIES, "5.0")
+        .put(UpgradeAnnotations.IMAGE, "mongo:5.0")
+        .put(UpgradeAnnotations.SERIES, "5.0")
         .put(Annotations.COMPATIBILITY, order);
     return goBack(() -> mongods.history.isEmpty() ? set.read(FakeSet.NO_MEMBERS) : set.read())
         .getLast();
@@ -123,6 +124,6 @@ class RollbackProcedureTest {
   void afterAnOrderForTheNewFeaturesOnlyAPrimaryKnowsWhetherThereIsAWayBack() {
     assertThat(goBackWithoutPrimary("6.0"))
         .isEqualTo(new StepResult.Waiting(UpgradePlanReason.FEATURES_UNKNOWN.with()));
-    assertThat(trial.api().requests()).noneMatch(request -> request.startsWith("PATCH"));
+    assertThat(fixture.api().requests()).noneMatch(request -> request.startsWith("PATCH"));
   }
 }

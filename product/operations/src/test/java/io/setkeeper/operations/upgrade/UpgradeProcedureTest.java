@@ -13,8 +13,8 @@ import io.setkeeper.operations.ObservedSet;
 import io.setkeeper.operations.Operation;
 import io.setkeeper.operations.OperationReason;
 import io.setkeeper.operations.Plan;
+import io.setkeeper.operations.ProcedureFixture;
 import io.setkeeper.operations.StepResult;
-import io.setkeeper.operations.Trial;
 import io.setkeeper.status.SetStatus;
 import io.setkeeper.status.problem.Problem;
 import java.util.List;
@@ -33,8 +33,8 @@ class UpgradeProcedureTest {
   private static final MongoVersion V6 = new MongoVersion(6, 0);
   private static final MongoVersion V7 = new MongoVersion(7, 0);
 
-  @AutoClose private final Trial trial = new Trial();
-  private final UpgradingSet mongods = new UpgradingSet(trial);
+  @AutoClose private final ProcedureFixture fixture = new ProcedureFixture();
+  private final UpgradingSet mongods = new UpgradingSet(fixture);
   private final FakeSet set = mongods.set;
   private Supplier<ObservedSet> reader = set::read;
   private Map<MongoVersion, String> via = Map.of();
@@ -47,7 +47,7 @@ class UpgradeProcedureTest {
   }
 
   private List<StepResult> upgrade(String to, boolean finish) {
-    return Trial.results(procedure(to, finish));
+    return ProcedureFixture.results(procedure(to, finish));
   }
 
   private static StepResult refused(StepReason why) {
@@ -120,7 +120,8 @@ class UpgradeProcedureTest {
   void theWayBackLeadsToThePresentImageUnlessItsNameFloats(String present, String noted) {
     mongods.running(present, new MongoVersion(8, 2));
 
-    assertThat(FormerRelease.of(set.read())).containsEntry(FormerRelease.IMAGE, Optional.of(noted));
+    assertThat(UpgradeAnnotations.of(set.read()))
+        .containsEntry(UpgradeAnnotations.IMAGE, Optional.of(noted));
   }
 
   @Test
@@ -133,7 +134,7 @@ class UpgradeProcedureTest {
     assertThat(plan.steps())
         .extracting(step -> step.what().code().name() + " " + step.obstacles().size())
         .containsExactly("WILL_REPLACE_PODS 0", "WILL_RAISE_FEATURES 0", "WILL_REPLACE_PODS 1");
-    assertThat(trial.api().requests()).noneMatch(request -> request.startsWith("PATCH"));
+    assertThat(fixture.api().requests()).noneMatch(request -> request.startsWith("PATCH"));
   }
 
   @Test
@@ -163,7 +164,7 @@ class UpgradeProcedureTest {
 
     assertThat(upgrade("7.0", false)).containsExactly(refusal);
     assertThat(upgrade("6.0", true)).containsExactly(refusal);
-    assertThat(trial.api().requests()).noneMatch(request -> request.startsWith("PATCH"));
+    assertThat(fixture.api().requests()).noneMatch(request -> request.startsWith("PATCH"));
   }
 
   @Test
@@ -197,7 +198,7 @@ class UpgradeProcedureTest {
   void everyChangeNamesTheStateThatItWasBasedOn() {
     upgrade("6.0", false);
 
-    assertThat(trial.api().requests())
+    assertThat(fixture.api().requests())
         .filteredOn(request -> request.startsWith("PATCH"))
         .singleElement()
         .asString()
@@ -223,12 +224,12 @@ class UpgradeProcedureTest {
     set.fail(revision, "the pod can't be scheduled", forGood);
     for (String cache : List.of("1", "2")) {
       set.command("mongod --replSet rs0 --wiredTigerCacheSizeGB " + cache);
-      trial.controller().settle();
+      fixture.controller().settle();
     }
   }
 
   private boolean isDeleted() {
-    return !trial.requests("DELETE " + Trial.PODS).isEmpty();
+    return !fixture.requests("DELETE " + ProcedureFixture.PODS).isEmpty();
   }
 
   @Test
@@ -288,7 +289,9 @@ class UpgradeProcedureTest {
         () -> {
           ObservedSet seen = set.read();
           if (!mongods.history.isEmpty()) {
-            seen.statefulSet().withObject("/metadata/annotations").put(FormerRelease.IMAGE, former);
+            seen.statefulSet()
+                .withObject("/metadata/annotations")
+                .put(UpgradeAnnotations.IMAGE, former);
             seen.statefulSet().withObject("/spec/template/spec/containers/0").put("image", former);
           }
           return seen;

@@ -8,7 +8,7 @@ import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.ImageVersion;
 import io.setkeeper.operations.FakeSet;
 import io.setkeeper.operations.ObservedSet;
-import io.setkeeper.operations.Trial;
+import io.setkeeper.operations.ProcedureFixture;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -26,12 +26,12 @@ final class UpgradingSet {
   /** Whatever the tags say, the images have MongoDB 5.0. */
   boolean hasWrongImages;
 
-  private final Trial trial;
+  private final ProcedureFixture fixture;
   private boolean isShard;
 
-  UpgradingSet(Trial trial) {
-    this.trial = trial;
-    set = new FakeSet(trial, "db", 1);
+  UpgradingSet(ProcedureFixture fixture) {
+    this.fixture = fixture;
+    set = new FakeSet(fixture, "db", 1);
     set.afterPatch(this::follow);
   }
 
@@ -57,7 +57,7 @@ final class UpgradingSet {
                 false,
                 List.of(),
                 new Kernels(List.of("6.8.0"))),
-        trial.patches(),
+        fixture.patches(),
         () -> {});
   }
 

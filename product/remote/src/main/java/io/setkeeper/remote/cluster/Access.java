@@ -3,8 +3,8 @@ package io.setkeeper.remote.cluster;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.mongodb.settings.AccessSettings;
 import io.setkeeper.mongodb.settings.UnusableSettings;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
 import java.util.function.Supplier;
 
 /**
@@ -25,26 +25,29 @@ public final class Access {
   /**
    * Reads the settings.
    *
-   * @throws Refusal if they can't be used, with every fault
+   * @throws CommandException if they can't be used, with every fault
    */
   public static MongodAccess of(Environment environment) {
     try {
       return AccessSettings.read(environment.variables());
     } catch (UnusableSettings e) {
-      throw new Refusal(
+      throw new CommandException(
           "The authentication and TLS settings are invalid: " + e.getMessage(),
           "They are the sidecar's variables, read from this command's environment");
     }
   }
 
   /** The refusal for a file that a variable names and that is not valid. */
-  public static Refusal unusable(IllegalArgumentException e) {
-    return new Refusal(
+  public static CommandException unusable(IllegalArgumentException e) {
+    return new CommandException(
         "The authentication and TLS settings are invalid: " + e.getMessage(),
         "One of the sidecar's variables in this command's environment names the file");
   }
 
-  /** Opens a client with the user's settings, and turns an invalid file into a {@link Refusal}. */
+  /**
+   * Opens a client with the user's settings, and turns an invalid file into a {@link
+   * CommandException}.
+   */
   public static <T> T using(Supplier<T> open) {
     try {
       return open.get();

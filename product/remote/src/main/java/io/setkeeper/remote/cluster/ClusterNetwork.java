@@ -14,7 +14,7 @@ public record ClusterNetwork(Kube kube) {
       return kube.find(Ref.to(Kind.SERVICE, "default", "kubernetes"))
           .filter(service -> new AddressFamilies(service).beginWithIpv6())
           .isPresent();
-    } catch (ApiRefusal notAllowed) {
+    } catch (ApiException notAllowed) {
       return false;
     }
   }

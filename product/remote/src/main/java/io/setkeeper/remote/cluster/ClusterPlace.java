@@ -1,7 +1,7 @@
 package io.setkeeper.remote.cluster;
 
 import io.setkeeper.mongodb.connection.MongodAccess;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Optional;
@@ -19,18 +19,19 @@ public record ClusterPlace(KubeContext context, Optional<SidecarSecrets> secrets
   }
 
   @Override
-  public Refusal refusal(ApiRefusal e, String rights) {
+  public CommandException refusal(ApiException e, String rights) {
     return switch (e.code()) {
-      case 0 -> new Refusal("The API server can't be reached: " + e.getMessage(), target());
+      case 0 ->
+          new CommandException("The API server can't be reached: " + e.getMessage(), target());
       case HttpURLConnection.HTTP_UNAUTHORIZED ->
-          new Refusal(
+          new CommandException(
               "The API server does not accept the credentials of " + this,
               "Test them: kubectl get pods");
       // The message names the account, the verb, the resource and the namespace.
       case HttpURLConnection.HTTP_FORBIDDEN ->
-          new Refusal("Not allowed: " + e.getMessage(), "This command needs " + rights);
+          new CommandException("Not allowed: " + e.getMessage(), "This command needs " + rights);
       default ->
-          new Refusal(
+          new CommandException(
               "The API server refused: %d %s".formatted(e.code(), e.getMessage()), target());
     };
   }

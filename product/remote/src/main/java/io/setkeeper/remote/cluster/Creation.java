@@ -4,7 +4,7 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,7 +32,7 @@ public record Creation(Kube kube, Consumer<String> out) {
    * Creates the objects that do not exist. Existing ones stay as they are, whether or not they were
    * changed.
    *
-   * @throws Refusal if an object can't be created; then none is created
+   * @throws CommandException if an object can't be created; then none is created
    */
   public void create(List<Manifest> manifests) {
     checkServices(manifests, ref -> kube.find(ref).isPresent());
@@ -58,7 +58,7 @@ public record Creation(Kube kube, Consumer<String> out) {
    * the members' names do not resolve.
    *
    * @param exists whether an object is in the cluster
-   * @throws Refusal if a Service is missing
+   * @throws CommandException if a Service is missing
    */
   public static void checkServices(List<Manifest> manifests, Predicate<Ref> exists) {
     for (Manifest manifest : manifests) {
@@ -68,7 +68,7 @@ public record Creation(Kube kube, Consumer<String> out) {
           && !service.isEmpty()
           && manifests.stream().map(Manifest::ref).noneMatch(wanted::equals)
           && !exists.test(wanted)) {
-        throw new Refusal(
+        throw new CommandException(
             "The StatefulSet '%s' in %s names the service '%s', which is neither in the files nor"
                     .formatted(manifest.ref().name(), manifest.file(), service)
                 + " in the sandbox",
@@ -124,9 +124,9 @@ public record Creation(Kube kube, Consumer<String> out) {
   private static void orRefuse(Manifest manifest, Runnable request) {
     try {
       request.run();
-    } catch (ApiRefusal e) {
+    } catch (ApiException e) {
       if (e.code() != CONFLICT) {
-        throw new Refusal(
+        throw new CommandException(
             "%s in %s can't be created: %s"
                 .formatted(manifest.ref(), manifest.file(), e.getMessage()),
             "Correct the file");

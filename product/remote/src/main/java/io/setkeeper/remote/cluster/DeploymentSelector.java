@@ -8,7 +8,7 @@ import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.PodTemplate;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -36,7 +36,7 @@ public record DeploymentSelector(
       Optional<String> first = argument.map(Name::withoutKind);
       Optional<String> second = option.map(Name::withoutKind);
       if (first.isPresent() && second.isPresent() && !first.equals(second)) {
-        throw new Refusal(
+        throw new CommandException(
             "Two StatefulSets are named: %s and %s".formatted(first.get(), second.get()),
             "Name one");
       }
@@ -118,7 +118,7 @@ public record DeploymentSelector(
     return cluster(Optional.of(name))
         .orElseThrow(
             () ->
-                new Refusal(
+                new CommandException(
                     "There is no sharded cluster '%s' in namespace '%s'"
                         .formatted(name, at.namespace()),
                     names().isEmpty() ? remedy() : "There are: " + names()));
@@ -127,7 +127,7 @@ public record DeploymentSelector(
   /**
    * The set of a name, or the only one. A shard also answers to the name of its replica set.
    *
-   * @throws Refusal if there is none, or if several sets, a cluster or routers are meant
+   * @throws CommandException if there is none, or if several sets, a cluster or routers are meant
    */
   private MongoSet set(Optional<String> named) {
     if (clusters.isEmpty() || sets.stream().anyMatch(it -> named.equals(Optional.of(it.name())))) {
@@ -142,7 +142,7 @@ public record DeploymentSelector(
     List<ShardedCluster> owners =
         clusters.stream().filter(it -> named.flatMap(it::part).isPresent()).toList();
     if (named.isEmpty() || owners.size() > 1) {
-      throw new Refusal(
+      throw new CommandException(
           "There are several replica sets in namespace '%s'".formatted(at.namespace()),
           "Specify one of " + names());
     }
@@ -150,14 +150,14 @@ public record DeploymentSelector(
       throw SavedStatefulSet.interrupted(at.kube(), at.namespace(), named)
           .orElseGet(
               () ->
-                  new Refusal(
+                  new CommandException(
                       "There is no replica set or sharded cluster '%s' in namespace '%s'"
                           .formatted(named.get(), at.namespace()),
                       "There are: " + names()));
     }
     ShardedCluster.Part part = owners.getFirst().part(named.get()).orElseThrow();
     if (part.role() == ClusterRole.ROUTER) {
-      throw new Refusal(
+      throw new CommandException(
           "statefulset/%s has the routers of %s, which form no replica set"
               .formatted(part.name(), owners.getFirst()),
           "Specify one of " + names());
@@ -165,8 +165,8 @@ public record DeploymentSelector(
     return part.set();
   }
 
-  private static Refusal oneSetOnly(ShardedCluster cluster) {
-    return new Refusal(
+  private static CommandException oneSetOnly(ShardedCluster cluster) {
+    return new CommandException(
         "%s is a sharded cluster, and this command works on one replica set"
             .formatted(cluster.name()),
         cluster.sets().isEmpty()

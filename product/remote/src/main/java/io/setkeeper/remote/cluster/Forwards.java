@@ -97,7 +97,7 @@ public final class Forwards implements AddressResolver, AutoCloseable {
     if (kube.outage().isRiddenOut()) {
       try {
         var _ = kube.findAt("/version");
-      } catch (ApiRefusal stillUnavailable) {
+      } catch (ApiException stillUnavailable) {
         return false;
       }
     }

@@ -9,8 +9,8 @@ import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.http.Tunnel;
 import io.setkeeper.remote.kubeconfig.ApiConnection;
 import io.setkeeper.remote.kubeconfig.ApiOutage;
@@ -32,7 +32,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A client of the API server that a kubeconfig names. It throws the server's errors as {@link
- * ApiRefusal}.
+ * ApiException}.
  */
 public final class Kube implements AutoCloseable {
   /** The name under which the API server records a patch. Flux leaves its fields alone. */
@@ -95,7 +95,7 @@ public final class Kube implements AutoCloseable {
   public static <T> Optional<T> ifAllowed(Supplier<T> request) {
     try {
       return Optional.of(request.get());
-    } catch (ApiRefusal e) {
+    } catch (ApiException e) {
       if (e.code() == HttpURLConnection.HTTP_FORBIDDEN) {
         return Optional.empty();
       }
@@ -214,7 +214,7 @@ public final class Kube implements AutoCloseable {
   public void deleteIfSame(String path, JsonNode seen) {
     try {
       deleteAt(path, seen);
-    } catch (ApiRefusal e) {
+    } catch (ApiException e) {
       if (e.code() != NOT_FOUND && e.code() != HttpURLConnection.HTTP_CONFLICT) {
         throw e;
       }
@@ -261,7 +261,9 @@ public final class Kube implements AutoCloseable {
   public void scale(Ref ref, int replicas) {
     String path = ref.path() + "/scale";
     ObjectNode scale =
-        get(path).map(Json::parse).orElseThrow(() -> new ApiRefusal(NOT_FOUND, ref + " not found"));
+        get(path)
+            .map(Json::parse)
+            .orElseThrow(() -> new ApiException(NOT_FOUND, ref + " not found"));
     scale.withObjectProperty("metadata").remove("resourceVersion");
     scale.withObjectProperty("spec").put("replicas", replicas);
     send(path, "PUT", scale.toString());
@@ -292,7 +294,7 @@ public final class Kube implements AutoCloseable {
             new BufferedReader(new InputStreamReader(watch.getOutput(), StandardCharsets.UTF_8))) {
       lines.lines().forEach(out);
     } catch (KubernetesClientException e) {
-      throw ApiRefusal.of(e);
+      throw ApiException.of(e);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -327,16 +329,16 @@ public final class Kube implements AutoCloseable {
    */
   private RuntimeException refusal(KubernetesClientException e) {
     for (Throwable cause = e; cause != null; cause = cause.getCause()) {
-      if (cause instanceof Refusal refusal) {
+      if (cause instanceof CommandException refusal) {
         return refusal;
       }
     }
-    ApiRefusal refusal = ApiRefusal.of(e);
+    ApiException refusal = ApiException.of(e);
     return connection
         .tunnel()
         .flatMap(Tunnel::failure)
         .filter(reason -> refusal.code() == 0)
-        .map(reason -> new ApiRefusal(0, reason))
+        .map(reason -> new ApiException(0, reason))
         .orElse(refusal);
   }
 

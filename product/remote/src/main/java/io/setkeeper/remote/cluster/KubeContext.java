@@ -2,8 +2,8 @@ package io.setkeeper.remote.cluster;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.setkeeper.core.state.HostPort;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.ShellWord;
 import io.setkeeper.remote.kubeconfig.ApiConnection;
 import io.setkeeper.remote.kubeconfig.Kubeconfig;
@@ -27,7 +27,7 @@ public record KubeContext(Optional<Path> file, KubeconfigContext context, Enviro
    * @param kubeconfig the file; by default those that kubectl uses: the files in {@code
    *     KUBECONFIG}, or {@code ~/.kube/config}
    * @param context the context's name; by default the current context
-   * @throws Refusal if there is no such file or context
+   * @throws CommandException if there is no such file or context
    */
   public static KubeContext read(Optional<Path> kubeconfig, Optional<String> context) {
     return read(kubeconfig, context, Environment.ofProcess());
@@ -42,7 +42,7 @@ public record KubeContext(Optional<Path> file, KubeconfigContext context, Enviro
   /**
    * The context of the pod in which this process runs.
    *
-   * @throws Refusal if it runs in none, or if the pod has no ServiceAccount token
+   * @throws CommandException if it runs in none, or if the pod has no ServiceAccount token
    */
   public static KubeContext ofPod(Environment environment) {
     Path serviceAccount = Path.of("/var/run/secrets/kubernetes.io/serviceaccount");
@@ -51,7 +51,7 @@ public record KubeContext(Optional<Path> file, KubeconfigContext context, Enviro
             .get("KUBERNETES_SERVICE_HOST")
             .orElseThrow(
                 () ->
-                    new Refusal(
+                    new CommandException(
                         "KUBERNETES_SERVICE_HOST is not set",
                         "Outside a pod, use the setkeeper CLI"));
     int port = Integer.parseInt(environment.get("KUBERNETES_SERVICE_PORT").orElse("443"));
@@ -61,7 +61,7 @@ public record KubeContext(Optional<Path> file, KubeconfigContext context, Enviro
           KubeconfigContext.ofPod(serviceAccount, new HostPort(host, port)),
           environment);
     } catch (IOException e) {
-      throw new Refusal(
+      throw new CommandException(
           "The ServiceAccount's files in %s can't be read: %s".formatted(serviceAccount, e),
           "Set automountServiceAccountToken: true in the pod");
     }
@@ -95,14 +95,14 @@ public record KubeContext(Optional<Path> file, KubeconfigContext context, Enviro
   /**
    * Opens a client. No request is sent yet, but a credential plugin runs.
    *
-   * @throws Refusal if the context's credentials or certificates can't be used
+   * @throws CommandException if the context's credentials or certificates can't be used
    */
   public Kube open() {
     try {
       return new Kube(ApiConnection.open(context, environment));
     } catch (KubernetesClientException e) {
       Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
-      throw new Refusal(
+      throw new CommandException(
           "The certificates of context %s can't be used: %s".formatted(name(), cause.getMessage()),
           "Test them: kubectl --context %s get pods".formatted(name()));
     }

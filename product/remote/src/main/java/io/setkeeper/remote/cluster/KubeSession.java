@@ -27,12 +27,12 @@ public record KubeSession(Kube kube, Place place, String namespace) implements A
    * Does the work with this client.
    *
    * @param permissions those that the work needs, for the message if one is missing
-   * @throws Refusal if the API server refuses a request
+   * @throws CommandException if the API server refuses a request
    */
   public <T> T run(String permissions, Work<T> work) throws InterruptedException {
     try {
       return work.with(this);
-    } catch (ApiRefusal e) {
+    } catch (ApiException e) {
       throw place.refusal(e, permissions);
     }
   }

@@ -64,7 +64,7 @@ public sealed interface MongoDeployment {
   /**
    * The StatefulSet that clients connect to: the members, or the first that has routers.
    *
-   * @throws Refusal if a sharded cluster has no router
+   * @throws CommandException if a sharded cluster has no router
    */
   default MongoSet servers() {
     return select(

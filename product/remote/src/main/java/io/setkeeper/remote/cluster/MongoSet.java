@@ -9,7 +9,7 @@ import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.Mongod;
 import io.setkeeper.manifests.template.PodTemplate;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -112,7 +112,7 @@ public record MongoSet(
    * The replica set that a command works on: the named one, or else the only one.
    *
    * @param remedy what the user can do if there is none
-   * @throws Refusal if there is none, or if several could be meant
+   * @throws CommandException if there is none, or if several could be meant
    */
   public static MongoSet choose(
       Kube kube, String namespace, Optional<String> named, String remedy) {
@@ -123,13 +123,13 @@ public record MongoSet(
   public static MongoSet choose(
       Kube kube, String namespace, List<MongoSet> sets, Optional<String> named, String remedy) {
     if (sets.isEmpty() && isMissing(kube, namespace)) {
-      throw new Refusal("There is no namespace '%s'".formatted(namespace), remedy);
+      throw new CommandException("There is no namespace '%s'".formatted(namespace), remedy);
     }
     List<String> names = sets.stream().map(MongoSet::name).toList();
     List<MongoSet> meant =
         sets.stream().filter(set -> named.map(set.name()::equals).orElse(true)).toList();
     if (meant.size() > 1) {
-      throw new Refusal(
+      throw new CommandException(
           "There are several replica sets in namespace '%s'".formatted(namespace),
           "Specify one of " + names);
     }
@@ -138,7 +138,9 @@ public record MongoSet(
           "There is no StatefulSet%s with a mongod --replSet in namespace '%s'"
               .formatted(named.map(" '%s'"::formatted).orElse(""), namespace);
       throw SavedStatefulSet.interrupted(kube, namespace, named)
-          .orElseGet(() -> new Refusal(missing, names.isEmpty() ? remedy : "There are: " + names));
+          .orElseGet(
+              () ->
+                  new CommandException(missing, names.isEmpty() ? remedy : "There are: " + names));
     }
     return meant.getFirst();
   }
@@ -154,15 +156,15 @@ public record MongoSet(
   }
 
   /** The refusal for a StatefulSet that no longer exists. */
-  public Refusal gone() {
-    return new Refusal(
+  public CommandException gone() {
+    return new CommandException(
         "The StatefulSet %s no longer exists".formatted(name), "It was deleted a moment ago");
   }
 
   private static boolean isMissing(Kube kube, String namespace) {
     try {
       return kube.find(Ref.to(Kind.NAMESPACE, "", namespace)).isEmpty();
-    } catch (ApiRefusal mayNotBeRead) {
+    } catch (ApiException mayNotBeRead) {
       return false;
     }
   }

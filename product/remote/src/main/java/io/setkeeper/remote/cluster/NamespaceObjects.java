@@ -49,7 +49,7 @@ public final class NamespaceObjects {
             .map(object -> described((ObjectNode) object.deepCopy(), type))
             .forEach(objects::add);
         complete.add(type.kind());
-      } catch (ApiRefusal mayNotBeListed) {
+      } catch (ApiException mayNotBeListed) {
         // The checks say what is missing in words that allow for this.
       }
     }

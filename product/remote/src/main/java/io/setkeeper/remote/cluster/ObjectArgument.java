@@ -2,7 +2,7 @@ package io.setkeeper.remote.cluster;
 
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -20,14 +20,14 @@ public final class ObjectArgument {
    * The object that an argument names.
    *
    * @param only the kind that the command works on
-   * @throws Refusal if the text does not name an object of that kind
+   * @throws CommandException if the text does not name an object of that kind
    */
   public static Ref parse(String text, Kind only, String namespace) {
     int slash = text.indexOf('/');
     String kind = slash < 0 ? "" : text.substring(0, slash).toLowerCase(Locale.ROOT);
     String name = text.substring(slash + 1);
     if (slash < 0 || name.isEmpty() || name.contains("/")) {
-      throw new Refusal(
+      throw new CommandException(
           "'%s' does not name an object".formatted(text),
           "Write %s/NAME".formatted(only.singular()));
     }
@@ -36,7 +36,7 @@ public final class ObjectArgument {
           Arrays.stream(Kind.values()).anyMatch(type -> names(type).contains(kind))
               ? "This command does not work on a %s".formatted(kind)
               : "There is no kind '%s'".formatted(kind);
-      throw new Refusal(
+      throw new CommandException(
           what,
           "Write %s/NAME, or use kubectl, for a sandbox with KUBECONFIG=$(setkeeper kubeconfig)"
               .formatted(only.singular()));
@@ -58,16 +58,16 @@ public final class ObjectArgument {
   /**
    * Reads an object.
    *
-   * @throws Refusal if it does not exist
+   * @throws CommandException if it does not exist
    */
   public static JsonNode require(Kube kube, Ref ref) {
     return kube.find(ref).orElseThrow(() -> missing(kube, ref));
   }
 
   /** The refusal for an object that does not exist. */
-  private static Refusal missing(Kube kube, Ref ref) {
+  private static CommandException missing(Kube kube, Ref ref) {
     List<String> there = kube.list(ref.type(), ref.namespace()).stream().map(Json::name).toList();
-    return new Refusal(
+    return new CommandException(
         "There is no %s in namespace '%s'".formatted(ref, ref.namespace()),
         there.isEmpty()
             ? "The namespace has none: specify another namespace (-n), or create one"

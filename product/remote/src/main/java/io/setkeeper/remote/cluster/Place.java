@@ -1,7 +1,7 @@
 package io.setkeeper.remote.cluster;
 
 import io.setkeeper.mongodb.connection.MongodAccess;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -16,7 +16,7 @@ public interface Place {
    *
    * @param rights the permissions that the command needs
    */
-  Refusal refusal(ApiRefusal e, String rights);
+  CommandException refusal(ApiException e, String rights);
 
   /** The options that name this place and a namespace for setkeeper, with a space before each. */
   String options(String namespace);

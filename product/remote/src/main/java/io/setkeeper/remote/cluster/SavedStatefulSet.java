@@ -3,7 +3,7 @@ package io.setkeeper.remote.cluster;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -68,7 +68,7 @@ public record SavedStatefulSet(Kube kube, Ref statefulSet) {
   private Optional<ObjectNode> object() {
     Optional<ObjectNode> found = kube.find(ref());
     if (found.filter(object -> !isOurs(object)).isPresent()) {
-      throw new Refusal(
+      throw new CommandException(
           "%s in namespace %s has the name under which the StatefulSet would be saved"
               .formatted(ref(), ref().namespace()),
           "Give it another name");
@@ -118,25 +118,26 @@ public record SavedStatefulSet(Kube kube, Ref statefulSet) {
   private void createAgain(JsonNode manifest) {
     try {
       create(manifest);
-    } catch (ApiRefusal e) {
-      throw new Refusal(
+    } catch (ApiException e) {
+      throw new CommandException(
           "There is no %s, and it can't be created: %s".formatted(statefulSet, e.getMessage()),
           "Run the same command again; or create it: " + howToCreate());
     }
   }
 
   /** The refusal for a StatefulSet that is missing because a command was interrupted. */
-  public static Optional<Refusal> interrupted(Kube kube, String namespace, Optional<String> named) {
+  public static Optional<CommandException> interrupted(
+      Kube kube, String namespace, Optional<String> named) {
     try {
       return missing(kube, namespace, named).stream()
           .findFirst()
           .map(
               saved ->
-                  new Refusal(
+                  new CommandException(
                       "There is no %s now: its replacement by 'setkeeper resize' was interrupted"
                           .formatted(saved.statefulSet()),
                       "Run the same command again; or create it: " + saved.howToCreate()));
-    } catch (ApiRefusal mayNotBeRead) {
+    } catch (ApiException mayNotBeRead) {
       return Optional.empty();
     }
   }

@@ -10,7 +10,7 @@ import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.mongodb.connection.Timeouts;
 import io.setkeeper.observe.AddressResolver;
 import io.setkeeper.observe.RemoteSnapshotReader;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -53,7 +53,8 @@ public final class SetReader implements AutoCloseable {
    *
    * @param kube is not closed before this reader
    * @param access the login and TLS settings for the mongods
-   * @throws Refusal if the StatefulSet no longer exists, or if the API server does not answer
+   * @throws CommandException if the StatefulSet no longer exists, or if the API server does not
+   *     answer
    * @throws IllegalArgumentException if a file that {@code access} names is not valid
    */
   public static SetReader open(Kube kube, Place place, MongoSet set, MongodAccess access) {
@@ -75,7 +76,7 @@ public final class SetReader implements AutoCloseable {
               kube.client(), set.namespace(), set.name(), access, resolvers)
           .orElseThrow(set::gone);
     } catch (IllegalStateException e) {
-      throw new Refusal("The replica set can't be read: " + e.getMessage(), "Try again");
+      throw new CommandException("The replica set can't be read: " + e.getMessage(), "Try again");
     }
   }
 
@@ -136,7 +137,7 @@ public final class SetReader implements AutoCloseable {
   /**
    * Reads the present state for a caller that needs an answer from at least one member.
    *
-   * @throws Refusal if no member could be reached because port-forward is not allowed
+   * @throws CommandException if no member could be reached because port-forward is not allowed
    */
   public Snapshot requireSnapshot() {
     Snapshot snapshot = snapshot();
@@ -148,7 +149,7 @@ public final class SetReader implements AutoCloseable {
   }
 
   private static void denied(MongoSet set, String why) {
-    throw new Refusal(
+    throw new CommandException(
         "No mongod of statefulset/%s can be reached: %s".formatted(set.name(), why),
         Forwards.REMEDY);
   }

@@ -1,13 +1,13 @@
 package io.setkeeper.remote.cluster;
 
-import io.setkeeper.core.sharding.ClusterOrders;
+import io.setkeeper.core.sharding.ClusterRequests;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.template.PodTemplate;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -52,7 +52,7 @@ public record ShardedCluster(String namespace, String name, List<Part> parts) {
 
     /** Whether it has the order to drain, which a removed shard keeps. */
     public boolean isLeaving() {
-      return ClusterOrders.of(Fields.strings(statefulSet, "metadata", "annotations")).drain();
+      return ClusterRequests.of(Fields.strings(statefulSet, "metadata", "annotations")).drain();
     }
 
     /** The StatefulSet's name. */
@@ -141,8 +141,8 @@ public record ShardedCluster(String namespace, String name, List<Part> parts) {
   }
 
   /** The refusal for a cluster that clients can't reach. */
-  public Refusal noRouter() {
-    return new Refusal(
+  public CommandException noRouter() {
+    return new CommandException(
         "%s has no router, so clients can't reach it".formatted(this),
         routers().isEmpty()
             ? "Apply the manifests of its routers"

@@ -53,7 +53,8 @@ public final class SidecarSecrets {
     if (!lacksLogin) {
       return new MongodAccess(given.credentials(), tls, given.keyFile());
     }
-    return new MongodAccess(SetLogin.of(template, sources).user(), tls, keyFile(template, sources));
+    return new MongodAccess(
+        SetCredentials.of(template, sources).user(), tls, keyFile(template, sources));
   }
 
   /**
@@ -65,7 +66,9 @@ public final class SidecarSecrets {
   }
 
   private Optional<Path> keyFile(PodTemplate template, ContainerVariables.Sources sources) {
-    return SetLogin.of(template, sources).key().flatMap(_ -> file(template, sources, "--keyFile"));
+    return SetCredentials.of(template, sources)
+        .key()
+        .flatMap(_ -> file(template, sources, "--keyFile"));
   }
 
   /**
@@ -86,7 +89,7 @@ public final class SidecarSecrets {
     }
     // A damaged Secret must not stop the command that reports it.
     Optional<Path> ca =
-        SetLogin.fileOf(template, mongod, sources, "--tlsCAFile", "--sslCAFile")
+        SetCredentials.fileOf(template, mongod, sources, "--tlsCAFile", "--sslCAFile")
             .filter(text -> text.contains("BEGIN CERTIFICATE"))
             .flatMap(SecretFiles.OF_PROCESS::with);
     return ca.isEmpty()
@@ -107,7 +110,7 @@ public final class SidecarSecrets {
       PodTemplate template, ContainerVariables.Sources sources, String... flags) {
     return template
         .member()
-        .flatMap(mongod -> SetLogin.fileOf(template, mongod, sources, flags))
+        .flatMap(mongod -> SetCredentials.fileOf(template, mongod, sources, flags))
         .filter(text -> !text.isBlank())
         .flatMap(SecretFiles.OF_PROCESS::with);
   }

@@ -2,9 +2,9 @@ package io.setkeeper.remote.cluster;
 
 import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.core.state.Join;
-import io.setkeeper.core.state.SetRecord;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.kubernetes.AnnotationReader;
-import io.setkeeper.kubernetes.Records;
+import io.setkeeper.kubernetes.StateConfigMaps;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Kind;
@@ -41,7 +41,7 @@ public final class UnfinishedMigration {
 
   /** The migration in a state ConfigMap; empty for any other ConfigMap. */
   public static Optional<Join> recordedIn(JsonNode configMap) {
-    return Records.read(configMap) instanceof SetRecord.Initiated record
+    return StateConfigMaps.read(configMap) instanceof PersistedState.Initiated record
         ? record.join().filter(it -> it.phase() != Join.Phase.FINISHED)
         : Optional.empty();
   }

@@ -1,7 +1,7 @@
 package io.setkeeper.remote.connect;
 
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
 import io.setkeeper.system.SearchPath;
 import io.setkeeper.system.ShutdownSignal;
 import java.io.Console;
@@ -34,7 +34,7 @@ public final class ChildProcess implements AutoCloseable {
    *
    * @param environment variables to add to this process's own
    * @param afterwards runs when the command has ended, if this process was asked to end before that
-   * @throws Refusal if it can't be started
+   * @throws CommandException if it can't be started
    */
   public static ChildProcess start(
       List<String> command, Map<String, String> environment, Runnable afterwards) {
@@ -50,7 +50,7 @@ public final class ChildProcess implements AutoCloseable {
   /**
    * Checks that there is such a program, before much is done for it.
    *
-   * @throws Refusal if there is none
+   * @throws CommandException if there is none
    */
   public static void check(List<String> command, Environment environment) {
     if (!isInstalled(command.getFirst(), environment)) {
@@ -67,8 +67,8 @@ public final class ChildProcess implements AutoCloseable {
         : SearchPath.find(path, program).isPresent();
   }
 
-  private static Refusal unusable(List<String> command, String why) {
-    return new Refusal(
+  private static CommandException unusable(List<String> command, String why) {
+    return new CommandException(
         "%s can't be run: %s".formatted(command.getFirst(), why), "Check the command after --");
   }
 

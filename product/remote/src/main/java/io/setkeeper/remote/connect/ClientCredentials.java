@@ -7,8 +7,8 @@ import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.users.Declarations;
 import io.setkeeper.mongodb.connection.Credentials;
 import io.setkeeper.mongodb.connection.MongodAccess;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.Access;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoDeployment;
@@ -41,7 +41,7 @@ public final class ClientCredentials {
   /**
    * Adds the login for {@code --login}. A cluster's administrator is never handed out.
    *
-   * @throws Refusal if the set requires one, and none is known
+   * @throws CommandException if the set requires one, and none is known
    */
   public static String addTo(
       String uri, MongoDeployment.ReplicaSet opened, Optional<String> database) {
@@ -56,7 +56,7 @@ public final class ClientCredentials {
             : Access.of(environment);
     Optional<Credentials> user = access.credentials().filter(it -> !it.isCertificate());
     if (user.isEmpty() && opened.set().demandsLogin()) {
-      throw new Refusal(
+      throw new CommandException(
           ofApplication(opened.kube(), opened.set(), Optional.empty())
               .flatMap(
                   first ->

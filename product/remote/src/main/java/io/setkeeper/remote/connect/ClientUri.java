@@ -7,7 +7,7 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.mongodb.connection.Credentials;
 import io.setkeeper.proxy.ConnectionString;
 import io.setkeeper.proxy.MemberAddress;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
@@ -132,8 +132,8 @@ public final class ClientUri {
         .mapToObj(index -> routers.name() + "-" + (routers.firstOrdinal() + index));
   }
 
-  private static Refusal noPods(MongoSet set) {
-    return new Refusal(
+  private static CommandException noPods(MongoSet set) {
+    return new CommandException(
         "No pod of the replica set %s can be reached yet".formatted(set.setName()),
         "Wait for it (setkeeper status --watch), or scale statefulset/%s up".formatted(set.name()));
   }

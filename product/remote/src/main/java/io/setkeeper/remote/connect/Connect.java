@@ -9,7 +9,7 @@ import io.setkeeper.mongodb.tls.TlsSockets;
 import io.setkeeper.proxy.MemberAddress;
 import io.setkeeper.proxy.ReplicaSetProxy;
 import io.setkeeper.proxy.Upstream;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.Forwards;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoDeployment;
@@ -70,7 +70,8 @@ public final class Connect implements AutoCloseable {
    * @param kube is not closed before this object
    * @param access the TLS settings; its login is not used
    * @param ports the ports for the proxies
-   * @throws Refusal if the StatefulSet no longer exists, or if the API server does not answer
+   * @throws CommandException if the StatefulSet no longer exists, or if the API server does not
+   *     answer
    * @throws IllegalArgumentException if a file that {@code access} names is not valid
    */
   public static Connect open(Kube kube, MongoSet set, MongodAccess access, Ports ports) {
@@ -88,7 +89,7 @@ public final class Connect implements AutoCloseable {
       return PodInformer.open(kube.client(), set.namespace(), set.name(), onChange)
           .orElseThrow(set::gone);
     } catch (IllegalStateException e) {
-      throw new Refusal("No proxy can be opened: " + e.getMessage(), "Try again");
+      throw new CommandException("No proxy can be opened: " + e.getMessage(), "Try again");
     }
   }
 
@@ -96,7 +97,7 @@ public final class Connect implements AutoCloseable {
    * Waits until the members are known and have their proxies, and returns the connection string.
    *
    * @param reporter receives every change
-   * @throws Refusal if it is not allowed, or if no mongod reports a replica set in time
+   * @throws CommandException if it is not allowed, or if no mongod reports a replica set in time
    */
   public String untilReady(Duration timeout, ConnectReporter reporter) throws InterruptedException {
     long start = System.nanoTime();
@@ -162,7 +163,7 @@ public final class Connect implements AutoCloseable {
     try {
       proxies.update(members);
     } catch (IOException e) {
-      throw new Refusal(
+      throw new CommandException(
           "No proxy can be opened: " + e.getMessage(), "Stop the process that uses the port");
     }
   }
@@ -185,7 +186,7 @@ public final class Connect implements AutoCloseable {
 
   private void checkFatalErrors() {
     if (cluster.isEmpty() && view.uri().isEmpty() && haveAllAnswered()) {
-      throw new Refusal(
+      throw new CommandException(
           "All pods of statefulset/%s are hidden members, and the other members get no proxy"
               .formatted(set.name()),
           "Connect to %s. During a migration, you can also move the primary first, with setkeeper migrate"
@@ -203,19 +204,19 @@ public final class Connect implements AutoCloseable {
   }
 
   private static void denied(String why) {
-    throw new Refusal("No mongod can be reached: " + why, Forwards.REMEDY);
+    throw new CommandException("No mongod can be reached: " + why, Forwards.REMEDY);
   }
 
   private static void notWatchable(String why) {
-    throw new Refusal("The pods can't be watched: " + why, "Solve this, then try again");
+    throw new CommandException("The pods can't be watched: " + why, "Solve this, then try again");
   }
 
-  private Refusal tooLate(Duration timeout) {
+  private CommandException tooLate(Duration timeout) {
     String why =
         view.away().isEmpty()
             ? "there is no pod"
             : String.join("; ", view.away().entrySet().stream().map(Object::toString).toList());
-    return Refusal.notHealthy(
+    return CommandException.notHealthy(
         cluster.isPresent()
             ? "No router of statefulset/%s answered within %d s: %s"
                 .formatted(set.name(), timeout.toSeconds(), why)

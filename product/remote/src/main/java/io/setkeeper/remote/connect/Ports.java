@@ -2,7 +2,7 @@ package io.setkeeper.remote.connect;
 
 import io.setkeeper.proxy.MemberAddress;
 import io.setkeeper.proxy.ReplicaSetProxy;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import java.util.Map;
 import java.util.Optional;
 
@@ -22,11 +22,12 @@ public final class Ports {
    * Creates the proxies. No port is open yet.
    *
    * @param first the port for ordinal 0; if empty, any free ports
-   * @throws Refusal if the port is out of bounds
+   * @throws CommandException if the port is out of bounds
    */
   public Ports(Optional<Integer> first) {
     if (first.isPresent() && (first.get() < 1 || first.get() > LAST)) {
-      throw new Refusal("--port %d is not a valid port".formatted(first.get()), "Use 1 to " + LAST);
+      throw new CommandException(
+          "--port %d is not a valid port".formatted(first.get()), "Use 1 to " + LAST);
     }
     this.first = first;
     this.proxies = new ReplicaSetProxy(first.orElse(FIRST), Map.of());
@@ -50,7 +51,7 @@ public final class Ports {
   /**
    * Checks that every pod's proxy has the requested port.
    *
-   * @throws Refusal if another process uses one of them
+   * @throws CommandException if another process uses one of them
    */
   void check(Membership membership) {
     Map<MemberAddress, Integer> open = proxies.ports();
@@ -64,7 +65,7 @@ public final class Ports {
   }
 
   private static void isInUse(int port, String pod) {
-    throw new Refusal(
+    throw new CommandException(
         "127.0.0.1:%d, the port for %s, is in use".formatted(port, pod),
         "Stop the process that uses it, or specify another port: --port N");
   }

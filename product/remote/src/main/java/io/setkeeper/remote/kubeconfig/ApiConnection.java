@@ -12,8 +12,8 @@ import io.fabric8.kubernetes.client.http.WebSocket;
 import io.fabric8.kubernetes.client.impl.KubernetesClientImpl;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.fabric8.kubernetes.client.utils.TokenRefreshInterceptor;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.http.ProxyAddress;
 import io.setkeeper.remote.http.Tunnel;
 import java.io.IOException;
@@ -38,7 +38,7 @@ public record ApiConnection(KubernetesClient client, Optional<Tunnel> tunnel, Ap
   /**
    * Opens a client. It sends no request yet, but a credential plugin runs.
    *
-   * @throws Refusal if the user's credentials are not available
+   * @throws CommandException if the user's credentials are not available
    */
   public static ApiConnection open(KubeconfigContext context, Environment environment) {
     Authorization login = Authorization.of(context, environment);

@@ -1,7 +1,7 @@
 package io.setkeeper.remote.kubeconfig;
 
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -123,7 +123,7 @@ interface Authorization {
         last = Optional.of(Files.readString(file).strip());
       } catch (IOException e) {
         if (last.isEmpty()) {
-          throw new Refusal(
+          throw new CommandException(
               "The token file %s can't be read: %s".formatted(file, e.getClass().getSimpleName()),
               "Correct tokenFile in the kubeconfig");
         }

@@ -3,7 +3,7 @@ package io.setkeeper.remote.kubeconfig;
 import io.fabric8.kubernetes.api.model.AuthProviderConfig;
 import io.fabric8.kubernetes.api.model.NamedContext;
 import io.fabric8.kubernetes.client.Config;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -100,7 +100,7 @@ final class ClientConfig {
     Optional<String> uid = user.text("as-uid");
     Optional<String> as = user.text("as");
     if (as.isEmpty() && (uid.isPresent() || !groups.isEmpty() || !extra.isEmpty())) {
-      throw new Refusal(
+      throw new CommandException(
           "User '%s' in %s has as-groups, as-uid or as-user-extra, but no as"
               .formatted(context.userName(), context.user().file()),
           "Specify the user to impersonate: as");

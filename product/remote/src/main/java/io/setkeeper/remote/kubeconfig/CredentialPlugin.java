@@ -1,8 +1,8 @@
 package io.setkeeper.remote.kubeconfig;
 
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -24,7 +24,7 @@ record CredentialPlugin(Section exec, KubeconfigContext context, Environment env
   /**
    * Runs the program.
    *
-   * @throws Refusal if it is not installed, needs a terminal that is not there, or fails
+   * @throws CommandException if it is not installed, needs a terminal that is not there, or fails
    */
   PluginCredential run() {
     String mode = exec.text("interactiveMode").orElse("IfAvailable");
@@ -113,8 +113,8 @@ record CredentialPlugin(Section exec, KubeconfigContext context, Environment env
     return "Test it: kubectl --context %s get pods".formatted(context.name());
   }
 
-  private Refusal refusal(String what, String remedy) {
-    return new Refusal(
+  private CommandException refusal(String what, String remedy) {
+    return new CommandException(
         "The credential plugin '%s' of user '%s' %s"
             .formatted(exec.text("command").orElse(""), context.userName(), what),
         remedy);
@@ -180,7 +180,7 @@ record CredentialPlugin(Section exec, KubeconfigContext context, Environment env
                             try {
                               return Base64.getEncoder().encodeToString(Files.readAllBytes(file));
                             } catch (IOException e) {
-                              throw new Refusal(
+                              throw new CommandException(
                                   "The CA certificate %s can't be read".formatted(file),
                                   "Correct certificate-authority in " + context.cluster().file());
                             }

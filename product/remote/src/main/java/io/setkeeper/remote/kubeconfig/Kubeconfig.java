@@ -2,8 +2,8 @@ package io.setkeeper.remote.kubeconfig;
 
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,7 +33,7 @@ public final class Kubeconfig {
    * Reads the files.
    *
    * @param given the file; by default those in {@code KUBECONFIG}, or else {@code ~/.kube/config}
-   * @throws Refusal if there is none, or if one can't be read
+   * @throws CommandException if there is none, or if one can't be read
    */
   public static Kubeconfig read(Optional<Path> given, Environment environment) {
     ClientWarmUp.startTls(); // a connection follows
@@ -41,7 +41,7 @@ public final class Kubeconfig {
     List<Section> sources =
         files.stream().filter(Files::isRegularFile).map(Kubeconfig::parse).toList();
     if (sources.isEmpty()) {
-      throw new Refusal(
+      throw new CommandException(
           "There is no kubeconfig: %s does not exist".formatted(join(files)),
           "Name one: --kubeconfig FILE, or set KUBECONFIG");
     }
@@ -72,7 +72,7 @@ public final class Kubeconfig {
       }
       return new Section(tree, file);
     } catch (IOException | RuntimeException e) {
-      throw new Refusal(
+      throw new CommandException(
           "%s can't be read as a kubeconfig".formatted(file),
           "Check it: kubectl config view --kubeconfig=%s".formatted(file));
     }
@@ -92,7 +92,7 @@ public final class Kubeconfig {
    * Finds a context with its cluster and user.
    *
    * @param wanted the context's name; by default the current context
-   * @throws Refusal if there is no such context, or if it is incomplete
+   * @throws CommandException if there is no such context, or if it is incomplete
    */
   public KubeconfigContext context(Optional<String> wanted) {
     String name = wanted.or(this::current).orElseThrow(this::noCurrent);
@@ -100,7 +100,7 @@ public final class Kubeconfig {
         find("context", name)
             .orElseThrow(
                 () ->
-                    new Refusal(
+                    new CommandException(
                         "There is no context '%s' in %s".formatted(name, this),
                         "There are: " + contexts()));
     String cluster = context.text("cluster").orElse("");
@@ -113,7 +113,7 @@ public final class Kubeconfig {
                 .filter(found -> found.text("server").isPresent())
                 .orElseThrow(
                     () ->
-                        new Refusal(
+                        new CommandException(
                             "Context %s has no API server: there is no server for cluster '%s' in %s"
                                 .formatted(name, cluster, this),
                             "Specify another context: --context " + contexts())),
@@ -130,7 +130,7 @@ public final class Kubeconfig {
     } catch (IllegalArgumentException notAnAddress) {
       // as without a host
     }
-    throw new Refusal(
+    throw new CommandException(
         "The server of context %s is not a valid URL: %s"
             .formatted(context.name(), context.cluster().text("server").orElse("")),
         "Correct it in " + context.cluster().file());
@@ -140,11 +140,11 @@ public final class Kubeconfig {
     return sources.stream().flatMap(source -> source.text("current-context").stream()).findFirst();
   }
 
-  private Refusal noCurrent() {
+  private CommandException noCurrent() {
     return contexts().isEmpty()
-        ? new Refusal(
+        ? new CommandException(
             "%s has no contexts".formatted(this), "Specify another file: --kubeconfig FILE")
-        : new Refusal(
+        : new CommandException(
             "%s has no current context".formatted(this), "Name one: --context " + contexts());
   }
 
@@ -155,7 +155,7 @@ public final class Kubeconfig {
   /**
    * The names of all contexts, with the current one first.
    *
-   * @throws Refusal if there is none
+   * @throws CommandException if there is none
    */
   public List<String> contextNames() {
     List<String> names = sortedNames();

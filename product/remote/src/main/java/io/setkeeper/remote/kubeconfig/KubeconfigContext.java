@@ -2,8 +2,8 @@ package io.setkeeper.remote.kubeconfig;
 
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.http.EnvironmentProxies;
 import io.setkeeper.remote.http.ProxyAddress;
 import java.io.IOException;
@@ -74,14 +74,14 @@ public record KubeconfigContext(
   /**
    * The proxy on the way to the API server: the cluster's own, or else the environment's.
    *
-   * @throws Refusal if it is not a proxy's address
+   * @throws CommandException if it is not a proxy's address
    */
   Optional<ProxyAddress> proxy(Environment environment) {
     try {
       Optional<ProxyAddress> own = cluster.text("proxy-url").map(ProxyAddress::parse);
       return own.or(() -> new EnvironmentProxies(environment).to(server()));
     } catch (IllegalArgumentException e) {
-      throw new Refusal(
+      throw new CommandException(
           "The proxy of context %s can't be used: %s".formatted(name, e.getMessage()),
           "Correct proxy-url in %s, or the variable HTTPS_PROXY".formatted(cluster.file()));
     }

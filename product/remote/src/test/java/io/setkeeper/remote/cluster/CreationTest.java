@@ -72,10 +72,10 @@ class CreationTest {
     ObjectNode created = kube.createNew(ref, object);
 
     assertThatThrownBy(() -> kube.createNew(ref, object))
-        .isInstanceOfSatisfying(ApiRefusal.class, e -> assertThat(e.code()).isEqualTo(409));
+        .isInstanceOfSatisfying(ApiException.class, e -> assertThat(e.code()).isEqualTo(409));
     ObjectNode another = created.deepCopy();
     Json.with(another, "metadata").put("uid", "another");
-    assertThatThrownBy(() -> kube.delete(ref, another)).isInstanceOf(ApiRefusal.class);
+    assertThatThrownBy(() -> kube.delete(ref, another)).isInstanceOf(ApiException.class);
     assertThat(namespaces()).contains("past");
     kube.delete(ref, created);
   }

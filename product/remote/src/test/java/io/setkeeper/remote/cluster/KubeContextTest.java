@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.net.httpserver.Headers;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.http.TestProxy;
 import io.setkeeper.testkit.ClosedPort;
 import io.setkeeper.testkit.FakeApi;
@@ -131,7 +131,7 @@ class KubeContextTest {
   @Test
   void aTokenFileThatDoesNotExistIsNamed() {
     assertThatThrownBy(() -> request(direct(), "{tokenFile: gone}"))
-        .isInstanceOf(Refusal.class)
+        .isInstanceOf(CommandException.class)
         .hasMessageContainingAll(folder.resolve("gone").toString(), "tokenFile");
   }
 
@@ -142,7 +142,7 @@ class KubeContextTest {
             + credential("\"token\": \"t\", \"expirationTimestamp\": \"2020-01-01T00:00:00Z\""));
     try (Kube kube = open(direct(), exec(""))) {
       assertThatThrownBy(() -> List.of(1, 2, 3).forEach(time -> ask(kube)))
-          .isInstanceOf(Refusal.class)
+          .isInstanceOf(CommandException.class)
           .hasMessageContaining("exit code 5");
     }
   }
@@ -153,7 +153,7 @@ class KubeContextTest {
     plugin("echo >>runs\n[ $(wc -l <runs) = 1 ] || exit 5\n" + credential("\"token\": \"t\""));
     try (Kube kube = open(direct(), exec(""))) {
       assertThatThrownBy(() -> ask(kube))
-          .isInstanceOf(Refusal.class)
+          .isInstanceOf(CommandException.class)
           .hasMessageContaining("exit code 5");
     }
   }
@@ -205,7 +205,7 @@ class KubeContextTest {
   @Test
   void impersonatedGroupsWithoutAUserAreRefused() {
     assertThatThrownBy(() -> open(direct(), "{token: t, as-groups: [dev]}"))
-        .isInstanceOf(Refusal.class)
+        .isInstanceOf(CommandException.class)
         .hasMessageContaining("but no as");
   }
 
@@ -315,7 +315,7 @@ class KubeContextTest {
         "{exec: {apiVersion: %s, command: no-such-login, installHint: brew install login}}"
             .formatted(EXEC_VERSION);
     assertThatThrownBy(() -> open(direct(), user))
-        .isInstanceOf(Refusal.class)
+        .isInstanceOf(CommandException.class)
         .hasMessageContainingAll("no-such-login", "ann", "brew install login");
   }
 
@@ -323,7 +323,7 @@ class KubeContextTest {
   void aPluginThatFailsIsNamed() throws IOException {
     plugin("exit 3");
     assertThatThrownBy(() -> open(direct(), exec("")))
-        .isInstanceOf(Refusal.class)
+        .isInstanceOf(CommandException.class)
         .hasMessageContainingAll("./bin/login", "exit code 3");
   }
 
@@ -332,7 +332,7 @@ class KubeContextTest {
   void aPluginThatReturnsNoCredentialIsNamed(String script) throws IOException {
     plugin(script);
     assertThatThrownBy(() -> open(direct(), exec("")))
-        .isInstanceOf(Refusal.class)
+        .isInstanceOf(CommandException.class)
         .hasMessageContainingAll("./bin/login", "returned no credential");
   }
 
@@ -341,7 +341,7 @@ class KubeContextTest {
     plugin("echo >>runs");
     String user = exec("").replace("IfAvailable", "Always");
     assertThatThrownBy(() -> open(direct(), user))
-        .isInstanceOf(Refusal.class)
+        .isInstanceOf(CommandException.class)
         .hasMessageContaining("needs a terminal");
     assertThat(folder.resolve("runs")).doesNotExist();
   }
@@ -354,7 +354,7 @@ class KubeContextTest {
   @Test
   void aCertificateForAnotherNameIsNotAccepted() throws IOException {
     try (Kube kube = open("server: 'https://127.0.0.1:%d'".formatted(api.port()), "{}")) {
-      assertThatThrownBy(() -> ask(kube)).isInstanceOf(ApiRefusal.class);
+      assertThatThrownBy(() -> ask(kube)).isInstanceOf(ApiException.class);
     }
     assertThat(api.requests()).isEmpty();
   }
@@ -445,7 +445,7 @@ class KubeContextTest {
   void aServerIsNotTrustedByAnotherAuthority() throws IOException {
     Files.writeString(folder.resolve("ca.pem"), TestCertificate.of("other", TlsApi.NAME).pem());
 
-    assertThatThrownBy(() -> request(direct(), "{token: t}")).isInstanceOf(ApiRefusal.class);
+    assertThatThrownBy(() -> request(direct(), "{token: t}")).isInstanceOf(ApiException.class);
     assertThat(api.requests()).isEmpty();
   }
 

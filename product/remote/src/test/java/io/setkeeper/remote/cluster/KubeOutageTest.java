@@ -42,7 +42,7 @@ class KubeOutageTest {
   void aWrongAddressFailsAtOnce() {
     api.close();
 
-    assertThatThrownBy(() -> kube.find(SECRET)).isInstanceOf(ApiRefusal.class);
+    assertThatThrownBy(() -> kube.find(SECRET)).isInstanceOf(ApiException.class);
     assertThat(notices).isEmpty();
   }
 
@@ -62,11 +62,11 @@ class KubeOutageTest {
     kube.outage().rideOutTimeouts(notices::add, notices::isEmpty);
 
     api.failNext(500);
-    assertThatThrownBy(() -> kube.find(SECRET)).isInstanceOf(ApiRefusal.class);
+    assertThatThrownBy(() -> kube.find(SECRET)).isInstanceOf(ApiException.class);
     assertThat(notices).isEmpty();
 
     api.close();
-    assertThatThrownBy(() -> kube.find(SECRET)).isInstanceOf(ApiRefusal.class);
+    assertThatThrownBy(() -> kube.find(SECRET)).isInstanceOf(ApiException.class);
     assertThat(notices).singleElement().asString().contains("no response");
   }
 
@@ -113,7 +113,7 @@ class KubeOutageTest {
     api.failNext(FakeApi.LOST);
 
     assertThatThrownBy(() -> kube.create(SECRET, secret("Yg==")))
-        .isInstanceOfSatisfying(ApiRefusal.class, e -> assertThat(e.code()).isEqualTo(409));
+        .isInstanceOfSatisfying(ApiException.class, e -> assertThat(e.code()).isEqualTo(409));
   }
 
   @Test
@@ -121,8 +121,8 @@ class KubeOutageTest {
     assertThat(kube.find(POD)).isEmpty();
     api.failNext(500, 504);
 
-    assertThatThrownBy(() -> kube.logs(POD, "mongo")).isInstanceOf(ApiRefusal.class);
-    assertThatThrownBy(() -> kube.delete(POD)).isInstanceOf(ApiRefusal.class);
+    assertThatThrownBy(() -> kube.logs(POD, "mongo")).isInstanceOf(ApiException.class);
+    assertThatThrownBy(() -> kube.delete(POD)).isInstanceOf(ApiException.class);
     assertThat(api.requests()).hasSize(3);
   }
 }

@@ -3,8 +3,8 @@ package io.setkeeper.remote.kubeconfig;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -120,7 +120,7 @@ class KubeconfigTest {
   void aContextThatDoesNotExistIsRefusedWithThoseThatDo() throws IOException {
     write("a", PROD);
     assertThatThrownBy(() -> read("a").context(Optional.of("test")))
-        .isInstanceOf(Refusal.class)
+        .isInstanceOf(CommandException.class)
         .hasMessageContainingAll("no context 'test'", "There are: prod");
     assertThatThrownBy(() -> current(read("a")))
         .hasMessageContainingAll("no current context", "--context prod");
@@ -130,7 +130,7 @@ class KubeconfigTest {
   void aContextWithoutAServerIsRefused() throws IOException {
     write("a", "current-context: prod\n" + PROD.lines().toList().getFirst());
     assertThatThrownBy(() -> current(read("a")))
-        .isInstanceOf(Refusal.class)
+        .isInstanceOf(CommandException.class)
         .hasMessageContainingAll("prod", "cluster 'c'", "a");
   }
 
@@ -147,7 +147,7 @@ class KubeconfigTest {
     write("good", PROD);
     write("bad", text);
     assertThatThrownBy(() -> read("good", "bad"))
-        .isInstanceOf(Refusal.class)
+        .isInstanceOf(CommandException.class)
         .hasMessageContaining(folder.resolve("bad") + " can't be read");
   }
 

@@ -3,7 +3,7 @@ package io.setkeeper.repository.history;
 import io.setkeeper.core.backup.Retention;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.mongodb.backup.EarlierSet;
-import io.setkeeper.mongodb.backup.ProofResult;
+import io.setkeeper.mongodb.backup.RestoreTestResult;
 import io.setkeeper.mongodb.backup.Window;
 import java.time.Duration;
 import java.time.Instant;
@@ -81,7 +81,7 @@ public record Backups(
   }
 
   /** The result of the last proof. */
-  public Optional<ProofResult> lastProof() {
+  public Optional<RestoreTestResult> lastProof() {
     return proofs.isEmpty() ? Optional.empty() : Optional.of(proofs.getLast().result());
   }
 

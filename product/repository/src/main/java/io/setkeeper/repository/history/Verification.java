@@ -1,6 +1,6 @@
 package io.setkeeper.repository.history;
 
-import io.setkeeper.mongodb.backup.ProofResult;
+import io.setkeeper.mongodb.backup.RestoreTestResult;
 
 /**
  * The saved result of a proof. It outlives the process that made the proof.
@@ -8,7 +8,7 @@ import io.setkeeper.mongodb.backup.ProofResult;
  * @param id its name in the repository
  * @param set the {@code replicaSetId}
  */
-public record Verification(String id, String set, ProofResult result) {
+public record Verification(String id, String set, RestoreTestResult result) {
   /**
    * The beginning of a fault that is about the space for a restore or about other sets, and not
    * about these backups.

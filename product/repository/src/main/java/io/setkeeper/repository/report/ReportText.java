@@ -1,9 +1,9 @@
 package io.setkeeper.repository.report;
 
 import io.setkeeper.mongodb.backup.BackupReport;
-import io.setkeeper.mongodb.backup.CopyProgress;
+import io.setkeeper.mongodb.backup.BaseBackupProgress;
 import io.setkeeper.mongodb.backup.EarlierSet;
-import io.setkeeper.mongodb.backup.ProofResult;
+import io.setkeeper.mongodb.backup.RestoreTestResult;
 import io.setkeeper.mongodb.backup.Window;
 import io.setkeeper.repository.history.Limit;
 import io.setkeeper.system.DurationText;
@@ -91,7 +91,7 @@ public record ReportText(Instant now, ZoneId zone) {
                 report.progress().lock().filter(it -> it.holds(now)).map(this::locked).orElse(""));
   }
 
-  private String locked(CopyProgress.Lock lock) {
+  private String locked(BaseBackupProgress.Lock lock) {
     return " It has locked %s since %s, so drains, rollouts and %s wait."
         .formatted(
             lock.pod(),
@@ -135,7 +135,7 @@ public record ReportText(Instant now, ZoneId zone) {
    *
    * @param passed the time since the restore began
    */
-  public static String estimate(Optional<ProofResult> proof, Duration passed) {
+  public static String estimate(Optional<RestoreTestResult> proof, Duration passed) {
     String soFar = passed.isZero() ? "" : DurationText.exact(passed) + " so far. ";
     return soFar
         + proof

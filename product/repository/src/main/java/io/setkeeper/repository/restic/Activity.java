@@ -36,7 +36,7 @@ final class Activity {
           "prune", "Deleting unused data");
 
   private final String command;
-  private final Patience patience;
+  private final ResticTimeouts patience;
   private final Listener listener;
   private long advanced = System.nanoTime();
   private long reported = advanced;
@@ -48,7 +48,7 @@ final class Activity {
   private long firstFailure;
   private long lastFailure;
 
-  Activity(String command, Patience patience, Listener listener) {
+  Activity(String command, ResticTimeouts patience, Listener listener) {
     this.command = command;
     this.patience = patience;
     this.listener = listener;

@@ -2,7 +2,7 @@ package io.setkeeper.repository.restic;
 
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.core.state.OpTime;
-import io.setkeeper.mongodb.backup.ProofResult;
+import io.setkeeper.mongodb.backup.RestoreTestResult;
 import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.repository.Installation;
 import io.setkeeper.repository.history.Backups;
@@ -156,7 +156,7 @@ public final class Repository {
   }
 
   /** Saves the result of a proof. */
-  public Verification save(String set, ProofResult result) throws InterruptedException {
+  public Verification save(String set, RestoreTestResult result) throws InterruptedException {
     Path files = folder.resolve("proof");
     try {
       Files.createDirectories(files);

@@ -34,7 +34,7 @@ record Restic(
     Map<String, String> environment,
     boolean seesAll,
     Listener listener,
-    Function<List<String>, Patience> patience,
+    Function<List<String>, ResticTimeouts> patience,
     boolean hasStrictListings) {
   private static final String LOCKED = "already locked";
   private static final Duration PAUSE = Duration.ofSeconds(5);
@@ -69,7 +69,7 @@ record Restic(
   }
 
   Restic(List<String> program, Map<String, String> environment, boolean seesAll) {
-    this(program, environment, seesAll, Listener.LOGGING, Patience::with, false);
+    this(program, environment, seesAll, Listener.LOGGING, ResticTimeouts::with, false);
   }
 
   Restic {

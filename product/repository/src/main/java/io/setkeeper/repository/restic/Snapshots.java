@@ -2,7 +2,7 @@ package io.setkeeper.repository.restic;
 
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.core.state.OpTime;
-import io.setkeeper.mongodb.backup.ProofResult;
+import io.setkeeper.mongodb.backup.RestoreTestResult;
 import io.setkeeper.repository.history.Backups;
 import io.setkeeper.repository.history.BaseBackup;
 import io.setkeeper.repository.history.Listing;
@@ -55,7 +55,7 @@ final class Snapshots {
   }
 
   /** A fault names collections, which can have any character. */
-  static String proof(ProofResult result) {
+  static String proof(RestoreTestResult result) {
     return "%s%d.%d.%s"
         .formatted(
             PROOF,
@@ -125,9 +125,9 @@ final class Snapshots {
         Long.parseLong(numbers[0]), Long.parseLong(numbers[1]), Long.parseLong(numbers[2]));
   }
 
-  private static ProofResult result(String text) {
+  private static RestoreTestResult result(String text) {
     String[] parts = text.split("\\.", 3);
-    return new ProofResult(
+    return new RestoreTestResult(
         Instant.ofEpochSecond(Long.parseLong(parts[0])),
         Duration.ofSeconds(Long.parseLong(parts[1])),
         new String(Base64.getUrlDecoder().decode(parts[2]), StandardCharsets.UTF_8));

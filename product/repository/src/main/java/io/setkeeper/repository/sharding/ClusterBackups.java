@@ -1,6 +1,6 @@
 package io.setkeeper.repository.sharding;
 
-import io.setkeeper.mongodb.backup.ProofResult;
+import io.setkeeper.mongodb.backup.RestoreTestResult;
 import io.setkeeper.mongodb.backup.Topology;
 import io.setkeeper.mongodb.backup.Window;
 import io.setkeeper.repository.history.StoredSet;
@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  */
 public record ClusterBackups(String config, Topology topology, Map<String, Saved> sets) {
   /** The seconds of one set, and its last proof. */
-  public record Saved(List<Window> windows, Optional<ProofResult> proof) {
+  public record Saved(List<Window> windows, Optional<RestoreTestResult> proof) {
     static final Saved NOTHING = new Saved(List.of(), Optional.empty());
   }
 
@@ -126,21 +126,23 @@ public record ClusterBackups(String config, Topology topology, Map<String, Saved
    * The proofs of the present sets as one: the first that has failed, or else the oldest. Empty
    * while a set has none.
    */
-  public Optional<ProofResult> proof() {
-    Optional<ProofResult> failed =
+  public Optional<RestoreTestResult> proof() {
+    Optional<RestoreTestResult> failed =
         present()
             .flatMap(
                 name ->
                     saved(name).proof().stream()
                         .filter(it -> !it.fault().isEmpty())
                         .map(
-                            it -> new ProofResult(it.ended(), it.took(), name + ": " + it.fault())))
+                            it ->
+                                new RestoreTestResult(
+                                    it.ended(), it.took(), name + ": " + it.fault())))
             .findFirst();
     return failed.isPresent() || !unproved().isEmpty()
         ? failed
         : present()
             .flatMap(name -> saved(name).proof().stream())
-            .min(Comparator.comparing(ProofResult::ended));
+            .min(Comparator.comparing(RestoreTestResult::ended));
   }
 
   /** What can be restored, and what the proofs have said. */

@@ -7,7 +7,7 @@ import static io.setkeeper.repository.history.AnyHistory.second;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.state.OpTime;
-import io.setkeeper.mongodb.backup.ProofResult;
+import io.setkeeper.mongodb.backup.RestoreTestResult;
 import io.setkeeper.mongodb.backup.Window;
 import io.setkeeper.testkit.Property;
 import java.time.Duration;
@@ -153,7 +153,7 @@ class BackupsTest {
     Instant now = Instant.ofEpochSecond(second(ENTRIES));
     Backups backups = Backups.NONE.plus(proof("new", now)).plus(proof("old", now.minusSeconds(60)));
 
-    assertThat(backups.lastProof().map(ProofResult::ended)).contains(now);
+    assertThat(backups.lastProof().map(RestoreTestResult::ended)).contains(now);
     assertThat(backups.dispensable(SET, now, Duration.ofDays(14))).containsExactly("old");
   }
 
@@ -169,7 +169,8 @@ class BackupsTest {
     Backups all =
         new Backups(copies, List.of(oplog))
             .plus(proof("green", Instant.ofEpochSecond(220)))
-            .plus(new Verification("red", SET, new ProofResult(now, Duration.ZERO, "damaged")));
+            .plus(
+                new Verification("red", SET, new RestoreTestResult(now, Duration.ZERO, "damaged")));
 
     Backups tidied = all.without(all.dispensable(SET, now, Duration.ofDays(14)));
 
@@ -187,8 +188,8 @@ class BackupsTest {
         new Backups(
             List.of(new BaseBackup("first", SET, position(100)), last),
             List.of(new OplogSegment("all", SET, position(0), position(300))));
-    ProofResult small =
-        new ProofResult(
+    RestoreTestResult small =
+        new RestoreTestResult(
             Instant.ofEpochSecond(position(250).seconds()),
             Duration.ZERO,
             Verification.ONLY_SPACE + "no room");
@@ -198,7 +199,7 @@ class BackupsTest {
   }
 
   private static Verification proof(String id, Instant ended) {
-    return new Verification(id, SET, new ProofResult(ended, Duration.ofSeconds(7), ""));
+    return new Verification(id, SET, new RestoreTestResult(ended, Duration.ofSeconds(7), ""));
   }
 
   @Test

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.mongodb.backup.EarlierSet;
-import io.setkeeper.mongodb.backup.ProofResult;
+import io.setkeeper.mongodb.backup.RestoreTestResult;
 import io.setkeeper.mongodb.backup.Window;
 import java.time.Duration;
 import java.time.Instant;
@@ -35,7 +35,7 @@ class RetentionTest {
               .plus(new OplogSegment(set + "-oplog-" + i, set, at(i), at(i + 1)))
               .plus(
                   new Verification(
-                      set + "-proof-" + i, set, new ProofResult(day(i), Duration.ZERO, "")));
+                      set + "-proof-" + i, set, new RestoreTestResult(day(i), Duration.ZERO, "")));
       backups = tidied(backups, set, i);
     }
     return backups;

@@ -3,9 +3,9 @@ package io.setkeeper.repository.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.mongodb.backup.BackupReport;
-import io.setkeeper.mongodb.backup.CopyProgress;
+import io.setkeeper.mongodb.backup.BaseBackupProgress;
 import io.setkeeper.mongodb.backup.EarlierSet;
-import io.setkeeper.mongodb.backup.ProofResult;
+import io.setkeeper.mongodb.backup.RestoreTestResult;
 import io.setkeeper.mongodb.backup.Window;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,7 +28,8 @@ class ReportTextTest {
                   NOW.minusSeconds(40).getEpochSecond())),
           Optional.of(NOW),
           Optional.of(
-              new ProofResult(Instant.parse("2026-12-17T03:41:00Z"), Duration.ofSeconds(252), "")),
+              new RestoreTestResult(
+                  Instant.parse("2026-12-17T03:41:00Z"), Duration.ofSeconds(252), "")),
           "");
 
   private static BackupReport nothing(String trouble) {
@@ -44,10 +45,12 @@ class ReportTextTest {
 
   @Test
   void aCopyThatIsUnderWaySaysWhatItsLockHoldsUpUntilItsProcessIsSilent() {
-    CopyProgress progress =
-        CopyProgress.NONE
+    BaseBackupProgress progress =
+        BaseBackupProgress.NONE
             .withStep("Copying the files")
-            .with(new CopyProgress.Lock("mongo-2", NOW.minusSeconds(60), NOW, true, "shop.orders"));
+            .with(
+                new BaseBackupProgress.Lock(
+                    "mongo-2", NOW.minusSeconds(60), NOW, true, "shop.orders"));
     BackupReport report = BackupReport.parse(PROVED.with(progress).json()).orElseThrow();
 
     assertThat(TEXT.of("rs0", report))
@@ -64,7 +67,7 @@ class ReportTextTest {
             NOW,
             PROVED.windows(),
             PROVED.copied(),
-            Optional.of(new ProofResult(NOW, Duration.ofSeconds(9), "shop.orders differ")),
+            Optional.of(new RestoreTestResult(NOW, Duration.ofSeconds(9), "shop.orders differ")),
             "");
 
     assertThat(TEXT.of("rs0", failed))
@@ -151,7 +154,7 @@ class ReportTextTest {
             earlier,
             "",
             period,
-            CopyProgress.NONE);
+            BaseBackupProgress.NONE);
     return TEXT.of("rs0", BackupReport.parse(sent.at(NOW).json()).orElseThrow());
   }
 

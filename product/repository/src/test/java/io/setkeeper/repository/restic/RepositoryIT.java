@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.core.state.OpTime;
-import io.setkeeper.mongodb.backup.ProofResult;
+import io.setkeeper.mongodb.backup.RestoreTestResult;
 import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.repository.history.Backups;
 import io.setkeeper.repository.history.BaseBackup;
@@ -66,8 +66,8 @@ class RepositoryIT {
   void theResultOfAProofOutlivesItsProcess() throws Exception {
     Repository repository = repository("default/mongo", "secret");
     repository.create();
-    ProofResult result =
-        new ProofResult(
+    RestoreTestResult result =
+        new RestoreTestResult(
             Instant.ofEpochSecond(1_797_000_060L),
             Duration.ofSeconds(7),
             "shop.a,b=c and caf\u00e9 differ");

@@ -24,11 +24,11 @@ class ResticRunTest {
   private final List<String> delays = new CopyOnWriteArrayList<>();
   @TempDir private Path folder = Path.of("");
 
-  private String run(Patience patience, String script) throws InterruptedException {
+  private String run(ResticTimeouts patience, String script) throws InterruptedException {
     return restic(patience, script).run(folder, List.of("backup"));
   }
 
-  private Restic restic(Patience patience, String script) {
+  private Restic restic(ResticTimeouts patience, String script) {
     return new Restic(
         List.of("/bin/sh", "-c", script),
         Map.of("PATH", System.getenv("PATH")),
@@ -49,7 +49,7 @@ class ResticRunTest {
         done
         """;
 
-    assertThatThrownBy(() -> run(new Patience(Duration.ofSeconds(1), NEVER, NEVER), script))
+    assertThatThrownBy(() -> run(new ResticTimeouts(Duration.ofSeconds(1), NEVER, NEVER), script))
         .isInstanceOf(BackupFailure.class)
         .hasMessageContaining("restic backup made no progress");
     long pid = Long.parseLong(Files.readString(folder.resolve("pid")).strip());
@@ -67,7 +67,7 @@ class ResticRunTest {
         echo saved
         """;
 
-    assertThat(run(new Patience(Duration.ofSeconds(2), NEVER, Duration.ofSeconds(1)), script))
+    assertThat(run(new ResticTimeouts(Duration.ofSeconds(2), NEVER, Duration.ofSeconds(1)), script))
         .isEqualTo("saved\n");
     assertThat(progress).anyMatch(line -> line.matches("Saving to the repository: \\d+ of 30 MB"));
   }
@@ -77,7 +77,7 @@ class ResticRunTest {
     String script =
         "while sleep 0.05; do echo 'List(key) returned error, retrying after 1.2s: 503' >&2; done";
 
-    assertThatThrownBy(() -> run(new Patience(NEVER, SHORT, NEVER), script))
+    assertThatThrownBy(() -> run(new ResticTimeouts(NEVER, SHORT, NEVER), script))
         .hasMessageContaining("made no progress")
         .hasMessageEndingWith(": 503");
     assertThat(delays).containsExactly("503");
@@ -91,7 +91,7 @@ class ResticRunTest {
         exec sleep 60
         """;
 
-    assertThatThrownBy(() -> run(new Patience(NEVER, NEVER, NEVER), script))
+    assertThatThrownBy(() -> run(new ResticTimeouts(NEVER, NEVER, NEVER), script))
         .hasMessageContaining("bucket does not exist");
   }
 
@@ -106,7 +106,9 @@ class ResticRunTest {
         done
         """;
 
-    assertThat(restic(new Patience(NEVER, SHORT, NEVER), script).read(folder, List.of("snapshots")))
+    assertThat(
+            restic(new ResticTimeouts(NEVER, SHORT, NEVER), script)
+                .read(folder, List.of("snapshots")))
         .isEqualTo("listed\n");
   }
 }

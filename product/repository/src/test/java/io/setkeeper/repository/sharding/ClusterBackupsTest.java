@@ -2,7 +2,7 @@ package io.setkeeper.repository.sharding;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.setkeeper.mongodb.backup.ProofResult;
+import io.setkeeper.mongodb.backup.RestoreTestResult;
 import io.setkeeper.mongodb.backup.Topology;
 import io.setkeeper.mongodb.backup.Topology.Shard;
 import io.setkeeper.mongodb.backup.Window;
@@ -112,6 +112,6 @@ class ClusterBackupsTest {
   private static Saved saved(long from, long to, String fault) {
     return new Saved(
         List.of(new Window(from, to)),
-        Optional.of(new ProofResult(Instant.EPOCH, Duration.ZERO, fault)));
+        Optional.of(new RestoreTestResult(Instant.EPOCH, Duration.ZERO, fault)));
   }
 }

@@ -65,7 +65,7 @@ public record BackupVariables(Map<String, String> values, boolean isComplete) {
       return false;
     }
     BackupVariables variables = of(container.get(), sources);
-    String address = variables.values.getOrDefault(BackupFolder.ADDRESS, UNKNOWN);
+    String address = variables.values.getOrDefault(BackupDirectory.ADDRESS, UNKNOWN);
     boolean lacksKeys =
         address.equals(UNKNOWN)
             ? KEYS.values().stream().noneMatch(variables::has)

@@ -4,9 +4,9 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.ContainerVariables;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.pod.BackupContainer;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
-import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Ref;
 import java.util.HashMap;
@@ -30,16 +30,16 @@ public record ClusterRepository(Kube kube, JsonNode statefulSet) {
    * The repository with the password and the credentials from the container's Secrets. No variable
    * is taken that makes restic run a program or read a file of this machine.
    *
-   * @throws Refusal if this machine can't open it with them
+   * @throws CommandException if this machine can't open it with them
    */
   public NamedRepository open(Environment here) throws InterruptedException {
     Map<String, String> theirs = variables();
     RepositoryAddress address =
-        new RepositoryAddress(theirs.getOrDefault(BackupFolder.ADDRESS, ""));
+        new RepositoryAddress(theirs.getOrDefault(BackupDirectory.ADDRESS, ""));
     boolean hasCredentials =
         address.text().startsWith("rest:") || CREDENTIALS.stream().anyMatch(theirs::containsKey);
     if (!address.isReachedByResticAlone() || !hasCredentials) {
-      throw new Refusal("Only the pods can open the repository", "");
+      throw new CommandException("Only the pods can open the repository", "");
     }
     theirs
         .keySet()
@@ -67,11 +67,12 @@ public record ClusterRepository(Kube kube, JsonNode statefulSet) {
   private Optional<ObjectNode> find(Kind kind, String name) {
     try {
       return kube.find(Ref.to(kind, Json.namespace(statefulSet), name));
-    } catch (ApiRefusal e) {
+    } catch (ApiException e) {
       if (kind != Kind.SECRET) {
         return Optional.empty(); // the Secrets may have all that is needed
       }
-      throw new Refusal("The Secret of the repository can't be read: " + e.getMessage(), "");
+      throw new CommandException(
+          "The Secret of the repository can't be read: " + e.getMessage(), "");
     }
   }
 }

@@ -1,7 +1,7 @@
 package io.setkeeper.status.backup;
 
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Ref;
 import java.time.Duration;
@@ -41,7 +41,7 @@ public final class IdentityReader {
   private Optional<ObjectNode> find(Ref ref) {
     try {
       return kube.find(ref);
-    } catch (ApiRefusal notAllowed) {
+    } catch (ApiException notAllowed) {
       return Optional.empty();
     }
   }

@@ -1,7 +1,7 @@
 package io.setkeeper.status.backup;
 
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
 import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.repository.history.Description;
 import io.setkeeper.repository.history.StoredSet;
@@ -37,13 +37,13 @@ public final class NamedRepository {
   /**
    * Finds restic and the password.
    *
-   * @throws Refusal if one of them is missing
+   * @throws CommandException if one of them is missing
    */
   public NamedRepository(String address, Environment environment) throws InterruptedException {
     this.address = RepositoryAddress.of(address);
     this.environment = environment;
     if (environment.onPath("restic").isEmpty()) {
-      throw new Refusal(
+      throw new CommandException(
           "Reading a repository needs restic, which is not on the PATH",
           "Install it: apt-get install restic, or brew install restic");
     }
@@ -81,7 +81,7 @@ public final class NamedRepository {
                     .map(file -> read("the password", file).strip()))
         .orElseThrow(
             () ->
-                new Refusal(
+                new CommandException(
                     "There is no password for the repository " + address,
                     "Set %s, %s or %s".formatted(PASSWORD, PASSWORD_FILE, PASSWORD_COMMAND)));
   }
@@ -97,9 +97,10 @@ public final class NamedRepository {
       if (process.waitFor() == 0 && !text.isBlank()) {
         return text.strip();
       }
-      throw new Refusal(PASSWORD_COMMAND + " did not print a password", "Correct that command");
+      throw new CommandException(
+          PASSWORD_COMMAND + " did not print a password", "Correct that command");
     } catch (IOException e) {
-      throw new Refusal(
+      throw new CommandException(
           PASSWORD_COMMAND + " can't be run: " + e.getMessage(), "Correct that command");
     }
   }
@@ -108,7 +109,7 @@ public final class NamedRepository {
     try {
       return Files.readString(file);
     } catch (IOException e) {
-      throw new Refusal(
+      throw new CommandException(
           "The file %s for %s can't be read".formatted(file, what),
           "Check its path and its permissions");
     }
@@ -117,7 +118,7 @@ public final class NamedRepository {
   /**
    * Lists the StatefulSets.
    *
-   * @throws Refusal if the repository can't be read
+   * @throws CommandException if the repository can't be read
    */
   public List<StoredSet> sets() throws InterruptedException {
     try {
@@ -140,7 +141,7 @@ public final class NamedRepository {
                     clusters.add(
                         new StoredCluster(set.namespace(), ClusterBackups.of(set, it, all))));
       } catch (BackupFailure e) {
-        throw new Refusal(
+        throw new CommandException(
             "The list of the shards of %s in %s can't be read: %s"
                 .formatted(set.of(), address, e.getMessage()),
             set.topologies().size() > 1
@@ -157,7 +158,7 @@ public final class NamedRepository {
     try {
       return inventory().read(description);
     } catch (BackupFailure e) {
-      throw new Refusal(
+      throw new CommandException(
           "The description %s in %s can't be read: %s"
               .formatted(description.id(), address, e.getMessage()),
           "Restore without it, from the manifests: restic forget %s, and then -f FILE|DIR"
@@ -168,7 +169,7 @@ public final class NamedRepository {
   /**
    * Searches the archived oplog of a StatefulSet.
    *
-   * @throws Refusal if the repository can't be read
+   * @throws CommandException if the repository can't be read
    */
   public void search(StoredSet set, LogQuery query, LogReceiver out) throws InterruptedException {
     try {
@@ -190,7 +191,7 @@ public final class NamedRepository {
   }
 
   private Map<String, String> own(String at) {
-    return Map.of(BackupFolder.ADDRESS, at, PASSWORD, password, Repository.READ_ONLY, "true");
+    return Map.of(BackupDirectory.ADDRESS, at, PASSWORD, password, Repository.READ_ONLY, "true");
   }
 
   /**
@@ -217,22 +218,22 @@ public final class NamedRepository {
     return files;
   }
 
-  private Refusal refusal(String failure) {
+  private CommandException refusal(String failure) {
     String why = failure.replaceFirst("^the repository can't be used: ", "");
     if (why.contains("wrong password")) {
-      return new Refusal(
+      return new CommandException(
           "The password for the repository %s is wrong".formatted(address),
           "Set %s to the password that the backups were encrypted with".formatted(PASSWORD));
     }
     return why.matches("(?is).*(does not exist|NoSuch(Key|Bucket)|no such file).*")
         ? missing(": " + why)
-        : new Refusal(
+        : new CommandException(
             "The repository %s can't be read: %s".formatted(address, why),
             "Check its address, and the credentials of its storage in this command's environment");
   }
 
-  private Refusal missing(String why) {
-    return new Refusal(
+  private CommandException missing(String why) {
+    return new CommandException(
         "There is no repository at " + address + why,
         "Specify the directory of --backup, or what RESTIC_REPOSITORY was, such as"
             + " s3:https://s3.example.org/shop");

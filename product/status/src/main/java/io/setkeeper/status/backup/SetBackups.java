@@ -43,12 +43,12 @@ public final class SetBackups {
    * same variable can name a bucket, or a folder in the container. There the container has a
    * command, because mongod's image does not have the program.
    */
-  public static Optional<BackupFolder> folder(JsonNode statefulSet) {
+  public static Optional<BackupDirectory> folder(JsonNode statefulSet) {
     Map<String, String> variables = variables(statefulSet);
     return BackupContainer.in(statefulSet)
         .filter(container -> container.path("command").isEmpty())
-        .flatMap(_ -> Optional.ofNullable(variables.get(BackupFolder.ADDRESS)))
-        .map(path -> new BackupFolder(Path.of(path)))
+        .flatMap(_ -> Optional.ofNullable(variables.get(BackupDirectory.ADDRESS)))
+        .map(path -> new BackupDirectory(Path.of(path)))
         .filter(it -> variables.entrySet().containsAll(it.variables().entrySet()));
   }
 

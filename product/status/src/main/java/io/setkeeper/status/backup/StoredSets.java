@@ -3,9 +3,9 @@ package io.setkeeper.status.backup;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.mongodb.backup.BackupReport;
-import io.setkeeper.mongodb.backup.ProofResult;
+import io.setkeeper.mongodb.backup.RestoreTestResult;
 import io.setkeeper.mongodb.backup.Window;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.repository.history.Backups;
 import io.setkeeper.repository.history.BaseBackup;
@@ -43,7 +43,7 @@ public record StoredSets(String repository, List<StoredSet> all, List<StoredClus
    * Those with this name and namespace, as far as these are given. The name of a cluster means all
    * its sets.
    *
-   * @throws Refusal if one is given, and there is none
+   * @throws CommandException if one is given, and there is none
    */
   public StoredSets only(Optional<String> namespace, Optional<String> name) {
     List<StoredCluster> whole =
@@ -60,7 +60,7 @@ public record StoredSets(String repository, List<StoredSet> all, List<StoredClus
                         || whole.stream().anyMatch(cluster -> cluster.has(it)))
             .toList();
     if (meant.isEmpty() && !all.isEmpty()) {
-      throw new Refusal(
+      throw new CommandException(
           "The repository %s has no StatefulSet%s%s"
               .formatted(
                   repository,
@@ -81,14 +81,14 @@ public record StoredSets(String repository, List<StoredSet> all, List<StoredClus
   /**
    * The only one.
    *
-   * @throws Refusal if there are none or several
+   * @throws CommandException if there are none or several
    */
   public StoredSet one() {
     if (all.isEmpty()) {
-      throw new Refusal(empty(), "Check its address");
+      throw new CommandException(empty(), "Check its address");
     }
     if (all.size() > 1) {
-      throw new Refusal(
+      throw new CommandException(
           "The repository %s has several StatefulSets".formatted(repository),
           "Specify one: " + choices());
     }
@@ -161,7 +161,7 @@ public record StoredSets(String repository, List<StoredSet> all, List<StoredClus
     return Columns.aligned(rows).stream().map(line -> "  " + line).toList();
   }
 
-  private static String words(ProofResult proof, ReportText text) {
+  private static String words(RestoreTestResult proof, ReportText text) {
     return text.words(proof.ended())
         + (proof.fault().isEmpty() ? ", identical" : ", FAILED: " + proof.fault());
   }
@@ -227,7 +227,7 @@ public record StoredSets(String repository, List<StoredSet> all, List<StoredClus
     return json;
   }
 
-  static void put(ObjectNode set, List<Window> windows, Optional<ProofResult> proof) {
+  static void put(ObjectNode set, List<Window> windows, Optional<RestoreTestResult> proof) {
     ArrayNode list = set.putArray("windows");
     windows.forEach(it -> list.addObject().put("from", it.from()).put("to", it.to()));
     proof.ifPresent(

@@ -3,7 +3,7 @@ package io.setkeeper.status.diagnosis;
 import io.setkeeper.manifests.model.ContainerVariables;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.template.SecretEntry;
-import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.cluster.ApiException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -22,7 +22,7 @@ final class ObjectLookup implements ContainerVariables.Sources {
   private final Map<Key, Result> results = new HashMap<>();
 
   /**
-   * @param api may throw an {@link ApiRefusal}
+   * @param api may throw an {@link ApiException}
    */
   ObjectLookup(ContainerVariables.Sources api) {
     this.api = api;
@@ -52,7 +52,7 @@ final class ObjectLookup implements ContainerVariables.Sources {
     try {
       Optional<? extends JsonNode> found = api.find(key.kind(), key.name());
       return new Result(found, found.isEmpty());
-    } catch (ApiRefusal _) {
+    } catch (ApiException _) {
       return new Result(Optional.empty(), false);
     }
   }

@@ -10,7 +10,7 @@ import io.setkeeper.mongodb.Mongods;
 import io.setkeeper.mongodb.connection.AccessFailure;
 import io.setkeeper.mongodb.connection.Credentials;
 import io.setkeeper.mongodb.tls.CertificateText;
-import io.setkeeper.remote.cluster.SetLogin;
+import io.setkeeper.remote.cluster.SetCredentials;
 import io.setkeeper.system.Parallel;
 import java.util.List;
 import java.util.Optional;
@@ -69,7 +69,7 @@ public record Target(Pod pod, Optional<String> failure, boolean isPrimary, Trans
       return new Server(pod.name(), spec, failure, certificate, false, false);
     }
     List<Credentials> user =
-        SetLogin.of(spec, objects)
+        SetCredentials.of(spec, objects)
             .user()
             .filter(it -> it.canBeCreated() && (isPrimary || failure.isPresent()))
             .stream()

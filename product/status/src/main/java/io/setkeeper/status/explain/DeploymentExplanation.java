@@ -10,9 +10,9 @@ import io.setkeeper.manifests.check.FindingText;
 import io.setkeeper.manifests.check.Scope;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.mongodb.connection.MongodAccess;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.Access;
-import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.NamespaceObjects;
@@ -106,7 +106,7 @@ public record DeploymentExplanation(ObjectNode json, List<String> lines) {
       problems.add(CredentialsProblem.of(set));
     }
     if (snapshot.statefulSet() instanceof StatefulSetView.Unknown(String why)) {
-      throw new Refusal(
+      throw new CommandException(
           "The replica set can't be explained: " + why, "Read from: " + opened.place());
     }
     SetExplanation explanation =
@@ -145,7 +145,7 @@ public record DeploymentExplanation(ObjectNode json, List<String> lines) {
               explanation.snapshot(),
               reader,
               explanation.at());
-    } catch (ApiRefusal notAllowed) {
+    } catch (ApiException notAllowed) {
       return List.of();
     }
   }

@@ -4,9 +4,9 @@ import io.setkeeper.core.state.LeaseView;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.ReplicaSetConfig;
-import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.StatefulSetView;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -50,13 +50,13 @@ final class StateText {
     return String.join(", ", words);
   }
 
-  static String of(SetRecord record) {
+  static String of(PersistedState record) {
     return switch (record) {
-      case SetRecord.Unknown(String why) -> "can't be read: " + why;
-      case SetRecord.None() -> "none: no sidecar has written one yet";
-      case SetRecord.Initiating initiating ->
+      case PersistedState.Unknown(String why) -> "can't be read: " + why;
+      case PersistedState.None() -> "none: no sidecar has written one yet";
+      case PersistedState.Initiating initiating ->
           "initiating, by %s (uid %s)".formatted(initiating.pod(), initiating.podUid());
-      case SetRecord.Initiated initiated ->
+      case PersistedState.Initiated initiated ->
           "initiated, replicaSetId %s, highest _id %d%s"
               .formatted(
                   initiated.replicaSetId(),

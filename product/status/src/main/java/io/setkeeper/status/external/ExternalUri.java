@@ -32,7 +32,7 @@ public record ExternalUri(
   /**
    * Reads the addresses of the members or routers.
    *
-   * @throws Refusal if they have none
+   * @throws CommandException if they have none
    */
   public static ExternalUri read(MongoDeployment opened, Optional<String> horizon) {
     return opened.select(

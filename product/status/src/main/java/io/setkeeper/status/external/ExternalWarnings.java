@@ -12,7 +12,7 @@ import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.ExternalServices;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
-import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.Kube;
 import java.time.Duration;
 import java.time.Instant;
@@ -98,7 +98,7 @@ public final class ExternalWarnings {
   private static Optional<List<JsonNode>> services(Kube kube, JsonNode statefulSet) {
     try {
       return Optional.of(kube.list(Kind.SERVICE, Json.namespace(statefulSet)));
-    } catch (ApiRefusal _) {
+    } catch (ApiException _) {
       return Optional.empty();
     }
   }

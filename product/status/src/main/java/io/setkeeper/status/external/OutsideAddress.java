@@ -14,7 +14,7 @@ import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.manifests.model.ExternalServices;
 import io.setkeeper.manifests.model.StatefulSetObject;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.ShardedCluster;
 import java.util.ArrayList;
@@ -41,7 +41,7 @@ public record OutsideAddress(String member, HostPort address, boolean isRouter) 
    * The addresses of a sharded cluster's routers, by their annotation.
    *
    * @param horizon the name of a pattern; empty for the first one
-   * @throws Refusal if there are none
+   * @throws CommandException if there are none
    */
   static List<OutsideAddress> ofRouters(ShardedCluster cluster, Optional<String> horizon) {
     List<OutsideAddress> all = new ArrayList<>();
@@ -58,7 +58,7 @@ public record OutsideAddress(String member, HostPort address, boolean isRouter) 
       }
     }
     if (all.isEmpty()) {
-      throw new Refusal(
+      throw new CommandException(
           "The routers of %s have no external addresses%s"
               .formatted(cluster, horizon.map(" with the name '%s'"::formatted).orElse("")),
           ENABLE);
@@ -71,7 +71,7 @@ public record OutsideAddress(String member, HostPort address, boolean isRouter) 
    * no member can be read.
    *
    * @param horizon empty for the main one
-   * @throws Refusal if there are none
+   * @throws CommandException if there are none
    */
   public static List<OutsideAddress> all(
       MongoSet set, Snapshot snapshot, Optional<String> horizon) {
@@ -97,7 +97,7 @@ public record OutsideAddress(String member, HostPort address, boolean isRouter) 
             .or(() -> config.flatMap(it -> ExternalAccess.mainHorizon(it, annotations.external())))
             .orElseGet(names.iterator()::next);
     if (!names.contains(name)) {
-      throw new Refusal(
+      throw new CommandException(
           "statefulset/%s has no horizon '%s'".formatted(set.name(), name),
           "Specify one of these: " + String.join(", ", names));
     }
@@ -107,7 +107,7 @@ public record OutsideAddress(String member, HostPort address, boolean isRouter) 
             .orElseGet(
                 () -> byPattern(set, annotations, Objects.requireNonNull(patterns.get(name))));
     if (all.isEmpty()) {
-      throw new Refusal(
+      throw new CommandException(
           "statefulset/%s has no pod with an external address".formatted(set.name()),
           "Scale it up");
     }
@@ -150,7 +150,7 @@ public record OutsideAddress(String member, HostPort address, boolean isRouter) 
         .toList();
   }
 
-  private static Refusal none(
+  private static CommandException none(
       MongoSet set, Snapshot snapshot, AnnotationSpec annotations, boolean hasConfig) {
     Optional<String> why =
         annotations.faults().stream()
@@ -162,7 +162,7 @@ public record OutsideAddress(String member, HostPort address, boolean isRouter) 
         annotations.external().flatMap(ExternalAccess::pattern).isPresent()
             ? "The sidecar has not set them yet. To see why: setkeeper explain"
             : ENABLE;
-    return new Refusal(
+    return new CommandException(
         "statefulset/%s has no external addresses%s"
             .formatted(
                 set.name(),

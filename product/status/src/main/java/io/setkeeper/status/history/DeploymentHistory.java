@@ -23,7 +23,8 @@ import tools.jackson.databind.node.ObjectNode;
 public record DeploymentHistory(
     String namespace, Optional<String> cluster, Instant at, List<SetHistory> sets) {
   /**
-   * Reads the pods and each set's Lease. Errors of the API server are thrown as {@code ApiRefusal}.
+   * Reads the pods and each set's Lease. Errors of the API server are thrown as {@code
+   * ApiException}.
    */
   public static DeploymentHistory read(MongoDeployment deployment, Instant now) {
     List<JsonNode> pods = deployment.kube().list(Kind.POD, deployment.namespace());
@@ -84,7 +85,7 @@ public record DeploymentHistory(
     return new SetHistory.MemberLane(
         lane.member(),
         lane.stretches().stream()
-            .map(it -> it.to().equals(end) ? new SetHistory.Stretch(it.state(), it.from(), to) : it)
+            .map(it -> it.to().equals(end) ? new SetHistory.Period(it.state(), it.from(), to) : it)
             .toList());
   }
 

@@ -31,8 +31,8 @@ public final class HistoryJson {
     return json;
   }
 
-  private static void put(ArrayNode json, List<SetHistory.Stretch> stretches) {
-    for (SetHistory.Stretch stretch : stretches) {
+  private static void put(ArrayNode json, List<SetHistory.Period> stretches) {
+    for (SetHistory.Period stretch : stretches) {
       json.addObject()
           .put("state", stretch.state().label())
           .put("from", seconds(stretch.from()))

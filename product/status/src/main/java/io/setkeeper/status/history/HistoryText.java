@@ -61,7 +61,7 @@ public record HistoryText(SetHistory history, ZoneId zone) {
 
   private List<Entry> entries() {
     List<Entry> entries = new ArrayList<>();
-    for (SetHistory.Stretch stretch : history.withoutPrimary()) {
+    for (SetHistory.Period stretch : history.withoutPrimary()) {
       entries.add(new Entry(stretch.from(), true, "", outage(history, stretch)));
     }
     for (SetHistory.MemberLane lane : history.lanes()) {
@@ -87,7 +87,7 @@ public record HistoryText(SetHistory history, ZoneId zone) {
   }
 
   /** A crash loop has one line, and none for each of its absences. */
-  private boolean isInSeries(String member, SetHistory.Stretch stretch) {
+  private boolean isInSeries(String member, SetHistory.Period stretch) {
     return history.marks().stream()
         .anyMatch(
             it ->
@@ -116,7 +116,7 @@ public record HistoryText(SetHistory history, ZoneId zone) {
   }
 
   /** The words for a time without a primary. */
-  static String outage(SetHistory history, SetHistory.Stretch stretch) {
+  static String outage(SetHistory history, SetHistory.Period stretch) {
     String what =
         stretch.state() == LaneState.AWAY
             ? "No primary"
@@ -124,7 +124,7 @@ public record HistoryText(SetHistory history, ZoneId zone) {
     return what + length(history, stretch);
   }
 
-  private static String length(SetHistory history, SetHistory.Stretch stretch) {
+  private static String length(SetHistory history, SetHistory.Period stretch) {
     return " for "
         + length(Duration.between(stretch.from(), stretch.to()))
         + (stretch.to().equals(history.to()) ? " so far" : "");
@@ -151,7 +151,7 @@ public record HistoryText(SetHistory history, ZoneId zone) {
         List.of(
             "", time(history.from(), DAY_AND_TIME) + gap + time(history.to(), DAY_AND_TIME), ""));
     for (SetHistory.MemberLane lane : history.lanes()) {
-      SetHistory.Stretch last = lane.stretches().getLast();
+      SetHistory.Period last = lane.stretches().getLast();
       rows.add(
           List.of(
               lane.member(),
@@ -185,7 +185,7 @@ public record HistoryText(SetHistory history, ZoneId zone) {
 
     private LaneChart() {}
 
-    static String line(SetHistory history, List<SetHistory.Stretch> stretches) {
+    static String line(SetHistory history, List<SetHistory.Period> stretches) {
       Duration whole = Duration.between(history.from(), history.to());
       StringBuilder line = new StringBuilder();
       for (int i = 0; i < WIDTH; i++) {
@@ -195,7 +195,7 @@ public record HistoryText(SetHistory history, ZoneId zone) {
             sign(
                 stretches.stream()
                     .filter(it -> it.from().isBefore(to) && it.to().isAfter(from))
-                    .map(SetHistory.Stretch::state)
+                    .map(SetHistory.Period::state)
                     .min(Comparator.comparingInt(RANK::indexOf))
                     .orElse(LaneState.ABSENT)));
       }
@@ -206,7 +206,7 @@ public record HistoryText(SetHistory history, ZoneId zone) {
     static String legend(SetHistory history) {
       return history.lanes().stream()
           .flatMap(lane -> lane.stretches().stream())
-          .map(SetHistory.Stretch::state)
+          .map(SetHistory.Period::state)
           .distinct()
           .sorted()
           .map(

@@ -29,7 +29,7 @@ public record SetHistory(
     Instant from,
     Instant to,
     List<MemberLane> lanes,
-    List<Stretch> withoutPrimary,
+    List<Period> withoutPrimary,
     List<Mark> marks,
     List<String> notes) {
   /**
@@ -45,10 +45,10 @@ public record SetHistory(
    * @param member the name of its pod, or else its host
    * @param stretches the oldest first; none for a time in which it was no member
    */
-  public record MemberLane(String member, List<Stretch> stretches) {}
+  public record MemberLane(String member, List<Period> stretches) {}
 
   /** A time with one state. */
-  public record Stretch(LaneState state, Instant from, Instant to) {}
+  public record Period(LaneState state, Instant from, Instant to) {}
 
   /**
    * Lays out a stored history.
@@ -69,7 +69,7 @@ public record SetHistory(
                 history.marks().stream().map(Mark::last))
             .max(Comparator.naturalOrder())
             .orElseThrow();
-    Function<String, List<Stretch>> stretches =
+    Function<String, List<Period>> stretches =
         member -> {
           Lane lane = history.lane(member).withoutGapsBelow(PASS_INTERVAL);
           boolean holds = isWatched || lane.state() == LaneState.ABSENT;
@@ -84,13 +84,13 @@ public record SetHistory(
                         StatefulSetObject.ordinal(member, statefulSet).orElse(Integer.MAX_VALUE)))
             .map(member -> new MemberLane(member, stretches.apply(member)))
             .toList();
-    List<Stretch> withoutPrimary =
+    List<Period> withoutPrimary =
         stretches.apply(History.SET).stream()
             .filter(it -> it.state() == LaneState.AWAY || it.state() == LaneState.UNSTABLE)
             .toList();
     Instant from =
         Stream.concat(
-                lanes.stream().flatMap(lane -> lane.stretches().stream()).map(Stretch::from),
+                lanes.stream().flatMap(lane -> lane.stretches().stream()).map(Period::from),
                 history.marks().stream().map(Mark::at))
             .min(Comparator.naturalOrder())
             .orElse(to);
@@ -99,12 +99,12 @@ public record SetHistory(
         .since(to.minus(Bounds.AGE));
   }
 
-  private static List<Stretch> stretches(Lane lane, Instant to) {
-    List<Stretch> all = new ArrayList<>();
+  private static List<Period> stretches(Lane lane, Instant to) {
+    List<Period> all = new ArrayList<>();
     Instant end = to;
     for (Lane.Change change : lane.changes().reversed()) {
       if (change.state() != LaneState.ABSENT && change.at().isBefore(end)) {
-        all.add(new Stretch(change.state(), change.at(), end));
+        all.add(new Period(change.state(), change.at(), end));
       }
       end = change.at();
     }
@@ -127,10 +127,10 @@ public record SetHistory(
         notes);
   }
 
-  private static List<Stretch> cut(List<Stretch> stretches, Instant time) {
+  private static List<Period> cut(List<Period> stretches, Instant time) {
     return stretches.stream()
         .filter(it -> it.to().isAfter(time))
-        .map(it -> new Stretch(it.state(), later(it.from(), time), it.to()))
+        .map(it -> new Period(it.state(), later(it.from(), time), it.to()))
         .toList();
   }
 

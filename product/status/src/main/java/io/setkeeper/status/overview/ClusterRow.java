@@ -1,7 +1,7 @@
 package io.setkeeper.status.overview;
 
 import io.setkeeper.core.sharding.ShardState;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.ShardedCluster;
 import io.setkeeper.status.Routing;
@@ -18,7 +18,7 @@ public record ClusterRow(ClusterSummary summary, List<SetRow> sets) {
   public static ClusterRow of(
       ShardedCluster cluster,
       Optional<Routing> routing,
-      Optional<Refusal> failure,
+      Optional<CommandException> failure,
       List<SetRow> all) {
     List<SetRow> own =
         cluster.sets().stream()

@@ -1,7 +1,7 @@
 package io.setkeeper.status.overview;
 
 import io.setkeeper.manifests.json.Fields;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.ShardedCluster;
 import io.setkeeper.status.ClusterSet;
 import io.setkeeper.status.ClusterStatus;
@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 public record ClusterSummary(
     ShardedCluster cluster,
     Optional<Routing> routing,
-    Optional<Refusal> failure,
+    Optional<CommandException> failure,
     List<SetSummary> sets) {
   private record Verdict(Health health, String reason) {}
 

@@ -5,8 +5,8 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.connection.MongodAccess;
-import io.setkeeper.remote.Refusal;
-import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.CommandException;
+import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Place;
@@ -74,7 +74,7 @@ public record Overview(
     public Stream<String> remedies() {
       return Stream.concat(
               sets.stream().map(SetSummary::remedy),
-              clusters.stream().flatMap(it -> it.failure().stream()).map(Refusal::remedy))
+              clusters.stream().flatMap(it -> it.failure().stream()).map(CommandException::remedy))
           .filter(remedy -> !remedy.isEmpty())
           .distinct();
     }
@@ -97,7 +97,7 @@ public record Overview(
   /**
    * Reads the sets and the sharded clusters, sorted by namespace and name.
    *
-   * @throws ApiRefusal if the StatefulSets of all namespaces can't be listed
+   * @throws ApiException if the StatefulSets of all namespaces can't be listed
    */
   public Listing read(Progress progress) throws InterruptedException {
     List<JsonNode> statefulSets = kube.list(Kind.STATEFUL_SET, "");
@@ -168,13 +168,13 @@ public record Overview(
   }
 
   /** The reason why a reading has ended early. */
-  Refusal explained(Throwable failure, String remedy) {
+  CommandException explained(Throwable failure, String remedy) {
     return switch (failure) {
-      case Refusal refusal -> refusal;
-      case ApiRefusal refusal -> place.refusal(refusal, permissions);
+      case CommandException refusal -> refusal;
+      case ApiException refusal -> place.refusal(refusal, permissions);
       case TimeoutException _ ->
-          new Refusal("no answer within %d s".formatted(limit.toSeconds()), remedy);
-      default -> new Refusal(failure.toString(), remedy);
+          new CommandException("no answer within %d s".formatted(limit.toSeconds()), remedy);
+      default -> new CommandException(failure.toString(), remedy);
     };
   }
 

@@ -2,8 +2,8 @@ package io.setkeeper.status.overview;
 
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.mongodb.backup.BackupReport;
-import io.setkeeper.mongodb.backup.ProofResult;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.mongodb.backup.RestoreTestResult;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.status.StatusJson;
 import java.util.Optional;
 import tools.jackson.databind.node.ArrayNode;
@@ -37,7 +37,7 @@ public final class OverviewJson {
             .put("cluster", summary.cluster().name());
     json.put("replicas", summary.replicas()).put("readyReplicas", summary.ready());
     json.put("health", summary.health().toString()).put("reason", summary.reason());
-    json.put("remedy", summary.failure().map(Refusal::remedy).orElse(""));
+    json.put("remedy", summary.failure().map(CommandException::remedy).orElse(""));
     summary.versions().forEach(json.putArray("versions")::add);
     return json;
   }
@@ -53,7 +53,7 @@ public final class OverviewJson {
     json.put("remedy", summary.remedy());
     summary.versions().forEach(json.putArray("versions")::add);
     json.put("hasBackups", summary.hasBackups());
-    Optional<ProofResult> test = summary.backups().flatMap(BackupReport::proof);
+    Optional<RestoreTestResult> test = summary.backups().flatMap(BackupReport::proof);
     json.set("proof", test.isPresent() ? StatusJson.restoreTest(test) : json.nullNode());
   }
 }

@@ -7,7 +7,7 @@ import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.users.UserStatus;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.mongodb.connection.Credentials;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.status.BackupFaults;
 import io.setkeeper.status.Redaction;
@@ -74,7 +74,7 @@ public record SetRow(SetSummary summary, Optional<Answers> answers, Optional<Cre
   }
 
   /** The same row after a reading that has failed. */
-  public SetRow failed(Refusal why) {
+  public SetRow failed(CommandException why) {
     return new SetRow(summary.unknown(why.what(), why.remedy()), Optional.empty(), login);
   }
 

@@ -7,7 +7,7 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.connection.Credentials;
 import io.setkeeper.mongodb.connection.MongodAccess;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.status.SetStatus;
 import io.setkeeper.status.StatusReader;
@@ -143,7 +143,7 @@ final class SummaryReader implements Runnable {
   }
 
   private SetSummary failed(SetSummary summary, Throwable failure) {
-    Refusal why = all.explained(failure, alone());
+    CommandException why = all.explained(failure, alone());
     return summary.unknown(why.what(), why.remedy());
   }
 

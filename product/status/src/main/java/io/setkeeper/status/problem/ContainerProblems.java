@@ -4,7 +4,7 @@ import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.core.state.DataFault;
 import io.setkeeper.kubernetes.exit.ExitReason;
 import io.setkeeper.kubernetes.exit.LogLine;
-import io.setkeeper.kubernetes.exit.MongodEnd;
+import io.setkeeper.kubernetes.exit.MongodTermination;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.PodObject;
@@ -200,7 +200,7 @@ record ContainerProblems(SetObjects set, Function<Run, String> logs, Commands co
 
   /** The reason for the end of a mongod. The log says more than the pod's status. */
   private static Optional<ExitReason> mongod(JsonNode pod, String container, String log) {
-    return MongodEnd.of(pod)
+    return MongodTermination.of(pod)
         .filter(end -> end.container().name().equals(container))
         .map(end -> end.withLog(log).why());
   }

@@ -3,7 +3,7 @@ package io.setkeeper.status.problem;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
-import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Ref;
 import java.util.Optional;
@@ -41,7 +41,7 @@ public final class InPlaceSwitch {
           .map(it -> Json.text(it, "data", KEY))
           .filter(it -> !it.isEmpty())
           .map(it -> problem(object, it.equals("previous"), commands));
-    } catch (ApiRefusal notAllowed) {
+    } catch (ApiException notAllowed) {
       return Optional.empty();
     }
   }

@@ -2,8 +2,8 @@ package io.setkeeper.status.problem;
 
 import io.setkeeper.core.history.History;
 import io.setkeeper.core.quorum.NodeFailure;
-import io.setkeeper.core.state.Claim;
 import io.setkeeper.core.state.Pod;
+import io.setkeeper.core.state.Pvc;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.kubernetes.history.HistoryAnnotation;
 import io.setkeeper.kubernetes.history.StoredHistory;
@@ -14,7 +14,7 @@ import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.mongodb.Mongods;
-import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Place;
@@ -91,10 +91,10 @@ public final class ProblemReader {
   /** The reason why the volume of a StatefulSet's claim does not grow; empty if none is known. */
   public Optional<Problem> ofGrowth(String statefulSet, JsonNode claim) {
     return SetObjects.read(kube, namespace, statefulSet)
-        .flatMap(set -> ClaimProblems.ofGrowth(set, claim));
+        .flatMap(set -> PvcProblems.ofGrowth(set, claim));
   }
 
-  private List<Problem> stopped(SetObjects set, List<Claim> claims) {
+  private List<Problem> stopped(SetObjects set, List<Pvc> claims) {
     Commands commands = new Commands(place, namespace);
     return List.of(
         InPlaceSwitch.read(kube, new StatefulSetObject(set.statefulSet()), commands)
@@ -109,7 +109,7 @@ public final class ProblemReader {
       return HistoryAnnotation.read(stored) instanceof StoredHistory.Valid(History it)
           ? it
           : History.EMPTY;
-    } catch (ApiRefusal notAllowed) {
+    } catch (ApiException notAllowed) {
       return History.EMPTY;
     }
   }
@@ -146,7 +146,7 @@ public final class ProblemReader {
     ProbeProblems probes = new ProbeProblems(set, commands, now);
     return Stream.of(
             ofNodes.stream(),
-            ClaimProblems.of(set),
+            PvcProblems.of(set),
             PodProblems.missing(set).stream(),
             pods.stream().flatMap(pod -> PodProblems.unscheduled(set, pod, commands).stream()),
             pods.stream().map(PodObject::new).flatMap(pod -> conditions.of(pod).stream()),
@@ -167,7 +167,7 @@ public final class ProblemReader {
   private String read(ContainerProblems.Run run) {
     try {
       return kube.lastLines(Ref.to(Kind.POD, namespace, run.pod()), run.container(), LOG_LINES);
-    } catch (ApiRefusal notAllowed) {
+    } catch (ApiException notAllowed) {
       return "";
     }
   }

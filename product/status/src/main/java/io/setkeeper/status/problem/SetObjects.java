@@ -4,7 +4,7 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.model.StatefulSetObject;
-import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Ref;
 import java.util.Comparator;
@@ -67,7 +67,7 @@ public record SetObjects(
   private static List<JsonNode> ifAllowed(Kube kube, Kind type, String namespace) {
     try {
       return kube.list(type, namespace);
-    } catch (ApiRefusal notAllowed) {
+    } catch (ApiException notAllowed) {
       return List.of();
     }
   }

@@ -2,7 +2,7 @@ package io.setkeeper.status.problem;
 
 import io.setkeeper.core.history.History;
 import io.setkeeper.core.history.LaneState;
-import io.setkeeper.core.state.Claim;
+import io.setkeeper.core.state.Pvc;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
@@ -27,7 +27,7 @@ public final class StoppedSets {
    * The history knows the last members. The manifest may be older than the last scaling, and PVCs
    * outlive their members, so these come after it.
    */
-  static Problem of(JsonNode statefulSet, History history, List<Claim> claims, Commands commands) {
+  static Problem of(JsonNode statefulSet, History history, List<Pvc> claims, Commands commands) {
     StatefulSetObject set = new StatefulSetObject(statefulSet);
     IntStream members =
         history.lanes().keySet().stream()
@@ -36,7 +36,7 @@ public final class StoppedSets {
     int replicas =
         covering(members, set)
             .or(() -> appliedReplicas(statefulSet))
-            .or(() -> covering(claims.stream().mapToInt(Claim::ordinal), set))
+            .or(() -> covering(claims.stream().mapToInt(Pvc::ordinal), set))
             .orElse(USUAL_MEMBERS);
     String object = "statefulset/" + set.name();
     return Problem.of(

@@ -7,7 +7,7 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.json.PodSelector;
 import io.setkeeper.manifests.model.Kind;
-import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.Kube;
 import java.util.ArrayList;
 import java.util.List;
@@ -174,7 +174,7 @@ public record Risks(List<Risk> known, List<String> withoutZone, List<String> ext
         return found.isEmpty() && kube.version().startsWith("1.20")
             ? UNKNOWN
             : new Budgets(Optional.of(found));
-      } catch (ApiRefusal _) {
+      } catch (ApiException _) {
         return UNKNOWN;
       }
     }

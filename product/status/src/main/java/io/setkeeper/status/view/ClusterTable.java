@@ -14,7 +14,7 @@ import io.setkeeper.status.SetStatus;
 import io.setkeeper.status.ShardStatus;
 import io.setkeeper.status.UserOutput;
 import io.setkeeper.status.problem.ProblemText;
-import io.setkeeper.status.risk.Exposure;
+import io.setkeeper.status.risk.MissingSafeguard;
 import io.setkeeper.status.vitals.SetVitals;
 import io.setkeeper.system.Columns;
 import java.time.ZoneId;
@@ -53,7 +53,7 @@ public final class ClusterTable {
     lines.addAll(SetTable.warnings(status.vitalWarnings(), colours));
     lines.addAll(SetTable.warnings(status.backupWarnings(), colours));
     lines.addAll(SetTable.warnings(warnings.risks(), colours));
-    Exposure.line(warnings.open()).ifPresent(lines::add);
+    MissingSafeguard.line(warnings.open()).ifPresent(lines::add);
     lines.addAll(UserOutput.lines(status.users()));
     lines.addAll(advice);
     status.restorable(ZoneId.systemDefault()).ifPresent(lines::add);
@@ -184,7 +184,7 @@ public final class ClusterTable {
         "The sidecars of each set (details: %s):"
             .formatted(status.routing().command("explain", "NAME")));
     for (ClusterSet set : status.sets()) {
-      SetStatus.Keeping next = set.status().keeper();
+      SetStatus.SidecarStatus next = set.status().keeper();
       lines.add("  %s: %s (%s)".formatted(set.name(), next.decision(), next.reason()));
     }
     if (status.snapshot().known().isPresent()) {

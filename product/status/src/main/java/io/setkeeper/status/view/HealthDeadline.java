@@ -1,6 +1,6 @@
 package io.setkeeper.status.view;
 
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.status.problem.Problem;
 import io.setkeeper.status.problem.ProblemText;
 import io.setkeeper.system.Poll;
@@ -28,12 +28,12 @@ public record HealthDeadline(String failure, Duration timeout, Poll clock) {
   public void check(List<Problem> problems, String obstacle, String advice) {
     List<ProblemText> lasting = ProblemText.of(problems.stream().filter(Problem::lasting).toList());
     if (!lasting.isEmpty()) {
-      throw new Refusal(lasting.getFirst().causeAndLog(), remedy(lasting));
+      throw new CommandException(lasting.getFirst().causeAndLog(), remedy(lasting));
     }
     if (clock.isOver()) {
       List<ProblemText> texts = ProblemText.of(problems);
       String cause = texts.isEmpty() ? obstacle : texts.getFirst().causeAndLog();
-      throw Refusal.notHealthy(
+      throw CommandException.notHealthy(
           "%s after %d s: %s".formatted(failure, timeout.toSeconds(), cause),
           texts.isEmpty() ? advice : remedy(texts));
     }

@@ -1,6 +1,6 @@
 package io.setkeeper.status.view;
 
-import io.setkeeper.mongodb.backup.ProofResult;
+import io.setkeeper.mongodb.backup.RestoreTestResult;
 import io.setkeeper.status.overview.ClusterSummary;
 import io.setkeeper.status.overview.Overview;
 import io.setkeeper.status.overview.SetSummary;
@@ -79,7 +79,7 @@ public final class OverviewTable {
         .orElse(NONE);
   }
 
-  private static String proof(ProofResult proof, Instant now) {
+  private static String proof(RestoreTestResult proof, Instant now) {
     return "%s %s ago"
         .formatted(
             proof.fault().isEmpty() ? "passed" : "FAILED", DurationText.age(proof.ended(), now));

@@ -8,7 +8,7 @@ import io.setkeeper.status.Symptoms;
 import io.setkeeper.status.UserOutput;
 import io.setkeeper.status.migration.MigrationStatus;
 import io.setkeeper.status.problem.ProblemText;
-import io.setkeeper.status.risk.Exposure;
+import io.setkeeper.status.risk.MissingSafeguard;
 import io.setkeeper.status.vitals.MemberVitals;
 import io.setkeeper.status.vitals.SetVitals;
 import io.setkeeper.system.Columns;
@@ -65,7 +65,7 @@ public final class SetTable {
     lines.addAll(warnings(vitals.warnings(), colours));
     snapshot.status().backup().ifPresent(it -> lines.addAll(warnings(it.warnings(), colours)));
     snapshot.status().risks().lines().forEach(line -> lines.add(colours.waiting(line)));
-    Exposure.line(snapshot.status().open()).ifPresent(lines::add);
+    MissingSafeguard.line(snapshot.status().open()).ifPresent(lines::add);
     lines.addAll(UserOutput.lines(snapshot.status().users()));
     lines.addAll(advice);
     snapshot.status().backup().map(BackupStatus::lines).ifPresent(lines::addAll);

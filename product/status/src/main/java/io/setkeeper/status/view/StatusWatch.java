@@ -3,9 +3,9 @@ package io.setkeeper.status.view;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.mongodb.connection.MongodAccess;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
-import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
@@ -74,8 +74,8 @@ public record StatusWatch(
    * Shows the set until it is healthy. A set that is scaled to 0 has nothing to wait for.
    *
    * @return the last state
-   * @throws Refusal if the set can't become healthy, or if it is not healthy in time; the message
-   *     then says why
+   * @throws CommandException if the set can't become healthy, or if it is not healthy in time; the
+   *     message then says why
    */
   public StatusSnapshot untilHealthy(Duration timeout) throws InterruptedException {
     return untilHealthy(timeout, () -> false);
@@ -211,7 +211,7 @@ public record StatusWatch(
     private String read() {
       try {
         seen = kube.find(record).map(it -> it.path("data").toString()).orElse("");
-      } catch (ApiRefusal e) {
+      } catch (ApiException e) {
         // The next status says what is wrong.
       }
       return seen;

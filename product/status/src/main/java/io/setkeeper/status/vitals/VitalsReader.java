@@ -12,7 +12,7 @@ import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.vitals.VitalsProbe;
-import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Place;
@@ -127,7 +127,7 @@ public final class VitalsReader {
   private Optional<? extends JsonNode> configMap(String name) {
     try {
       return kube.find(Ref.to(Kind.CONFIG_MAP, set.namespace(), name));
-    } catch (ApiRefusal _) {
+    } catch (ApiException _) {
       return Optional.empty();
     }
   }

@@ -12,7 +12,7 @@ import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.tls.CertificateText;
 import io.setkeeper.mongodb.tls.Validity;
-import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.status.problem.Commands;
 import io.setkeeper.status.problem.FolderPlace;
 import io.setkeeper.status.problem.ProblemText;
@@ -125,7 +125,7 @@ class DiagnosisTest {
   void anObjectThatMayNotBeReadIsNotMissing() {
     api =
         (_, _) -> {
-          throw new ApiRefusal(403, "forbidden");
+          throw new ApiException(403, "forbidden");
         };
 
     assertThat(running(OWN)).isEmpty();

@@ -3,7 +3,7 @@ package io.setkeeper.status.explain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.state.Mongod;
-import io.setkeeper.core.state.SetRecord;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Snapshot;
 import java.util.HashMap;
 import java.util.Map;
@@ -42,7 +42,7 @@ class ExplainTest {
   @Test
   void aSetFormedByTheOldSidecarUnderAddressesIsExplainedBeforeItIsAdopted() {
     Snapshot snapshot = Snapshots.of(false, 3, Snapshots.addresses(3));
-    Snapshot legacy = Snapshots.with(snapshot, new SetRecord.None(), snapshot.mongods());
+    Snapshot legacy = Snapshots.with(snapshot, new PersistedState.None(), snapshot.mongods());
 
     assertThat(text(legacy))
         .contains("State ConfigMap   none: no sidecar has written one yet")

@@ -9,9 +9,9 @@ import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.core.state.PeerView;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.ReplicaSetConfig;
-import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.remote.cluster.MongoSet;
@@ -52,12 +52,13 @@ public final class Snapshots {
             "default", "db", pods, 0, false, true, AnnotationSpec.NONE.pausing(paused)),
         IntStream.range(0, pods).mapToObj(Snapshots::pod).toList(),
         List.of(),
-        new SetRecord.Initiated("1", "65aa", hosts.size() - 1).havingCommitted(config(members)),
+        new PersistedState.Initiated("1", "65aa", hosts.size() - 1)
+            .havingCommitted(config(members)),
         new LeaseView.Held("db-0", AT.minusSeconds(60)),
         mongods);
   }
 
-  static Snapshot with(Snapshot look, SetRecord record, Map<String, Mongod> mongods) {
+  static Snapshot with(Snapshot look, PersistedState record, Map<String, Mongod> mongods) {
     return new Snapshot(
         look.self(), look.statefulSet(), look.pods(), look.claims(), record, look.lease(), mongods);
   }

@@ -7,7 +7,7 @@ import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.core.state.ExternalAccess;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.LeaseView;
-import io.setkeeper.core.state.SetRecord;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.mongodb.RouteProbe;
@@ -35,7 +35,7 @@ class RouteFaultTest {
             new StatefulSetView.Known("shop", "db", 2, 0, false, true, annotations),
             List.of(),
             List.of(),
-            new SetRecord.None(),
+            new PersistedState.None(),
             new LeaseView.Free(),
             Map.of());
     return OutsideAddress.all(SET, snapshot, Optional.of(horizon));

@@ -121,10 +121,10 @@ class HistoryReaderTest {
                 .getFirst()
                 .stretches())
         .containsExactly(
-            new SetHistory.Stretch(LaneState.PRIMARY, START, START.plusSeconds(60)),
-            new SetHistory.Stretch(LaneState.UNKNOWN, START.plusSeconds(60), START.plusSeconds(65)),
-            new SetHistory.Stretch(LaneState.PRIMARY, START.plusSeconds(65), FAILURE),
-            new SetHistory.Stretch(LaneState.AWAY, FAILURE, NOW));
+            new SetHistory.Period(LaneState.PRIMARY, START, START.plusSeconds(60)),
+            new SetHistory.Period(LaneState.UNKNOWN, START.plusSeconds(60), START.plusSeconds(65)),
+            new SetHistory.Period(LaneState.PRIMARY, START.plusSeconds(65), FAILURE),
+            new SetHistory.Period(LaneState.AWAY, FAILURE, NOW));
   }
 
   @Test

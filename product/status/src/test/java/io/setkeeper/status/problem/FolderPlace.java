@@ -1,8 +1,8 @@
 package io.setkeeper.status.problem;
 
 import io.setkeeper.mongodb.connection.MongodAccess;
-import io.setkeeper.remote.Refusal;
-import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.CommandException;
+import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Place;
 import java.util.List;
@@ -16,8 +16,8 @@ public record FolderPlace(boolean isLocal) implements Place {
   }
 
   @Override
-  public Refusal refusal(ApiRefusal e, String rights) {
-    return new Refusal("Refused: " + e.code(), rights);
+  public CommandException refusal(ApiException e, String rights) {
+    return new CommandException("Refused: " + e.code(), rights);
   }
 
   @Override

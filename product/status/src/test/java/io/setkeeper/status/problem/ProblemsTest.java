@@ -46,7 +46,7 @@ class ProblemsTest {
             "spec: {storageClassName: fast}, status: {phase: Pending}",
             event("data", "ProvisioningFailed", "storageclass \"fast\" not found"));
 
-    assertThat(ClaimProblems.of(set))
+    assertThat(PvcProblems.of(set))
         .containsExactly(
             Problem.of(
                 "persistentvolumeclaim/data",
@@ -59,8 +59,8 @@ class ProblemsTest {
   void aNewClaimAndABoundOneHaveNoProblem() {
     ObjectEvent old = event("data", "ProvisioningFailed", "not yet");
 
-    assertThat(ClaimProblems.of(withClaim("status: {phase: Pending}"))).isEmpty();
-    assertThat(ClaimProblems.of(withClaim("status: {phase: Bound}", old))).isEmpty();
+    assertThat(PvcProblems.of(withClaim("status: {phase: Pending}"))).isEmpty();
+    assertThat(PvcProblems.of(withClaim("status: {phase: Bound}", old))).isEmpty();
   }
 
   @ParameterizedTest

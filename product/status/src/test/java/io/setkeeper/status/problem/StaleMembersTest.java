@@ -10,9 +10,9 @@ import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.core.state.PeerView;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.ReplicaSetConfig;
-import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import java.util.List;
@@ -57,7 +57,7 @@ class StaleMembersTest {
             new StatefulSetView.Absent(),
             List.of(pod),
             List.of(),
-            new SetRecord.None(),
+            new PersistedState.None(),
             new LeaseView.Unknown(""),
             Map.of("tea-1", answer));
     return StaleMembers.of(snapshot, _ -> reportsTooStale, Objects.COMMANDS).toList();

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.setkeeper.core.history.History;
 import io.setkeeper.core.history.Lane;
 import io.setkeeper.core.history.LaneState;
-import io.setkeeper.core.state.Claim;
+import io.setkeeper.core.state.Pvc;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -13,9 +13,9 @@ import org.junit.jupiter.api.Test;
 
 /** The size with which a stopped replica set is started. */
 class StoppedSetsTest {
-  private static final List<Claim> OF_FIVE = List.of(new Claim("data-tea-4", 4, "a"));
+  private static final List<Pvc> OF_FIVE = List.of(new Pvc("data-tea-4", 4, "a"));
 
-  private static String remedy(History history, List<Claim> claims) {
+  private static String remedy(History history, List<Pvc> claims) {
     return StoppedSets.of(Objects.statefulSet(0, "tea"), history, claims, Objects.COMMANDS)
         .remedy();
   }
@@ -38,7 +38,6 @@ class StoppedSetsTest {
   @Test
   void withoutAHistoryEveryPvcGetsItsPod() {
     assertThat(remedy(History.EMPTY, OF_FIVE)).contains("--replicas=5");
-    assertThat(remedy(History.EMPTY, List.of(Claim.unlisted("forbidden"))))
-        .contains("--replicas=3");
+    assertThat(remedy(History.EMPTY, List.of(Pvc.unlisted("forbidden")))).contains("--replicas=3");
   }
 }

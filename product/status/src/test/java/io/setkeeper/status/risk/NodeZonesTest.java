@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Placement;
 import io.setkeeper.core.state.Pod;
-import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.testkit.FakeApi;
 import java.io.IOException;
@@ -43,7 +43,7 @@ class NodeZonesTest {
       NodeZones zones = new NodeZones(kube);
 
       api.failNext(500);
-      assertThatThrownBy(() -> zones.addTo(on("a"))).isInstanceOf(ApiRefusal.class);
+      assertThatThrownBy(() -> zones.addTo(on("a"))).isInstanceOf(ApiException.class);
 
       assertThat(zones.addTo(on("a")).zone()).contains("east");
     }

@@ -36,7 +36,7 @@ class ChangesTest {
             Optional.of("mongo-0"),
             Optional.of(new ConfigVersion(1, 5)),
             List.of(member),
-            new SetStatus.Keeping(Optional.of("mongo-0"), "", ""),
+            new SetStatus.SidecarStatus(Optional.of("mongo-0"), "", ""),
             List.of(),
             new MongodVersion(List.of("8.0.4"), false),
             List.of(),

@@ -34,7 +34,7 @@ class MilestonesTest {
             whole ? Optional.of("mongo-0") : Optional.empty(),
             Optional.of(new ConfigVersion(1, 5)),
             List.of(),
-            new SetStatus.Keeping(Optional.empty(), decision, ""),
+            new SetStatus.SidecarStatus(Optional.empty(), decision, ""),
             List.of(),
             MongodVersion.UNKNOWN,
             List.of(),

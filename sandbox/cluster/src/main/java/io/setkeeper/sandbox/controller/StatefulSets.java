@@ -55,7 +55,7 @@ final class StatefulSets {
     revisions.orphans(view).forEach(this::adopt);
     List<ObjectNode> orphans = orphans();
     if (orphans.isEmpty()) {
-      changes.addAll(ClaimRetention.changes(view));
+      changes.addAll(PvcRetention.changes(view));
       if (replicate() && condemn() && view.rolling()) {
         roll();
       }

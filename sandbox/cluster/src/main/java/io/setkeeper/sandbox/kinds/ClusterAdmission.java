@@ -2,7 +2,7 @@ package io.setkeeper.sandbox.kinds;
 
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.manifests.rule.ClaimClasses;
+import io.setkeeper.manifests.rule.PvcStorageClasses;
 import io.setkeeper.sandbox.store.Admission;
 import io.setkeeper.sandbox.store.ObjectStore;
 import io.setkeeper.sandbox.store.ResourceType;
@@ -46,7 +46,7 @@ public record ClusterAdmission(String serviceAddresses) implements Admission {
         type.equals(Kinds.PERSISTENT_VOLUME_CLAIM)
             && StorageRules.requested(now).compareTo(StorageRules.requested(before)) > 0;
     boolean mayGrow =
-        ClaimClasses.of(now)
+        PvcStorageClasses.of(now)
             .flatMap(name -> store.find(Kinds.STORAGE_CLASS, "", name))
             .filter(found -> Fields.flag(found, "allowVolumeExpansion"))
             .isPresent();

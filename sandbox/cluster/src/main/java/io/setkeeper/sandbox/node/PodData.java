@@ -45,7 +45,8 @@ record PodData(Path folder) {
     for (ObjectNode volume : Fields.objects(pod, "spec", "volumes")) {
       if (!volume.has("emptyDir")) {
         FileTree.delete(
-            PodFolders.within(folder.resolve(VOLUMES), Json.text(volume, "name"), "volume name"));
+            PodDirectories.within(
+                folder.resolve(VOLUMES), Json.text(volume, "name"), "volume name"));
       }
     }
   }

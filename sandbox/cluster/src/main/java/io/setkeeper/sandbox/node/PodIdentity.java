@@ -65,7 +65,7 @@ record PodIdentity(ObjectNode pod, String address, Path folder, NodeContext cont
   ContainerRequest request(ObjectNode container) {
     Map<String, String> environment = environment(container);
     String name = Json.text(container, "name");
-    new FileRights(pod, this::find).check(name);
+    new FilePermissions(pod, this::find).check(name);
     return new ContainerRequest(
         Json.namespace(pod),
         Json.name(pod),
@@ -75,14 +75,14 @@ record PodIdentity(ObjectNode pod, String address, Path folder, NodeContext cont
         VariableReferences.expand(Fields.texts(container, "command"), environment),
         VariableReferences.expand(Fields.texts(container, "args"), environment),
         environment,
-        new PodFolders(folder).mounts(pod, container, this::find),
+        new PodDirectories(folder).mounts(pod, container, this::find),
         folder.resolve(name));
   }
 
   /** Writes the pod's copies of a Secret again. What the Secret lacks stays as it was. */
   void update(String secret) {
     try {
-      new PodFolders(folder).update(pod, secret, this::find);
+      new PodDirectories(folder).update(pod, secret, this::find);
     } catch (ConfigMissingException e) {
       LOG.info("{} keeps the former files of Secret {}: {}", key(), secret, e.getMessage());
     }

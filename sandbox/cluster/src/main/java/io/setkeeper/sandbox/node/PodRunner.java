@@ -109,9 +109,9 @@ final class PodRunner {
     String namespace = Json.namespace(pod.pod());
     Credentials credentials = context.settings().credentials();
     Path folder = pod.serviceAccount();
-    PodFolders.file(folder.resolve("token"), credentials.token(namespace, account), 0600);
-    PodFolders.file(folder.resolve("ca.crt"), credentials.certificate(), 0644);
-    PodFolders.file(folder.resolve("namespace"), namespace, 0644);
+    PodDirectories.file(folder.resolve("token"), credentials.token(namespace, account), 0600);
+    PodDirectories.file(folder.resolve("ca.crt"), credentials.certificate(), 0644);
+    PodDirectories.file(folder.resolve("namespace"), namespace, 0644);
   }
 
   private void runAll() throws InterruptedException {

@@ -59,11 +59,11 @@ class FilesTest {
     ObjectNode issued = Json.parse("{\"data\": {\"ca.crt\": \"b25l\"}}");
     ObjectNode active = Json.parse("{\"data\": {\"ca.crt\": \"dHdv\"}}");
 
-    new PodFolders(folder)
+    new PodDirectories(folder)
         .update(pod, "tls", (_, name) -> Optional.of(issued).filter(_ -> name.equals("tls")));
     assertThat(folder.resolve("volumes/tls/ca.crt")).hasContent("one");
 
-    new PodFolders(folder)
+    new PodDirectories(folder)
         .update(pod, "tls-active", (_, name) -> Optional.of(name.equals("tls") ? issued : active));
     assertThat(folder.resolve("volumes/tls/ca.crt")).hasContent("two");
   }
@@ -79,7 +79,7 @@ class FilesTest {
             """);
     for (String base64 : new String[] {"b25l", "dHdv"}) {
       ObjectNode secret = Json.parse("{\"data\": {\"key\": \"%s\"}}".formatted(base64));
-      new PodFolders(folder).update(pod, "access", (_, _) -> Optional.of(secret));
+      new PodDirectories(folder).update(pod, "access", (_, _) -> Optional.of(secret));
     }
 
     assertThat(folder.resolve("volumes/key/key")).hasContent("two");
@@ -138,7 +138,7 @@ class FilesTest {
             {"spec": {"volumes": [{"name": "keys", "secret":
               {"secretName": "gone", "optional": true, "items": [{"key": "ca", "path": "ca"}]}}]}}""");
 
-    new PodFolders(folder).update(pod, "gone", (_, _) -> Optional.empty());
+    new PodDirectories(folder).update(pod, "gone", (_, _) -> Optional.empty());
 
     assertThat(folder.resolve("volumes/keys")).isEmptyDirectory();
   }

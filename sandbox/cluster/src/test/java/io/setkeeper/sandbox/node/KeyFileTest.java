@@ -63,14 +63,14 @@ class KeyFileTest {
   }
 
   private void start(ObjectNode pod) {
-    new FileRights(pod, this::find).check("mongo");
+    new FilePermissions(pod, this::find).check("mongo");
   }
 
   /** Runs an init container with mongod's mounts, and returns the mode of the copy. */
   private String copy(String... command) throws IOException, InterruptedException {
     ObjectNode pod = pod("runAsUser: 999, fsGroup: 999", "mongo", "/copy/key");
     ObjectNode mongo = Fields.objects(pod, "spec", "containers").getFirst();
-    Map<String, Path> mounts = new PodFolders(folder).mounts(pod, mongo, this::find);
+    Map<String, Path> mounts = new PodDirectories(folder).mounts(pod, mongo, this::find);
     assertThat(matches(command)).isTrue();
     Launch launch =
         new FileCopyImage()
@@ -116,7 +116,7 @@ class KeyFileTest {
 
     labels = "setkeeper.io/restored-from: shop";
     start(pod);
-    assertThat(new FileRights(pod, this::find).addedMode()).isZero();
+    assertThat(new FilePermissions(pod, this::find).addedMode()).isZero();
   }
 
   @Test

@@ -3,15 +3,15 @@ package io.setkeeper.server.control;
 import static java.util.stream.Collectors.joining;
 
 import io.setkeeper.core.sharding.ClusterRole;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.PodInfo;
 import io.setkeeper.remote.cluster.ShardedCluster;
 import io.setkeeper.remote.connect.ChildProcess;
 import io.setkeeper.server.RecordedMongod;
-import io.setkeeper.server.StateFolder;
+import io.setkeeper.server.StateDirectory;
 import io.setkeeper.server.seed.TestData;
 import io.setkeeper.status.ClusterStatusReader;
 import io.setkeeper.status.DeploymentReader;
@@ -45,7 +45,7 @@ public final class Control {
   private final DeploymentReader reader;
   private final String uri;
   private final TestData data;
-  private final StateFolder state = StateFolder.of(Optional.empty(), Environment.ofProcess());
+  private final StateDirectory state = StateDirectory.of(Optional.empty(), Environment.ofProcess());
   private final Map<MongoSet, Faults> faults = new HashMap<>();
 
   private Control(MongoDeployment deployment, DeploymentReader reader, String uri, TestData data) {
@@ -61,7 +61,7 @@ public final class Control {
     String uri =
         Environment.ofProcess()
             .get(ChildProcess.VARIABLE)
-            .orElseThrow(() -> new Refusal("No connection string", "Run it with: up --"));
+            .orElseThrow(() -> new CommandException("No connection string", "Run it with: up --"));
     try (DeploymentReader reader = DeploymentReader.open(deployment);
         TestData data = new TestData(uri);
         BufferedReader requests =
@@ -88,7 +88,7 @@ public final class Control {
    * Carries out one request.
    *
    * @return the answer; empty if there is nothing to say
-   * @throws Refusal if it can't be done
+   * @throws CommandException if it can't be done
    */
   private String perform(String request) throws IOException, InterruptedException {
     String[] words = request.split(" ", 2);
@@ -128,7 +128,8 @@ public final class Control {
       case "standin" -> {
         return Boolean.toString(RecordedMongod.runsStandIn(state));
       }
-      default -> throw new Refusal("There is no request '%s'".formatted(request), "Correct it");
+      default ->
+          throw new CommandException("There is no request '%s'".formatted(request), "Correct it");
     }
     return "";
   }
@@ -167,8 +168,8 @@ public final class Control {
     };
   }
 
-  private static Refusal missing(String kind, String name, Stream<String> known) {
-    return new Refusal(
+  private static CommandException missing(String kind, String name, Stream<String> known) {
+    return new CommandException(
         "The cluster has no %s '%s'".formatted(kind, name),
         "It has: " + String.join(", ", known.toList()));
   }
@@ -198,7 +199,7 @@ public final class Control {
 
   private void pause(Poll poll, String why) throws InterruptedException {
     if (!poll.pause()) {
-      throw new Refusal(
+      throw new CommandException(
           "%s: after %d s, %s".formatted(deployment.displayName(), TIMEOUT.toSeconds(), why),
           "See the logs of the pods in the sandbox's directory");
     }

@@ -1,7 +1,7 @@
 package io.setkeeper.server.control;
 
 import io.setkeeper.manifests.model.Kind;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.PodInfo;
@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /**
  * The faults that a test or a person gives the pods of a set in a sandbox. Each throws a {@link
- * Refusal} if the set has no such pod.
+ * CommandException} if the set has no such pod.
  */
 public final class Faults {
   private final Supplier<Kube> kube;
@@ -38,7 +38,7 @@ public final class Faults {
         .findFirst()
         .orElseThrow(
             () ->
-                new Refusal(
+                new CommandException(
                     "The mongod of %s is not running".formatted(pod), "Wait until it has started"))
         .destroyForcibly();
     thaw(pod);
@@ -107,7 +107,7 @@ public final class Faults {
         .findFirst()
         .orElseThrow(
             () ->
-                new Refusal(
+                new CommandException(
                     "The replica set has no member '%s'".formatted(pod),
                     "It has: " + String.join(", ", pods.stream().map(PodInfo::name).toList())));
   }

@@ -1,9 +1,9 @@
 package io.setkeeper.server.control;
 
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
-import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Ref;
@@ -11,7 +11,7 @@ import io.setkeeper.remote.cluster.ShardedCluster;
 import io.setkeeper.remote.connect.ClientUri;
 import io.setkeeper.server.SandboxPlace;
 import io.setkeeper.server.ServerProcess;
-import io.setkeeper.server.StateFolder;
+import io.setkeeper.server.StateDirectory;
 import io.setkeeper.status.overview.Overview;
 import io.setkeeper.web.Query;
 import io.setkeeper.web.Site;
@@ -43,7 +43,7 @@ public final class SandboxPlayground implements WebApi.Playground {
   }
 
   /** The web UI's API for a sandbox. */
-  public static WebApi api(StateFolder folder, Site.Settings settings) {
+  public static WebApi api(StateDirectory folder, Site.Settings settings) {
     Supplier<Kube> open =
         () -> {
           var _ = ServerProcess.require(folder);
@@ -121,7 +121,9 @@ public final class SandboxPlayground implements WebApi.Playground {
         Optional.ofNullable(writers.remove(set.ref())).ifPresent(LatencyWriter::close);
         yield "The writer has stopped. Its document stays.";
       }
-      default -> throw new Refusal("There is no action '%s'".formatted(action), "Reload the page");
+      default ->
+          throw new CommandException(
+              "There is no action '%s'".formatted(action), "Reload the page");
     };
   }
 
@@ -144,7 +146,7 @@ public final class SandboxPlayground implements WebApi.Playground {
 
   private static String scale(Overview at, MongoSet set, String replicas) {
     if (!replicas.matches("[1-9]|[1-4][0-9]|50")) {
-      throw new Refusal(
+      throw new CommandException(
           "A replica set has 1 to 50 members, not " + replicas, "Choose a number in that range");
     }
     at.kube().scale(set.ref(), Integer.parseInt(replicas));
@@ -153,7 +155,7 @@ public final class SandboxPlayground implements WebApi.Playground {
 
   private static String uri(Overview at, MongoSet set) {
     if (ShardedCluster.of(at.kube(), set).isPresent()) {
-      throw new Refusal(
+      throw new CommandException(
           "%s is a part of a sharded cluster, and the writer would bypass its routers"
               .formatted(set.name()),
           "Write through them: setkeeper uri");
@@ -161,7 +163,8 @@ public final class SandboxPlayground implements WebApi.Playground {
     String uri =
         at.place()
             .connection(set, set.pods(at.kube()).stream().map(Json::name).toList())
-            .orElseThrow(() -> new Refusal("No pod of the set can be reached yet", "Wait for one"));
+            .orElseThrow(
+                () -> new CommandException("No pod of the set can be reached yet", "Wait for one"));
     return at.place()
         .access(set, at::given)
         .credentials()
@@ -178,7 +181,7 @@ public final class SandboxPlayground implements WebApi.Playground {
       shortened
           .values()
           .forEach(set -> new ProductionTimeouts(sandbox.with(at -> at), set).revert());
-    } catch (Refusal | ApiRefusal stopped) {
+    } catch (CommandException | ApiException stopped) {
       // The annotation stays until a later web UI reverts it.
     }
     shortened.clear();

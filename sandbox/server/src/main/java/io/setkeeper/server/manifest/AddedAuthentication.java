@@ -10,10 +10,10 @@ import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.KeyFileAccess;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.connection.Credentials;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.remote.cluster.Ref;
-import io.setkeeper.remote.cluster.SetLogin;
+import io.setkeeper.remote.cluster.SetCredentials;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.List;
@@ -54,10 +54,10 @@ public final class AddedAuthentication {
       PodEditor.mounts(sidecar.tree()).add(mount(VOLUME));
       PodEditor.NamedList env = PodEditor.env(sidecar.tree());
       env.put(PodAuthentication.keyVariable(FOLDER));
-      if (SetLogin.of(template, set::find).user().isEmpty()) {
+      if (SetCredentials.of(template, set::find).user().isEmpty()) {
         Credentials user = wanted.orElseGet(() -> Credentials.of("root", random()));
         if (!user.canBeCreated()) {
-          throw new Refusal(
+          throw new CommandException(
               "--auth can't create the user %s of this command's environment: it creates only users in admin, with SCRAM"
                   .formatted(user),
               "Unset MONGODB_DATABASE and any variable for the mechanism; --database names the"

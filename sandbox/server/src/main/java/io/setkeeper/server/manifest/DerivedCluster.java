@@ -6,7 +6,7 @@ import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.sharding.ClusterParts;
 import io.setkeeper.manifests.sharding.PartFile;
 import io.setkeeper.operations.create.GrowingCluster;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.remote.cluster.Ref;
@@ -30,11 +30,11 @@ public record DerivedCluster(SetManifest model) {
   /**
    * The objects of the files, with a new cluster in place of the set.
    *
-   * @throws Refusal if the set uses TLS
+   * @throws CommandException if the set uses TLS
    */
   public List<Manifest> created(int shards, int members) {
     if (model.mongod().tlsMode() != TlsMode.DISABLED) {
-      throw new Refusal(
+      throw new CommandException(
           "--shards can't copy %s: its certificate lacks the names of a cluster's pods"
               .formatted(model),
           "Write the files of a cluster with setkeeper create NAME --shards %d, and name those"

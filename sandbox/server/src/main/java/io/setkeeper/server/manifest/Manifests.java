@@ -24,7 +24,7 @@ import io.setkeeper.operations.certificate.CertificateAuthority;
 import io.setkeeper.operations.certificate.CertificateSecrets;
 import io.setkeeper.operations.create.Joining;
 import io.setkeeper.operations.files.SourceFile;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.remote.cluster.Ref;
 import java.time.Instant;
@@ -77,7 +77,7 @@ public final class Manifests {
    * @param runs whether the sandbox can run a container
    * @param out receives a line for everything that is not taken as it is
    * @return the objects, with those first that others need, and StatefulSets last
-   * @throws Refusal for the first fault
+   * @throws CommandException for the first fault
    */
   public static List<Manifest> of(
       List<SourceFile> files, Predicate<Container> runs, Consumer<String> out) {
@@ -96,7 +96,8 @@ public final class Manifests {
     String name = file.source().name();
     ParsedFile parsed = ParsedFile.of(name, file.source().text());
     if (parsed.objects().isEmpty()) {
-      throw new Refusal(name + " has no object in it", "Name files with Kubernetes objects");
+      throw new CommandException(
+          name + " has no object in it", "Name files with Kubernetes objects");
     }
     parsed.remarks().forEach(remark -> out.accept("%s: %s".formatted(name, remark)));
     return parsed;
@@ -104,7 +105,7 @@ public final class Manifests {
 
   private void add(Item item, Bundle bundle) {
     if (item.name().isEmpty()) {
-      throw new Refusal(
+      throw new CommandException(
           "A %s in %s has no metadata.name".formatted(item.kind(), item.file()), "Give it a name");
     }
     Optional<String> creator = LiveObjects.creator(item, bundle);
@@ -148,7 +149,7 @@ public final class Manifests {
   private static void checkVersion(Item item) {
     Optional<Kind> type = Kind.named(item.kind());
     if (type.isPresent() && !item.isCustom()) {
-      throw new Refusal(
+      throw new CommandException(
           "The %s in %s has apiVersion %s, which the sandbox does not support"
               .formatted(item, item.file(), item.apiVersion()),
           "Write apiVersion: " + String.join(" or ", type.get().apiVersions()));
@@ -203,7 +204,7 @@ public final class Manifests {
       return;
     }
     if (!strange.isEmpty() && containers.stream().filter(runs).allMatch(Container::isSidecar)) {
-      throw new Refusal(
+      throw new CommandException(
           "The sandbox can't run the image '%s' of container '%s' (%s in %s)"
               .formatted(
                   strange.getFirst().image(),
@@ -231,7 +232,7 @@ public final class Manifests {
     }
     String names = String.join(", ", leftOut);
     if (!hasStatefulSet()) {
-      throw new Refusal(
+      throw new CommandException(
           "The files have no StatefulSet that the sandbox can run, only " + names, REMEDY);
     }
     out.accept("Left out, because the sandbox does not support them: " + names);

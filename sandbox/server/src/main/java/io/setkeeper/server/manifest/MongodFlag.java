@@ -1,7 +1,7 @@
 package io.setkeeper.server.manifest;
 
 import io.setkeeper.manifests.template.MongodOption;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -20,12 +20,12 @@ public record MongodFlag(String flag, String value) {
   /**
    * Reads {@code NAME}, {@code NAME=VALUE} or {@code NAME VALUE}, with or without dashes.
    *
-   * @throws Refusal if it is none of these, or if the sandbox sets the option itself
+   * @throws CommandException if it is none of these, or if the sandbox sets the option itself
    */
   public static MongodFlag parse(String text) {
     Matcher form = FORM.matcher(text.strip());
     if (!form.matches() || text.strip().contains(" --")) {
-      throw new Refusal(
+      throw new CommandException(
           "--mongod-option '%s' is not one option of mongod".formatted(text),
           "Write NAME or NAME=VALUE, and repeat --mongod-option for each");
     }
@@ -43,7 +43,7 @@ public record MongodFlag(String flag, String value) {
           default -> "";
         };
     if (!remedy.isEmpty()) {
-      throw new Refusal(
+      throw new CommandException(
           "--mongod-option can't set %s, because the sandbox decides that".formatted(name), remedy);
     }
     String flag = (name.matches("v+") ? "-" : "--") + name;
@@ -53,11 +53,11 @@ public record MongodFlag(String flag, String value) {
   /**
    * Reads a server parameter.
    *
-   * @throws Refusal unless it is {@code NAME=VALUE}
+   * @throws CommandException unless it is {@code NAME=VALUE}
    */
   public static MongodFlag parameter(String text) {
     if (!text.matches("[\\w.]+=.+")) {
-      throw new Refusal(
+      throw new CommandException(
           "The server parameter '%s' is not NAME=VALUE".formatted(text),
           "Write it like this: --set-parameter enableTestCommands=1");
     }

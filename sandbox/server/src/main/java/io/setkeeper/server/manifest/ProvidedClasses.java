@@ -3,7 +3,7 @@ package io.setkeeper.server.manifest;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
-import io.setkeeper.manifests.rule.ClaimClasses;
+import io.setkeeper.manifests.rule.PvcStorageClasses;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.remote.cluster.Ref;
 import java.util.ArrayList;
@@ -33,7 +33,7 @@ public record ProvidedClasses(List<Manifest> manifests) {
     List<Manifest> missing = new ArrayList<>();
     for (Manifest file : files) {
       claims(file)
-          .flatMap(claim -> ClaimClasses.of(claim).stream())
+          .flatMap(claim -> PvcStorageClasses.of(claim).stream())
           .filter(name -> !name.isEmpty())
           .distinct()
           .map(name -> storageClass(file, name))

@@ -10,7 +10,7 @@ import io.setkeeper.manifests.model.ContainerVariables;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Item;
 import io.setkeeper.manifests.modernize.Requirements;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.ShellWord;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,7 +49,7 @@ final class SandboxChecks {
    * Checks the files.
    *
    * @param out receives a line for each fault that matters only on a cluster
-   * @throws Refusal for the first fault that keeps the set from forming
+   * @throws CommandException for the first fault that keeps the set from forming
    */
   static void run(Bundle bundle, Consumer<String> out) {
     Requirements.checkManageable(bundle);
@@ -64,7 +64,7 @@ final class SandboxChecks {
             .toList();
     for (Finding finding : certain) {
       if (finding.isError() && FATAL.contains(finding.check())) {
-        throw new Refusal(
+        throw new CommandException(
             "%s in %s: %s".formatted(finding.object(), finding.file(), finding.problem()),
             finding.remedy());
       }

@@ -12,7 +12,7 @@ import io.setkeeper.operations.create.Joining;
 import io.setkeeper.operations.create.ManifestDirectory;
 import io.setkeeper.operations.files.SourceFile;
 import io.setkeeper.operations.files.SourceReader;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
@@ -100,7 +100,7 @@ public final class SandboxSecrets {
     try {
       CertificateSecrets.replaceKeys(secret, issued, Instant.now());
     } catch (IllegalArgumentException e) {
-      throw new Refusal(file + ": " + e.getMessage(), "Correct the file");
+      throw new CommandException(file + ": " + e.getMessage(), "Correct the file");
     }
   }
 

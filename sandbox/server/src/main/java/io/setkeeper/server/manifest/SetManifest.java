@@ -9,7 +9,7 @@ import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.pod.PodEditor;
 import io.setkeeper.manifests.template.Mongod;
 import io.setkeeper.manifests.template.PodTemplate;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.remote.cluster.MongoSet;
@@ -61,7 +61,7 @@ public record SetManifest(Manifest manifest, List<Manifest> all) {
   /**
    * What an option is for: the parts of the only sharded cluster, or the only replica set.
    *
-   * @throws Refusal if the files have neither
+   * @throws CommandException if the files have neither
    */
   public static List<SetManifest> targets(List<Manifest> all, String option) {
     List<SetManifest> parts = ofOnlyCluster(all);
@@ -71,12 +71,12 @@ public record SetManifest(Manifest manifest, List<Manifest> all) {
   /**
    * The replica set that an option is for.
    *
-   * @throws Refusal unless the files have exactly one
+   * @throws CommandException unless the files have exactly one
    */
   public static SetManifest only(List<Manifest> all, String option) {
     List<SetManifest> sets = in(all);
     if (sets.size() != 1) {
-      throw new Refusal(
+      throw new CommandException(
           "%s is for one replica set, and the files have %d".formatted(option, sets.size()),
           "Specify the files of one set, or omit " + option);
     }
@@ -131,8 +131,8 @@ public record SetManifest(Manifest manifest, List<Manifest> all) {
   }
 
   /** The refusal of an option that only a new set can get. */
-  public Refusal existsWithout(String option) {
-    return new Refusal(
+  public CommandException existsWithout(String option) {
+    return new CommandException(
         "The sandbox has %s already, without %s".formatted(manifest.ref(), option),
         "Omit the option, delete the data with setkeeper down --volumes, or specify another"
             + " directory: --state DIR");
@@ -141,7 +141,7 @@ public record SetManifest(Manifest manifest, List<Manifest> all) {
   /**
    * Gives mongod options, in place of those that set the same.
    *
-   * @throws Refusal if its command can't be edited
+   * @throws CommandException if its command can't be edited
    */
   public void add(List<MongodFlag> flags) {
     Mongod mongod = mongod();
@@ -157,7 +157,7 @@ public record SetManifest(Manifest manifest, List<Manifest> all) {
         Stream.concat(again, flags.stream()).map(it -> List.of(it.word())).toList();
     if (!PodEditor.of(template()).replaceOptions(removed::contains, added, Set.of())) {
       String settings = flags.stream().map(MongodFlag::setting).collect(joining(", "));
-      throw new Refusal(
+      throw new CommandException(
           "%s: %s can't be added to the command of container %s"
               .formatted(this, settings, mongod.container().name()),
           "Write it into the file");

@@ -1,7 +1,7 @@
 package io.setkeeper.server.mongod;
 
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,7 +80,7 @@ final class AutomaticMongod {
   private Optional<MongodCache> cache() {
     try {
       return Optional.of(MongodCache.of(environment));
-    } catch (Refusal e) {
+    } catch (CommandException e) {
       reasons.add("there is no directory for downloads (HOME is not set)");
       return Optional.empty();
     }

@@ -1,7 +1,7 @@
 package io.setkeeper.server.mongod;
 
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
 import io.setkeeper.system.FileTree;
 import io.setkeeper.system.ShutdownSignal;
 import java.io.IOException;
@@ -56,8 +56,9 @@ record CondaForge(Environment environment, ToolRun.Timing timing, Consumer<Strin
     return Optional.empty();
   }
 
-  private static Refusal interrupted() {
-    return new Refusal("The installation of MongoDB was interrupted", "Run the command again");
+  private static CommandException interrupted() {
+    return new CommandException(
+        "The installation of MongoDB was interrupted", "Run the command again");
   }
 
   private MongodProgram.Native install(CondaTool tool, WantedVersion wanted, MongodCache cache)

@@ -1,6 +1,6 @@
 package io.setkeeper.server.mongod;
 
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.system.Subprocess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,21 +25,22 @@ final class MongodBinary {
   /**
    * Runs {@code --version}.
    *
-   * @throws Refusal if the file does not exist, does not start, is not a mongod, or is older than
-   *     4.4
+   * @throws CommandException if the file does not exist, does not start, is not a mongod, or is
+   *     older than 4.4
    */
   static MongodProgram.Native check(Path given) {
     Path binary = given.toAbsolutePath().normalize();
     if (!Files.isRegularFile(binary)) {
-      throw new Refusal("There is no mongod at " + binary, "Check the path after --mongod");
+      throw new CommandException(
+          "There is no mongod at " + binary, "Check the path after --mongod");
     }
     if (!Files.isExecutable(binary)) {
-      throw new Refusal(binary + " is not executable", "chmod +x " + binary);
+      throw new CommandException(binary + " is not executable", "chmod +x " + binary);
     }
     String output = ask(binary);
     Matcher version = VERSION.matcher(output);
     if (!version.find()) {
-      throw new Refusal(
+      throw new CommandException(
           "%s --version does not report a mongod version: %s"
               .formatted(binary, output.lines().findFirst().orElse("no output")),
           "Specify the mongod binary of MongoDB 4.4 or later");
@@ -48,7 +49,7 @@ final class MongodBinary {
     int minor = Integer.parseInt(version.group(2));
     String number = major + "." + minor + version.group(3);
     if (major < 4 || (major == 4 && minor < 4)) {
-      throw new Refusal(
+      throw new CommandException(
           "%s is MongoDB %s, but Setkeeper needs 4.4 or later".formatted(binary, number),
           "Specify a newer one, or use --mongod standin");
     }
@@ -63,7 +64,7 @@ final class MongodBinary {
   static Optional<MongodProgram.Native> tryOut(Path given, Consumer<String> reasons) {
     try {
       return Optional.of(check(given));
-    } catch (Refusal e) {
+    } catch (CommandException e) {
       String.valueOf(e.getMessage()).lines().limit(1).forEach(reasons);
       return Optional.empty();
     }
@@ -76,7 +77,7 @@ final class MongodBinary {
           new Subprocess(List.of(binary.toString(), "--version")).timeout(TIMEOUT).run();
       String output = result.output();
       if (result.exitCode() == ILLEGAL_INSTRUCTION) {
-        throw new Refusal(
+        throw new CommandException(
             binary
                 + " does not start: this processor lacks instructions that it needs, such as AVX",
             "Use MongoDB 4.4 (--mongod 4.4), or --mongod standin");
@@ -98,8 +99,8 @@ final class MongodBinary {
     }
   }
 
-  private static Refusal doesNotStart(Path binary, String why) {
-    return new Refusal(
+  private static CommandException doesNotStart(Path binary, String why) {
+    return new CommandException(
         "%s does not start: %s".formatted(binary, why),
         "Install what it lacks (often libcurl4 or libssl), or use --mongod standin");
   }

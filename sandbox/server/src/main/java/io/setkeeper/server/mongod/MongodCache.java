@@ -63,7 +63,7 @@ record MongodCache(Path folder) {
         .flatMap(parent -> entries(parent).stream())
         .map(home -> home.resolve(PROGRAM))
         .filter(SearchPath::isProgram)
-        .filter(path -> !UnfinishedFolder.holds(path))
+        .filter(path -> !UnfinishedDirectory.holds(path))
         .flatMap(program -> MongodBinary.tryOut(program, reasons).stream())
         .sorted(Comparator.comparing(MongodProgram.Native::version, WantedVersion.NEWEST_FIRST))
         .toList();

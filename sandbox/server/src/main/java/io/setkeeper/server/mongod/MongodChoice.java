@@ -1,7 +1,7 @@
 package io.setkeeper.server.mongod;
 
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
 import io.setkeeper.sandbox.network.NativePrograms;
 import java.io.File;
 import java.nio.file.Path;
@@ -36,7 +36,7 @@ public record MongodChoice(String word) {
    * Finds the program for a sandbox that starts, and says which one it is.
    *
    * @param out receives lines for the user
-   * @throws Refusal if there is no such mongod
+   * @throws CommandException if there is no such mongod
    */
   public MongodProgram announce(Environment environment, Consumer<String> out) {
     MongodProgram program = resolve(environment, out);
@@ -54,7 +54,7 @@ public record MongodChoice(String word) {
    * Finds the program. It may have to be downloaded.
    *
    * @param out receives lines for the user
-   * @throws Refusal if there is no such mongod
+   * @throws CommandException if there is no such mongod
    */
   public MongodProgram resolve(Environment environment, Consumer<String> out) {
     if (word.equals(AUTO)) {
@@ -71,7 +71,7 @@ public record MongodChoice(String word) {
     if (word.contains(File.separator)) {
       return MongodBinary.check(Path.of(word));
     }
-    throw new Refusal(
+    throw new CommandException(
         "--mongod can't be '" + word + "'",
         "Use auto, standin, a path such as /usr/bin/mongod, or a version such as 8.0 (the default is"
             + " that in the variable %s)".formatted(DEFAULT_VARIABLE));
@@ -100,11 +100,11 @@ public record MongodChoice(String word) {
     /**
      * The program.
      *
-     * @throws Refusal if there is no such release, or if it can't be downloaded
+     * @throws CommandException if there is no such release, or if it can't be downloaded
      */
     MongodProgram.Native program(WantedVersion wanted) {
       if (wanted.isTooOld()) {
-        throw new Refusal(
+        throw new CommandException(
             "Setkeeper needs MongoDB 4.4 or later, not " + wanted,
             "Specify a newer one, such as --mongod " + AutomaticMongod.CURRENT);
       }
@@ -122,7 +122,7 @@ public record MongodChoice(String word) {
       }
     }
 
-    private Refusal refusal(WantedVersion wanted, Unavailable.Kind kind, String why) {
+    private CommandException refusal(WantedVersion wanted, Unavailable.Kind kind, String why) {
       String others =
           (condaForge.tools().isEmpty()
                   ? "install %s to get it from conda-forge, or ".formatted(CondaTool.NAMES)
@@ -130,17 +130,17 @@ public record MongodChoice(String word) {
               + "use --mongod PATH or standin";
       return switch (kind) {
         case MISSING ->
-            new Refusal(
+            new CommandException(
                 "There is no MongoDB %s for this machine: %s".formatted(wanted, why),
                 "There are %s, and the earlier versions of these series. Name one, or %s"
                     .formatted(String.join(", ", published.newest()), others));
         case UNREACHED ->
-            new Refusal(
+            new CommandException(
                 "MongoDB %s can't be downloaded: %s".formatted(wanted, why),
                 "Go online once (it is kept in %s), set %s to a mirror, or %s"
                     .formatted(cache.folder(), MongodDownload.SERVER_VARIABLE, others));
         case FAILED ->
-            new Refusal(
+            new CommandException(
                 "MongoDB %s can't be used: %s".formatted(wanted, why),
                 "Remove the cause and try again, or " + others);
       };

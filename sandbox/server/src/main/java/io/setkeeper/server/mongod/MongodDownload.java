@@ -76,7 +76,7 @@ record MongodDownload(String address, Environment environment, RemoteFile archiv
       throw new IOException("%s answers with status %d".formatted(address, archive.status()));
     }
     out.accept("mongod: downloading %s, which is kept in %s".formatted(address, cache.folder()));
-    try (UnfinishedFolder folder = UnfinishedFolder.of(cache.home(release))) {
+    try (UnfinishedDirectory folder = UnfinishedDirectory.of(cache.home(release))) {
       Path file = folder.path().resolve("archive");
       check(archive.copyTo(file, Progress.of("mongod " + release, environment, out)), out);
       unpack(file, folder.path());

@@ -1,6 +1,6 @@
 package io.setkeeper.server.mongod;
 
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import java.nio.file.Path;
 
 /** The program that runs as mongod. */
@@ -37,7 +37,7 @@ public sealed interface MongodProgram {
   /**
    * Reads what {@code toString} has returned.
    *
-   * @throws Refusal if a binary does not start
+   * @throws CommandException if a binary does not start
    */
   static MongodProgram parse(String text) {
     return text.equals(STANDIN) ? new StandIn() : MongodBinary.check(Path.of(text));

@@ -1,8 +1,8 @@
 package io.setkeeper.server.mongod;
 
 import io.setkeeper.core.state.MongoVersion;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
 import io.setkeeper.sandbox.image.MongodImage;
 import java.nio.file.Path;
 
@@ -13,7 +13,7 @@ public final class Mongos {
   /**
    * Checks that a mongod comes with a mongos of its release.
    *
-   * @throws Refusal if it does not
+   * @throws CommandException if it does not
    */
   public static void require(MongodProgram program) {
     require(program, Environment.ofProcess());
@@ -21,13 +21,13 @@ public final class Mongos {
 
   public static void require(MongodProgram program, Environment environment) {
     if (!(program instanceof MongodProgram.Native mongod)) {
-      throw new Refusal(
+      throw new CommandException(
           "A sharded cluster needs a real mongod: the stand-in has no mongos",
           "Specify one for a new sandbox: --mongod 8.0, or --mongod PATH");
     }
     MongoVersion release = MongoVersion.parse(mongod.version()).orElseThrow();
     if (!release.isSince(5, 0)) {
-      throw new Refusal(
+      throw new CommandException(
           "A sharded cluster needs MongoDB 5.0 or later, and this mongod is " + mongod.version(),
           "Specify another one: --mongod 8.0");
     }
@@ -35,13 +35,13 @@ public final class Mongos {
         MongodImage.mongosBeside(mongod.binary())
             .orElseThrow(
                 () ->
-                    new Refusal(
+                    new CommandException(
                         "A sharded cluster needs mongos, and there is none beside "
                             + mongod.binary(),
                         remedy(mongod, release, environment)));
     String version = MongodBinary.ask(mongos);
     if (!version.contains("mongos version v" + release + ".")) {
-      throw new Refusal(
+      throw new CommandException(
           "%s is not the mongos of MongoDB %s: %s"
               .formatted(mongos, release, version.lines().findFirst().orElse("no output")),
           remedy(mongod, release, environment));

@@ -2,7 +2,7 @@ package io.setkeeper.server.seed;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URLDecoder;
@@ -82,7 +82,7 @@ record DumpedCollection(String database, String name, List<Path> files) implemen
     try (InputStream in = BsonFile.open(file.get())) {
       CollectionMetadata metadata = CollectionMetadata.parse(SeedData.text(in.readAllBytes()));
       if (metadata.document().containsKey("_id")) {
-        throw new Refusal(
+        throw new CommandException(
             "%s has documents, but its name is that of mongodump's metadata".formatted(file.get()),
             "Change its extension to .jsonl");
       }

@@ -1,8 +1,8 @@
 package io.setkeeper.server.seed;
 
 import io.setkeeper.manifests.text.Encoding;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,14 +47,15 @@ public final class SeedData {
    *
    * @param database the database for collections that are directly in one of the paths. Otherwise,
    *     a collection's folder has the name of its database, except for an export directly in a path
-   * @throws Refusal if a path has none, if an export is invalid, or if a script can't be run
+   * @throws CommandException if a path has none, if an export is invalid, or if a script can't be
+   *     run
    */
   public static SeedData find(
       List<Path> paths, Optional<String> database, Environment environment) {
     SeedData data = new SeedData(database, environment);
     for (Path path : paths) {
       if (path.toString().isEmpty() || !Files.exists(path)) {
-        throw new Refusal("--seed '%s' does not exist".formatted(path), FORMATS);
+        throw new CommandException("--seed '%s' does not exist".formatted(path), FORMATS);
       }
       int before = data.files.size();
       try {
@@ -63,7 +64,7 @@ public final class SeedData {
         throw unreadable(path, e);
       }
       if (data.files.size() == before) {
-        throw new Refusal("--seed '%s' has no seed data".formatted(path), FORMATS);
+        throw new CommandException("--seed '%s' has no seed data".formatted(path), FORMATS);
       }
     }
     data.files.forEach(file -> data.leftOut.remove(file.path()));
@@ -165,8 +166,8 @@ public final class SeedData {
     return path.toUri().getPath().replaceFirst("(?s).*/([^/]+)/?", "$1");
   }
 
-  private static Refusal unreadable(Path path, IOException e) {
-    return new Refusal(
+  private static CommandException unreadable(Path path, IOException e) {
+    return new CommandException(
         "The seed data in %s can't be read: %s".formatted(path, SeedFailure.reason(e)),
         "Correct it, or take it out of the seed data");
   }
@@ -180,7 +181,7 @@ public final class SeedData {
    * Loads the files.
    *
    * @param out receives lines about the progress, and the output of the scripts
-   * @throws Refusal for the first file that fails
+   * @throws CommandException for the first file that fails
    */
   public void load(TestData target, Consumer<String> out) throws InterruptedException {
     leftOut.forEach((path, why) -> out.accept("seed: left out: " + path + why));

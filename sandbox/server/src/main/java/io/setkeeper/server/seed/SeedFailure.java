@@ -3,7 +3,7 @@ package io.setkeeper.server.seed;
 import com.mongodb.MongoBulkWriteException;
 import com.mongodb.MongoCommandException;
 import com.mongodb.MongoException;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
@@ -22,7 +22,7 @@ final class SeedFailure {
   /**
    * Does the work.
    *
-   * @throws Refusal that names the file, if it is invalid or MongoDB rejects it
+   * @throws CommandException that names the file, if it is invalid or MongoDB rejects it
    */
   static <E extends Exception> void blaming(Path file, String remedy, Work<E> work) throws E {
     try {
@@ -32,8 +32,8 @@ final class SeedFailure {
     }
   }
 
-  static Refusal of(Path file, Exception cause, String remedy) {
-    return new Refusal(
+  static CommandException of(Path file, Exception cause, String remedy) {
+    return new CommandException(
         "The seed data in %s can't be loaded: %.400s".formatted(file, reason(cause)), remedy);
   }
 

@@ -2,8 +2,8 @@ package io.setkeeper.server.seed;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
 import io.setkeeper.system.ShutdownSignal;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -38,7 +38,7 @@ record SeedScript(Path path, Path program, boolean mayReadFiles) implements Seed
   /**
    * Finds the program for a script.
    *
-   * @throws Refusal if there is none, or if the script would write to another server
+   * @throws CommandException if there is none, or if the script would write to another server
    */
   static SeedScript of(Path path, Environment environment) throws IOException {
     String text = SeedData.text(Files.readAllBytes(path));
@@ -49,7 +49,7 @@ record SeedScript(Path path, Path program, boolean mayReadFiles) implements Seed
               .onPath("mongosh")
               .orElseThrow(
                   () ->
-                      new Refusal(
+                      new CommandException(
                           "The seed script %s needs mongosh, which is not on the PATH"
                               .formatted(path),
                           "Install it (npm install --global mongosh), or use mongodump's files,"
@@ -57,7 +57,7 @@ record SeedScript(Path path, Path program, boolean mayReadFiles) implements Seed
           FILE_ACCESS.matcher(text).find());
     }
     if (!text.contains(VARIABLE)) {
-      throw new Refusal(
+      throw new CommandException(
           "The seed script %s does not use %s, so its programs would write to whatever listens on localhost:27017"
               .formatted(path, VARIABLE),
           "Give them the connection string, as in: mongoimport --uri \"$MONGODB_URI\"");

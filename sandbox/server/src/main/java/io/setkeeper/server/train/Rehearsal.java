@@ -1,6 +1,6 @@
 package io.setkeeper.server.train;
 
-import io.setkeeper.server.StateFolder;
+import io.setkeeper.server.StateDirectory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -72,8 +72,8 @@ public record Rehearsal(Path folder) {
     return folder.resolve("manifests");
   }
 
-  StateFolder state() {
-    return new StateFolder(folder.resolve("state"));
+  StateDirectory state() {
+    return new StateDirectory(folder.resolve("state"));
   }
 
   private String stateOption() {

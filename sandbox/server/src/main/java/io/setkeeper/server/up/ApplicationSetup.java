@@ -1,8 +1,8 @@
 package io.setkeeper.server.up;
 
 import io.setkeeper.mongodb.connection.Credentials;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.ShellWord;
 import io.setkeeper.remote.cluster.Access;
 import io.setkeeper.remote.cluster.Kube;
@@ -13,7 +13,7 @@ import io.setkeeper.remote.connect.ChildProcess;
 import io.setkeeper.remote.connect.ClientCredentials;
 import io.setkeeper.server.RecordedMongod;
 import io.setkeeper.server.SandboxPlace;
-import io.setkeeper.server.StateFolder;
+import io.setkeeper.server.StateDirectory;
 import io.setkeeper.server.manifest.AddedAuthentication;
 import io.setkeeper.server.manifest.SetManifest;
 import java.io.PrintWriter;
@@ -42,12 +42,12 @@ public record ApplicationSetup(
     port.check();
     for (String name : variables) {
       if (!hasCommand) {
-        throw new Refusal(
+        throw new CommandException(
             "--uri-env needs a command",
             "Add -- COMMAND, or set the variable to the output of setkeeper uri");
       }
-      if (!name.matches("[A-Za-z_][\\w.-]*") || name.equals(StateFolder.VARIABLE)) {
-        throw new Refusal(
+      if (!name.matches("[A-Za-z_][\\w.-]*") || name.equals(StateDirectory.VARIABLE)) {
+        throw new CommandException(
             "--uri-env can't be '%s'".formatted(name),
             "Give only the name of the application's variable, such as DATABASE_URL");
       }
@@ -64,7 +64,7 @@ public record ApplicationSetup(
         continue;
       }
       if (set.cluster().isPresent()) {
-        throw new Refusal(
+        throw new CommandException(
             "--auth can't add authentication to the files of the sharded cluster "
                 + set.cluster().get(),
             "Use --shards N in place of these files, or write files with authentication:"
@@ -91,7 +91,7 @@ public record ApplicationSetup(
   void beforeCreation(List<Manifest> manifests, Kube kube, SandboxPlace place)
       throws InterruptedException {
     if ((auth || mongod.isGiven()) && RecordedMongod.runsStandIn(place.folder())) {
-      throw new Refusal(
+      throw new CommandException(
           "%s needs a real mongod, and this sandbox has the stand-in"
               .formatted(auth ? "--auth" : mongod.name()),
           "Specify one for a new sandbox: --mongod 8.0, or --mongod PATH");

@@ -1,9 +1,9 @@
 package io.setkeeper.server.up;
 
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.connect.ChildProcess;
 import io.setkeeper.server.ServerProcess;
-import io.setkeeper.server.StateFolder;
+import io.setkeeper.server.StateDirectory;
 import io.setkeeper.system.ShutdownSignal;
 import java.util.HashMap;
 import java.util.List;
@@ -48,13 +48,13 @@ public final class CommandRun {
               .untilHealthy()
               .orElseThrow(
                   () ->
-                      new Refusal(
+                      new CommandException(
                           "There is no connection string, because the files have no replica set"
                               + " with members, and no complete sharded cluster",
                           "Name files with a StatefulSet whose mongod has --replSet, and with 1"
                               + " replica or more"));
       Map<String, String> variables = new HashMap<>(workflow.objects().setup().variables(uri));
-      variables.put(StateFolder.VARIABLE, server.state().path().toString());
+      variables.put(StateDirectory.VARIABLE, server.state().path().toString());
       ChildProcess child = ChildProcess.start(command, variables, this::end);
       started = true;
       return child;

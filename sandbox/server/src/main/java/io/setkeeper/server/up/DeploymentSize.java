@@ -8,7 +8,7 @@ import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.sharding.ClusterParts;
 import io.setkeeper.operations.create.GrowingCluster;
 import io.setkeeper.operations.resize.Scaling;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.remote.cluster.MongoSet;
@@ -38,7 +38,7 @@ public record DeploymentSize(
 
   private static void checkCount(String option, int number) {
     if (number < 1) {
-      throw new Refusal(
+      throw new CommandException(
           "%s=%d is too few for a sharded cluster".formatted(option, number), "Use 1 or more");
     }
   }
@@ -55,7 +55,7 @@ public record DeploymentSize(
     Optional<String> cluster =
         SetManifest.withRouters(files).stream().flatMap(it -> it.cluster().stream()).findFirst();
     if (cluster.isPresent()) {
-      throw new Refusal(
+      throw new CommandException(
           "--shards makes a cluster of one replica set, and the files have the cluster %s already"
               .formatted(cluster.get()),
           "Omit --shards");
@@ -67,7 +67,7 @@ public record DeploymentSize(
             + configServers(members)
             + routers.orElse(ClusterParts.ROUTERS);
     if (pods > MOST_PODS) {
-      throw new Refusal(
+      throw new CommandException(
           "This cluster has %d pods, and a sandbox has addresses for %d".formatted(pods, MOST_PODS),
           "Lower --shards, --replicas or --routers");
     }
@@ -88,7 +88,7 @@ public record DeploymentSize(
     DerivedCluster derived = new DerivedCluster(sets.getFirst());
     Optional<ShardedCluster> cluster = derived.existing(kube);
     if (cluster.isEmpty() && shards.isPresent() && derived.model().existing(kube).isPresent()) {
-      throw new Refusal(
+      throw new CommandException(
           "The sandbox has %s already, as a replica set"
               .formatted(derived.model().manifest().ref()),
           "Convert it with setkeeper shard, delete the data with setkeeper down --volumes, or"
@@ -111,7 +111,7 @@ public record DeploymentSize(
     }
     List<SetManifest> parts = SetManifest.ofOnlyCluster(manifests);
     if (routers.isPresent() && parts.stream().noneMatch(it -> it.is(ClusterRole.ROUTER))) {
-      throw new Refusal(
+      throw new CommandException(
           "--routers is for one sharded cluster",
           "Add --shards N, or specify the files of one cluster");
     }
@@ -136,7 +136,7 @@ public record DeploymentSize(
   /**
    * Writes the number into the StatefulSet of the only replica set in the files.
    *
-   * @throws Refusal if the files have several
+   * @throws CommandException if the files have several
    */
   private static void scaleOnlySet(List<Manifest> manifests, int replicas) {
     List<ObjectNode> all =
@@ -149,7 +149,7 @@ public record DeploymentSize(
             ? all
             : all.stream().filter(not(object -> MongoSet.of(object).isEmpty())).toList();
     if (sets.size() != 1) {
-      throw new Refusal(
+      throw new CommandException(
           "--replicas is for one replica set, and the files have %d".formatted(sets.size()),
           "Write the numbers into the files");
     }

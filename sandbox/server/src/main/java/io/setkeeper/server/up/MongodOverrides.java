@@ -2,11 +2,11 @@ package io.setkeeper.server.up;
 
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.kubernetes.exit.ExitReason;
-import io.setkeeper.kubernetes.exit.MongodEnd;
+import io.setkeeper.kubernetes.exit.MongodTermination;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.template.Mongod;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Ref;
@@ -42,7 +42,7 @@ public record MongodOverrides(List<String> options, List<String> parameters) {
   /**
    * The options for mongod. Of two for the same setting, the later one counts.
    *
-   * @throws Refusal if one is not valid
+   * @throws CommandException if one is not valid
    */
   List<MongodFlag> flags() {
     Map<String, MongodFlag> flags = new LinkedHashMap<>();
@@ -57,7 +57,7 @@ public record MongodOverrides(List<String> options, List<String> parameters) {
     List<MongodFlag> own = flagsFor(set);
     for (MongodFlag flag : own) {
       if (set.cluster().isPresent() && IDENTITY.contains(flag.flag())) {
-        throw new Refusal(
+        throw new CommandException(
             "--mongod-option can't set %s in a sharded cluster, whose sets need different values"
                 .formatted(flag.flag()),
             "Omit it");
@@ -98,12 +98,12 @@ public record MongodOverrides(List<String> options, List<String> parameters) {
     for (JsonNode pod : set.pods(kube)) {
       Ref ref = Ref.to(Kind.POD, set.namespace(), Json.name(pod));
       Optional<ExitReason> why =
-          MongodEnd.of(pod)
+          MongodTermination.of(pod)
               .filter(_ -> awaitsRestart(pod, set.container()))
               .map(end -> end.withLog(kube.lastLines(ref, set.container(), LOG_LINES)).why())
               .filter(it -> it.kind() == ExitReason.Kind.OPTIONS);
       if (why.isPresent()) {
-        throw new Refusal(
+        throw new CommandException(
             "The mongod of %s exited %s".formatted(ref, why.get().how()),
             "Correct %s. Unless the sandbox is temporary, delete it first: setkeeper down --volumes"
                 .formatted(name()));

@@ -1,7 +1,7 @@
 package io.setkeeper.server.up;
 
 import io.setkeeper.core.state.Plural;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.remote.cluster.PodInfo;
@@ -31,7 +31,7 @@ record PlainSet(Kube kube, Place place, Ref ref, PrintWriter out) {
   /**
    * Waits until every pod is ready and stays so.
    *
-   * @throws Refusal if a pod can't become ready, or if one is not ready in time
+   * @throws CommandException if a pod can't become ready, or if one is not ready in time
    */
   void untilReady(Duration timeout) throws InterruptedException {
     ProblemReader problems = new ProblemReader(kube, place, ref.namespace());

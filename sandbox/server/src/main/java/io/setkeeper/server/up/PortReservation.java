@@ -5,7 +5,7 @@ import io.setkeeper.core.state.Annotations;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.proxy.MemberAddress;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.remote.cluster.MongoSet;
@@ -53,14 +53,14 @@ public record PortReservation(Optional<Integer> first) {
                     .findFirst())
         .orElseThrow(
             () ->
-                new Refusal(
+                new CommandException(
                     "No %d consecutive ports from %d on are free".formatted(BLOCK, FREE_FROM),
                     "Name the first one: --port PORT"));
   }
 
   void check() {
     if (first.isPresent() && (first.get() < 1 || first.get() > FixedPorts.LAST)) {
-      throw new Refusal(
+      throw new CommandException(
           "--port %d is not a port".formatted(first.get()),
           "Use 1 to 65535, or omit --port to get free ports");
     }
@@ -69,7 +69,7 @@ public record PortReservation(Optional<Integer> first) {
   /**
    * Asks the sandbox for the ports. An existing set moves to them.
    *
-   * @throws Refusal if one of them is in use
+   * @throws CommandException if one of them is in use
    */
   void reserve(List<Manifest> manifests, Kube kube, SandboxPlace place)
       throws InterruptedException {
@@ -82,7 +82,7 @@ public record PortReservation(Optional<Integer> first) {
             .findFirst()
             .orElseThrow(
                 () ->
-                    new Refusal(
+                    new CommandException(
                         "--port is for the routers of a sharded cluster, and the files have none",
                         "Name their file too, or omit --port"));
     if (files
@@ -90,7 +90,7 @@ public record PortReservation(Optional<Integer> first) {
         .filter(it -> !Meta.annotation(it, Annotations.MEMBER_NAMES).isEmpty())
         .filter(it -> !Meta.annotation(it, FixedPorts.ANNOTATION).equals(first.get().toString()))
         .isPresent()) {
-      throw new Refusal(
+      throw new CommandException(
           "--port can't move %s, whose members are named by their ports"
               .formatted(files.manifest().ref()),
           "Omit --port");
@@ -143,8 +143,8 @@ public record PortReservation(Optional<Integer> first) {
     }
   }
 
-  private Refusal unusable(int port, String why) {
-    return new Refusal(
+  private CommandException unusable(int port, String why) {
+    return new CommandException(
         "--port %d needs a port for each member, and 127.0.0.1:%d can't be used: %s"
             .formatted(first.orElseThrow(), port, why),
         "Stop the process that listens there, name another port, or omit --port");

@@ -1,8 +1,8 @@
 package io.setkeeper.server.up;
 
 import io.setkeeper.core.state.MongoVersion;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.KubeSession;
 import io.setkeeper.remote.cluster.Place;
@@ -11,7 +11,7 @@ import io.setkeeper.server.Dist;
 import io.setkeeper.server.RecordedMongod;
 import io.setkeeper.server.SandboxPlace;
 import io.setkeeper.server.ServerProcess;
-import io.setkeeper.server.StateFolder;
+import io.setkeeper.server.StateDirectory;
 import io.setkeeper.server.manifest.Manifests;
 import io.setkeeper.server.mongod.MongodChoice;
 import io.setkeeper.server.mongod.MongodProgram;
@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * @param release the MongoDB version at the target time; empty if it is not known
  */
 public record RestoreSandbox(
-    StateFolder folder,
+    StateDirectory folder,
     boolean isNamed,
     Optional<String> mongod,
     BaseBackup copy,
@@ -84,7 +84,7 @@ public record RestoreSandbox(
       T result = in(server.state(), work);
       stays = !isBrief;
       return result;
-    } catch (Refusal e) {
+    } catch (CommandException e) {
       // The data is restored then.
       stays = !isBrief && e.isAboutHealth();
       throw e;
@@ -95,7 +95,7 @@ public record RestoreSandbox(
     }
   }
 
-  private static <T> T in(StateFolder folder, KubeSession.Work<T> work)
+  private static <T> T in(StateDirectory folder, KubeSession.Work<T> work)
       throws InterruptedException {
     Place place = new SandboxPlace(folder, Environment.ofProcess());
     try (KubeSession opened =
@@ -145,7 +145,7 @@ public record RestoreSandbox(
   private Optional<MongodProgram> tried(String path) {
     try {
       return Optional.of(resolve(path));
-    } catch (Refusal unusable) {
+    } catch (CommandException unusable) {
       return Optional.empty();
     }
   }
@@ -167,7 +167,7 @@ public record RestoreSandbox(
 
   private void check(MongodProgram program, String subject, String remedy) {
     if (!fits(program)) {
-      throw new Refusal(
+      throw new CommandException(
           "%s %s, and the base backup for the target time needs %s"
               .formatted(
                   subject,

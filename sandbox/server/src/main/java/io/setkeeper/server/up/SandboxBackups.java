@@ -8,13 +8,13 @@ import io.setkeeper.manifests.pod.BackupContainer;
 import io.setkeeper.manifests.pod.PodEditor;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.server.mongod.MongodProgram;
-import io.setkeeper.status.backup.BackupFolder;
+import io.setkeeper.status.backup.BackupDirectory;
 import io.setkeeper.status.backup.SetBackups;
 import io.setkeeper.system.Poll;
 import java.io.PrintWriter;
@@ -45,27 +45,29 @@ public record SandboxBackups(Optional<Path> path, Optional<Duration> every, Opti
     return path.isPresent();
   }
 
-  private Optional<BackupFolder> folder() {
-    return path.map(it -> new BackupFolder(it.toAbsolutePath().normalize()));
+  private Optional<BackupDirectory> folder() {
+    return path.map(it -> new BackupDirectory(it.toAbsolutePath().normalize()));
   }
 
   /**
    * Adds the container that makes backups to the replica sets in the files.
    *
-   * @throws Refusal if there can be no backups of them
+   * @throws CommandException if there can be no backups of them
    */
   void addTo(List<Manifest> manifests) {
     if (folder().isEmpty()) {
       if (every.isPresent()) {
-        throw new Refusal("--backup-every needs --backup", "Specify the directory: --backup DIR");
+        throw new CommandException(
+            "--backup-every needs --backup", "Specify the directory: --backup DIR");
       }
       if (keep.isPresent()) {
-        throw new Refusal("--backup-keep needs --backup", "Specify the directory: --backup DIR");
+        throw new CommandException(
+            "--backup-keep needs --backup", "Specify the directory: --backup DIR");
       }
       return;
     }
     if (every.filter(time -> time.compareTo(SHORTEST) < 0).isPresent()) {
-      throw new Refusal("--backup-every is less than a minute", "Use 1m or more");
+      throw new CommandException("--backup-every is less than a minute", "Use 1m or more");
     }
     boolean added = false;
     for (Manifest manifest : manifests) {
@@ -77,7 +79,8 @@ public record SandboxBackups(Optional<Path> path, Optional<Duration> every, Opti
       }
     }
     if (!added) {
-      throw new Refusal("--backup is for replica sets, and the files have none", "Omit --backup");
+      throw new CommandException(
+          "--backup is for replica sets, and the files have none", "Omit --backup");
     }
   }
 
@@ -93,7 +96,7 @@ public record SandboxBackups(Optional<Path> path, Optional<Duration> every, Opti
    * Prepares the directory.
    *
    * @param mongod the program that the sandbox runs
-   * @throws Refusal if it can't have backups
+   * @throws CommandException if it can't have backups
    */
   void prepare(MongodProgram mongod) throws InterruptedException {
     if (folder().isPresent()) {
@@ -105,12 +108,12 @@ public record SandboxBackups(Optional<Path> path, Optional<Duration> every, Opti
   private static void check(MongodProgram mongod) {
     switch (mongod) {
       case MongodProgram.StandIn() ->
-          throw new Refusal(
+          throw new CommandException(
               "--backup needs a real mongod: the stand-in has no oplog",
               "Name one: --mongod 8.0, or --mongod PATH");
       case MongodProgram.Native(_, String version) -> {
         if (Integer.parseInt(version.replaceFirst("\\..*", "")) < FIRST_MAJOR) {
-          throw new Refusal(
+          throw new CommandException(
               "--backup needs MongoDB 5.0 or later, and this mongod is " + version,
               "Specify another one: --mongod PATH");
         }
@@ -151,7 +154,7 @@ public record SandboxBackups(Optional<Path> path, Optional<Duration> every, Opti
       PodEditor.of(changed).containers().removeIf(BackupContainer::makesBackups);
     }
     if (!BackupContainer.addForSandbox(changed, namespace, configMaps, wanted)) {
-      throw new Refusal(
+      throw new CommandException(
           "statefulset/%s in the sandbox has no replica set".formatted(Json.name(there)),
           "Omit --backup, or start a new sandbox: --state DIR");
     }
@@ -205,7 +208,7 @@ public record SandboxBackups(Optional<Path> path, Optional<Duration> every, Opti
     private void awaitSuccessor(Ref pod, Optional<JsonNode> wanted) throws InterruptedException {
       if (!Poll.of(PAUSE, timeout)
           .until(() -> kube.find(pod).flatMap(Rollout::variables).equals(wanted))) {
-        throw new Refusal(
+        throw new CommandException(
             "%s was not replaced in time, so its backups have not started".formatted(pod),
             "Run the same command again, or wait longer: --timeout TIME");
       }

@@ -20,12 +20,12 @@ import io.setkeeper.operations.files.SourceFile;
 import io.setkeeper.operations.join.JoinAddress;
 import io.setkeeper.operations.join.JoinRequest;
 import io.setkeeper.operations.join.JoiningSet;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.server.Dist;
 import io.setkeeper.server.RecordedMongod;
-import io.setkeeper.server.StateFolder;
+import io.setkeeper.server.StateDirectory;
 import io.setkeeper.server.manifest.FixedPorts;
 import io.setkeeper.server.manifest.Manifests;
 import io.setkeeper.server.manifest.SetManifest;
@@ -47,7 +47,7 @@ public final class SandboxJoin {
   /**
    * Reads the source, and returns the files that {@code create --join} would write.
    *
-   * @throws Refusal with all obstacles
+   * @throws CommandException with all obstacles
    */
   public static List<SourceFile> files(JoinRequest request, Dist dist, Optional<String> database) {
     if (!(request.address() instanceof JoinAddress.Uri uri)
@@ -82,8 +82,8 @@ public final class SandboxJoin {
         .toList();
   }
 
-  private static Refusal notLocal(String fact) {
-    return new Refusal(
+  private static CommandException notLocal(String fact) {
+    return new CommandException(
         fact + ", and a sandbox joins only a replica set on this machine",
         "Rehearse with a copy whose members are named 127.0.0.1:PORT. For a Kubernetes cluster, use setkeeper create --join");
   }
@@ -100,10 +100,10 @@ public final class SandboxJoin {
   /**
    * Gives the members of each new set that joins a source their ports and names.
    *
-   * @throws Refusal if the sandbox has an ordinary set of that name
+   * @throws CommandException if the sandbox has an ordinary set of that name
    */
   static void nameMembers(
-      List<Manifest> manifests, Kube kube, StateFolder state, PortReservation ports) {
+      List<Manifest> manifests, Kube kube, StateDirectory state, PortReservation ports) {
     for (SetManifest set : SetManifest.in(manifests)) {
       if (joins(set)
           && set.existing(kube)
@@ -129,11 +129,11 @@ public final class SandboxJoin {
         "Use the source's version in a new sandbox: --mongod %s --state DIR"
             .formatted(source.map(Object::toString).orElse("VERSION"));
     if (!(program instanceof MongodProgram.Native(var _, String version))) {
-      throw new Refusal(
+      throw new CommandException(
           "Joining a replica set needs a real mongod, and this sandbox has the stand-in", remedy);
     }
     if (source.isPresent() && !source.equals(MongoVersion.parse(version))) {
-      throw new Refusal(
+      throw new CommandException(
           "The source runs MongoDB %s, and this sandbox %s".formatted(source.get(), version),
           remedy);
     }

@@ -2,8 +2,8 @@ package io.setkeeper.server.up;
 
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
@@ -49,7 +49,7 @@ public record SeedLoader(Optional<SeedData> data) {
         data.get().load(target, out::println);
         mark(kube, set, DONE);
       } else if (progress.equals(BEGUN)) {
-        throw new Refusal(
+        throw new CommandException(
             "%s has only a part of its seed data, because an earlier up has not finished loading it"
                 .formatted(deployment.displayName()),
             "Drop its databases, or delete the sandbox: setkeeper down --volumes");

@@ -7,12 +7,12 @@ import io.setkeeper.mongodb.Databases;
 import io.setkeeper.mongodb.connection.Credentials;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.mongodb.settings.AccessSettings;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.Access;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
-import io.setkeeper.remote.cluster.SetLogin;
+import io.setkeeper.remote.cluster.SetCredentials;
 import io.setkeeper.remote.connect.ClientUri;
 import io.setkeeper.server.manifest.SetManifest;
 import io.setkeeper.system.Poll;
@@ -35,7 +35,7 @@ final class StartupAccess {
    * Checks a set whose mongods require authentication, before it is created. An existing set is not
    * refused, because only a running sandbox lets its owner correct it.
    *
-   * @throws Refusal if its sidecar or this command would have none
+   * @throws CommandException if its sidecar or this command would have none
    */
   static void check(SetManifest set, Kube kube) {
     if (set.mongod().has("--transitionToAuth") || set.existing(kube).isPresent()) {
@@ -48,8 +48,8 @@ final class StartupAccess {
         .findFirst()
         .ifPresent(sidecar -> checkSidecar(set, sidecar, sources));
     if (Access.of(Environment.ofProcess()).credentials().isEmpty()
-        && SetLogin.of(template, sources).preferred().isEmpty()) {
-      throw new Refusal(
+        && SetCredentials.of(template, sources).preferred().isEmpty()) {
+      throw new CommandException(
           ("%s: mongod requires authentication, and no Secret has the sidecar's user or the key"
                   + " file")
               .formatted(set),
@@ -66,7 +66,7 @@ final class StartupAccess {
     for (ContainerVariables.Variable variable : variables.all()) {
       if (variable instanceof ContainerVariables.NoSource(var _, var source)
           && !source.isOptional()) {
-        throw new Refusal(
+        throw new CommandException(
             start
                 + "needs the %s %s, which is missing"
                     .formatted(source.kind().kind(), source.name()),
@@ -74,7 +74,7 @@ final class StartupAccess {
       }
       if (variable instanceof ContainerVariables.NoKey(var _, var source, String key)
           && !source.isOptional()) {
-        throw new Refusal(
+        throw new CommandException(
             start
                 + "needs the key %s, which %s %s lacks"
                     .formatted(key, source.kind().kind(), source.name()),
@@ -83,7 +83,7 @@ final class StartupAccess {
     }
     Map<String, String> values = variables.values(Map.of(), _ -> Optional.empty());
     if (AccessSettings.login(values).isEmpty() && !values.containsKey("SETKEEPER_KEY_FILE")) {
-      throw new Refusal(
+      throw new CommandException(
           start + "has no credentials",
           "Give it MONGODB_USERNAME and MONGODB_PASSWORD from a Secret, or the key file as"
               + " SETKEEPER_KEY_FILE");
@@ -92,20 +92,20 @@ final class StartupAccess {
 
   /** The access to mongods that have just read their key file. The key is valid before any user. */
   static MongodAccess atStart(Kube kube, MongoSet set, MongodAccess usual) {
-    return new MongodAccess(SetLogin.of(kube, set).key().or(usual::credentials), usual.tls());
+    return new MongodAccess(SetCredentials.of(kube, set).key().or(usual::credentials), usual.tls());
   }
 
   /**
    * Returns the connection string with the credentials of a declared user, once the set accepts it.
    *
-   * @throws Refusal if the sidecar does not create the user
+   * @throws CommandException if the sidecar does not create the user
    */
   static String awaitDeclared(MongoSet set, String uri, Credentials user, Duration timeout)
       throws InterruptedException {
     String withLogin = ClientUri.withLogin(uri, user);
     if (!Poll.of(PAUSE, Collections.min(List.of(timeout, USER_CREATION)))
         .until(() -> Databases.acceptLogin(withLogin))) {
-      throw Refusal.notHealthy(
+      throw CommandException.notHealthy(
           "%s rejects the credentials of its declared user %s".formatted(set.setName(), user),
           "setkeeper status says why the sidecar has not created it");
     }
@@ -116,11 +116,11 @@ final class StartupAccess {
    * Returns the connection string of a healthy set with credentials that it accepts. The sidecar
    * may still have to create its user.
    *
-   * @throws Refusal if the set refuses the credentials
+   * @throws CommandException if the set refuses the credentials
    */
   static String await(Kube kube, MongoSet set, String uri, Duration timeout)
       throws InterruptedException {
-    SetLogin own = SetLogin.of(kube, set);
+    SetCredentials own = SetCredentials.of(kube, set);
     Optional<Credentials> found =
         Access.of(Environment.ofProcess()).credentials().or(own::preferred);
     if (found.isEmpty() || found.get().isCertificate()) {
@@ -143,10 +143,10 @@ final class StartupAccess {
     String what = "%s rejects the credentials of %s from ".formatted(set.setName(), login);
     // With --detach the sandbox then keeps running, so that its owner can correct the set.
     throw isOwn
-        ? Refusal.notHealthy(
+        ? CommandException.notHealthy(
             what + "its manifests",
             "Set MONGODB_USERNAME and MONGODB_PASSWORD to the credentials of an existing user")
-        : new Refusal(
+        : new CommandException(
             what + "this command's environment",
             "Correct MONGODB_USERNAME, MONGODB_PASSWORD and MONGODB_DATABASE, or unset them to"
                 + " use the credentials in the manifests");

@@ -46,7 +46,7 @@ final class UpCluster implements AutoCloseable {
    * Waits until all routers answer, and all shards are added.
    *
    * @return the connection string; empty if the cluster is not meant to be complete
-   * @throws Refusal if it can't become healthy, or if it is not healthy in time
+   * @throws CommandException if it can't become healthy, or if it is not healthy in time
    */
   Optional<String> untilHealthy(Duration timeout) throws InterruptedException {
     for (ClusterRole role : ClusterRole.values()) {

@@ -3,7 +3,7 @@ package io.setkeeper.server.up;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.pod.BackupContainer;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.remote.cluster.Ref;
@@ -33,7 +33,7 @@ public record UpObjects(
       SandboxBackups backup) {
     if (SandboxJoin.isIn(files)
         && (setup.auth() || setup.seed().isGiven() || size.shards().isPresent())) {
-      throw new Refusal(
+      throw new CommandException(
           "A set that joins another has the data and the authentication of its source",
           "Omit --auth, --seed and --shards");
     }
@@ -87,7 +87,7 @@ public record UpObjects(
       return Optional.empty();
     }
     if (size.shards().isPresent()) {
-      throw new Refusal(
+      throw new CommandException(
           "--shards would add the example's cluster to a sandbox that has " + sets.getLast(),
           "Omit --shards, name your files with -f, or specify another directory: --state DIR");
     }

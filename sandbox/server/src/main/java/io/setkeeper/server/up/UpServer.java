@@ -1,13 +1,13 @@
 package io.setkeeper.server.up;
 
 import io.setkeeper.glusterfs.local.GlusterProcesses;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
 import io.setkeeper.server.Dist;
 import io.setkeeper.server.RecordedMongod;
 import io.setkeeper.server.ServerProcess;
 import io.setkeeper.server.ServerProcess.Lifetime;
-import io.setkeeper.server.StateFolder;
+import io.setkeeper.server.StateDirectory;
 import io.setkeeper.server.mongod.MongodChoice;
 import io.setkeeper.server.mongod.MongodProgram;
 import io.setkeeper.server.mongod.Mongos;
@@ -54,7 +54,7 @@ public record UpServer(ServerProcess process, boolean ours) {
         new MongodChoice(RecordedMongod.wordForNew(request.mongod(), environment))
             .announce(environment, request.out()::println);
     request.prepare(program);
-    StateFolder folder = StateFolder.temporary(environment);
+    StateDirectory folder = StateDirectory.temporary(environment);
     if (request.gluster()) {
       checkGluster(folder);
     }
@@ -64,7 +64,7 @@ public record UpServer(ServerProcess process, boolean ours) {
   }
 
   /** Finds the server of a directory, or starts one. */
-  public static UpServer in(StateFolder folder, Request request, Lifetime lifetime)
+  public static UpServer in(StateDirectory folder, Request request, Lifetime lifetime)
       throws InterruptedException {
     UpServer server = findOrStart(folder, request, lifetime);
     // A server of an earlier version has left the directory as it was.
@@ -79,7 +79,7 @@ public record UpServer(ServerProcess process, boolean ours) {
     return server;
   }
 
-  private static UpServer findOrStart(StateFolder folder, Request request, Lifetime lifetime)
+  private static UpServer findOrStart(StateDirectory folder, Request request, Lifetime lifetime)
       throws InterruptedException {
     if (request.gluster()) {
       checkGluster(folder);
@@ -105,20 +105,20 @@ public record UpServer(ServerProcess process, boolean ours) {
     try {
       return new UpServer(
           ServerProcess.start(folder, request.dist(), program, lifetime, request.gluster()), true);
-    } catch (Refusal refusal) {
+    } catch (CommandException refusal) {
       // Another up may have started the server first.
       return new UpServer(ServerProcess.find(folder).orElseThrow(() -> refusal), false);
     }
   }
 
-  private static void checkGluster(StateFolder folder) {
+  private static void checkGluster(StateDirectory folder) {
     Optional<String> lack = GlusterProcesses.lack();
     if (lack.isPresent()) {
-      throw new Refusal(
+      throw new CommandException(
           "--glusterfs " + lack.get(), "Without it, the volumes are directories on this machine");
     }
     if (Files.exists(folder.objects()) && !Files.isDirectory(folder.gluster())) {
-      throw new Refusal(
+      throw new CommandException(
           "The sandbox in %s keeps its volumes in directories".formatted(folder.path()),
           "Start a new one with --glusterfs: --state DIR");
     }

@@ -4,10 +4,10 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.mongodb.connection.MongodAccess;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.Access;
-import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.Creation;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Manifest;
@@ -17,7 +17,7 @@ import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.remote.cluster.ShardedCluster;
 import io.setkeeper.server.SandboxPlace;
 import io.setkeeper.server.ServerProcess;
-import io.setkeeper.server.StateFolder;
+import io.setkeeper.server.StateDirectory;
 import io.setkeeper.server.manifest.ProvidedClasses;
 import io.setkeeper.status.StatusReader;
 import io.setkeeper.status.StatusSnapshot;
@@ -100,7 +100,7 @@ public record UpWorkflow(
       var _ = await(kube, created(kube), true);
       out.println(HOW_TO_END);
       server.process().onExit().join();
-    } catch (ApiRefusal e) {
+    } catch (ApiException e) {
       if (server.isRunning()) {
         throw e;
       }
@@ -206,7 +206,7 @@ public record UpWorkflow(
         uri = await(kube, cluster, stays && cluster.equals(clusters.getLast()));
       }
       return uri;
-    } catch (Refusal e) {
+    } catch (CommandException e) {
       if (ours && !e.isAboutHealth()) {
         server.stop();
       }
@@ -280,7 +280,7 @@ public record UpWorkflow(
   }
 
   /** The line for the user about an object, with what stores the volumes of a StorageClass. */
-  private static String withStorage(String line, List<Manifest> manifests, StateFolder folder) {
+  private static String withStorage(String line, List<Manifest> manifests, StateDirectory folder) {
     boolean folders =
         manifests.stream()
             .filter(manifest -> Json.text(manifest.object(), "provisioner").equals(GLUSTERFS))

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
 import io.setkeeper.system.FileTree;
 import io.setkeeper.testkit.ClosedPort;
 import java.io.IOException;
@@ -173,7 +173,7 @@ class CondaForgeTest {
     tool("mamba", INSTALLS + "echo Linking; echo 'error: disk is full' >&2; echo Bye; exit 3");
 
     assertThatThrownBy(() -> resolve("8.0"))
-        .isInstanceOf(Refusal.class)
+        .isInstanceOf(CommandException.class)
         .hasMessageContainingAll(
             "can't be reached", "exit code 3: error: disk is full", "mamba.log");
     assertThat(cache().resolve("mamba.log")).content().contains("Linking");

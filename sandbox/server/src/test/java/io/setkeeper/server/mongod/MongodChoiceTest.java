@@ -3,10 +3,10 @@ package io.setkeeper.server.mongod;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
 import io.setkeeper.server.RecordedMongod;
-import io.setkeeper.server.StateFolder;
+import io.setkeeper.server.StateDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +34,7 @@ class MongodChoiceTest {
   @Test
   void aPathWithoutAFileIsNamed() {
     assertThatThrownBy(() -> resolve("/no/such/mongod", Map.of()))
-        .isInstanceOf(Refusal.class)
+        .isInstanceOf(CommandException.class)
         .hasMessageContaining("/no/such/mongod");
   }
 
@@ -77,7 +77,7 @@ class MongodChoiceTest {
 
   @Test
   void aRunningSandboxAcceptsTheVersionThatItRuns() {
-    StateFolder state = new StateFolder(folder);
+    StateDirectory state = new StateDirectory(folder);
     RecordedMongod.write(state, new MongodProgram.Native(Path.of("/usr/bin/mongod"), "8.0.4"));
 
     RecordedMongod.checkRunning(state, "8.0");
@@ -88,7 +88,7 @@ class MongodChoiceTest {
 
   @Test
   void volumesOfTheStandInAreNotGivenToARealMongod() {
-    StateFolder state = new StateFolder(folder);
+    StateDirectory state = new StateDirectory(folder);
     RecordedMongod.write(state, new MongodProgram.StandIn());
 
     assertThat(RecordedMongod.word(state, Optional.empty(), new Environment(Map.of())))
@@ -98,14 +98,14 @@ class MongodChoiceTest {
     assertThatThrownBy(() -> RecordedMongod.check(state, real)).hasMessageContaining("--volumes");
   }
 
-  private static String word(StateFolder state, Optional<String> given) {
+  private static String word(StateDirectory state, Optional<String> given) {
     Environment environment = new Environment(Map.of(MongodChoice.DEFAULT_VARIABLE, "8.0"));
     return RecordedMongod.word(state, given, environment);
   }
 
   @Test
   void aNewSandboxUsesTheMongodThatTheEnvironmentNames() {
-    StateFolder state = new StateFolder(folder);
+    StateDirectory state = new StateDirectory(folder);
 
     assertThat(RecordedMongod.word(state, Optional.empty(), new Environment(Map.of())))
         .isEqualTo("auto");
@@ -116,7 +116,7 @@ class MongodChoiceTest {
 
   @Test
   void anExistingSandboxKeepsItsMongodUnlessAnotherOneIsNamed() {
-    StateFolder state = new StateFolder(folder);
+    StateDirectory state = new StateDirectory(folder);
     RecordedMongod.write(state, new MongodProgram.StandIn());
 
     assertThat(word(state, Optional.empty())).isEqualTo("standin");
@@ -126,7 +126,7 @@ class MongodChoiceTest {
 
   @Test
   void aSandboxWhoseMongodWasDeletedGetsTheSameVersionAgain() throws IOException {
-    StateFolder state = new StateFolder(folder);
+    StateDirectory state = new StateDirectory(folder);
     Path mongod = program("mongod-8", "echo db version v8.0.4");
     RecordedMongod.write(state, new MongodProgram.Native(mongod, "8.0.4"));
 

@@ -4,8 +4,8 @@ import static io.setkeeper.server.mongod.ReleaseServer.USUAL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
 import io.setkeeper.testkit.ClosedPort;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -136,7 +136,7 @@ class MongodDownloadTest {
         };
     try (ReleaseServer server = new ReleaseServer(folder, WORKS, missing)) {
       assertThatThrownBy(() -> resolve("8.0.999", server.environment()))
-          .isInstanceOf(Refusal.class)
+          .isInstanceOf(CommandException.class)
           .hasMessageContainingAll("There is no MongoDB 8.0.999", "There are 9.", "8.0.", "7.0.");
     }
   }
@@ -145,7 +145,7 @@ class MongodDownloadTest {
   void aSeriesThatDoesNotExistIsRefusedWithThoseThatDo() throws Exception {
     try (ReleaseServer server = new ReleaseServer(folder, WORKS, ReleaseServer.only("-8.0."))) {
       assertThatThrownBy(() -> resolve("99.0", server.environment()))
-          .isInstanceOf(Refusal.class)
+          .isInstanceOf(CommandException.class)
           .hasMessageContainingAll("There is no MongoDB 99.0", "There are 9.");
     }
   }
@@ -159,7 +159,7 @@ class MongodDownloadTest {
   void offlineTheAlternativesAreNamed() throws IOException {
     Map<String, String> environment = offline();
     assertThatThrownBy(() -> resolve("8.0", environment))
-        .isInstanceOf(Refusal.class)
+        .isInstanceOf(CommandException.class)
         .hasMessageContainingAll("can't be downloaded", "micromamba", "standin");
   }
 
@@ -258,7 +258,7 @@ class MongodDownloadTest {
     try (ReleaseServer server =
         new ReleaseServer(folder, "echo libcurl.so.4: cannot open >&2; exit 127", USUAL)) {
       assertThatThrownBy(() -> resolve("8.0.9", server.environment()))
-          .isInstanceOf(Refusal.class)
+          .isInstanceOf(CommandException.class)
           .hasMessageContainingAll("does not start", "libcurl.so.4");
     }
   }

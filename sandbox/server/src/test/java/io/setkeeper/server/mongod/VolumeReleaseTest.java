@@ -3,9 +3,9 @@ package io.setkeeper.server.mongod;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.server.RecordedMongod;
-import io.setkeeper.server.StateFolder;
+import io.setkeeper.server.StateDirectory;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -14,8 +14,8 @@ import org.junit.jupiter.api.io.TempDir;
 class VolumeReleaseTest {
   @TempDir private Path folder = Path.of("");
 
-  private StateFolder writtenBy(String version) {
-    StateFolder state = new StateFolder(folder);
+  private StateDirectory writtenBy(String version) {
+    StateDirectory state = new StateDirectory(folder);
     RecordedMongod.write(state, mongod(version));
     return state;
   }
@@ -33,7 +33,7 @@ class VolumeReleaseTest {
   @Test
   void aReleaseThatIsTooNewIsRefusedWithTheUpgradePath() {
     assertThatThrownBy(() -> RecordedMongod.check(writtenBy("5.0.7"), mongod("8.0.4")))
-        .isInstanceOf(Refusal.class)
+        .isInstanceOf(CommandException.class)
         .hasMessageContaining("written by MongoDB 5.0, which MongoDB 8.0 can't open")
         .hasMessageContaining("--mongod 5.0, and upgrade it: setkeeper upgrade --to 8.0");
   }

@@ -1,8 +1,8 @@
 package io.setkeeper.simulator.cluster;
 
 import io.setkeeper.core.state.Member;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.ReplicaSetConfig;
-import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.simulator.keeper.SimulatedSidecars;
 import io.setkeeper.simulator.kubernetes.ApiServer;
 import io.setkeeper.simulator.kubernetes.WatchCache;
@@ -40,7 +40,7 @@ record Guards(
   }
 
   private boolean isReplacedByOrder(ReplicaSetConfig config) {
-    return api.state().record() instanceof SetRecord.Initiated record
+    return api.state().record() instanceof PersistedState.Initiated record
         && record
             .lastOrder()
             .filter(order -> order.oldestVersion() <= record.oldestVersion())

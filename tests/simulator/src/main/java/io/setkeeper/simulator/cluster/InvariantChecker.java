@@ -2,7 +2,7 @@ package io.setkeeper.simulator.cluster;
 
 import io.setkeeper.core.decision.Action;
 import io.setkeeper.core.invariant.AcknowledgedWrites;
-import io.setkeeper.core.invariant.ForcedByOrder;
+import io.setkeeper.core.invariant.ForcedOnRequest;
 import io.setkeeper.core.invariant.HealthyMajority;
 import io.setkeeper.core.invariant.IdsUsedOnce;
 import io.setkeeper.core.invariant.NoVoteWithoutData;
@@ -21,9 +21,9 @@ import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.core.state.Mongod;
-import io.setkeeper.core.state.RecoveryOrder;
+import io.setkeeper.core.state.PersistedState;
+import io.setkeeper.core.state.RecoveryRequest;
 import io.setkeeper.core.state.ReplicaSetConfig;
-import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.simulator.keeper.SidecarObserver;
@@ -191,7 +191,7 @@ public final class InvariantChecker implements Observer, SidecarObserver {
             .distinct()
             .toList();
     Optional<String> recorded =
-        api.state().record() instanceof SetRecord.Initiated r
+        api.state().record() instanceof PersistedState.Initiated r
             ? Optional.of(r.replicaSetId())
             : Optional.empty();
     found(OneInitiation.initiated(mongod.place(), elsewhere, recorded));
@@ -200,7 +200,7 @@ public final class InvariantChecker implements Observer, SidecarObserver {
   @Override
   public void configWritten(
       SimulatedMongod mongod, ReplicaSetConfig from, ReplicaSetConfig to, boolean forced) {
-    if (forced && !ForcedByOrder.isFence(from, to)) {
+    if (forced && !ForcedOnRequest.isFence(from, to)) {
       configs.recoveredFrom(mongod.place(), to);
       writes.forgiven(mongod.volume().oplog()::holds);
     }
@@ -228,7 +228,7 @@ public final class InvariantChecker implements Observer, SidecarObserver {
   /** After the loss of the record, a source may remove a member before any sidecar has seen it. */
   private boolean areIdsKnown(ReplicaSetConfig config) {
     return !recordWasDeleted
-        || (api.state().record() instanceof SetRecord.Initiated record
+        || (api.state().record() instanceof PersistedState.Initiated record
             && record.highestId() >= config.highestId());
   }
 
@@ -298,10 +298,10 @@ public final class InvariantChecker implements Observer, SidecarObserver {
               from,
               to,
               readStart);
-      case Action.ForceReconfig(var from, var to) when ForcedByOrder.isFence(from, to) ->
+      case Action.ForceReconfig(var from, var to) when ForcedOnRequest.isFence(from, to) ->
           found(fenced(snapshot.self(), from));
       case Action.ForceReconfig(var from, var to) ->
-          found(ForcedByOrder.asked(snapshot.self(), from, to, orders(readStart)));
+          found(ForcedOnRequest.asked(snapshot.self(), from, to, orders(readStart)));
       case Action.TakeLease take -> {}
       case Action.WriteRecord write -> {}
       case Action.Initiate initiate -> {}
@@ -358,8 +358,8 @@ public final class InvariantChecker implements Observer, SidecarObserver {
   private static boolean isFence(Action action) {
     return switch (action) {
       case Action.Freeze freeze -> true;
-      case Action.ForceReconfig(var from, var to) -> ForcedByOrder.isFence(from, to);
-      case Action.WriteRecord(SetRecord.Initiated from, SetRecord.Initiated to) ->
+      case Action.ForceReconfig(var from, var to) -> ForcedOnRequest.isFence(from, to);
+      case Action.WriteRecord(PersistedState.Initiated from, PersistedState.Initiated to) ->
           to.oldestVersion() < from.oldestVersion();
       default -> false;
     };
@@ -370,7 +370,8 @@ public final class InvariantChecker implements Observer, SidecarObserver {
    * elected under it.
    */
   private boolean isReplaced(ReplicaSetConfig config) {
-    return api.state().record() instanceof SetRecord.Initiated record && record.hasReplaced(config);
+    return api.state().record() instanceof PersistedState.Initiated record
+        && record.hasReplaced(config);
   }
 
   /**
@@ -378,7 +379,7 @@ public final class InvariantChecker implements Observer, SidecarObserver {
    */
   private Optional<Violation> fenced(String who, ReplicaSetConfig config) {
     boolean ordered =
-        api.state().record() instanceof SetRecord.Initiated record
+        api.state().record() instanceof PersistedState.Initiated record
             && record.hasReplaced(config)
             && record.lastOrder().filter(order -> order.replaces(config)).isPresent();
     return ordered
@@ -441,7 +442,7 @@ public final class InvariantChecker implements Observer, SidecarObserver {
     return scaledAway || set.annotations().removals().contains(member.host());
   }
 
-  private List<RecoveryOrder> orders(long since) {
+  private List<RecoveryRequest> orders(long since) {
     return api.wantedSince(since).stream()
         .flatMap(set -> set.annotations().recoverFrom().stream())
         .toList();

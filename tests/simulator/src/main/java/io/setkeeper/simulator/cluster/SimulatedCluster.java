@@ -4,11 +4,11 @@ import io.setkeeper.core.decision.Policy;
 import io.setkeeper.core.invariant.ConvergedState;
 import io.setkeeper.core.invariant.Violation;
 import io.setkeeper.core.state.AnnotationSpec;
-import io.setkeeper.core.state.Claim;
 import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.LeaseView;
 import io.setkeeper.core.state.Mongod;
-import io.setkeeper.core.state.SetRecord;
+import io.setkeeper.core.state.PersistedState;
+import io.setkeeper.core.state.Pvc;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.simulator.keeper.SidecarObserver;
 import io.setkeeper.simulator.keeper.SimulatedSidecars;
@@ -76,7 +76,7 @@ public final class SimulatedCluster {
             timeline,
             trace,
             new ClusterState(
-                set, List.of(), List.of(), new SetRecord.None(), new LeaseView.Free()));
+                set, List.of(), List.of(), new PersistedState.None(), new LeaseView.Free()));
     this.checker =
         new InvariantChecker(
             timeline,
@@ -152,7 +152,7 @@ public final class SimulatedCluster {
 
   /** The recorded phase of the migration; empty if there is none. */
   public Optional<Join.Phase> phase() {
-    return api.state().record() instanceof SetRecord.Initiated record
+    return api.state().record() instanceof PersistedState.Initiated record
         ? record.join().map(Join::phase)
         : Optional.empty();
   }
@@ -261,7 +261,7 @@ public final class SimulatedCluster {
   /** Empties every volume, those of claims without a pod too. */
   public void wipeAll() {
     List.copyOf(nodes.pods()).forEach(this::wipe);
-    for (Claim claim : api.state().claims()) {
+    for (Pvc claim : api.state().claims()) {
       nodes.volume(claim.ordinal()).ifPresent(Volume::wipe);
       emptied(Names.pod(claim.ordinal()));
     }

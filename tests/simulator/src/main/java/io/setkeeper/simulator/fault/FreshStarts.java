@@ -1,7 +1,7 @@
 package io.setkeeper.simulator.fault;
 
 import io.setkeeper.core.state.Annotations;
-import io.setkeeper.core.state.Claim;
+import io.setkeeper.core.state.Pvc;
 import io.setkeeper.simulator.cluster.SimulatedCluster;
 import io.setkeeper.simulator.kubernetes.PodRun;
 import io.setkeeper.simulator.mongod.Entry;
@@ -70,7 +70,7 @@ record FreshStarts(SimulatedCluster cluster) {
       return;
     }
     int replicas = cluster.statefulSet().replicas();
-    for (Claim claim : List.copyOf(cluster.api().state().claims())) {
+    for (Pvc claim : List.copyOf(cluster.api().state().claims())) {
       if (cluster.nodes().pod(claim.ordinal()).isEmpty() && claim.ordinal() >= replicas) {
         cluster.nodes().deleteClaim(claim.ordinal());
       }

@@ -3,9 +3,9 @@ package io.setkeeper.simulator.fault;
 import io.setkeeper.core.decision.Action;
 import io.setkeeper.core.decision.Decision;
 import io.setkeeper.core.decision.Outcome;
-import io.setkeeper.core.state.Claim;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
+import io.setkeeper.core.state.Pvc;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.simulator.cluster.SimulatedCluster;
 import io.setkeeper.simulator.keeper.SidecarObserver;
@@ -34,7 +34,7 @@ final class Operator implements SidecarObserver {
   private static final int CHECKS_BEFORE_ACTING = 5;
 
   private final SimulatedCluster cluster;
-  private final RecoveryOrders recovery;
+  private final RecoveryRequests recovery;
   private final FreshStarts freshStarts;
   private final OperatorRemedies remedies;
   private final Map<String, String> reasons = new HashMap<>();
@@ -47,7 +47,7 @@ final class Operator implements SidecarObserver {
    */
   Operator(SimulatedCluster cluster, IntPredicate lostForGood) {
     this.cluster = cluster;
-    this.recovery = new RecoveryOrders(cluster, lostForGood);
+    this.recovery = new RecoveryRequests(cluster, lostForGood);
     this.freshStarts = new FreshStarts(cluster);
     this.remedies = new OperatorRemedies(cluster);
     cluster.observe(this);
@@ -128,7 +128,7 @@ final class Operator implements SidecarObserver {
             .map(voter -> cluster.statefulSet().ordinalOf(voter.host()))
             .flatMapToInt(OptionalInt::stream);
     IntStream fresher =
-        cluster.api().state().claims().stream().mapToInt(Claim::ordinal).filter(this::hasMore);
+        cluster.api().state().claims().stream().mapToInt(Pvc::ordinal).filter(this::hasMore);
     int wanted =
         IntStream.concat(voters, fresher)
             .filter(

@@ -3,7 +3,7 @@ package io.setkeeper.simulator.fault;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberSpec;
-import io.setkeeper.core.state.SetRecord;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.simulator.cluster.SimulatedCluster;
 import io.setkeeper.simulator.kubernetes.Names;
 import io.setkeeper.simulator.mongod.SimulatedMongod;
@@ -53,7 +53,7 @@ record OperatorRemedies(SimulatedCluster cluster) {
   }
 
   private Optional<String> recorded() {
-    return cluster.api().state().record() instanceof SetRecord.Initiated record
+    return cluster.api().state().record() instanceof PersistedState.Initiated record
         ? Optional.of(record.replicaSetId())
         : Optional.empty();
   }

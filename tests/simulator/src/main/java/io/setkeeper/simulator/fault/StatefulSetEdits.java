@@ -4,7 +4,7 @@ import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.MemberSpec;
-import io.setkeeper.core.state.RecoveryOrder;
+import io.setkeeper.core.state.RecoveryRequest;
 import io.setkeeper.core.state.StatefulSetView;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -50,7 +50,7 @@ public final class StatefulSetEdits {
             none.votes(), none.priority(), none.hidden(), none.delaySecs(), true, none.tags()));
   }
 
-  public static UnaryOperator<AnnotationSpec> recoverFrom(Optional<RecoveryOrder> order) {
+  public static UnaryOperator<AnnotationSpec> recoverFrom(Optional<RecoveryRequest> order) {
     return edit(draft -> draft.recoverFrom = order);
   }
 
@@ -98,7 +98,7 @@ public final class StatefulSetEdits {
     final Map<Integer, MemberSpec> members;
     final Set<HostPort> removals;
     OptionalInt size;
-    Optional<RecoveryOrder> recoverFrom;
+    Optional<RecoveryRequest> recoverFrom;
     Optional<String> startAfresh;
     List<AnnotationSpec.Fault> faults;
 

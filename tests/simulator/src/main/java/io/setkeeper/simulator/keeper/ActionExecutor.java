@@ -6,8 +6,8 @@ import io.setkeeper.core.reconcile.StallRecovery;
 import io.setkeeper.core.state.LeaseView;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Pod;
-import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.simulator.kubernetes.ApiServer;
 import io.setkeeper.simulator.kubernetes.WatchCache;
@@ -53,7 +53,7 @@ record ActionExecutor(
       case Action.OnSource(var primary, Action sent) ->
           at(context.mongods().resolve(primary).orElseThrow()).perform(snapshot, sent, then);
       case Action.TakeLease take -> takeLease(then);
-      case Action.WriteRecord(SetRecord from, SetRecord to) -> write(from, to, then);
+      case Action.WriteRecord(PersistedState from, PersistedState to) -> write(from, to, then);
       case Action.Initiate initiate -> initiate(initiate, then);
       case Action.Reconfig(var from, var to) ->
           afterReading((m, answer) -> m.reconfig(from, to, answer), then);
@@ -194,8 +194,8 @@ record ActionExecutor(
         got -> then.accept(got.orElseGet(ActionExecutor::unanswered)));
   }
 
-  private void write(SetRecord from, SetRecord to, Consumer<Outcome> then) {
-    AtomicReference<SetRecord> written = new AtomicReference<>(to);
+  private void write(PersistedState from, PersistedState to, Consumer<Outcome> then) {
+    AtomicReference<PersistedState> written = new AtomicReference<>(to);
     request(
         api -> {
           Outcome outcome = api.write(from, to);

@@ -3,8 +3,8 @@ package io.setkeeper.simulator.keeper;
 import io.setkeeper.core.loop.PreStopWait;
 import io.setkeeper.core.loop.Reconciliation;
 import io.setkeeper.core.reconcile.PreStopCheck;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Pod;
-import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.Snapshot;
 import java.time.Duration;
 import java.time.Instant;
@@ -46,7 +46,9 @@ final class PreStopHook {
     if (open && now.isBefore(first.end())) {
       seen.map(it -> it.step().snapshot())
           .filter(
-              it -> it.record() instanceof SetRecord.Initiated r && r.departures().contains(self))
+              it ->
+                  it.record() instanceof PersistedState.Initiated r
+                      && r.departures().contains(self))
           .ifPresent(it -> context.observers().forEach(o -> o.allowsShutdown(it)));
     }
     return open;

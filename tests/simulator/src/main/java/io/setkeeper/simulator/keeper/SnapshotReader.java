@@ -6,12 +6,12 @@ import io.setkeeper.core.loop.ProbeTargets;
 import io.setkeeper.core.loop.SourceTargets;
 import io.setkeeper.core.reconcile.Horizons;
 import io.setkeeper.core.reconcile.StallRecovery;
-import io.setkeeper.core.state.Claim;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.LeaseView;
 import io.setkeeper.core.state.Mongod;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Pod;
-import io.setkeeper.core.state.SetRecord;
+import io.setkeeper.core.state.Pvc;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.core.users.UsersView;
@@ -86,8 +86,8 @@ final class SnapshotReader {
   private record Seen(
       StatefulSetView statefulSet,
       List<Pod> pods,
-      List<Claim> claims,
-      SetRecord record,
+      List<Pvc> claims,
+      PersistedState record,
       LeaseView lease) {
     static Seen of(ClusterState state) {
       return new Seen(
@@ -103,7 +103,7 @@ final class SnapshotReader {
           new StatefulSetView.Unknown(why),
           List.of(),
           List.of(),
-          new SetRecord.Unknown(why),
+          new PersistedState.Unknown(why),
           new LeaseView.Unknown(why));
     }
   }
@@ -128,7 +128,7 @@ final class SnapshotReader {
     readOrGiveUp(ClusterState::claims, then, claims -> readPods(set, claims, then));
   }
 
-  private void readPods(StatefulSetView.Known set, List<Claim> claims, Consumer<Snapshot> then) {
+  private void readPods(StatefulSetView.Known set, List<Pvc> claims, Consumer<Snapshot> then) {
     readOrGiveUp(ClusterState::pods, then, pods -> readRecord(set, claims, pods, then));
   }
 
@@ -140,7 +140,7 @@ final class SnapshotReader {
   }
 
   private void readRecord(
-      StatefulSetView.Known set, List<Claim> claims, List<Pod> pods, Consumer<Snapshot> then) {
+      StatefulSetView.Known set, List<Pvc> claims, List<Pod> pods, Consumer<Snapshot> then) {
     read(
         ClusterState::record,
         record ->
@@ -152,7 +152,7 @@ final class SnapshotReader {
                           set,
                           pods,
                           claims,
-                          record.orElseGet(() -> new SetRecord.Unknown("no answer")),
+                          record.orElseGet(() -> new PersistedState.Unknown("no answer")),
                           cache.measured(
                               lease.orElseGet(() -> new LeaseView.Unknown("no answer")),
                               clock.get()));

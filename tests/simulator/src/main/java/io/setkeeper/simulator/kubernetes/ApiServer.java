@@ -4,7 +4,7 @@ import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.core.loop.LeaseAge;
 import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.LeaseView;
-import io.setkeeper.core.state.SetRecord;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.simulator.time.VirtualTime;
 import io.setkeeper.simulator.trace.Trace;
@@ -129,7 +129,7 @@ public final class ApiServer {
   }
 
   /** Creates the record if there was none, or replaces exactly the version that was read. */
-  public Outcome write(SetRecord from, SetRecord to) {
+  public Outcome write(PersistedState from, PersistedState to) {
     String before = version(from);
     String now = version(state.record());
     if (!before.equals(now)) {
@@ -144,7 +144,7 @@ public final class ApiServer {
 
   /** Deletes the record, as a user does. */
   public void deleteRecord() {
-    change(state.with(new SetRecord.None()));
+    change(state.with(new PersistedState.None()));
   }
 
   /**
@@ -160,22 +160,22 @@ public final class ApiServer {
     return new Outcome.Done();
   }
 
-  private static String version(SetRecord record) {
+  private static String version(PersistedState record) {
     return switch (record) {
-      case SetRecord.Initiating initiating -> initiating.resourceVersion();
-      case SetRecord.Initiated initiated -> initiated.resourceVersion();
-      case SetRecord.None none -> "";
-      case SetRecord.Unknown unknown -> "?";
+      case PersistedState.Initiating initiating -> initiating.resourceVersion();
+      case PersistedState.Initiated initiated -> initiated.resourceVersion();
+      case PersistedState.None none -> "";
+      case PersistedState.Unknown unknown -> "?";
     };
   }
 
-  static SetRecord withVersion(SetRecord record, String version) {
+  static PersistedState withVersion(PersistedState record, String version) {
     return switch (record) {
-      case SetRecord.Initiating r ->
-          new SetRecord.Initiating(version, r.pod(), r.podUid(), r.claimUids());
-      case SetRecord.Initiated r -> r.withResourceVersion(version);
-      case SetRecord.None none -> none;
-      case SetRecord.Unknown unknown -> unknown;
+      case PersistedState.Initiating r ->
+          new PersistedState.Initiating(version, r.pod(), r.podUid(), r.claimUids());
+      case PersistedState.Initiated r -> r.withResourceVersion(version);
+      case PersistedState.None none -> none;
+      case PersistedState.Unknown unknown -> unknown;
     };
   }
 }

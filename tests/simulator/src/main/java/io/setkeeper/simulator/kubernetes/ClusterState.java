@@ -1,9 +1,9 @@
 package io.setkeeper.simulator.kubernetes;
 
-import io.setkeeper.core.state.Claim;
 import io.setkeeper.core.state.LeaseView;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Pod;
-import io.setkeeper.core.state.SetRecord;
+import io.setkeeper.core.state.Pvc;
 import io.setkeeper.core.state.StatefulSetView;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -14,8 +14,8 @@ import java.util.Optional;
 public record ClusterState(
     StatefulSetView.Known statefulSet,
     List<Pod> pods,
-    List<Claim> claims,
-    SetRecord record,
+    List<Pvc> claims,
+    PersistedState record,
     LeaseView lease) {
 
   public ClusterState {
@@ -36,7 +36,7 @@ public record ClusterState(
     return new ClusterState(changed, pods, claims, record, lease);
   }
 
-  ClusterState with(SetRecord changed) {
+  ClusterState with(PersistedState changed) {
     return new ClusterState(statefulSet, pods, claims, changed, lease);
   }
 
@@ -44,7 +44,7 @@ public record ClusterState(
     return new ClusterState(statefulSet, pods, claims, record, changed);
   }
 
-  ClusterState withClaims(List<Claim> changed) {
+  ClusterState withClaims(List<Pvc> changed) {
     return new ClusterState(statefulSet, pods, changed, record, lease);
   }
 

@@ -2,9 +2,9 @@ package io.setkeeper.simulator.kubernetes;
 
 import io.setkeeper.core.plan.StuckPod;
 import io.setkeeper.core.stall.MemberCondition;
-import io.setkeeper.core.state.Claim;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.core.state.Pod;
+import io.setkeeper.core.state.Pvc;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.simulator.mongod.Mongods;
 import io.setkeeper.simulator.mongod.SimulatedMongod;
@@ -128,8 +128,8 @@ public final class Nodes {
   public Volume claim(int ordinal) {
     Volume volume = new Volume(Names.claim(ordinal));
     volumes.put(ordinal, volume);
-    List<Claim> claims = new ArrayList<>(api.state().claims());
-    claims.add(new Claim(Names.claim(ordinal), ordinal, "claim-" + uids++));
+    List<Pvc> claims = new ArrayList<>(api.state().claims());
+    claims.add(new Pvc(Names.claim(ordinal), ordinal, "claim-" + uids++));
     api.change(api.state().withClaims(claims));
     return volume;
   }

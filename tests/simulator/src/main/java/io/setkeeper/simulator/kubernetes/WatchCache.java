@@ -1,11 +1,11 @@
 package io.setkeeper.simulator.kubernetes;
 
 import io.setkeeper.core.loop.LeaseAge;
-import io.setkeeper.core.loop.RecordCache;
+import io.setkeeper.core.loop.PersistedStateCache;
 import io.setkeeper.core.loop.StatefulSetCache;
-import io.setkeeper.core.state.Claim;
 import io.setkeeper.core.state.LeaseView;
-import io.setkeeper.core.state.SetRecord;
+import io.setkeeper.core.state.PersistedState;
+import io.setkeeper.core.state.Pvc;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.simulator.time.Network;
 import io.setkeeper.simulator.time.SeededRandom;
@@ -39,10 +39,10 @@ public final class WatchCache {
   private final Watch pods = new Watch();
   private final Watch record = new Watch();
   private @Nullable ClusterState lastSent;
-  private List<Claim> claims = List.of();
+  private List<Pvc> claims = List.of();
   private LeaseView lease = new LeaseView.Free();
   private LeaseAge leaseAge = LeaseAge.UNREAD;
-  private RecordCache recordCache = RecordCache.EMPTY;
+  private PersistedStateCache recordCache = PersistedStateCache.EMPTY;
   private final StatefulSetCache statefulSetCache = new StatefulSetCache();
   private boolean closed;
   private boolean broken;
@@ -147,21 +147,21 @@ public final class WatchCache {
   }
 
   /** Takes over what was read directly from the API server. */
-  public void readAll(List<Claim> readClaims, SetRecord readRecord, LeaseView readLease) {
+  public void readAll(List<Pvc> readClaims, PersistedState readRecord, LeaseView readLease) {
     claims = readClaims;
     lease = readLease;
-    recordCache = RecordCache.EMPTY;
+    recordCache = PersistedStateCache.EMPTY;
     wrote(readRecord);
   }
 
   /** Takes over a record that this sidecar wrote. It is used until the watch shows a change. */
-  public void wrote(SetRecord written) {
-    if (record.state != null && !(written instanceof SetRecord.Unknown)) {
+  public void wrote(PersistedState written) {
+    if (record.state != null && !(written instanceof PersistedState.Unknown)) {
       recordCache = recordCache.with(record.state.record(), written);
     }
   }
 
-  private SetRecord record(SetRecord watched) {
+  private PersistedState record(PersistedState watched) {
     recordCache = recordCache.after(watched);
     return recordCache.newest(watched);
   }
@@ -215,7 +215,7 @@ public final class WatchCache {
   }
 
   /** Whether more than the resourceVersion differs. Only that starts a pass, as in production. */
-  private boolean isAnotherRecord(SetRecord next) {
+  private boolean isAnotherRecord(PersistedState next) {
     return record.state == null
         || !ApiServer.withVersion(record.state.record(), "")
             .equals(ApiServer.withVersion(next, ""));

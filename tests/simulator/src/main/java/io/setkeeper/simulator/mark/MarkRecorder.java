@@ -7,8 +7,8 @@ import io.setkeeper.core.loop.StatefulSetCache;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.PeerView;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.ReplicaSetConfig;
-import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.SidecarMemory;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
@@ -124,7 +124,7 @@ public final class MarkRecorder implements SidecarObserver, Observer {
    * in the record.
    */
   private void interrupted(Snapshot snapshot) {
-    if (snapshot.record() instanceof SetRecord.Initiating
+    if (snapshot.record() instanceof PersistedState.Initiating
         && snapshot.memory().lastPrimary().equals(SidecarMemory.NONE.lastPrimary())) {
       marks.reached(LegacyFailure.HALF_NAMED_SET);
     }

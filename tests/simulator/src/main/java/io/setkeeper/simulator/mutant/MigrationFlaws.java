@@ -4,7 +4,7 @@ import io.setkeeper.core.decision.Decision;
 import io.setkeeper.core.join.SourceMembers;
 import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.Mongod;
-import io.setkeeper.core.state.SetRecord;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.simulator.fault.StatefulSetEdits;
 import java.util.List;
@@ -78,7 +78,7 @@ final class MigrationFlaws {
   }
 
   private static Snapshot recorded(Snapshot s, UnaryOperator<Join> change) {
-    return s.record() instanceof SetRecord.Initiated record
+    return s.record() instanceof PersistedState.Initiated record
         ? s.recorded(record.join().map(change).map(record::with).orElse(record))
         : s;
   }

@@ -3,10 +3,10 @@ package io.setkeeper.simulator.mutant;
 import io.setkeeper.core.decision.Action;
 import io.setkeeper.core.decision.Decision;
 import io.setkeeper.core.decision.Policy;
+import io.setkeeper.core.plan.AuthMode;
+import io.setkeeper.core.plan.AuthStep;
 import io.setkeeper.core.plan.CertificateStep;
 import io.setkeeper.core.plan.KeyStep;
-import io.setkeeper.core.plan.LoginMode;
-import io.setkeeper.core.plan.LoginStep;
 import io.setkeeper.core.plan.SetState;
 import io.setkeeper.core.plan.TlsMode;
 import io.setkeeper.core.plan.TlsUse;
@@ -23,9 +23,9 @@ import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.PeerView;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.ReplicaSetConfig;
-import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.core.users.UserStatus;
@@ -99,7 +99,7 @@ public enum Mutant implements KeeperMutation {
               .map(
                   own ->
                       s.recorded(
-                          new SetRecord.Initiated(
+                          new PersistedState.Initiated(
                                   "0",
                                   own.config().replicaSetId().orElse(""),
                                   own.config().highestId())
@@ -266,7 +266,7 @@ public enum Mutant implements KeeperMutation {
       "ignores which other members were allowed to shut down",
       "departures-leave-a-majority",
       s ->
-          s.record() instanceof SetRecord.Initiated record
+          s.record() instanceof PersistedState.Initiated record
               ? s.recorded(alone(record, s.self()))
               : s),
   RAISES_FEATURES_EARLY(
@@ -360,11 +360,11 @@ public enum Mutant implements KeeperMutation {
   SKIPS_THE_TRANSITION(
       "requires authentication without --transitionToAuth first",
       "members-accept-each-other",
-      PlanMutation.skipping(new LoginStep.ReplacePods(LoginMode.TRANSITION)::equals)),
+      PlanMutation.skipping(new AuthStep.ReplacePods(AuthMode.TRANSITION)::equals)),
   LOGS_IN_WITHOUT_A_USER(
       "gives the sidecars credentials before their user exists",
       "sidecars-can-log-in",
-      PlanMutation.skipping(LoginStep.CreateUser.class::isInstance)),
+      PlanMutation.skipping(AuthStep.CreateUser.class::isInstance)),
   RENEWS_A_VOTER(
       "deletes a member's volume without taking its vote",
       "voters-keep-their-volumes",
@@ -616,8 +616,8 @@ public enum Mutant implements KeeperMutation {
     return decides.instead(snapshot, decision);
   }
 
-  private static SetRecord alone(SetRecord.Initiated record, String self) {
-    SetRecord.Initiated changed = record.departing(self);
+  private static PersistedState alone(PersistedState.Initiated record, String self) {
+    PersistedState.Initiated changed = record.departing(self);
     for (String other : record.departures()) {
       changed = other.equals(self) ? changed : changed.returned(other);
     }

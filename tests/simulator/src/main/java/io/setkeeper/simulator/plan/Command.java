@@ -46,7 +46,7 @@ public final class Command {
           case ROTATE_KEY_FILE -> new KeyChange(cluster, new MemberAccess(cluster, random));
           case CHANGE_CA -> new CaChange(cluster, new MemberAccess(cluster, random));
           case SWITCH_TLS -> new TlsChange(cluster, new MemberAccess(cluster, random), random);
-          case SWITCH_LOGIN -> new LoginChange(cluster, new MemberAccess(cluster, random), random);
+          case SWITCH_LOGIN -> new AuthChange(cluster, new MemberAccess(cluster, random), random);
           case RENEW_VOLUMES -> new VolumeChange(cluster);
           case REPLACE_MEMBER -> new MemberReplacement(cluster, random);
         };

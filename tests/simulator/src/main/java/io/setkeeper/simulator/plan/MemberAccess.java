@@ -1,7 +1,7 @@
 package io.setkeeper.simulator.plan;
 
 import io.setkeeper.core.invariant.Violation;
-import io.setkeeper.core.plan.LoginMode;
+import io.setkeeper.core.plan.AuthMode;
 import io.setkeeper.core.plan.TlsMode;
 import io.setkeeper.core.plan.TlsUse;
 import io.setkeeper.core.state.MemberKeys;
@@ -42,18 +42,18 @@ final class MemberAccess implements PodEvents {
    *
    * @param mark the annotation that shows with which files the pods were started
    */
-  record Template(TlsUse tls, LoginMode login, String mark) {
+  record Template(TlsUse tls, AuthMode login, String mark) {
     Template with(TlsUse other) {
       return new Template(other, login, mark);
     }
 
-    Template with(LoginMode other) {
+    Template with(AuthMode other) {
       return new Template(tls, other, mark);
     }
 
     /** Whether its mongod requires a key that the other one lacks. */
     boolean shutsOut(Template other) {
-      return login == LoginMode.REQUIRED && other.login == LoginMode.OFF;
+      return login == AuthMode.REQUIRED && other.login == AuthMode.OFF;
     }
   }
 
@@ -66,7 +66,7 @@ final class MemberAccess implements PodEvents {
   MemberAccess(SimulatedCluster cluster, SeededRandom random) {
     this.cluster = cluster;
     this.random = random;
-    templates.put(0, new Template(TlsUse.of(TlsMode.DISABLED), LoginMode.OFF, ""));
+    templates.put(0, new Template(TlsUse.of(TlsMode.DISABLED), AuthMode.OFF, ""));
     cluster.nodes().observe(this);
   }
 

@@ -1,6 +1,6 @@
 package io.setkeeper.simulator.plan;
 
-import io.setkeeper.core.state.CompatibilityOrder;
+import io.setkeeper.core.state.CompatibilityRequest;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.simulator.cluster.SimulatedCluster;
 import java.util.Optional;
@@ -15,13 +15,13 @@ record ReleaseFields(SimulatedCluster cluster) {
   /** The text of the order; empty if there is none. */
   Optional<String> order() {
     return switch (cluster.statefulSet().annotations().compatibility()) {
-      case CompatibilityOrder.Unasked _ -> Optional.empty();
-      case CompatibilityOrder.Exactly(var version) -> Optional.of(version.toString());
-      case CompatibilityOrder.After after -> Optional.of(after.toString());
+      case CompatibilityRequest.Unasked _ -> Optional.empty();
+      case CompatibilityRequest.Exactly(var version) -> Optional.of(version.toString());
+      case CompatibilityRequest.After after -> Optional.of(after.toString());
     };
   }
 
-  void order(CompatibilityOrder order) {
+  void order(CompatibilityRequest order) {
     cluster.annotate("feature compatibility version: " + order, asked -> asked.with(order));
   }
 }

@@ -6,7 +6,7 @@ import io.setkeeper.core.plan.SetState;
 import io.setkeeper.core.plan.StuckPod;
 import io.setkeeper.core.plan.Upgrade;
 import io.setkeeper.core.plan.UpgradeStep;
-import io.setkeeper.core.state.CompatibilityOrder;
+import io.setkeeper.core.state.CompatibilityRequest;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.simulator.cluster.SimulatedCluster;
 import io.setkeeper.simulator.kubernetes.PodRun;
@@ -55,10 +55,10 @@ final class Upgrading implements Task<UpgradeStep> {
       case UpgradeStep.ReplacePods(var by) -> {
         fields.replacePods(by);
         if (declares) {
-          fields.order(new CompatibilityOrder.Exactly(by));
+          fields.order(new CompatibilityRequest.Exactly(by));
         }
       }
-      case UpgradeStep.RaiseFeatures(var to) -> fields.order(new CompatibilityOrder.Exactly(to));
+      case UpgradeStep.RaiseFeatures(var to) -> fields.order(new CompatibilityRequest.Exactly(to));
     }
   }
 
@@ -137,7 +137,7 @@ final class Upgrading implements Task<UpgradeStep> {
     @Override
     public void begin(Rollback.Step step) {
       switch (step) {
-        case WITHDRAW_ORDER -> fields.order(new CompatibilityOrder.Unasked());
+        case WITHDRAW_ORDER -> fields.order(new CompatibilityRequest.Unasked());
         case REPLACE_PODS -> fields.replacePods(FORMER);
         case REMOVE_NOTES -> noted = Optional.empty();
       }

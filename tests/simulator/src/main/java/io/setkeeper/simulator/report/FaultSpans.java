@@ -33,7 +33,7 @@ final class FaultSpans {
   private record Open(Moment begin, String ends) {}
 
   private final List<Open> open = new ArrayList<>();
-  private final List<Stretch> spans = new ArrayList<>();
+  private final List<TimeSpan> spans = new ArrayList<>();
 
   private FaultSpans() {}
 
@@ -41,11 +41,11 @@ final class FaultSpans {
    * Returns the spans in the order of their starts. A fault without a text for its end has no
    * duration.
    */
-  static List<Stretch> of(List<Moment> moments, long end) {
+  static List<TimeSpan> of(List<Moment> moments, long end) {
     FaultSpans faults = new FaultSpans();
     moments.stream().filter(moment -> moment.is(Trace.Kind.FAULT)).forEach(faults::happens);
     faults.endAll(end);
-    return faults.spans.stream().sorted(Comparator.comparingLong(Stretch::from)).toList();
+    return faults.spans.stream().sorted(Comparator.comparingLong(TimeSpan::from)).toList();
   }
 
   private void happens(Moment moment) {
@@ -61,7 +61,7 @@ final class FaultSpans {
     } else if (ends.isPresent()) {
       open.add(new Open(moment, ends.get()));
     } else {
-      spans.add(new Stretch(moment.event().at(), moment.event().at(), text, moment.number()));
+      spans.add(new TimeSpan(moment.event().at(), moment.event().at(), text, moment.number()));
     }
   }
 
@@ -81,7 +81,7 @@ final class FaultSpans {
 
   private void close(Open fault, long at) {
     spans.add(
-        new Stretch(
+        new TimeSpan(
             fault.begin().event().at(), at, fault.begin().event().text(), fault.begin().number()));
   }
 }

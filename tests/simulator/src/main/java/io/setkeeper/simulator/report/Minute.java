@@ -13,20 +13,20 @@ final class Minute {
   private static final double LOST = 22;
   private static final long TICK = 5_000;
 
-  private final Story story;
+  private final Timeline story;
   private final Scale scale;
   private final Svg back = new Svg();
   private final Svg front = new Svg();
   private double y = AXIS;
 
-  private Minute(Story story, Scale scale) {
+  private Minute(Timeline story, Scale scale) {
     this.story = story;
     this.scale = scale;
   }
 
-  static String draw(Story story, Scale scale) {
+  static String draw(Timeline story, Scale scale) {
     Minute minute = new Minute(story, scale);
-    minute.band("faults", "fault", Stretch.between(story.faults(), scale.from(), scale.to()));
+    minute.band("faults", "fault", TimeSpan.between(story.faults(), scale.from(), scale.to()));
     minute.band("API server", "order", minute.orders());
     minute.lost();
     for (String pod : story.pods(scale.from(), scale.to())) {
@@ -46,7 +46,7 @@ final class Minute {
             "From %s to %s".formatted(Moment.time(scale.from()), Moment.time(scale.to())));
   }
 
-  private void band(String name, String type, List<Stretch> stretches) {
+  private void band(String name, String type, List<TimeSpan> stretches) {
     if (stretches.isEmpty()) {
       return;
     }
@@ -58,12 +58,12 @@ final class Minute {
   }
 
   /** Returns the user changes and the changes of the record. */
-  private List<Stretch> orders() {
+  private List<TimeSpan> orders() {
     return story
         .in("api", scale.from(), scale.to())
         .map(
             moment ->
-                new Stretch(
+                new TimeSpan(
                     moment.event().at(), moment.event().at(), shortened(moment), moment.number()))
         .toList();
   }
@@ -105,7 +105,7 @@ final class Minute {
 
   /** Shades the duration of each fault in the background. */
   private void shade() {
-    for (Stretch fault : Stretch.between(story.faults(), scale.from(), scale.to())) {
+    for (TimeSpan fault : TimeSpan.between(story.faults(), scale.from(), scale.to())) {
       double width = scale.width(fault.from(), fault.to());
       if (width > 0) {
         back.rect("shade", scale.x(fault.from()), AXIS, width, y - AXIS, "");
@@ -206,7 +206,7 @@ final class Minute {
     }
 
     /** Adds a time span. It must not begin before the previous one. */
-    void add(Stretch stretch) {
+    void add(TimeSpan stretch) {
       double x = scale.x(stretch.from());
       double width = Math.max(3, scale.width(stretch.from(), stretch.to()));
       double label = Scale.widthOf(stretch.what()) + 6;
@@ -227,7 +227,7 @@ final class Minute {
           .endLink();
     }
 
-    private static String title(Stretch stretch) {
+    private static String title(TimeSpan stretch) {
       return stretch.to() > stretch.from()
           ? "%s to %s: %s"
               .formatted(Moment.time(stretch.from()), Moment.time(stretch.to()), stretch.what())

@@ -11,15 +11,15 @@ final class Overview {
 
   private Overview() {}
 
-  static String draw(Story story, long piece) {
+  static String draw(Timeline story, long piece) {
     Scale scale = new Scale(0, story.end());
     Svg svg = new Svg();
     double bottom = AXIS + (story.states().size() + 1) * ROW + 4;
     faults(story, scale, svg, bottom);
     double y = AXIS + ROW;
-    for (Map.Entry<String, List<Stretch>> pod : story.states().entrySet()) {
+    for (Map.Entry<String, List<TimeSpan>> pod : story.states().entrySet()) {
       svg.text("small", 2, y + 9, pod.getKey(), "");
-      for (Stretch state : pod.getValue()) {
+      for (TimeSpan state : pod.getValue()) {
         svg.rect(
             "state " + state.what(),
             scale.x(state.from()),
@@ -46,9 +46,9 @@ final class Overview {
     return svg.drawing(Scale.WIDTH, bottom, "The whole run");
   }
 
-  private static void faults(Story story, Scale scale, Svg svg, double bottom) {
+  private static void faults(Timeline story, Scale scale, Svg svg, double bottom) {
     svg.text("small", 2, AXIS + 9, "faults", "");
-    for (Stretch fault : story.faults()) {
+    for (TimeSpan fault : story.faults()) {
       double width = scale.width(fault.from(), fault.to());
       String title = Moment.time(fault.from()) + ": " + fault.what();
       svg.link(Moment.anchor(fault.cause()));

@@ -22,7 +22,7 @@ public final class Page {
   public static String draw(Heading heading, List<Trace.Event> events) {
     long last = events.isEmpty() ? 0 : events.getLast().at();
     long end = Math.max(1, Math.max(heading.end(), last));
-    Story story = Story.of(events, end);
+    Timeline story = Timeline.of(events, end);
     StringBuilder html = new StringBuilder();
     html.append(
         """
@@ -65,7 +65,7 @@ public final class Page {
         .collect(Collectors.joining());
   }
 
-  private static String violations(Story story) {
+  private static String violations(Timeline story) {
     return story
         .all(Trace.Kind.VIOLATION)
         .map(
@@ -87,7 +87,7 @@ public final class Page {
   private static final class Lists {
 
     /** Returns the table of the configs that were written. */
-    static String configs(Story story) {
+    static String configs(Timeline story) {
       String rows =
           story
               .all(Trace.Kind.CONFIG)
@@ -104,7 +104,7 @@ public final class Page {
     }
 
     /** Returns the list of all events. The reader can hide kinds of events, without a script. */
-    static String all(Story story) {
+    static String all(Timeline story) {
       StringBuilder html = new StringBuilder("<div class=\"all\">\n<p class=\"filter\">Show: ");
       for (Trace.Kind kind : Trace.Kind.values()) {
         if (story.moments().stream().anyMatch(moment -> moment.is(kind))) {

@@ -20,20 +20,20 @@ final class PodLane {
   /** The height of a lane, including the gap to the next one. */
   static final double HEIGHT = MARKS + BAR + SIDECAR + 7;
 
-  private final Story story;
+  private final Timeline story;
   private final String pod;
   private final Scale scale;
   private final double top;
   private final Svg svg = new Svg();
 
-  private PodLane(Story story, String pod, Scale scale, double top) {
+  private PodLane(Timeline story, String pod, Scale scale, double top) {
     this.story = story;
     this.pod = pod;
     this.scale = scale;
     this.top = top;
   }
 
-  static Svg draw(Story story, String pod, Scale scale, double top) {
+  static Svg draw(Timeline story, String pod, Scale scale, double top) {
     PodLane lane = new PodLane(story, pod, scale, top);
     lane.names();
     lane.states();
@@ -49,8 +49,8 @@ final class PodLane {
   }
 
   private void states() {
-    List<Stretch> all = story.states().getOrDefault(pod, List.of());
-    for (Stretch state : Stretch.between(all, scale.from(), scale.to())) {
+    List<TimeSpan> all = story.states().getOrDefault(pod, List.of());
+    for (TimeSpan state : TimeSpan.between(all, scale.from(), scale.to())) {
       double x = scale.x(state.from());
       double width = scale.width(state.from(), state.to());
       String title =

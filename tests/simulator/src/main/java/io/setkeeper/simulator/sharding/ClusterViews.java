@@ -4,8 +4,8 @@ import io.setkeeper.core.sharding.Balancer;
 import io.setkeeper.core.sharding.Candidate;
 import io.setkeeper.core.sharding.Catalog;
 import io.setkeeper.core.sharding.ClusterLayout;
-import io.setkeeper.core.sharding.ClusterOrders;
 import io.setkeeper.core.sharding.ClusterPart;
+import io.setkeeper.core.sharding.ClusterRequests;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.core.sharding.NameList;
 import io.setkeeper.core.sharding.Shard;
@@ -46,9 +46,9 @@ record ClusterViews(ShardingRun run, CoordinatorFlaw flaw) {
             CONFIG,
             0,
             run.owner.paused.isOn(),
-            new ClusterOrders(false, false, false, false, hold)));
+            new ClusterRequests(false, false, false, false, hold)));
     if (run.now() >= run.faults.routersMissingUntil) {
-      parts.add(part(ClusterRole.ROUTER, "router", 0, false, ClusterOrders.NONE));
+      parts.add(part(ClusterRole.ROUTER, "router", 0, false, ClusterRequests.NONE));
     }
     for (ShardSet set : run.mongo.sets) {
       boolean missing = run.now() < set.missingUntil;
@@ -61,7 +61,7 @@ record ClusterViews(ShardingRun run, CoordinatorFlaw flaw) {
                 set.name,
                 set.version,
                 set.paused.isOn(),
-                new ClusterOrders(drain, drain, false, direct, Optional.empty())));
+                new ClusterRequests(drain, drain, false, direct, Optional.empty())));
       }
     }
     return ClusterLayout.of("shop", parts);
@@ -152,7 +152,7 @@ record ClusterViews(ShardingRun run, CoordinatorFlaw flaw) {
   }
 
   private static ClusterPart part(
-      ClusterRole role, String name, int version, boolean paused, ClusterOrders orders) {
+      ClusterRole role, String name, int version, boolean paused, ClusterRequests orders) {
     List<HostPort> hosts = hosts(name);
     return new ClusterPart(
         role,

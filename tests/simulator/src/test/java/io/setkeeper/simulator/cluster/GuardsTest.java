@@ -3,8 +3,8 @@ package io.setkeeper.simulator.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.decision.Outcome;
-import io.setkeeper.core.state.RecoveryOrder;
-import io.setkeeper.core.state.SetRecord;
+import io.setkeeper.core.state.PersistedState;
+import io.setkeeper.core.state.RecoveryRequest;
 import io.setkeeper.simulator.time.Network;
 import io.setkeeper.simulator.time.SeededRandom;
 import io.setkeeper.simulator.trace.Trace;
@@ -31,9 +31,9 @@ class GuardsTest {
 
   /** The record says that a recovery has replaced every config, and no sidecar has read it yet. */
   private boolean hadTimeAfterRecovery() {
-    SetRecord.Initiated record = (SetRecord.Initiated) cluster.api().state().record();
-    SetRecord.Initiated ordered =
-        record.begun(RecoveryOrder.parse("mongo-1@1/1 without mongo-0,mongo-2"));
+    PersistedState.Initiated record = (PersistedState.Initiated) cluster.api().state().record();
+    PersistedState.Initiated ordered =
+        record.begun(RecoveryRequest.parse("mongo-1@1/1 without mongo-0,mongo-2"));
     long oldest = ordered.lastOrder().orElseThrow().oldestVersion();
     assertThat(cluster.api().write(record, ordered.withOldestVersion(oldest)))
         .isEqualTo(new Outcome.Done());

@@ -23,9 +23,9 @@ import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.core.state.PeerView;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.ReplicaSetConfig;
-import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.core.vitals.DiskTrend;
@@ -280,7 +280,7 @@ final class ModelSet {
                         Optional.empty()))
             .toList(),
         List.of(),
-        new SetRecord.None(),
+        new PersistedState.None(),
         new LeaseView.Free(),
         mongods);
   }

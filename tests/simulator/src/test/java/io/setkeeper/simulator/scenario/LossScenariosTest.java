@@ -2,7 +2,7 @@ package io.setkeeper.simulator.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.setkeeper.core.state.RecoveryOrder;
+import io.setkeeper.core.state.RecoveryRequest;
 import io.setkeeper.simulator.cluster.SimulationSettings;
 import io.setkeeper.simulator.fault.StatefulSetEdits;
 import io.setkeeper.simulator.kubernetes.PodRun;
@@ -79,8 +79,8 @@ class LossScenariosTest {
     List<PodRun> leftOut = List.of(story.pod(1), story.pod(2));
     leftOut.forEach(story.cluster().nodes()::powerOff);
     story.until("the order is named", () -> printed(story, "recover-from='([^']+)'").isPresent());
-    RecoveryOrder order =
-        RecoveryOrder.parse(printed(story, "recover-from='([^']+)'").orElseThrow());
+    RecoveryRequest order =
+        RecoveryRequest.parse(printed(story, "recover-from='([^']+)'").orElseThrow());
     story
         .cluster()
         .api()

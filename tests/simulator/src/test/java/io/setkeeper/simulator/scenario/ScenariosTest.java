@@ -7,9 +7,9 @@ import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.core.state.ConfigVersion;
 import io.setkeeper.core.state.Member;
-import io.setkeeper.core.state.RecoveryOrder;
+import io.setkeeper.core.state.PersistedState;
+import io.setkeeper.core.state.RecoveryRequest;
 import io.setkeeper.core.state.ReplicaSetConfig;
-import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.simulator.cluster.SimulationSettings;
 import io.setkeeper.simulator.fault.StatefulSetEdits;
@@ -79,7 +79,8 @@ class ScenariosTest {
   void anInterruptedInitiationIsFinishedUnderFinalNames() {
     Story story = new Story(SimulationSettings.calm());
     story.until("the mongod is initiated", () -> story.initiations() > 0);
-    assertThat(story.cluster().api().state().record()).isInstanceOf(SetRecord.Initiating.class);
+    assertThat(story.cluster().api().state().record())
+        .isInstanceOf(PersistedState.Initiating.class);
     story.cluster().nodes().crashSidecar(story.pod(0));
 
     story.untilWhole();
@@ -106,7 +107,7 @@ class ScenariosTest {
                   story
                       .cluster()
                       .api()
-                      .write(snapshot.record(), new SetRecord.Initiated("", "lost", 2));
+                      .write(snapshot.record(), new PersistedState.Initiated("", "lost", 2));
                 }
               }
             });
@@ -262,7 +263,7 @@ class ScenariosTest {
     assertThat(story.cluster().primary()).isEmpty();
     assertThat(story.forced()).isZero();
 
-    RecoveryOrder order = order(story, "mongo-0").orElseThrow();
+    RecoveryRequest order = order(story, "mongo-0").orElseThrow();
     story
         .cluster()
         .api()
@@ -299,9 +300,9 @@ class ScenariosTest {
     return story;
   }
 
-  private static Optional<RecoveryOrder> order(Story story, String pod) {
+  private static Optional<RecoveryRequest> order(Story story, String pod) {
     Matcher matcher = Pattern.compile("recover-from='([^']+)'").matcher(story.reason(pod));
-    return matcher.find() ? Optional.of(RecoveryOrder.parse(matcher.group(1))) : Optional.empty();
+    return matcher.find() ? Optional.of(RecoveryRequest.parse(matcher.group(1))) : Optional.empty();
   }
 
   @Test

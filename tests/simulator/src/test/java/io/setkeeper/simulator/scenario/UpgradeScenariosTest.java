@@ -2,7 +2,7 @@ package io.setkeeper.simulator.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.setkeeper.core.state.CompatibilityOrder;
+import io.setkeeper.core.state.CompatibilityRequest;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.simulator.cluster.SimulationSettings;
 import io.setkeeper.simulator.fault.StatefulSetEdits;
@@ -35,7 +35,7 @@ class UpgradeScenariosTest {
         .api()
         .order(
             "features of 6.0",
-            StatefulSetEdits.annotate(a -> a.with(new CompatibilityOrder.Exactly(V6))));
+            StatefulSetEdits.annotate(a -> a.with(new CompatibilityRequest.Exactly(V6))));
     story.cluster().nodes().rollOut(V6);
 
     // A member of the former release would end, and that violates an invariant.

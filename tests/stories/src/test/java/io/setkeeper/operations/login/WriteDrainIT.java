@@ -9,7 +9,7 @@ import com.mongodb.client.MongoClients;
 import com.mongodb.client.MongoCollection;
 import com.mongodb.client.model.UpdateOneModel;
 import io.setkeeper.core.decision.Outcome;
-import io.setkeeper.core.plan.LoginMode;
+import io.setkeeper.core.plan.AuthMode;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.mongodb.Mongods;
 import io.setkeeper.mongodb.WriteDrain;
@@ -90,8 +90,8 @@ class WriteDrainIT {
         Server strict = Server.start(key, "--auth");
         Mongods mongods = new Mongods(BY_KEY, Timeouts.HERE, HostPort::host, () -> {})) {
       initiate(open, strict);
-      assertThat(mongods.logins(open.address()).mode()).contains(LoginMode.TRANSITION);
-      assertThat(mongods.logins(strict.address()).mode()).contains(LoginMode.REQUIRED);
+      assertThat(mongods.logins(open.address()).mode()).contains(AuthMode.TRANSITION);
+      assertThat(mongods.logins(strict.address()).mode()).contains(AuthMode.REQUIRED);
 
       Writer.Result plain = handOvers("plain", open, strict, mongods::stepDown);
       Writer.Result drained =

@@ -7,8 +7,8 @@ import io.setkeeper.core.sharding.Candidate;
 import io.setkeeper.core.sharding.Catalog;
 import io.setkeeper.core.sharding.ClusterAnnotations;
 import io.setkeeper.core.sharding.ClusterLayout;
-import io.setkeeper.core.sharding.ClusterOrders;
 import io.setkeeper.core.sharding.ClusterPart;
+import io.setkeeper.core.sharding.ClusterRequests;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.core.sharding.ClusterSnapshot;
 import io.setkeeper.core.sharding.NameList;
@@ -60,7 +60,7 @@ final class MadeUpCluster {
 
   private final Map<String, MadeUpSet> parts = new TreeMap<>();
   private final Map<String, Shard> listed = new TreeMap<>();
-  private final Map<String, ClusterOrders> orders = new HashMap<>();
+  private final Map<String, ClusterRequests> orders = new HashMap<>();
   private final Map<String, Candidate> candidates = new HashMap<>();
   private int serving = 2;
   private Optional<String> routerFailure = Optional.empty();
@@ -101,7 +101,7 @@ final class MadeUpCluster {
   }
 
   MadeUpCluster annotated(String statefulSet, String key, String value) {
-    orders.put(statefulSet, ClusterOrders.of(Map.of(key, value)));
+    orders.put(statefulSet, ClusterRequests.of(Map.of(key, value)));
     return this;
   }
 
@@ -238,7 +238,7 @@ final class MadeUpCluster {
         new StatefulSetView.Known(
             "shop", name, part(name).set().replicas(), 0, false, true, AnnotationSpec.NONE),
         name,
-        orders.getOrDefault(name, ClusterOrders.NONE),
+        orders.getOrDefault(name, ClusterRequests.NONE),
         hosts(name),
         List.of());
   }

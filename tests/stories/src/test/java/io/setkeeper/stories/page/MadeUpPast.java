@@ -6,7 +6,7 @@ import io.setkeeper.core.history.LaneState;
 import io.setkeeper.core.history.Mark;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.mongodb.backup.BackupReport;
-import io.setkeeper.mongodb.backup.ProofResult;
+import io.setkeeper.mongodb.backup.RestoreTestResult;
 import io.setkeeper.mongodb.backup.Window;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,7 +38,7 @@ final class MadeUpPast {
         ago(0),
         List.of(windows),
         Optional.of(ago(6)),
-        Optional.of(new ProofResult(ago(5), Duration.ofSeconds(252), fault)),
+        Optional.of(new RestoreTestResult(ago(5), Duration.ofSeconds(252), fault)),
         "");
   }
 

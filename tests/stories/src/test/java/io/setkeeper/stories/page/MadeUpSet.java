@@ -10,10 +10,10 @@ import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.MongodContainer;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.core.state.PeerView;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Placement;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.ReplicaSetConfig;
-import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.manifests.json.Json;
@@ -37,7 +37,7 @@ import io.setkeeper.status.problem.CredentialsProblem;
 import io.setkeeper.status.problem.Problem;
 import io.setkeeper.status.vitals.SetVitals;
 import io.setkeeper.testkit.FakeApi;
-import io.setkeeper.testkit.TempFolder;
+import io.setkeeper.testkit.TempDirectory;
 import io.setkeeper.web.SetDetail;
 import io.setkeeper.web.WebJson;
 import java.io.IOException;
@@ -192,7 +192,7 @@ final class MadeUpSet {
 
   /** The place only gives its name to commands. Nothing connects to it. */
   static Place prod() {
-    try (TempFolder folder = TempFolder.create("page-")) {
+    try (TempDirectory folder = TempDirectory.create("page-")) {
       KubeContext read =
           KubeContext.read(Optional.of(FakeApi.kubeconfig(folder.path(), 0)), Optional.empty());
       return new ClusterPlace(
@@ -247,7 +247,7 @@ final class MadeUpSet {
             AnnotationSpec.NONE.withElectionTimeout(Optional.of(Duration.ofSeconds(10)))),
         ids().map(this::pod).toList(),
         List.of(),
-        new SetRecord.Initiated("1", "65aa", states.size() - 1).havingCommitted(config),
+        new PersistedState.Initiated("1", "65aa", states.size() - 1).havingCommitted(config),
         new LeaseView.Held(name + "-0", NOW.minusSeconds(60)),
         ids().collect(Collectors.toMap(id -> name + "-" + id, id -> mongod(id, config))));
   }

@@ -6,7 +6,7 @@ import io.setkeeper.core.sharding.Candidate;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.operations.progress.OperationProgress;
 import io.setkeeper.operations.progress.ProgressReason;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.server.control.LatencyWriter;
 import io.setkeeper.server.control.SandboxPlayground;
 import io.setkeeper.status.overview.ClusterRow;
@@ -31,8 +31,8 @@ record PageState(String name, String selector, String text, ObjectNode answer) {
   private static final WebJson SANDBOX = new WebJson(MadeUpSet.NOW, true);
 
   static List<PageState> all() {
-    Refusal unreachable =
-        new Refusal(
+    CommandException unreachable =
+        new CommandException(
             "The API server can't be reached: connect timed out",
             "Test it: kubectl get pods --context staging");
     return List.of(

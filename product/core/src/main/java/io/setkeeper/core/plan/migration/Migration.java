@@ -6,7 +6,7 @@ import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.Join.Phase;
 import io.setkeeper.core.state.Member;
-import io.setkeeper.core.state.SetRecord;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import java.util.List;
@@ -51,14 +51,14 @@ public final class Migration {
     this.set = set;
     this.progress = JoinProgress.of(snapshot);
     this.recorded =
-        snapshot.record() instanceof SetRecord.Initiated record
+        snapshot.record() instanceof PersistedState.Initiated record
             ? record.join().map(Join::phase)
             : Optional.empty();
   }
 
   private static Optional<Migration> of(Snapshot snapshot) {
     return snapshot.statefulSet() instanceof StatefulSetView.Known set
-            && !(snapshot.record() instanceof SetRecord.Unknown)
+            && !(snapshot.record() instanceof PersistedState.Unknown)
         ? Optional.of(new Migration(snapshot, set))
         : Optional.empty();
   }

@@ -7,8 +7,8 @@ import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.PeerView;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Pod;
-import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import java.time.Duration;
@@ -171,7 +171,7 @@ public record ReplaceState(
 
   private boolean mayEnd(Pod other) {
     return other.terminating()
-        || (snapshot.record() instanceof SetRecord.Initiated record
+        || (snapshot.record() instanceof PersistedState.Initiated record
             && record.departures().contains(other.name()));
   }
 

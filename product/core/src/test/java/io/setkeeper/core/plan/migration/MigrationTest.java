@@ -12,7 +12,7 @@ import io.setkeeper.core.state.Join.Phase;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.OpTime;
-import io.setkeeper.core.state.SetRecord;
+import io.setkeeper.core.state.PersistedState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,8 +51,8 @@ class MigrationTest {
     return scene.record(record(phase));
   }
 
-  private static SetRecord record(Phase phase) {
-    return new SetRecord.Initiated("1", Scene.SET_ID, 11)
+  private static PersistedState record(Phase phase) {
+    return new PersistedState.Initiated("1", Scene.SET_ID, 11)
         .with(new Join(phase, List.of(OLD_PRIMARY), List.of(), Set.of(0, 1, 2)));
   }
 
@@ -94,7 +94,9 @@ class MigrationTest {
   @Test
   void anUnreadableRecordIsNoRefusal() {
     assertThat(
-            next(complete(Phase.FOLLOW).record(new SetRecord.Unknown("timeout")), Goal.NEW_MEMBERS))
+            next(
+                complete(Phase.FOLLOW).record(new PersistedState.Unknown("timeout")),
+                Goal.NEW_MEMBERS))
         .isEqualTo("wait UNREADABLE");
   }
 

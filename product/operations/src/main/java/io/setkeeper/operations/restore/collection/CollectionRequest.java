@@ -1,7 +1,7 @@
 package io.setkeeper.operations.restore.collection;
 
 import io.setkeeper.operations.restore.RestoreRequest;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.ShellWord;
 import io.setkeeper.repository.collection.CollectionName;
 import io.setkeeper.repository.collection.CollectionSelection;
@@ -23,14 +23,14 @@ public record CollectionRequest(
   /**
    * Parses {@code --collection}, {@code --as}, {@code --missing} and {@code --exclude}.
    *
-   * @throws Refusal if they are invalid, or contradict each other
+   * @throws CommandException if they are invalid, or contradict each other
    */
   public static CollectionSelection parse(
       String collection, Optional<String> as, boolean missing, List<String> excluded) {
     CollectionName source = userCollection("--collection", collection);
     CollectionName target = as.map(it -> userCollection("--as", it)).orElse(source);
     if (source.isWildcard() != target.isWildcard()) {
-      throw new Refusal(
+      throw new CommandException(
           "--collection %s and --as %s must both name a collection, or both a database"
               .formatted(source, target),
           "For example: --as " + ShellWord.of(beside(source).toString()));
@@ -38,7 +38,7 @@ public record CollectionRequest(
     List<CollectionName> omitted = excluded.stream().map(it -> name("--exclude", it)).toList();
     for (CollectionName name : omitted) {
       if (name.isWildcard() || !source.equals(name.sibling("*"))) {
-        throw new Refusal(
+        throw new CommandException(
             "--exclude %s is not one of several collections in --collection %s"
                 .formatted(name, source),
             "For example: --collection 'shop.*' --exclude shop.events");
@@ -58,7 +58,7 @@ public record CollectionRequest(
   private static CollectionName userCollection(String option, String text) {
     CollectionName name = name(option, text);
     if (name.isInternal()) {
-      throw new Refusal(
+      throw new CommandException(
           "%s %s names MongoDB's internal data, which can't be restored into a running set"
               .formatted(option, name),
           "Read it with setkeeper at, or restore the whole set");
@@ -70,7 +70,7 @@ public record CollectionRequest(
     return CollectionName.parse(text)
         .orElseThrow(
             () ->
-                new Refusal(
+                new CommandException(
                     "%s '%s' is not a valid collection name".formatted(option, text),
                     "Use DATABASE.COLLECTION, such as shop.orders, or 'shop.*' for a whole database"));
   }

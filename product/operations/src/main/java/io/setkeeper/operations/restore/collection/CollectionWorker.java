@@ -11,7 +11,7 @@ import io.setkeeper.operations.restore.RestoreManifests;
 import io.setkeeper.operations.restore.RestoringPod;
 import io.setkeeper.operations.restore.state.RestoreState;
 import io.setkeeper.operations.restore.state.RestoreStore;
-import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.DeploymentSelector;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.KubeSession;
@@ -139,7 +139,7 @@ public record CollectionWorker(Kube kube, RestoreState state) {
     try {
       String text = status(pod).hasLog() ? kube.logs(podRef(), RestoreManifests.RESTORE) : "";
       return text.substring(0, text.lastIndexOf('\n') + 1).lines().toList();
-    } catch (ApiRefusal e) {
+    } catch (ApiException e) {
       if (e.code() == HttpURLConnection.HTTP_FORBIDDEN) {
         throw e;
       }

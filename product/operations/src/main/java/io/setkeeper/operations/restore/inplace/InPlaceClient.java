@@ -13,7 +13,7 @@ import io.setkeeper.operations.restore.inplace.InPlaceState.Side;
 import io.setkeeper.operations.restore.inplace.InPlaceState.Volume;
 import io.setkeeper.operations.restore.state.RestoreState;
 import io.setkeeper.operations.wording.Wording;
-import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
@@ -106,7 +106,7 @@ final class InPlaceClient {
             it ->
                 Meta.labels(it).containsKey(InPlaceState.LABEL)
                     || sets.stream().anyMatch(set -> set.ownsClaim(Json.name(it))))
-        .map(Claims::volumeName)
+        .map(SwitchObjects::volumeName)
         .filter(name -> !name.isEmpty() && !volumes.containsKey(name))
         .forEach(read);
     List<JsonNode> statefulSets = kube.list(Kind.STATEFUL_SET, namespace);
@@ -126,7 +126,7 @@ final class InPlaceClient {
     for (Write write : step.writes()) {
       try {
         send(write);
-      } catch (ApiRefusal e) {
+      } catch (ApiException e) {
         // A quota counts a deleted PVC for a moment longer.
         if (String.valueOf(e.getMessage()).contains("exceeded quota")) {
           return new StepResult.Waiting(InPlaceReason.QUOTA.with(String.valueOf(e.getMessage())));
@@ -260,7 +260,7 @@ final class InPlaceClient {
       return Fields.flag(
           Json.parse(kube.client().raw(REVIEWS, "POST", review.toString())), "status", "allowed");
     } catch (KubernetesClientException e) {
-      throw ApiRefusal.of(e);
+      throw ApiException.of(e);
     }
   }
 }

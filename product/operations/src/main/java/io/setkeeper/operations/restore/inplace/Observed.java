@@ -53,8 +53,8 @@ record Observed(
 
   /** The PV that a PVC is bound to. */
   Optional<JsonNode> volumeOf(JsonNode claim) {
-    return volume(Claims.volumeName(claim))
-        .filter(it -> Claims.boundUid(it).equals(Json.uid(claim)));
+    return volume(SwitchObjects.volumeName(claim))
+        .filter(it -> SwitchObjects.boundUid(it).equals(Json.uid(claim)));
   }
 
   /** The PVCs with a member's name, including those that a scale-down has left. */

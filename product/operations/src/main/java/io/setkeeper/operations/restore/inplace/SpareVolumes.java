@@ -51,7 +51,7 @@ record SpareVolumes(InPlaceState state, Observed seen) {
           ObjectNode labels = metadata.putObject("labels");
           Meta.labels(template).forEach(labels::put);
           members.selector().forEach(labels::put);
-          volumes.add(Claims.describe(Side.RESTORED, state.id(), claim, volume.get()));
+          volumes.add(SwitchObjects.describe(Side.RESTORED, state.id(), claim, volume.get()));
         }
       }
     }
@@ -78,7 +78,7 @@ record SpareVolumes(InPlaceState state, Observed seen) {
   List<String> retained() {
     return own(seen.claims())
         .flatMap(it -> seen.volumeOf(it).stream())
-        .filter(it -> Claims.reclaimPolicy(it).equals(Claims.RETAIN))
+        .filter(it -> SwitchObjects.reclaimPolicy(it).equals(SwitchObjects.RETAIN))
         .map(Json::name)
         .toList();
   }
@@ -115,7 +115,7 @@ record SpareVolumes(InPlaceState state, Observed seen) {
             () ->
                 Step.of(
                     InPlaceReason.CLAIMS_DELETED.with(claims()),
-                    own(seen.claims()).map(Claims::delete)))
+                    own(seen.claims()).map(SwitchObjects::delete)))
         .orElse(
             new Step(
                 InPlaceReason.FINISHED.with(state.active().word()), List.of(new Write.Forget())));

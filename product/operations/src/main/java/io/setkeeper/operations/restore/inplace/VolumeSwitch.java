@@ -107,7 +107,7 @@ record VolumeSwitch(InPlaceState state, Observed seen) {
   /** The user may have protected a spare volume since it was recorded. */
   private Volume withCurrentPolicy(Volume volume) {
     return seen.volume(volume.name())
-        .map(Claims::reclaimPolicy)
+        .map(SwitchObjects::reclaimPolicy)
         .map(volume::withReclaimPolicy)
         .orElse(volume);
   }
@@ -180,20 +180,23 @@ record VolumeSwitch(InPlaceState state, Observed seen) {
     for (JsonNode claim : seen.memberClaims().toList()) {
       Optional<JsonNode> volume = seen.volumeOf(claim);
       if (volume.isEmpty()
-          || all.stream().anyMatch(it -> it.name().equals(Claims.volumeName(claim)))) {
+          || all.stream().anyMatch(it -> it.name().equals(SwitchObjects.volumeName(claim)))) {
         continue;
       }
       if (Json.terminating(volume.get())) {
         throw new BlockedException(
-            InPlaceReason.VOLUME_TERMINATING.with(Claims.volumeName(claim), Json.name(claim)));
+            InPlaceReason.VOLUME_TERMINATING.with(
+                SwitchObjects.volumeName(claim), Json.name(claim)));
       }
       boolean isSecond =
           state.volumesOf(state.active()).stream()
               .anyMatch(it -> it.claim().equals(Json.name(claim)));
       all.add(
           isSecond
-              ? Claims.describe(Side.UNEXPECTED, state.id() + all.size(), claim, volume.get())
-              : Claims.describe(state.active(), state.id(), withRollbacks(claim), volume.get()));
+              ? SwitchObjects.describe(
+                  Side.UNEXPECTED, state.id() + all.size(), claim, volume.get())
+              : SwitchObjects.describe(
+                  state.active(), state.id(), withRollbacks(claim), volume.get()));
     }
     return Optional.of(Step.saving(state.withVolumes(all), InPlaceReason.RECORDED.with()))
         .filter(_ -> all.size() > state.volumes().size());
@@ -214,8 +217,8 @@ record VolumeSwitch(InPlaceState state, Observed seen) {
         InPlaceReason.RETAINED.with(),
         existing()
             .map(this::object)
-            .filter(it -> !Claims.reclaimPolicy(it).equals(Claims.RETAIN))
-            .map(it -> Claims.setReclaimPolicy(it, Claims.RETAIN)));
+            .filter(it -> !SwitchObjects.reclaimPolicy(it).equals(SwitchObjects.RETAIN))
+            .map(it -> SwitchObjects.setReclaimPolicy(it, SwitchObjects.RETAIN)));
   }
 
   private Optional<Step> fence() {
@@ -226,13 +229,17 @@ record VolumeSwitch(InPlaceState state, Observed seen) {
         .filter(it -> seen.claim(it.claim()).isEmpty())
         .forEach(
             it ->
-                placeholders.put(it.claim(), Claims.placeholder(seen.namespace(), it, object(it))));
+                placeholders.put(
+                    it.claim(), SwitchObjects.placeholder(seen.namespace(), it, object(it))));
     return Step.of(what, placeholders.values().stream())
         .or(
             () ->
                 Step.of(
-                    what, live.stream().filter(it -> !Claims.hasFence(it)).map(Claims::addFence)))
-        .or(() -> Step.of(what, live.stream().map(Claims::delete)));
+                    what,
+                    live.stream()
+                        .filter(it -> !SwitchObjects.hasFence(it))
+                        .map(SwitchObjects::addFence)))
+        .or(() -> Step.of(what, live.stream().map(SwitchObjects::delete)));
   }
 
   /** A StatefulSet would stop its pods one by one, and not at all while several are unready. */
@@ -263,7 +270,7 @@ record VolumeSwitch(InPlaceState state, Observed seen) {
                         new Part(it.side(), it.name(), it.replicas(), it.revision(), stateOf(it))));
     return Step.awaiting(
             InPlaceReason.CLAIMS_TERMINATING,
-            seen.memberClaims().filter(it -> !Claims.hasFence(it)).map(Json::name))
+            seen.memberClaims().filter(it -> !SwitchObjects.hasFence(it)).map(Json::name))
         .orElse(
             Step.saving(saved.withGoalActive().in(Phase.RESERVING), InPlaceReason.STOPPED.with()));
   }
@@ -308,7 +315,9 @@ record VolumeSwitch(InPlaceState state, Observed seen) {
                     existing()
                         .map(this::object)
                         .filter(
-                            it -> Claims.boundUid(it).isEmpty() && !Claims.isIn("Available", it))
+                            it ->
+                                SwitchObjects.boundUid(it).isEmpty()
+                                    && !SwitchObjects.isIn("Available", it))
                         .map(Json::name)));
   }
 
@@ -317,16 +326,16 @@ record VolumeSwitch(InPlaceState state, Observed seen) {
     String name = state.claimOf(volume);
     Optional<JsonNode> claim = seen.liveClaim(name);
     Optional<String> uid =
-        claim.filter(it -> Claims.volumeName(it).equals(volume.name())).map(Json::uid);
-    String bound = Claims.boundUid(object(volume));
+        claim.filter(it -> SwitchObjects.volumeName(it).equals(volume.name())).map(Json::uid);
+    String bound = SwitchObjects.boundUid(object(volume));
     boolean isReserved =
         Json.text(object(volume), "spec", "claimRef", "name").equals(name)
             && (bound.isEmpty()
-                ? uid.isEmpty() || claim.filter(it -> Claims.isIn("Pending", it)).isPresent()
+                ? uid.isEmpty() || claim.filter(it -> SwitchObjects.isIn("Pending", it)).isPresent()
                 : claim.map(Json::uid).equals(Optional.of(bound)));
     return isReserved
         ? Optional.empty()
-        : Optional.of(Claims.reserve(object(volume), seen.namespace(), name, uid));
+        : Optional.of(SwitchObjects.reserve(object(volume), seen.namespace(), name, uid));
   }
 
   /** The StatefulSet's own PVC gets a new PV if the reserved one is smaller than its template. */
@@ -335,7 +344,7 @@ record VolumeSwitch(InPlaceState state, Observed seen) {
         .filter(
             it ->
                 seen.liveClaim(it.claim())
-                    .map(Claims::volumeName)
+                    .map(SwitchObjects::volumeName)
                     .filter(name -> !name.isEmpty() && !name.equals(it.name()))
                     .isPresent())
         .findFirst()
@@ -353,8 +362,8 @@ record VolumeSwitch(InPlaceState state, Observed seen) {
     return Step.of(
         InPlaceReason.BINDING.with(),
         Stream.concat(
-            spare.map(Claims::delete),
-            seen.memberClaims().filter(Claims::hasFence).map(Claims::removeFence)));
+            spare.map(SwitchObjects::delete),
+            seen.memberClaims().filter(SwitchObjects::hasFence).map(SwitchObjects::removeFence)));
   }
 
   private Optional<Step> bind() {
@@ -362,7 +371,7 @@ record VolumeSwitch(InPlaceState state, Observed seen) {
             InPlaceReason.BINDING.with(),
             existing()
                 .filter(it -> seen.claim(state.claimOf(it)).isEmpty())
-                .map(it -> Claims.create(seen.namespace(), state, it, object(it))))
+                .map(it -> SwitchObjects.create(seen.namespace(), state, it, object(it))))
         .or(
             () ->
                 Step.awaiting(
@@ -372,7 +381,7 @@ record VolumeSwitch(InPlaceState state, Observed seen) {
                         .filter(
                             name ->
                                 seen.liveClaim(name)
-                                    .filter(it -> Claims.isIn("Bound", it))
+                                    .filter(it -> SwitchObjects.isIn("Bound", it))
                                     .flatMap(seen::volumeOf)
                                     .isEmpty())));
   }
@@ -381,8 +390,8 @@ record VolumeSwitch(InPlaceState state, Observed seen) {
     return Step.of(
         InPlaceReason.POLICIES_RESET.with(),
         existing()
-            .filter(it -> !Claims.reclaimPolicy(object(it)).equals(it.reclaimPolicy()))
-            .map(it -> Claims.setReclaimPolicy(object(it), it.reclaimPolicy())));
+            .filter(it -> !SwitchObjects.reclaimPolicy(object(it)).equals(it.reclaimPolicy()))
+            .map(it -> SwitchObjects.setReclaimPolicy(object(it), it.reclaimPolicy())));
   }
 
   private Optional<Step> start() {

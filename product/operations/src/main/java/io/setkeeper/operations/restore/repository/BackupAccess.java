@@ -7,7 +7,7 @@ import io.setkeeper.manifests.template.Container;
 import io.setkeeper.operations.restore.RestoreRequest;
 import io.setkeeper.operations.restore.SeparateRepository;
 import io.setkeeper.repository.restic.Repository;
-import io.setkeeper.status.backup.BackupFolder;
+import io.setkeeper.status.backup.BackupDirectory;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +27,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param owner the name of the set or sharded cluster
  */
 record BackupAccess(ObjectNode container, String owner, PodEntries pod, Contents contents) {
-  private static final String ADDRESS = BackupFolder.ADDRESS;
+  private static final String ADDRESS = BackupDirectory.ADDRESS;
   private static final String PASSWORD = "RESTIC_PASSWORD";
 
   /** Recreates what is lost, and returns the Secret that has got the storage credentials. */

@@ -5,7 +5,7 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.template.ConfigMaps;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HashMap;
@@ -97,7 +97,7 @@ final class Contents {
       return new String(
           Base64.getDecoder().decode(base64.replaceAll("\\s", "")), StandardCharsets.UTF_8);
     } catch (IllegalArgumentException e) {
-      throw new Refusal(
+      throw new CommandException(
           "The value of %s in the files is not Base64".formatted(entry),
           "Encode it, or write it under stringData");
     }

@@ -3,7 +3,7 @@ package io.setkeeper.operations.restore.repository;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.operations.certificate.CertificateAuthority;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import java.util.Optional;
 
 /**
@@ -22,7 +22,7 @@ record IssuerCheck(LostSet lost, String secret, boolean hasCertManager) {
   /**
    * Returns a warning if the description does not name the CA.
    *
-   * @throws Refusal if cert-manager has issued the certificate, as far as can be seen
+   * @throws CommandException if cert-manager has issued the certificate, as far as can be seen
    */
   Optional<String> check() {
     boolean isRequested =
@@ -34,7 +34,7 @@ record IssuerCheck(LostSet lost, String secret, boolean hasCertManager) {
     boolean isForeign =
         lost.ca().filter(it -> !it.startsWith(CertificateAuthority.NAME_PREFIX)).isPresent();
     if (isRequested || (hasCertManager && isForeign)) {
-      throw new Refusal(
+      throw new CommandException(
           "The Secret %s is missing, and Setkeeper did not issue its certificate".formatted(secret),
           "If cert-manager issues it, %s. To use a new CA instead, add --new-ca".formatted(REMEDY));
     }

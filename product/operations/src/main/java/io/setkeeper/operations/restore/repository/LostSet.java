@@ -12,7 +12,7 @@ import io.setkeeper.manifests.pod.PodEditor;
 import io.setkeeper.manifests.template.Mongod;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.operations.restore.VolumeSizes;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.repository.history.StoredSet;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -55,7 +55,7 @@ public record LostSet(
    * Puts the two together.
    *
    * @param description its content; empty for a repository of format 1
-   * @throws Refusal if neither has the StatefulSet
+   * @throws CommandException if neither has the StatefulSet
    */
   public static LostSet of(
       StoredSet stored, Optional<String> description, List<? extends JsonNode> files) {
@@ -93,8 +93,8 @@ public record LostSet(
     return kept.toString();
   }
 
-  private static Refusal undescribed(StoredSet stored, boolean hasNoFiles) {
-    return new Refusal(
+  private static CommandException undescribed(StoredSet stored, boolean hasNoFiles) {
+    return new CommandException(
         "The repository has the data of statefulset/%s, but no description of it (format 1)%s"
             .formatted(
                 stored.name(),

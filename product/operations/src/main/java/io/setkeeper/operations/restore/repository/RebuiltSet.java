@@ -2,7 +2,7 @@ package io.setkeeper.operations.restore.repository;
 
 import io.setkeeper.manifests.template.SecretEntry;
 import io.setkeeper.mongodb.connection.MongodAccess;
-import io.setkeeper.operations.PrivateFolder;
+import io.setkeeper.operations.PrivateDirectory;
 import io.setkeeper.operations.restore.Original;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.Access;
@@ -45,7 +45,7 @@ public record RebuiltSet(
   }
 
   /** Login and TLS as the restored sidecars have them. The folder gets their files. */
-  public MongodAccess access(PrivateFolder folder) {
+  public MongodAccess access(PrivateDirectory folder) {
     Map<String, String> all = new HashMap<>(login);
     files.forEach((name, content) -> all.put(name, folder.write(name, content).toString()));
     return Access.of(new Environment(all));

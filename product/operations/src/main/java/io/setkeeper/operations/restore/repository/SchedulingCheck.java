@@ -5,10 +5,10 @@ import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
-import io.setkeeper.manifests.rule.ClaimClasses;
+import io.setkeeper.manifests.rule.PvcStorageClasses;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.SidecarContract;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.Kube;
 import java.net.HttpURLConnection;
 import java.net.URLEncoder;
@@ -29,7 +29,7 @@ record SchedulingCheck(Kube kube) {
    * Checks the cluster.
    *
    * @return a warning if no node fits. An autoscaler may add one for the pending pod
-   * @throws Refusal if it lacks a class
+   * @throws CommandException if it lacks a class
    */
   Optional<String> check(JsonNode statefulSet) {
     kube.listIfAllowed(Kind.STORAGE_CLASS, "")
@@ -44,7 +44,7 @@ record SchedulingCheck(Kube kube) {
         .filter(name -> isMissing(collection + URLEncoder.encode(name, StandardCharsets.UTF_8)))
         .ifPresent(
             name -> {
-              throw new Refusal(
+              throw new CommandException(
                   "This cluster lacks the class of the pods' %s: %s".formatted(field, name),
                   "Create it, or restore without it: --any-node");
             });
@@ -62,9 +62,9 @@ record SchedulingCheck(Kube kube) {
     List<String> names = classes.stream().map(Json::name).toList();
     for (ObjectNode claim : Overrides.claims(statefulSet)) {
       Optional<String> lacking =
-          ClaimClasses.of(claim).filter(name -> !name.isEmpty() && !names.contains(name));
+          PvcStorageClasses.of(claim).filter(name -> !name.isEmpty() && !names.contains(name));
       if (lacking.isPresent()) {
-        throw new Refusal(
+        throw new CommandException(
             "This cluster has no StorageClass '%s' for the restored volumes"
                 .formatted(lacking.get()),
             names.isEmpty()

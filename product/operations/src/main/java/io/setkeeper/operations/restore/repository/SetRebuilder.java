@@ -14,8 +14,8 @@ import io.setkeeper.manifests.template.SecretEntry;
 import io.setkeeper.manifests.template.SidecarContract;
 import io.setkeeper.operations.restore.Original;
 import io.setkeeper.operations.restore.RestoreRequest;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.remote.cluster.MongoSet;
 import java.time.Instant;
@@ -77,7 +77,7 @@ public final class SetRebuilder {
   /**
    * Makes the objects.
    *
-   * @throws Refusal if the pods need something that can't be made, with its name
+   * @throws CommandException if the pods need something that can't be made, with its name
    */
   RebuiltSet build() {
     Container sidecar =
@@ -169,8 +169,8 @@ public final class SetRebuilder {
     return MongoSet.of(statefulSet, template()).orElseThrow(() -> unfit("has no mongod --replSet"));
   }
 
-  private Refusal unfit(String what) {
-    return new Refusal(
+  private CommandException unfit(String what) {
+    return new CommandException(
         "statefulset/%s %s".formatted(name, what),
         "Name manifests that have one: -f FILE|DIR; setkeeper modernize --backup REPOSITORY writes"
             + " them");
@@ -233,7 +233,7 @@ public final class SetRebuilder {
             .distinct()
             .toList();
     if (!lacking.isEmpty()) {
-      throw new Refusal(
+      throw new CommandException(
           "The pods of statefulset/%s need objects that are not stored in the repository: %s"
               .formatted(name, String.join(", ", lacking)),
           "Name files with these objects: -f FILE|DIR");

@@ -15,8 +15,8 @@ import io.setkeeper.operations.files.SourceFile;
 import io.setkeeper.operations.files.SourceReader;
 import io.setkeeper.operations.restore.RestoreRequest;
 import io.setkeeper.operations.restore.RestoreTarget;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.ShellWord;
 import io.setkeeper.remote.cluster.ClusterNetwork;
 import io.setkeeper.remote.cluster.Kube;
@@ -25,8 +25,8 @@ import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.repository.history.BaseBackup;
 import io.setkeeper.repository.history.Description;
 import io.setkeeper.repository.history.StoredSet;
+import io.setkeeper.repository.report.ReplicaSetLineage;
 import io.setkeeper.repository.report.ReportText;
-import io.setkeeper.repository.report.Succession;
 import io.setkeeper.repository.sharding.ClusterBackups;
 import io.setkeeper.status.backup.NamedRepository;
 import io.setkeeper.status.backup.RepositoryAddress;
@@ -60,7 +60,7 @@ public record StoredDeployment(
    * Reads the repository.
    *
    * @param given the objects from the user's files
-   * @throws Refusal if it lacks the StatefulSet or the second
+   * @throws CommandException if it lacks the StatefulSet or the second
    */
   public static StoredDeployment read(
       NamedRepository repository,
@@ -106,7 +106,7 @@ public record StoredDeployment(
       return last.digest().equals(description.digest())
           ? content
           : LostSet.withVolumesOf(repository.read(last), content);
-    } catch (Refusal e) {
+    } catch (CommandException e) {
       notes.accept(e.what());
       notes.accept("The volumes get the size that they had at the target time");
       return content;
@@ -115,9 +115,9 @@ public record StoredDeployment(
 
   /** Says of which replica set the latest second is, or refuses to choose. */
   private static Optional<String> whichSet(StoredSet stored, boolean isToRead, ReportText text) {
-    Optional<Succession> sets = Succession.of(stored.backups().restorable());
+    Optional<ReplicaSetLineage> sets = ReplicaSetLineage.of(stored.backups().restorable());
     if (sets.isPresent() && sets.get().isYoung(text.now())) {
-      throw new Refusal(sets.get().problem(text), sets.get().choice(text, isToRead));
+      throw new CommandException(sets.get().problem(text), sets.get().choice(text, isToRead));
     }
     return sets.map(it -> it.note(text, isToRead));
   }
@@ -131,7 +131,7 @@ public record StoredDeployment(
             .orElseGet(lost.getFirst()::releaseOfImage)
             .flatMap(release -> baseBackup().flatMap(it -> it.needsInsteadOf(release)));
     if (needed.isPresent()) {
-      throw new Refusal(
+      throw new CommandException(
           "The base backup for the target time needs MongoDB " + needed.get(),
           "Specify an image of that version: --mongodb-image mongo:" + needed.get());
     }
@@ -324,7 +324,7 @@ public record StoredDeployment(
     /**
      * Chooses among the StatefulSets that the user means.
      *
-     * @throws Refusal if it lacks the StatefulSet, the cluster or the second
+     * @throws CommandException if it lacks the StatefulSet, the cluster or the second
      */
     static StoredChoice of(StoredSets meant, RestoreTarget target, ReportText text) {
       Optional<ClusterBackups> cluster = meant.cluster().map(StoredCluster::backups);
@@ -336,7 +336,7 @@ public record StoredDeployment(
       List<Window> windows = stored.backups().windows();
       Instant second = second("statefulset/" + stored.name(), windows, target);
       if (windows.stream().noneMatch(window -> window.has(second.getEpochSecond()))) {
-        throw new Refusal(
+        throw new CommandException(
             "statefulset/%s can't be restored to %s".formatted(stored.name(), text.words(second)),
             text.instead(windows));
       }
@@ -348,7 +348,7 @@ public record StoredDeployment(
       Instant at = second("cluster/" + cluster.topology().cluster(), cluster.windows(), target);
       long second = at.getEpochSecond();
       if (cluster.obstacle(second).isPresent()) {
-        throw new Refusal(cluster.refusal(at, text), cluster.instead(at, text));
+        throw new CommandException(cluster.refusal(at, text), cluster.instead(at, text));
       }
       StoredSets single = new StoredSets(meant.repository(), meant.all());
       return new StoredChoice(
@@ -364,7 +364,7 @@ public record StoredDeployment(
 
     private static Instant second(String what, List<Window> windows, RestoreTarget target) {
       if (windows.isEmpty()) {
-        throw new Refusal(
+        throw new CommandException(
             "The repository has no complete backup of " + what,
             "See what it has: setkeeper backup list --from REPOSITORY");
       }
@@ -403,7 +403,7 @@ public record StoredDeployment(
   public RepositoryAddress addressInCluster(Optional<String> inCluster) {
     RepositoryAddress here = repository.address();
     if (inCluster.isEmpty() && !here.isReachedByResticAlone()) {
-      throw new Refusal(
+      throw new CommandException(
           "The pods of a cluster can't reach the repository " + here,
           "Specify its address for them: --repository-in-cluster ADDRESS; or restore into a"
               + " sandbox");

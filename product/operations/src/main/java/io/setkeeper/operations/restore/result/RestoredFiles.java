@@ -7,7 +7,7 @@ import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.model.ToolAnnotations;
 import io.setkeeper.manifests.pod.BackupContainer;
 import io.setkeeper.manifests.pod.PodEditor;
-import io.setkeeper.manifests.rule.ClaimClasses;
+import io.setkeeper.manifests.rule.PvcStorageClasses;
 import io.setkeeper.manifests.users.UserObjects;
 import io.setkeeper.operations.create.SetFiles;
 import io.setkeeper.operations.restore.LiveSource;
@@ -61,7 +61,8 @@ public final class RestoredFiles {
       annotations.remove(ToolAnnotations.APPLIED_VALUES);
       for (ObjectNode claim : new StatefulSetObject(object).claimTemplates()) {
         claim.retain("metadata", "spec");
-        ClaimClasses.of(claim).ifPresent(it -> annotations.put(ToolAnnotations.STORAGE_CLASS, it));
+        PvcStorageClasses.of(claim)
+            .ifPresent(it -> annotations.put(ToolAnnotations.STORAGE_CLASS, it));
       }
       object
           .findParents("creationTimestamp")

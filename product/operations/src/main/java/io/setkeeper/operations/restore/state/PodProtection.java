@@ -4,7 +4,7 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.pod.EvictionAnnotations;
-import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Ref;
 import java.util.HashSet;
@@ -56,7 +56,7 @@ public final class PodProtection {
     Json.with(patch, "metadata").set("annotations", annotations);
     try {
       kube.patch(Ref.to(Kind.POD, Json.namespace(pod), Json.name(pod)), patch);
-    } catch (ApiRefusal _) {
+    } catch (ApiException _) {
       // The pod is gone, or the user may not patch it.
     }
   }

@@ -3,7 +3,7 @@ package io.setkeeper.operations.restore.state;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
-import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Ref;
 import java.net.HttpURLConnection;
@@ -87,7 +87,7 @@ public record RestoreStore(Kube kube) {
     try {
       kube.createAt(collection, state.marked(object));
       return true;
-    } catch (ApiRefusal e) {
+    } catch (ApiException e) {
       if (e.code() != HttpURLConnection.HTTP_CONFLICT) {
         throw e;
       }
@@ -146,7 +146,7 @@ public record RestoreStore(Kube kube) {
   private static <T> Optional<T> ifAllowed(Supplier<T> request) {
     try {
       return Optional.of(request.get());
-    } catch (ApiRefusal e) {
+    } catch (ApiException e) {
       if (e.code() == HttpURLConnection.HTTP_FORBIDDEN
           || e.code() == HttpURLConnection.HTTP_NOT_FOUND) {
         return Optional.empty();

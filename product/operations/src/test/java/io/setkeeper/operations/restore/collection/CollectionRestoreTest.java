@@ -9,14 +9,14 @@ import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.pod.PodEditor;
 import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.operations.ProcedureFixture;
 import io.setkeeper.operations.StepResult;
-import io.setkeeper.operations.Trial;
 import io.setkeeper.operations.restore.LiveSource;
 import io.setkeeper.operations.restore.Requests;
 import io.setkeeper.operations.restore.ShardedRestoreTest;
 import io.setkeeper.operations.restore.state.RestoreStore;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
@@ -45,10 +45,10 @@ class CollectionRestoreTest {
   private static final List<ObjectNode> SET = ShardedRestoreTest.created(Optional.empty());
   private static final String RUNNING = "{\"running\": {}}";
 
-  @AutoClose private final Trial trial = new Trial();
-  private final FakeApi api = trial.api();
-  private final Kube kube = trial.kube();
-  private final Place place = trial.place();
+  @AutoClose private final ProcedureFixture fixture = new ProcedureFixture();
+  private final FakeApi api = fixture.api();
+  private final Kube kube = fixture.kube();
+  private final Place place = fixture.place();
   private final List<String> before;
   private final Set<String> collections = new HashSet<>();
 
@@ -189,7 +189,7 @@ class CollectionRestoreTest {
   })
   void unusableNamesAreRefused(String collection, String as, String message) {
     assertThatThrownBy(() -> CollectionRequest.parse(collection, Optional.of(as), false, List.of()))
-        .isInstanceOf(Refusal.class)
+        .isInstanceOf(CommandException.class)
         .hasMessageContaining(message);
   }
 

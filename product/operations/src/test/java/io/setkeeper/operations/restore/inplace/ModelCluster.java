@@ -236,10 +236,10 @@ final class ModelCluster {
       return true;
     }
     ObjectNode claim = get(PVC, "data-" + Json.name(pod));
-    if (!Claims.isIn("Bound", claim)) {
+    if (!SwitchObjects.isIn("Bound", claim)) {
       return false;
     }
-    String data = Json.text(get(PV, Claims.volumeName(claim)), "content");
+    String data = Json.text(get(PV, SwitchObjects.volumeName(claim)), "content");
     String name = DeclaredSet.recordName(Json.name(pod).replaceFirst("-\\d+$", ""));
     ObjectNode map =
         Json.with(
@@ -270,17 +270,17 @@ final class ModelCluster {
   }
 
   private void syncClaim(ObjectNode claim) {
-    String wanted = Claims.volumeName(claim);
-    boolean isPending = Claims.isIn("Pending", claim);
+    String wanted = SwitchObjects.volumeName(claim);
+    boolean isPending = SwitchObjects.isIn("Pending", claim);
     Optional<ObjectNode> volume =
         (wanted.isEmpty() ? all(PV).stream() : objects.find(path(PV, wanted)).stream())
             .filter(it -> Json.text(it, "spec", "claimRef", "name").equals(Json.name(claim)))
             .filter(
                 it ->
-                    Claims.boundUid(it).equals(Json.uid(claim))
+                    SwitchObjects.boundUid(it).equals(Json.uid(claim))
                         || (isPending
-                            && Claims.isIn("Available", it)
-                            && Claims.boundUid(it).isEmpty()))
+                            && SwitchObjects.isIn("Available", it)
+                            && SwitchObjects.boundUid(it).isEmpty()))
             .findFirst();
     if (volume.isPresent()) {
       bind(claim, volume.get());
@@ -292,11 +292,11 @@ final class ModelCluster {
   }
 
   private void syncVolume(ObjectNode volume, List<String> claimUids) {
-    if (Claims.boundUid(volume).isEmpty()) {
+    if (SwitchObjects.boundUid(volume).isEmpty()) {
       phase(volume, "Available");
-    } else if (!claimUids.contains(Claims.boundUid(volume))) {
+    } else if (!claimUids.contains(SwitchObjects.boundUid(volume))) {
       phase(volume, "Released");
-      if (Claims.reclaimPolicy(volume).equals("Delete")) {
+      if (SwitchObjects.reclaimPolicy(volume).equals("Delete")) {
         remove(PV, Json.name(volume));
       }
     }

@@ -145,7 +145,7 @@ class VolumeSwitchTest {
   @Test
   void backIsRefusedBeforeAnyPodStopsIfAKeptPvcWasDeleted() {
     complete(FORWARD);
-    cluster.send(Claims.delete(cluster.get(PVC, "data-db-1-previous-" + ModelCluster.ID)));
+    cluster.send(SwitchObjects.delete(cluster.get(PVC, "data-db-1-previous-" + ModelCluster.ID)));
 
     assertRefused(BACK, InPlaceReason.PREVIOUS_VOLUME_GONE);
     assertThat(cluster.running()).containsExactly("restored", "restored", "restored");
@@ -153,7 +153,7 @@ class VolumeSwitchTest {
 
   @Test
   void aMemberWhosePvcIsAlreadyTerminatingKeepsItsData() {
-    cluster.send(Claims.delete(cluster.get(PVC, "data-db-1")));
+    cluster.send(SwitchObjects.delete(cluster.get(PVC, "data-db-1")));
 
     assertSwitchesTo(Side.RESTORED, cluster.stored());
     assertSwitchesTo(Side.PREVIOUS, cluster.stored());
@@ -175,13 +175,15 @@ class VolumeSwitchTest {
 
   @Test
   void backKeepsTheReclaimPolicyThatTheUserGaveAKeptVolume() {
-    String name = Claims.volumeName(cluster.get(PVC, "data-db-0"));
+    String name = SwitchObjects.volumeName(cluster.get(PVC, "data-db-0"));
     complete(FORWARD);
-    cluster.send(Claims.setReclaimPolicy(cluster.observe().volume(name).orElseThrow(), "Retain"));
+    cluster.send(
+        SwitchObjects.setReclaimPolicy(cluster.observe().volume(name).orElseThrow(), "Retain"));
 
     complete(BACK);
 
-    assertThat(Claims.reclaimPolicy(cluster.get(Kind.PERSISTENT_VOLUME, name))).isEqualTo("Retain");
+    assertThat(SwitchObjects.reclaimPolicy(cluster.get(Kind.PERSISTENT_VOLUME, name)))
+        .isEqualTo("Retain");
   }
 
   @Test
@@ -196,7 +198,7 @@ class VolumeSwitchTest {
   void backIsRefusedIfTheSetHadNoVolumes() {
     cluster.send(new Write.Scale("db", 0));
     cluster.settle();
-    cluster.observe().memberClaims().forEach(it -> cluster.send(Claims.delete(it)));
+    cluster.observe().memberClaims().forEach(it -> cluster.send(SwitchObjects.delete(it)));
     cluster.settle();
     complete(FORWARD);
 
@@ -267,10 +269,14 @@ class VolumeSwitchTest {
 
     assertThat(cluster.stored()).isEqualTo(data);
     assertThat(cluster.running()).hasSize(3 + seen.routers().size()).containsOnly(side.word());
-    assertThat(seen.volumes().values()).map(Claims::reclaimPolicy).containsOnly("Delete");
+    assertThat(seen.volumes().values()).map(SwitchObjects::reclaimPolicy).containsOnly("Delete");
     assertThat(seen.claims())
         .hasSameSizeAs(data)
-        .allMatch(it -> Claims.isIn("Bound", it) && !Json.terminating(it) && !Claims.hasFence(it));
+        .allMatch(
+            it ->
+                SwitchObjects.isIn("Bound", it)
+                    && !Json.terminating(it)
+                    && !SwitchObjects.hasFence(it));
     assertThat(seen.memberClaims())
         .hasSize((int) data.stream().filter(side.word()::equals).count())
         .map(Meta::labels)

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,7 +36,7 @@ class IssuerCheckTest {
     certificate.putObject("spec").put("secretName", "shop-tls");
 
     assertThatThrownBy(() -> check(Optional.empty(), false, certificate))
-        .isInstanceOf(Refusal.class);
+        .isInstanceOf(CommandException.class);
   }
 
   private static Optional<String> check(

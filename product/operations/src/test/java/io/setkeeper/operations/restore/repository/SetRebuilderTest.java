@@ -14,8 +14,8 @@ import io.setkeeper.mongodb.tls.CertificateText;
 import io.setkeeper.mongodb.tls.MemberCertificate;
 import io.setkeeper.operations.certificate.CertificateSecrets;
 import io.setkeeper.operations.restore.RestoreRequest;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.repository.history.Backups;
 import io.setkeeper.repository.history.StoredSet;
@@ -188,7 +188,7 @@ class SetRebuilderTest {
 
     files = "";
     assertThatThrownBy(() -> rebuild(false))
-        .isInstanceOf(Refusal.class)
+        .isInstanceOf(CommandException.class)
         .hasMessageContaining("vault");
   }
 
@@ -360,7 +360,7 @@ class SetRebuilderTest {
     options = "{}";
 
     assertThatThrownBy(() -> rebuild(false))
-        .isInstanceOf(Refusal.class)
+        .isInstanceOf(CommandException.class)
         .hasMessageContaining("configmap/mongod");
   }
 

@@ -3,7 +3,7 @@ package io.setkeeper.operations.restore.repository;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.repository.history.Backups;
 import io.setkeeper.repository.history.Description;
 import io.setkeeper.repository.history.StoredSet;
@@ -22,7 +22,7 @@ class StoredDeploymentTest {
     StoredDeployment.DescriptionReader repository =
         description -> {
           if (description.equals(last)) {
-            throw new Refusal("It can't be read", "Restore without it");
+            throw new CommandException("It can't be read", "Restore without it");
           }
           return "intact";
         };
@@ -32,6 +32,6 @@ class StoredDeploymentTest {
     assertThat(StoredDeployment.content(repository, stored, older, words)).isEqualTo("intact");
     assertThat(said.toString()).contains("It can't be read", "The volumes get the size");
     assertThatThrownBy(() -> StoredDeployment.content(repository, stored, last, words))
-        .isInstanceOf(Refusal.class);
+        .isInstanceOf(CommandException.class);
   }
 }

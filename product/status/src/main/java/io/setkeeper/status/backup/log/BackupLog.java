@@ -1,8 +1,8 @@
 package io.setkeeper.status.backup.log;
 
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.ShellWord;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.ShardedCluster;
@@ -80,7 +80,7 @@ public final class BackupLog {
    *
    * @param place the user's options that name a sandbox or a Kubernetes cluster, with a space
    *     before each
-   * @throws Refusal if several deployments are meant, or none
+   * @throws CommandException if several deployments are meant, or none
    */
   public static BackupLog of(
       NamedRepository repository, StoredSets meant, String place, EventFilter filter) {

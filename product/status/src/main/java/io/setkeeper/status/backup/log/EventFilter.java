@@ -1,6 +1,6 @@
 package io.setkeeper.status.backup.log;
 
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.repository.log.LogQuery;
 import io.setkeeper.repository.log.OplogEvent;
 import io.setkeeper.repository.log.OplogEvent.EventType;
@@ -17,16 +17,16 @@ public record EventFilter(LogQuery query, Optional<String> collection, boolean w
   /**
    * Checks the user's values.
    *
-   * @throws Refusal if one is invalid
+   * @throws CommandException if one is invalid
    */
   public EventFilter {
     if (collection.filter(it -> !it.matches("[^.* ]+\\.(\\*|[^*]+)")).isPresent()) {
-      throw new Refusal(
+      throw new CommandException(
           "--collection '%s' is not the full name of a collection".formatted(collection.get()),
           "Write it as shop.orders, or as 'shop.*' for all collections of a database");
     }
     if (query.minimum() < 1) {
-      throw new Refusal("--min-documents can't be " + query.minimum(), "Use 1 or more");
+      throw new CommandException("--min-documents can't be " + query.minimum(), "Use 1 or more");
     }
   }
 

@@ -1,6 +1,6 @@
 package io.setkeeper.status.backup.log;
 
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.repository.history.StoredSet;
 import io.setkeeper.repository.log.LogQuery;
 import io.setkeeper.repository.log.LogReceiver;
@@ -14,7 +14,7 @@ interface LogSource {
   /**
    * Searches it.
    *
-   * @throws Refusal if it can't be read
+   * @throws CommandException if it can't be read
    */
   void search(LogQuery query, LogReceiver out) throws InterruptedException;
 

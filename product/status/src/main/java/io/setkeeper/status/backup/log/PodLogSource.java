@@ -4,8 +4,8 @@ import io.setkeeper.core.state.HostPort;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.pod.BackupContainer;
 import io.setkeeper.manifests.template.SidecarContract;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.Forwards;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.PodInfo;
@@ -13,7 +13,7 @@ import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.repository.log.LogProtocol;
 import io.setkeeper.repository.log.LogQuery;
 import io.setkeeper.repository.log.LogReceiver;
-import io.setkeeper.status.backup.BackupFolder;
+import io.setkeeper.status.backup.BackupDirectory;
 import io.setkeeper.status.backup.ClusterRepository;
 import io.setkeeper.status.backup.NamedRepository;
 import io.setkeeper.status.backup.SetBackups;
@@ -59,11 +59,11 @@ record PodLogSource(
   public void search(LogQuery query, LogReceiver out) throws InterruptedException {
     ObjectNode statefulSet = target.kube().find(target.set().ref()).orElseThrow(target.set()::gone);
     if (BackupContainer.in(statefulSet).isEmpty()) {
-      throw new Refusal(
+      throw new CommandException(
           target.ref() + " has no backups",
           "Enable backups (docs/backup/configure.md), or specify a repository: --from REPOSITORY");
     }
-    Optional<BackupFolder> folder =
+    Optional<BackupDirectory> folder =
         SetBackups.folder(statefulSet).filter(_ -> target.place().isLocal());
     ClusterRepository theirs = new ClusterRepository(target.kube(), statefulSet);
     String password =
@@ -81,8 +81,8 @@ record PodLogSource(
       StoredSets all = new StoredSets(repository.address().toString(), repository.sets());
       repository.search(
           all.only(Optional.of(target.namespace()), Optional.of(name())).one(), query, out);
-    } catch (Refusal e) {
-      throw new Refusal(
+    } catch (CommandException e) {
+      throw new CommandException(
           e.what(),
           "Start the pods with a current backup image; or install restic, and specify an address that this machine can reach: --from REPOSITORY");
     }
@@ -94,10 +94,11 @@ record PodLogSource(
     Optional<String> password = Optional.empty();
     try {
       password = theirs.password();
-    } catch (Refusal e) {
+    } catch (CommandException e) {
       why = e.what();
     }
-    Refusal missing = new Refusal(why, "Set RESTIC_PASSWORD to the password of the repository");
+    CommandException missing =
+        new CommandException(why, "Set RESTIC_PASSWORD to the password of the repository");
     return password.or(() -> environment.get("RESTIC_PASSWORD")).orElseThrow(() -> missing);
   }
 
@@ -144,7 +145,7 @@ record PodLogSource(
         hasMore = receive(answer, out);
       }
     } catch (IOException | BackupFailure e) {
-      throw new Refusal(
+      throw new CommandException(
           "pod/%s did not finish the search of the oplog: %s".formatted(pod, e.getMessage()),
           "Try again; or read the repository from this machine: --from REPOSITORY");
     }

@@ -3,7 +3,7 @@ package io.setkeeper.status.backup.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.repository.log.LogProtocol;
 import io.setkeeper.repository.log.LogQuery;
 import io.setkeeper.repository.log.LogReceiver;
@@ -106,7 +106,7 @@ class BackupLogTest {
   @Test
   void aCollectionWithoutItsDatabaseIsRefused() {
     assertThatThrownBy(() -> log("orders"))
-        .isInstanceOf(Refusal.class)
+        .isInstanceOf(CommandException.class)
         .hasMessageContaining("shop.orders");
   }
 }

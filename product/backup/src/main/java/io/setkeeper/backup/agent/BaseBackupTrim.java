@@ -1,0 +1,45 @@
+package io.setkeeper.backup.agent;
+
+import io.setkeeper.backup.disk.DiskSpace;
+import io.setkeeper.backup.mongod.ShortOplog;
+import io.setkeeper.backup.mongod.Supervision;
+import io.setkeeper.backup.restore.SpaceWatch;
+import io.setkeeper.backup.task.AbortedException;
+import io.setkeeper.repository.BackupFailure;
+import java.nio.file.Path;
+
+/**
+ * The step before a copy is saved. The archive has the oplog, so the copy keeps only the entries
+ * that its recovery needs.
+ *
+ * @param program the mongod
+ * @param files the copied files, which are changed
+ */
+public record BaseBackupTrim(Path program, Path files) {
+  /** The journal of the mongod that opens the files, and the entries that it writes again. */
+  private static final long ROOM = 300L * 1024 * 1024;
+
+  /**
+   * Checks that a folder has room for more files and for this step, so that no member is locked for
+   * a copy that can't be finished.
+   *
+   * @throws BackupFailure if not
+   */
+  public static void checkSpace(DiskSpace space, Path files, long missing) {
+    space.check(files, missing + ROOM, "the backup");
+  }
+
+  /**
+   * Shortens the oplog.
+   *
+   * @throws BackupFailure if the files can't be used afterwards
+   */
+  void trim() throws InterruptedException {
+    try {
+      SpaceWatch.of("the backup", files)
+          .during(new ShortOplog(program, files, Supervision.logging())::make);
+    } catch (BackupFailure | AbortedException e) {
+      throw new BackupFailure("the base backup is unusable: " + e.getMessage(), e);
+    }
+  }
+}

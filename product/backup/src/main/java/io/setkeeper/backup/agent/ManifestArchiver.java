@@ -1,0 +1,261 @@
+package io.setkeeper.backup.agent;
+
+import com.mongodb.MongoException;
+import com.mongodb.client.MongoClient;
+import io.setkeeper.backup.disk.DataFiles;
+import io.setkeeper.backup.mongod.MongodOptions;
+import io.setkeeper.backup.mongod.Versions;
+import io.setkeeper.backup.task.FailureReason;
+import io.setkeeper.backup.task.Interruption;
+import io.setkeeper.core.state.MongoVersion;
+import io.setkeeper.mongodb.backup.SidecarPaths;
+import io.setkeeper.mongodb.tls.CertificateText;
+import io.setkeeper.repository.BackupFailure;
+import io.setkeeper.repository.BackupSettings;
+import io.setkeeper.repository.history.Backups;
+import io.setkeeper.repository.history.Description;
+import io.setkeeper.repository.history.Descriptions;
+import io.setkeeper.repository.restic.Inventory;
+import io.setkeeper.repository.restic.Repository;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import org.bson.BsonDocument;
+import org.bson.BsonString;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The writer of the StatefulSet's description in the repository. It asks the sidecar, because this
+ * process has no permissions at the API server. No backup waits for it, and none fails with it.
+ */
+final class ManifestArchiver {
+  private static final Logger LOG = LoggerFactory.getLogger(ManifestArchiver.class);
+  private static final Duration PAUSE = Duration.ofSeconds(2);
+  private static final Duration EVERY = Duration.ofMinutes(1);
+  private static final Duration TIDY = Duration.ofHours(1);
+
+  private final BackupSettings settings;
+  private final MongoClient mongod;
+  private final Repository repository;
+  private final Supplier<Optional<String>> duty;
+  private final Supplier<Backups> backups;
+  private final Path folder;
+  private Optional<Descriptions> known = Optional.empty();
+  private Optional<MongoVersion> release = Optional.empty();
+  private Instant tidied = Instant.now();
+  private String reported = "";
+
+  /**
+   * A describer that has not begun.
+   *
+   * @param duty the {@code replicaSetId} while this process writes to the repository
+   * @param backups what the repository has
+   * @param folder a folder for one small file
+   */
+  ManifestArchiver(
+      BackupSettings settings,
+      MongoClient mongod,
+      Repository repository,
+      Supplier<Optional<String>> duty,
+      Supplier<Backups> backups,
+      Path folder) {
+    this.settings = settings;
+    this.mongod = mongod;
+    this.repository = repository;
+    this.duty = duty;
+    this.backups = backups;
+    this.folder = folder;
+  }
+
+  /** Saves each change while that is this process's duty, until it is interrupted. */
+  void run() throws InterruptedException {
+    while (true) {
+      Thread.sleep(PAUSE);
+      Optional<String> set = duty.get();
+      if (set.isEmpty()) {
+        known = Optional.empty();
+        continue;
+      }
+      try {
+        describe(set.get());
+        reported = "";
+        tidy(set.get());
+      } catch (IOException | MongoException | BackupFailure e) {
+        Interruption.check();
+        report(FailureReason.of(e));
+      }
+      Thread.sleep(EVERY);
+    }
+  }
+
+  private void report(String trouble) {
+    if (!trouble.equals(reported)) {
+      reported = trouble;
+      LOG.warn("The description of the StatefulSet is not up to date: {}", trouble);
+    }
+  }
+
+  private void describe(String set) throws IOException, InterruptedException {
+    String content =
+        DescriptionText.of(
+            statefulSet(settings), related(), settings.environment(), MongodOptions.of(mongod));
+    release = release.or(() -> Versions.release(settings.program()));
+    String digest = DescriptionText.digest(content, release);
+    long copied = backups.get().newest(set).map(copy -> copy.at().seconds()).orElse(0L);
+    long now = Instant.now().getEpochSecond();
+    if (known.filter(it -> it.due(digest, copied, now).isEmpty()).isPresent()) {
+      return;
+    }
+    Inventory inventory = new Inventory(repository);
+    Descriptions all =
+        inventory.list().stream()
+            .filter(stored -> stored.of().equals(settings.of()))
+            .map(stored -> stored.descriptionsOf(set))
+            .findFirst()
+            .orElse(new Descriptions(List.of()));
+    Optional<Long> since = all.due(digest, copied, now);
+    if (since.isPresent()) {
+      Description unsaved = new Description("", set, since.get(), now, digest, release);
+      all = all.plus(inventory.save(DataFiles.empty(folder), unsaved, content));
+      LOG.info("Saved the description of the StatefulSet");
+    }
+    known = Optional.of(all);
+  }
+
+  /** Deletes old descriptions. That locks the repository, so it does not follow each save. */
+  private void tidy(String set) throws InterruptedException {
+    if (known.isEmpty() || tidied.plus(TIDY).isAfter(Instant.now())) {
+      return;
+    }
+    tidied = Instant.now();
+    Descriptions all = known.get();
+    // The next look reads the repository again, and finds out if a person has deleted one.
+    known = Optional.empty();
+    try {
+      deleteUnused(all, set);
+    } catch (BackupFailure e) {
+      LOG.info(
+          "Deleting old StatefulSet descriptions failed, and will be retried: {}", e.getMessage());
+    }
+  }
+
+  /** As in {@link RetentionTask}, the catalog and a new listing must agree. */
+  private void deleteUnused(Descriptions all, String set) throws InterruptedException {
+    Backups before = backups.get();
+    List<String> unused = new ArrayList<>(all.dispensable(before.only(set).windows()));
+    if (!unused.isEmpty()) {
+      Backups listed = repository.withStrictListings().list();
+      BackupCatalog.checkPlausible(before, listed);
+      unused.retainAll(all.dispensable(listed.only(set).windows()));
+      repository.delete(unused);
+    }
+  }
+
+  /** Asks the sidecar for the related objects. An older sidecar does not know the path. */
+  private String related() throws IOException {
+    SidecarClient.Answer answer =
+        new SidecarClient(settings.sidecar().orElseThrow()).post(SidecarPaths.RELATED, "");
+    if (answer.status() >= HttpURLConnection.HTTP_INTERNAL_ERROR) {
+      throw new BackupFailure("the sidecar returned HTTP status " + answer.status());
+    }
+    return answer.isOk() ? answer.text() : "[]";
+  }
+
+  /** Asks the sidecar for the StatefulSet. */
+  static String statefulSet(BackupSettings settings) throws IOException {
+    URI sidecar =
+        settings
+            .sidecar()
+            .orElseThrow(() -> new BackupFailure("the sidecar's HTTP port is disabled"));
+    SidecarClient.Answer answer = new SidecarClient(sidecar).post(SidecarPaths.STATEFUL_SET, "");
+    if (!answer.isOk()) {
+      throw new BackupFailure("the sidecar returned HTTP status " + answer.status());
+    }
+    return answer.text();
+  }
+
+  /**
+   * The content of a description, as JSON. Pure.
+   *
+   * <p>It has no password, key file or private key. Those who may read the backups must not be able
+   * to log in to the running replica set, or to pose as one of its members. A restore makes new
+   * ones.
+   */
+  static final class DescriptionText {
+    /** The variables for login and TLS that may come from a Secret, and are no secrets. */
+    private static final Pattern KEPT =
+        Pattern.compile(
+            "MONGO(DB)?_USERNAME|MONGODB_DATABASE|MONGO_AUTH_(SOURCE|MECHANISM)|SETKEEPER_KEY_FILE"
+                + "|MONGO_SSL_(ENABLED|ALLOW_\\w+)|MONGO_TLS(_(CA|CERT|KEY|CRL|IDENTITY_CHECK))?");
+
+    private static final int DIGEST_BYTES = 8;
+
+    /**
+     * The content.
+     *
+     * @param statefulSet as the sidecar gives it
+     * @param related see {@link SidecarPaths#RELATED}
+     * @param options what {@code getCmdLineOpts} returns in the field {@code parsed}. mongod hides
+     *     the passwords in it. It is kept in place of a config file, which this process can't read.
+     */
+    static String of(
+        String statefulSet, String related, Map<String, String> environment, BsonDocument options) {
+      BsonDocument variables = new BsonDocument();
+      new TreeMap<>(environment)
+          .forEach(
+              (name, value) -> {
+                if (KEPT.matcher(name).matches()) {
+                  variables.put(name, new BsonString(value));
+                }
+              });
+      return "{\"statefulSet\": %s,\n\"variables\": %s,\n\"mongodOptions\": %s,\n\"related\": %s,\n\"tls\": %s}\n"
+          .formatted(
+              statefulSet.strip(),
+              variables.toJson(),
+              options.containsKey("config") ? options.toJson() : "{}",
+              related.strip(),
+              tls(environment).toJson());
+    }
+
+    /** The name of the trusted CA, from which a restore sees whether Setkeeper has created it. */
+    private static BsonDocument tls(Map<String, String> environment) {
+      String file = environment.getOrDefault("MONGO_TLS_CA", "");
+      try {
+        CertificateText trusted = new CertificateText(file, Files.readString(Path.of(file)));
+        return new BsonDocument("ca", new BsonString(trusted.subject()));
+      } catch (IOException | IllegalArgumentException noCa) {
+        return new BsonDocument();
+      }
+    }
+
+    /** A short text that differs if the content or the release does. */
+    static String digest(String content, Optional<MongoVersion> release) {
+      try {
+        byte[] all =
+            MessageDigest.getInstance("SHA-256")
+                .digest(
+                    (content + release.map(MongoVersion::toString).orElse(""))
+                        .getBytes(StandardCharsets.UTF_8));
+        return HexFormat.of().formatHex(all, 0, DIGEST_BYTES);
+      } catch (NoSuchAlgorithmException e) {
+        throw new IllegalStateException(e);
+      }
+    }
+  }
+}

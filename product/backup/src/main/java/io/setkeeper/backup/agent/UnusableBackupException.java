@@ -1,0 +1,12 @@
+package io.setkeeper.backup.agent;
+
+import io.setkeeper.backup.task.FailureReason;
+
+/** Thrown if mongod can't open a new copy. */
+final class UnusableBackupException extends RuntimeException {
+  private static final long serialVersionUID = 1L;
+
+  UnusableBackupException(RuntimeException cause) {
+    super(FailureReason.of(cause), cause);
+  }
+}

@@ -1,0 +1,15 @@
+package io.setkeeper.core.state;
+
+import java.time.Duration;
+
+/** What the annotation {@link Annotations#COMPATIBILITY} asks for. */
+public sealed interface CompatibilityRequest {
+  /** Nothing. The sidecar prints how to raise the FCV. */
+  record Unasked() implements CompatibilityRequest {}
+
+  /** Raise the FCV to this version, or keep it there. */
+  record Exactly(MongoVersion version) implements CompatibilityRequest {}
+
+  /** Raise the FCV to the release of the members after all of them have run it for this time. */
+  record After(Duration time) implements CompatibilityRequest {}
+}

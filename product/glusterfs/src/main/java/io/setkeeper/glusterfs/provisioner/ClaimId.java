@@ -1,9 +1,0 @@
-package io.setkeeper.glusterfs.provisioner;
-
-/** The identity of a PersistentVolumeClaim. Another claim with its name has another UID. */
-record ClaimId(String namespace, String name, String uid) {
-  @Override
-  public String toString() {
-    return namespace + "/" + name;
-  }
-}

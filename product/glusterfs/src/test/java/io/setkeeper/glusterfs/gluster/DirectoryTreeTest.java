@@ -1,0 +1,47 @@
+package io.setkeeper.glusterfs.gluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class DirectoryTreeTest {
+  @TempDir private Path folder = Path.of("");
+
+  @Test
+  void whatALinkLeadsToStays() throws IOException {
+    Path outside = Files.createDirectory(folder.resolve("outside"));
+    Path file = Files.writeString(outside.resolve("a"), "mine");
+    Path tree = folder.resolve("tree");
+    Files.createDirectories(tree.resolve("b/c"));
+    Files.writeString(tree.resolve("b/c/d"), "data");
+    Files.createSymbolicLink(tree.resolve("b/folder"), outside);
+    Files.createSymbolicLink(tree.resolve("file"), file);
+    Files.createSymbolicLink(tree.resolve("nowhere"), folder.resolve("gone"));
+
+    DirectoryTree.empty(tree);
+
+    assertThat(tree).isEmptyDirectory();
+    assertThat(file).hasContent("mine");
+  }
+
+  @Test
+  void aLinkInPlaceOfTheFolderIsNotFollowed() throws IOException {
+    Path file = Files.writeString(folder.resolve("a"), "mine");
+    Path link = Files.createSymbolicLink(folder.resolve("link"), folder);
+
+    DirectoryTree.delete(link);
+
+    assertThat(file).exists();
+  }
+
+  @Test
+  void aFolderThatIsGoneIsDeleted() throws IOException {
+    DirectoryTree.delete(folder.resolve("gone"));
+
+    assertThat(folder).isEmptyDirectory();
+  }
+}

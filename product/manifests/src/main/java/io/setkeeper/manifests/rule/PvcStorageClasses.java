@@ -1,0 +1,81 @@
+package io.setkeeper.manifests.rule;
+
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.Bundle;
+import io.setkeeper.manifests.model.DeclaredSet;
+import io.setkeeper.manifests.model.Item;
+import io.setkeeper.manifests.model.ModernizeOptions;
+import io.setkeeper.manifests.model.Step;
+import io.setkeeper.manifests.template.PodPaths;
+import io.setkeeper.manifests.text.Edit;
+import io.setkeeper.manifests.text.Scalars;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import tools.jackson.core.JsonPointer;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.StringNode;
+
+/**
+ * The rule that gives the claims the StorageClass that the user asks for. Without such a wish they
+ * stay as they are, also if an annotation names the class: Kubernetes still honours it, and a
+ * changed claim template would mean to create a running StatefulSet again.
+ */
+public final class PvcStorageClasses implements Rule.OfSet {
+  private static final String FIELD = "storageClassName";
+  private static final String ANNOTATION = "volume.beta.kubernetes.io/storage-class";
+
+  @Override
+  public Stream<Step> due(DeclaredSet set, Bundle bundle, ModernizeOptions options) {
+    return options.storageClass().stream()
+        .flatMap(
+            wanted ->
+                IntStream.range(0, set.claims().size())
+                    .mapToObj(i -> step(set.item(), PodPaths.CLAIMS.appendIndex(i), wanted))
+                    .flatMap(Optional::stream));
+  }
+
+  /**
+   * The StorageClass that a claim names; empty for the cluster's default. The annotation wins over
+   * the field. An empty name means a volume without a class.
+   */
+  public static Optional<String> of(JsonNode claim) {
+    for (JsonNode named :
+        List.of(
+            Json.at(claim, "metadata", "annotations", ANNOTATION), Json.at(claim, "spec", FIELD))) {
+      if (named.isString()) {
+        return Optional.of(named.asString());
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static Optional<Step> step(Item item, JsonPointer at, String wanted) {
+    JsonNode claim = item.tree().at(at);
+    List<Edit> edits = new ArrayList<>();
+    AnnotationRemoval.remove(item, at.appendProperty("metadata"), ANNOTATION).ifPresent(edits::add);
+    if (!wanted.equals(Json.text(claim, "spec", FIELD))) {
+      edits.add(set(at.appendProperty("spec"), claim, wanted));
+    }
+    return edits.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new Step(
+                item,
+                edits,
+                "PVC template %s: %s %s".formatted(Json.name(claim), FIELD, wanted),
+                "requested with --storage-class"
+                    + of(claim)
+                        .filter(now -> !now.equals(wanted))
+                        .map(now -> ", in place of " + now)
+                        .orElse("")));
+  }
+
+  private static Edit set(JsonPointer spec, JsonNode claim, String name) {
+    return Json.has(claim, "spec", FIELD)
+        ? new Edit.Replace(spec.appendProperty(FIELD), StringNode.valueOf(name))
+        : new Edit.Put(spec, FIELD + ": " + Scalars.text(name), Optional.of("resources"));
+  }
+}

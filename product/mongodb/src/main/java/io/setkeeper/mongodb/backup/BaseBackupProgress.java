@@ -1,0 +1,94 @@
+package io.setkeeper.mongodb.backup;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import org.bson.BsonBoolean;
+import org.bson.BsonDocument;
+import org.bson.BsonInt64;
+import org.bson.BsonString;
+
+/**
+ * The part of a {@link BackupReport} that says how far the present copy has come.
+ *
+ * @param step what the process is doing for it; empty if no copy is in progress
+ * @param lock the present lock of the member, or else the last one of this process
+ * @param failure the last failure of a copy that a {@link BackupRequest} has asked for
+ */
+public record BaseBackupProgress(String step, Optional<Lock> lock, Optional<Failure> failure) {
+  /** No copy is in progress, and nothing is known of an earlier one. */
+  public static final BaseBackupProgress NONE =
+      new BaseBackupProgress("", Optional.empty(), Optional.empty());
+
+  /**
+   * A lock of a member.
+   *
+   * @param to its end. While it is held, this is renewed twice a minute.
+   * @param builds the collections whose index builds wait for the member; empty if none does
+   */
+  public record Lock(String pod, Instant from, Instant to, boolean held, String builds) {
+    /** A process that was killed renews nothing, and its sidecar ends the lock. */
+    private static final Duration RENEWED_WITHIN = Duration.ofMinutes(2);
+
+    public Duration duration() {
+      return Duration.between(from, to);
+    }
+
+    /** Whether the member is still locked. */
+    public boolean holds(Instant now) {
+      return held && now.isBefore(to.plus(RENEWED_WITHIN));
+    }
+  }
+
+  /** Why the copy of an order was not made. */
+  public record Failure(Instant order, String why) {}
+
+  public BaseBackupProgress withStep(String next) {
+    return new BaseBackupProgress(next, lock, failure);
+  }
+
+  public BaseBackupProgress with(Lock next) {
+    return new BaseBackupProgress(step, Optional.of(next), failure);
+  }
+
+  public BaseBackupProgress with(Optional<Failure> next) {
+    return new BaseBackupProgress(step, lock, next);
+  }
+
+  static BaseBackupProgress read(BsonDocument json) {
+    return new BaseBackupProgress(
+        json.getString("step", new BsonString("")).getValue(),
+        BackupReport.part(json, "lock")
+            .map(
+                it ->
+                    new Lock(
+                        it.getString("pod").getValue(),
+                        BackupReport.time(it, "from"),
+                        BackupReport.time(it, "to"),
+                        it.getBoolean("held").getValue(),
+                        it.getString("builds").getValue())),
+        BackupReport.part(json, "failure")
+            .map(
+                it -> new Failure(BackupReport.time(it, "order"), it.getString("why").getValue())));
+  }
+
+  BsonDocument document() {
+    BsonDocument json = new BsonDocument("step", new BsonString(step));
+    lock.ifPresent(
+        it ->
+            json.append(
+                "lock",
+                new BsonDocument("pod", new BsonString(it.pod()))
+                    .append("from", new BsonInt64(it.from().getEpochSecond()))
+                    .append("to", new BsonInt64(it.to().getEpochSecond()))
+                    .append("held", BsonBoolean.valueOf(it.held()))
+                    .append("builds", new BsonString(it.builds()))));
+    failure.ifPresent(
+        it ->
+            json.append(
+                "failure",
+                new BsonDocument("order", new BsonInt64(it.order().getEpochSecond()))
+                    .append("why", new BsonString(it.why()))));
+    return json;
+  }
+}

@@ -1,0 +1,228 @@
+package io.setkeeper.operations.upgrade;
+
+import io.setkeeper.core.decision.Outcome;
+import io.setkeeper.core.plan.Next;
+import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.core.plan.sharding.ClusterHold;
+import io.setkeeper.core.sharding.Balancer;
+import io.setkeeper.core.sharding.ClusterAnnotations;
+import io.setkeeper.core.sharding.ClusterRole;
+import io.setkeeper.core.state.HostPort;
+import io.setkeeper.mongodb.ClusterRegistry;
+import io.setkeeper.mongodb.Mongods;
+import io.setkeeper.operations.BlockedException;
+import io.setkeeper.operations.ClusterReason;
+import io.setkeeper.operations.ObservedSet;
+import io.setkeeper.operations.OperationReason;
+import io.setkeeper.operations.StatefulSetPatches;
+import io.setkeeper.operations.StepResult;
+import io.setkeeper.operations.cluster.ClusterClient;
+import io.setkeeper.operations.cluster.ClusterTarget;
+import io.setkeeper.operations.cluster.UnmanagedParts;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+
+/**
+ * The reads and writes that the upgrade of a cluster and its way back share. Used by one thread.
+ */
+final class ClusterUpgradeClient implements AutoCloseable {
+  /** The note on the config servers' StatefulSet that the balancer is to be started again. */
+  private static final String BALANCER = "upgrade.setkeeper.io/balancer-was-on";
+
+  private final ClusterTarget target;
+  private final ClusterClient client;
+  private final String command;
+  private Optional<ClusterRegistry> registry = Optional.empty();
+  private List<ObservedSet> all = List.of();
+  private boolean hasHeld;
+
+  /**
+   * @param command the operation, as the hold names it
+   */
+  ClusterUpgradeClient(ClusterTarget target, String command) {
+    if (target.parts().stream().noneMatch(it -> it.role() == ClusterRole.ROUTER)) {
+      throw new BlockedException(ClusterReason.NO_PART.with("routers"));
+    }
+    this.target = target;
+    this.command = command;
+    this.client = ClusterClient.asUser(target);
+  }
+
+  ClusterClient client() {
+    return client;
+  }
+
+  /** Reads all parts, and returns the one that matters now. */
+  ObservedSet read() {
+    all = client.read();
+    registry = client.registry(config()).or(() -> registry);
+    return ClusterClient.focus(parts());
+  }
+
+  ObservedSet config() {
+    return all.getFirst();
+  }
+
+  /**
+   * The parts as of the last read. No router raises the FCV of a set that is no shard, so that is
+   * left out.
+   */
+  List<ObservedSet> parts() {
+    return all.stream().filter(this::belongs).toList();
+  }
+
+  ObservedSet part(String name) {
+    return all.stream().filter(it -> it.name().equals(name)).findFirst().orElseThrow();
+  }
+
+  private boolean belongs(ObservedSet part) {
+    return part.isRouter()
+        || part.name().equals(config().name())
+        || registry.map(it -> it.shards().contains(client.set(part).setName())).orElse(true);
+  }
+
+  /** The notes about the parts that are left out, if there are any. */
+  List<StepReason> leftOut() {
+    List<String> names = all.stream().filter(it -> !belongs(it)).map(ObservedSet::name).toList();
+    return Stream.concat(
+            Stream.of(ClusterUpgradeReason.LEFT_OUT.with(names)).filter(_ -> !names.isEmpty()),
+            new ClusterChecks(all).idleRouters(target.cluster().routers()).stream())
+        .toList();
+  }
+
+  /** Empty if the config servers have not answered yet. */
+  Optional<UnmanagedParts> unmanaged() {
+    return registry.map(client::unmanaged);
+  }
+
+  StatefulSetPatches patches(ObservedSet part) {
+    return target.any().patches().of(part);
+  }
+
+  /** The client with which a set's procedure works on a part. */
+  UpgradeClient client(ObservedSet part) {
+    return new UpgradeClient(
+        () -> part,
+        set -> Preconditions.read(target.any(), set, client.warnings(set)),
+        patches(part),
+        () -> {});
+  }
+
+  /**
+   * Reads the hold and the balancer.
+   *
+   * @throws BlockedException if somebody has taken this command's hold away
+   */
+  ClusterHold hold() {
+    Optional<String> present = config().annotation(ClusterAnnotations.HOLD);
+    if (hasHeld && !present.equals(Optional.of(command))) {
+      throw takenBack();
+    }
+    hasHeld = present.equals(Optional.of(command));
+    return new ClusterHold(
+        command,
+        present,
+        config().annotation(BALANCER).isPresent(),
+        client
+            .toAnyRouter((mongods, at) -> mongods.router(at).balancer())
+            .map(ClusterUpgradeClient::balancing)
+            .orElse(ClusterHold.Balancing.UNKNOWN));
+  }
+
+  private static ClusterHold.Balancing balancing(Balancer balancer) {
+    if (balancer.on()) {
+      return ClusterHold.Balancing.ON;
+    }
+    return balancer.inRound() ? ClusterHold.Balancing.FINISHING : ClusterHold.Balancing.OFF;
+  }
+
+  static BlockedException takenBack() {
+    return new BlockedException(
+        new StepResult.Blocked(OperationReason.TAKEN_BACK.with(), true, List.of()));
+  }
+
+  /** Sets the hold, together with other annotations of the config servers. */
+  StepResult take(Map<String, Optional<String>> notes) {
+    annotate(notes, Map.of(ClusterAnnotations.HOLD, Optional.of(command)));
+    hasHeld = true;
+    return new StepResult.Applied(ClusterUpgradeReason.HELD.with());
+  }
+
+  StepResult noteBalancer() {
+    annotate(Map.of(), Map.of(BALANCER, Optional.of("true")));
+    return new StepResult.Applied(ClusterUpgradeReason.BALANCER_NOTED.with());
+  }
+
+  StepResult setBalancer(boolean on) {
+    return send(
+        on ? "balancerStart" : "balancerStop",
+        (mongods, at) -> mongods.router(at).setBalancer(on),
+        (on ? ClusterUpgradeReason.BALANCER_STARTED : ClusterUpgradeReason.BALANCER_STOPPED)
+            .with());
+  }
+
+  /** Removes the hold and the balancer's note, together with other annotations. */
+  void release(Map<String, Optional<String>> notes) {
+    annotate(notes, Map.of(ClusterAnnotations.HOLD, Optional.empty(), BALANCER, Optional.empty()));
+  }
+
+  private void annotate(Map<String, Optional<String>> notes, Map<String, Optional<String>> own) {
+    Map<String, Optional<String>> both = new HashMap<>(notes);
+    both.putAll(own);
+    patches(config()).annotate(config(), both);
+  }
+
+  /**
+   * Sends a command to a router. It can be repeated, and the next read shows whether it has worked.
+   */
+  StepResult send(String name, BiFunction<Mongods, HostPort, Outcome> request, StepReason done) {
+    Outcome outcome =
+        client
+            .toAnyRouter(
+                request.andThen(
+                    it -> Optional.of(it).filter(_ -> !(it instanceof Outcome.Unknown))))
+            .orElseGet(() -> new Outcome.Unknown(""));
+    return switch (outcome) {
+      case Outcome.Done _ -> new StepResult.Applied(done);
+      case Outcome.Refused(String why) ->
+          new StepResult.Blocked(
+              ClusterUpgradeReason.ROUTER_REFUSES.with(name, why), true, advice());
+      case Outcome.Stale _, Outcome.Unknown _ ->
+          new StepResult.Waiting(ClusterUpgradeReason.UNCONFIRMED.with(name));
+    };
+  }
+
+  /** The part with the pod that a plan deletes; the config servers for any other decision. */
+  ObservedSet concerned(Next<?> next) {
+    return all.stream()
+        .filter(it -> next instanceof Next.DeletePod<?>(String pod) && client.set(it).owns(pod))
+        .findFirst()
+        .orElseGet(this::config);
+  }
+
+  /** A refusal that comes after the hold says what it leaves behind. */
+  StepResult.Blocked withHoldAdvice(StepResult.Blocked blocked) {
+    Stream<StepReason> held =
+        Stream.of(ClusterUpgradeReason.STILL_HELD.with()).filter(_ -> hasHeld);
+    return new StepResult.Blocked(
+        blocked.why(),
+        blocked.isAboutHealth(),
+        Stream.concat(blocked.advice().stream(), held).toList());
+  }
+
+  List<StepReason> advice() {
+    StepReason again = OperationReason.RUN_AGAIN.with();
+    return hasHeld
+        ? List.of(UpgradeReason.OR_RETURN.with(again), ClusterUpgradeReason.STILL_HELD.with())
+        : List.of(again);
+  }
+
+  @Override
+  public void close() {
+    client.close();
+  }
+}

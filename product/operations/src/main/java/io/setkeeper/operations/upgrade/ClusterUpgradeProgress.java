@@ -1,0 +1,74 @@
+package io.setkeeper.operations.upgrade;
+
+import io.setkeeper.core.plan.sharding.ClusterHold;
+import io.setkeeper.core.sharding.ClusterAnnotations;
+import io.setkeeper.core.state.Compatibility;
+import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.template.ConfigMaps;
+import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.operations.progress.ClusterChange;
+import io.setkeeper.operations.progress.OperationProgress;
+import io.setkeeper.operations.progress.ProgressReason;
+import io.setkeeper.remote.cluster.ShardedCluster;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/** The progress of a cluster's upgrade, or of the way back. Its hold has the command. Pure. */
+public final class ClusterUpgradeProgress {
+  private ClusterUpgradeProgress() {}
+
+  /** Empty if no upgrade holds the cluster, and the FCV has followed the release. */
+  public static Optional<OperationProgress> of(
+      ClusterChange change, Optional<Compatibility> versions) {
+    JsonNode config = change.config().statefulSet();
+    String hold = Meta.annotation(config, ClusterAnnotations.HOLD);
+    String present = image(ClusterChange.template(change.config()));
+    if (!hold.startsWith(ClusterHold.UPGRADE)) {
+      return versions
+          .filter(it -> !it.isAt(it.release()))
+          .map(
+              it ->
+                  OperationProgress.of(
+                          ProgressReason.UPGRADE.with(present),
+                          List.of(
+                              ProgressReason.REPLACE_PODS.with(),
+                              ProgressReason.RAISE_FEATURES.with()),
+                          1,
+                          it.changing())
+                      .continuedBy(change.command("upgrade", "--finish"))
+                      .noting(ProgressReason.NO_WAY_BACK));
+    }
+    // The annotation has the option name that every version of Setkeeper reads.
+    List<String> options =
+        Stream.of(hold.replace(" --image ", " --mongodb-image ").split(" ", -1)).skip(1).toList();
+    boolean isBack = options.contains("--back");
+    // No upgrade begins during a drain, so a shard with that order is removed, and stays as it is.
+    List<ShardedCluster.Part> parts =
+        change.parts().stream().filter(it -> !it.isLeaving()).toList();
+    String goal =
+        value(options, "--mongodb-image")
+            .or(() -> value(options, "--to").map(to -> VersionedImage.like(present, to)))
+            .orElse(isBack ? Meta.annotation(config, UpgradeAnnotations.IMAGE) : present);
+    return Optional.of(
+        change
+            .through(
+                (isBack ? ProgressReason.ROLLBACK : ProgressReason.UPGRADE).with(goal),
+                isBack ? parts.reversed() : parts,
+                pod ->
+                    UpgradeProgress.nameAndTag(image(pod)).equals(UpgradeProgress.nameAndTag(goal)))
+            .continuedBy(change.command("upgrade", options.toArray(String[]::new))));
+  }
+
+  private static Optional<String> value(List<String> options, String name) {
+    return options.stream().dropWhile(it -> !it.equals(name)).skip(1).findFirst();
+  }
+
+  private static String image(JsonNode pod) {
+    return new PodTemplate(pod.path("spec"), ConfigMaps.NONE)
+        .server()
+        .map(it -> it.container().image())
+        .orElse("");
+  }
+}

@@ -1,0 +1,69 @@
+package io.setkeeper.operations.upgrade;
+
+import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.core.state.MongoVersion;
+import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.operations.ObservedSet;
+import io.setkeeper.operations.progress.OperationProgress;
+import io.setkeeper.operations.progress.ProgressReason;
+import io.setkeeper.operations.progress.TemplateChange;
+import java.util.List;
+import java.util.Optional;
+
+/** The progress of an upgrade, or of the way back. Pure. */
+public final class UpgradeProgress {
+  private UpgradeProgress() {}
+
+  /** Empty if the pods have their image, and the FCV has followed it. */
+  public static Optional<OperationProgress> of(TemplateChange change) {
+    ObservedSet set = change.set();
+    boolean replacesPods = change.former(UpgradeProgress::nameAndTag).isPresent();
+    StepReason pods = ProgressReason.REPLACE_PODS.with();
+    if (replacesPods && UpgradeAnnotations.image(set).equals(Optional.of(set.image()))) {
+      return Optional.of(
+          OperationProgress.of(
+                  ProgressReason.ROLLBACK.with(set.image()),
+                  List.of(pods, ProgressReason.REMOVE_NOTES.with()),
+                  0,
+                  true)
+              .continuedBy("upgrade", "--back"));
+    }
+    StepReason what = ProgressReason.UPGRADE.with(set.image());
+    List<StepReason> steps = List.of(pods, ProgressReason.RAISE_FEATURES.with());
+    if (replacesPods) {
+      Optional<MongoVersion> release = change.present(Mongod::version).flatMap(it -> it);
+      boolean keepsFeatures =
+          release.flatMap(to -> set.versions().filter(it -> it.isAt(to))).isPresent();
+      OperationProgress progress =
+          OperationProgress.of(what, keepsFeatures ? List.of(pods) : steps, 0, true);
+      return Optional.of(
+          release
+              .map(
+                  to ->
+                      progress
+                          .continuedBy(
+                              "upgrade", "--to", to.toString(), "--mongodb-image", set.image())
+                          .noting(ProgressReason.FURTHER_RELEASE))
+              .orElseGet(() -> progress.noting(ProgressReason.SAME_COMMAND)));
+    }
+    return set.versions()
+        .filter(it -> !it.isAt(it.release()))
+        .map(
+            versions -> {
+              OperationProgress progress =
+                  OperationProgress.of(what, steps, 1, versions.changing());
+              return versions.sharded()
+                  ? progress.noting(ProgressReason.THROUGH_MONGOS)
+                  : progress.continuedBy("upgrade", "--finish").noting(ProgressReason.NO_WAY_BACK);
+            });
+  }
+
+  /** An admission webhook may give a pod's image another registry, or a digest. */
+  private static String nameAndTag(Mongod mongod) {
+    return nameAndTag(mongod.container().image());
+  }
+
+  static String nameAndTag(String image) {
+    return image.replaceAll("^.*/|@.*$", "");
+  }
+}

@@ -1,0 +1,79 @@
+package io.setkeeper.status.problem;
+
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.rule.PvcStorageClasses;
+import java.util.Optional;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/** The problems of claims that get no volume. Pure. */
+final class PvcProblems {
+  private PvcProblems() {}
+
+  static Stream<Problem> of(SetObjects set) {
+    return set.claims().stream()
+        .filter(claim -> !isBound(claim))
+        .flatMap(claim -> problem(set, claim).stream());
+  }
+
+  static boolean isBound(JsonNode claim) {
+    return Json.text(claim, "status", "phase").equals("Bound");
+  }
+
+  /** Without an Event, the claim is new, and its volume may come at any moment. */
+  private static Optional<Problem> problem(SetObjects set, JsonNode claim) {
+    return ObjectEvent.latest(
+            set.events(), claim, event -> event.warning() || event.reason().equals("FailedBinding"))
+        .map(
+            event ->
+                Problem.of(
+                    "persistentvolumeclaim/" + Json.name(claim),
+                    "the PVC is not bound: " + event.message(),
+                    remedy(set, claim, event)));
+  }
+
+  /**
+   * Why the volume of a claim does not grow: what the driver or the kubelet says. Empty if nothing
+   * is said against it.
+   */
+  static Optional<Problem> ofGrowth(SetObjects set, JsonNode claim) {
+    Optional<String> condition =
+        Fields.objects(claim, "status", "conditions").stream()
+            .filter(it -> Json.text(it, "type").endsWith("ResizeError"))
+            .map(it -> Json.text(it, "message"))
+            .findFirst();
+    return condition
+        .or(
+            () ->
+                ObjectEvent.latest(
+                        set.events(),
+                        claim,
+                        event -> event.warning() && event.reason().contains("Resize"))
+                    .map(ObjectEvent::message))
+        .map(
+            why ->
+                Problem.of(
+                    "persistentvolumeclaim/" + Json.name(claim),
+                    "its volume can't be expanded: " + why,
+                    "After you fix the cause, Kubernetes expands the volume"));
+  }
+
+  private static String remedy(SetObjects set, JsonNode claim, ObjectEvent event) {
+    Optional<String> wanted = PvcStorageClasses.of(claim).filter(name -> !name.isEmpty());
+    String there =
+        set.classes().isEmpty() ? "" : "; available: " + String.join(", ", set.classes());
+    // Without the right to list the classes, none is known. A missing one is named in the Event.
+    boolean isMissing =
+        set.classes().isEmpty()
+            ? event.message().contains("not found")
+            : wanted.filter(name -> !set.classes().contains(name)).isPresent();
+    if (wanted.isPresent() && isMissing) {
+      return "Create the StorageClass %s, or specify another one in %s%s"
+          .formatted(wanted.get(), set.name(), there);
+    }
+    return event.reason().equals("FailedBinding")
+        ? "Specify a StorageClass in %s%s".formatted(set.name(), there)
+        : "After you fix the cause, Kubernetes provisions the volume";
+  }
+}

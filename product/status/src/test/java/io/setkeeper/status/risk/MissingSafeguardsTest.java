@@ -1,0 +1,103 @@
+package io.setkeeper.status.risk;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.setkeeper.core.plan.AuthMode;
+import io.setkeeper.manifests.drift.ChartValues;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.template.ConfigMaps;
+import io.setkeeper.manifests.template.PodTemplate;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.ObjectNode;
+
+class MissingSafeguardsTest {
+  private static final String SECURE = "--keyFile /k --tlsMode requireTLS";
+
+  private static PodTemplate pod(String options) {
+    ObjectNode spec =
+        Json.parse(
+            """
+            {"containers": [{"name": "mongo", "image": "mongo"},
+                            {"name": "backup", "env": [{"name": "SETKEEPER_BACKUP_OF", "value": "a/b"}]}]}
+            """);
+    Stream.of(("mongod --replSet rs0 " + options).split(" ", -1))
+        .forEach(spec.withArray("/containers/0/command")::add);
+    return new PodTemplate(spec, ConfigMaps.NONE);
+  }
+
+  private static List<MissingSafeguard> of(PodTemplate... pods) {
+    return new MissingSafeguards(
+            List.of(pods), "db -n shop", MissingSafeguards.Installation.MANIFESTS)
+        .find(Optional::empty);
+  }
+
+  @Test
+  void oneLineNamesEachLackWithItsCommand() {
+    PodTemplate bare = pod("--quiet");
+    bare.spec().withArray("/containers").remove(1);
+
+    assertThat(MissingSafeguard.line(of(bare)))
+        .contains(
+            "Warning: authentication is disabled (setkeeper auth on db -n shop), TLS is disabled (setkeeper tls on db -n shop),"
+                + " backups are disabled (setkeeper modernize --backup REPOSITORY)");
+  }
+
+  @Test
+  void aHelmReleaseGetsItsBackupsFromAValue() {
+    PodTemplate bare = pod(SECURE);
+    bare.spec().withArray("/containers").remove(1);
+    ObjectNode release = Json.object();
+    Json.with(release, "metadata", "annotations").put(ChartValues.APPLIED, "{}");
+
+    assertThat(
+            MissingSafeguard.line(
+                new MissingSafeguards(
+                        List.of(bare), "db", MissingSafeguards.Installation.of(release, false))
+                    .find(Optional::empty)))
+        .contains("Warning: backups are disabled (set the Helm value backup.secret)");
+  }
+
+  @Test
+  void aProtectedSetHasNoLine() {
+    assertThat(MissingSafeguard.line(of(pod(SECURE)))).isEmpty();
+  }
+
+  @Test
+  void aPodThatIsNotReplacedYetKeepsTheSetOpen() {
+    assertThat(of(pod(SECURE), pod("--keyFile /k --transitionToAuth --tlsMode preferTLS")))
+        .extracting(MissingSafeguard::text)
+        .containsExactly("authentication is optional", "TLS is optional");
+  }
+
+  @Test
+  void whatAnUnseenConfigFileMaySetIsUnknown() {
+    assertThat(of(pod("--config /etc/mongod.conf")))
+        .hasSize(2)
+        .allSatisfy(
+            it ->
+                assertThat(it.json().toString())
+                    .contains("\"state\":\"unknown\"", "\"remedy\":null"));
+  }
+
+  @Test
+  void aModeFromAVariableIsUnknown() {
+    assertThat(MissingSafeguard.line(of(pod("--keyFile /k --tlsMode $(MODE)"))))
+        .contains("Note: it is unknown whether TLS is required");
+  }
+
+  @Test
+  void aMongodReportsTheLoginThatItsManifestDoesNotShow() {
+    MissingSafeguards hidden =
+        new MissingSafeguards(
+            List.of(pod("--config /etc/mongod.conf")),
+            "db",
+            MissingSafeguards.Installation.MANIFESTS);
+
+    assertThat(hidden.find(() -> Optional.of(AuthMode.REQUIRED)))
+        .extracting(MissingSafeguard::what)
+        .containsExactly(MissingSafeguard.Protection.TLS);
+  }
+}

@@ -1,0 +1,180 @@
+package io.setkeeper.server;
+
+import io.setkeeper.core.backup.FinalArchiveResult;
+import io.setkeeper.core.backup.FinalArchiveResult.State;
+import io.setkeeper.remote.CommandException;
+import io.setkeeper.remote.Environment;
+import io.setkeeper.sandbox.Sandbox;
+import io.setkeeper.sandbox.SandboxException;
+import io.setkeeper.sandbox.node.FinalArchives;
+import io.setkeeper.system.FileTree;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/** What can be done with the folder of a sandbox whose server does not run. */
+public final class SandboxDirectory {
+  private SandboxDirectory() {}
+
+  /**
+   * Whether a folder is a sandbox's. A folder named {@code volumes} alone does not show that: many
+   * other folders have one.
+   */
+  public static boolean isSandbox(StateDirectory folder) {
+    return Files.isRegularFile(folder.lock()) && Files.isDirectory(folder.objects());
+  }
+
+  /**
+   * Stops the pods' processes that a killed server has left running. They still have the volumes
+   * open.
+   */
+  public static void stopLeftovers(StateDirectory folder) {
+    endLeftovers(folder, Sandbox::endLeftovers);
+  }
+
+  private static void endLeftovers(StateDirectory folder, Consumer<Path> end) {
+    try {
+      end.accept(folder.path());
+    } catch (SandboxException e) {
+      throw new CommandException(
+          "The sandbox can't be stopped: " + e.getMessage(), "See its log: " + folder.serverLog());
+    }
+    endGluster(folder);
+  }
+
+  /**
+   * Deletes the folder with everything in it.
+   *
+   * @throws CommandException if it is not a sandbox's
+   */
+  public static void delete(StateDirectory state) {
+    if (!isSandbox(state)) {
+      throw notOne(state);
+    }
+    deleteOwn(state);
+  }
+
+  /** The refusal to delete a folder that is not a sandbox's. */
+  public static CommandException notOne(StateDirectory state) {
+    return new CommandException(
+        state.path() + " does not look like a sandbox's directory, so it is not deleted",
+        "Delete it manually");
+  }
+
+  /** Kills what a killed server has left running, and deletes the folder. */
+  static void discard(StateDirectory folder) {
+    endLeftovers(folder, Sandbox::killLeftovers);
+    deleteOwn(folder);
+  }
+
+  /** Its volumes are mounted in the folder, and can't be deleted before they are unmounted. */
+  private static void endGluster(StateDirectory folder) {
+    try {
+      GlusterStorage.endLeftovers(folder);
+    } catch (IOException e) {
+      throw new CommandException(
+          "The sandbox's GlusterFS can't be stopped: " + e.getMessage(),
+          "See its log: " + folder.gluster().resolve("log"));
+    }
+  }
+
+  /** Deletes a folder that this program has created for one run. It may be gone already. */
+  static void deleteOwn(StateDirectory state) {
+    Path folder = state.path();
+    try {
+      FileTree.delete(folder);
+    } catch (IOException e) {
+      throw new CommandException(
+          "%s can't be deleted: %s".formatted(folder, e), "Delete it manually: rm -r " + folder);
+    }
+  }
+
+  /**
+   * Stops a sandbox, deletes its data if requested, and returns the message for the user.
+   *
+   * @param force whether to delete the data even if the backups lack some of it, and to stop
+   *     members whose votes another replica set needs
+   */
+  public static String shutDown(StateDirectory folder, boolean deletesData, boolean force) {
+    Optional<ServerProcess> running = ServerProcess.find(folder);
+    boolean kept = isSandbox(folder);
+    JoinedSets joined = JoinedSets.read(folder);
+    if (!force && (deletesData || running.isPresent())) {
+      joined.requireNoVotes(running.isPresent());
+    }
+    if (deletesData && kept) {
+      running.ifPresent(ServerProcess::stopIfBackedUp);
+      Map<String, FinalArchiveResult> unarchived = unarchived(folder);
+      if (!force
+          && unarchived.entrySet().stream()
+              .anyMatch(
+                  it ->
+                      it.getValue().state() == State.INCOMPLETE
+                          && hasStatefulSet(folder, it.getKey()))) {
+        running.ifPresent(ServerProcess::stop);
+        stopLeftovers(folder);
+        String option = folder.option(Environment.ofProcess());
+        throw new CommandException(
+            "The sandbox is stopped, but its volumes are kept, because the backups are incomplete."
+                + warnings(unarchived),
+            "To archive the writes, make the repository available and start the sandbox and the set again. To delete them: setkeeper down --volumes --force"
+                + option);
+      }
+      if (running.isPresent()) {
+        running.get().discard();
+      } else {
+        stopLeftovers(folder); // a backup may be among them
+        delete(folder);
+      }
+      return "The sandbox in %s is stopped and its volumes are deleted.".formatted(folder.path())
+          + warnings(unarchived)
+          + joined.warnings();
+    }
+    running.ifPresent(ServerProcess::stop);
+    if (kept) {
+      stopLeftovers(folder);
+    }
+    if (running.isEmpty()) {
+      throw new CommandException(
+          "No sandbox is running in " + folder.path(),
+          kept
+              ? "Its data is still there. To delete it: setkeeper down --volumes"
+                  + folder.option(Environment.ofProcess())
+              : "Specify another sandbox: --state DIR");
+    }
+    if (deletesData) {
+      throw notOne(folder);
+    }
+    return "The sandbox is stopped; its data stays in %s.".formatted(folder.path())
+        + warnings(unarchived(folder));
+  }
+
+  /** Whether the stored objects include a StatefulSet, given as {@code namespace/name}. */
+  private static boolean hasStatefulSet(StateDirectory folder, String set) {
+    return Files.exists(folder.objects().resolve("statefulsets.apps").resolve(set + ".json"));
+  }
+
+  private static Map<String, FinalArchiveResult> unarchived(StateDirectory folder) {
+    try {
+      Map<String, FinalArchiveResult> sets = new TreeMap<>();
+      FinalArchives.read(folder.path())
+          .forEach((set, pods) -> sets.put(set, FinalArchiveResult.ofPods(pods)));
+      sets.values().removeIf(FinalArchiveResult::isComplete);
+      return sets;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static String warnings(Map<String, FinalArchiveResult> sets) {
+    return sets.entrySet().stream()
+        .map(it -> "\nWarning: %s: %s".formatted(it.getKey(), it.getValue().message()))
+        .collect(Collectors.joining());
+  }
+}
