@@ -14,7 +14,7 @@ import io.setkeeper.manifests.model.KubernetesVersion;
 import io.setkeeper.manifests.modernize.Requirements;
 import io.setkeeper.operations.files.SourceFile;
 import io.setkeeper.operations.files.SourceReader;
-import io.setkeeper.operations.sync.LiveComparison;
+import io.setkeeper.operations.writeback.LiveComparison;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.KubeSession;
 import io.setkeeper.server.manifest.Manifests;

@@ -10,7 +10,7 @@ import io.setkeeper.manifests.modernize.Source;
 import io.setkeeper.manifests.template.ImageName;
 import io.setkeeper.operations.create.KubernetesFacts;
 import io.setkeeper.operations.create.LiveChecks;
-import io.setkeeper.operations.rotate.NewPassword;
+import io.setkeeper.operations.security.rotate.NewPassword;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.ShellWord;
 import io.setkeeper.remote.cluster.KubeContext;

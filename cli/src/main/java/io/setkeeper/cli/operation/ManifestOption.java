@@ -2,10 +2,10 @@ package io.setkeeper.cli.operation;
 
 import io.setkeeper.manifests.drift.Aspect;
 import io.setkeeper.operations.ManifestSync;
-import io.setkeeper.operations.sync.EditedFiles;
-import io.setkeeper.operations.sync.LiveSets;
-import io.setkeeper.operations.sync.PrintedChange;
-import io.setkeeper.operations.sync.RemovedShard;
+import io.setkeeper.operations.writeback.EditedFiles;
+import io.setkeeper.operations.writeback.LiveSets;
+import io.setkeeper.operations.writeback.PrintedChange;
+import io.setkeeper.operations.writeback.RemovedShard;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.ShardedCluster;

@@ -4,7 +4,7 @@ import io.setkeeper.cli.option.SetOption;
 import io.setkeeper.manifests.drift.Aspect;
 import io.setkeeper.operations.Operation;
 import io.setkeeper.operations.OperationTarget;
-import io.setkeeper.operations.cluster.ClusterTarget;
+import io.setkeeper.operations.sharding.cluster.ClusterTarget;
 import io.setkeeper.operations.wording.Wording;
 import io.setkeeper.remote.cluster.KubeSession;
 import io.setkeeper.remote.cluster.MongoDeployment;

@@ -1,7 +1,7 @@
 package io.setkeeper.cli.security;
 
 import io.setkeeper.cli.option.KubernetesPermissions;
-import io.setkeeper.operations.login.AuthRequest;
+import io.setkeeper.operations.security.auth.AuthRequest;
 import io.setkeeper.remote.CommandException;
 import java.util.Optional;
 import java.util.concurrent.Callable;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.storage.ResizeReason;
-import io.setkeeper.operations.resize.VolumeReason;
+import io.setkeeper.operations.storage.resize.VolumeReason;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -8,7 +8,7 @@ import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.connection.MongodAccess;
-import io.setkeeper.operations.cluster.ClusterTarget;
+import io.setkeeper.operations.sharding.cluster.ClusterTarget;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.MongoSet;

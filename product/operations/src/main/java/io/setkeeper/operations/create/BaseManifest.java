@@ -16,7 +16,7 @@ import io.setkeeper.manifests.text.ObjectText;
 import io.setkeeper.manifests.text.ParsedFile;
 import io.setkeeper.manifests.text.Scalars;
 import io.setkeeper.manifests.text.Yaml;
-import io.setkeeper.operations.certificate.CertificateSource;
+import io.setkeeper.operations.security.certificate.CertificateSource;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

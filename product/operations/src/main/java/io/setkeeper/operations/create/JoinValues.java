@@ -7,7 +7,7 @@ import io.setkeeper.manifests.model.BackupOptions;
 import io.setkeeper.manifests.model.ModernizeOptions;
 import io.setkeeper.manifests.modernize.Source;
 import io.setkeeper.manifests.text.Yaml;
-import io.setkeeper.operations.certificate.CertificateSource;
+import io.setkeeper.operations.security.certificate.CertificateSource;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.ShellWord;
 import java.nio.file.Path;

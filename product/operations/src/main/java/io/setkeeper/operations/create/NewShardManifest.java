@@ -10,7 +10,7 @@ import io.setkeeper.manifests.sharding.ClusterParts;
 import io.setkeeper.manifests.sharding.PartFile;
 import io.setkeeper.manifests.sharding.PartNames;
 import io.setkeeper.manifests.template.PodTemplate;
-import io.setkeeper.operations.certificate.SetNames;
+import io.setkeeper.operations.security.certificate.SetNames;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.ShardedCluster;

@@ -8,7 +8,7 @@ import io.setkeeper.manifests.model.RoutableNames;
 import io.setkeeper.manifests.rule.MaintenanceCronJob;
 import io.setkeeper.manifests.sharding.ClusterParts;
 import io.setkeeper.manifests.template.Mongod;
-import io.setkeeper.operations.certificate.CertificateSource;
+import io.setkeeper.operations.security.certificate.CertificateSource;
 import io.setkeeper.remote.ShellWord;
 import java.util.ArrayList;
 import java.util.List;

@@ -12,7 +12,7 @@ import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.SecretEntry;
 import io.setkeeper.manifests.users.SecretData;
 import io.setkeeper.mongodb.tls.CertificateText;
-import io.setkeeper.operations.certificate.CertificateSecrets;
+import io.setkeeper.operations.security.certificate.CertificateSecrets;
 import io.setkeeper.remote.cluster.MongoSet;
 import java.util.Collection;
 import java.util.Optional;

@@ -4,7 +4,7 @@ import io.setkeeper.core.sharding.ClusterAnnotations;
 import io.setkeeper.core.state.Plural;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
-import io.setkeeper.operations.certificate.SetNames;
+import io.setkeeper.operations.security.certificate.SetNames;
 import io.setkeeper.remote.ShellWord;
 import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.remote.cluster.ShardedCluster;

@@ -2,7 +2,7 @@ package io.setkeeper.operations.join;
 
 import io.setkeeper.core.state.Protection;
 import io.setkeeper.mongodb.tls.CertificateText;
-import io.setkeeper.operations.certificate.CertificateAuthority;
+import io.setkeeper.operations.security.certificate.CertificateAuthority;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;

@@ -18,7 +18,7 @@ import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.SecretEntry;
 import io.setkeeper.manifests.users.KeyText;
 import io.setkeeper.mongodb.connection.Credentials;
-import io.setkeeper.operations.certificate.CertificateSecrets;
+import io.setkeeper.operations.security.certificate.CertificateSecrets;
 import io.setkeeper.remote.cluster.SetCredentials;
 import java.util.Comparator;
 import java.util.List;

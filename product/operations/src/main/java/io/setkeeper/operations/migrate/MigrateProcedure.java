@@ -28,7 +28,7 @@ import io.setkeeper.operations.Plan;
 import io.setkeeper.operations.SetProcedure;
 import io.setkeeper.operations.StatefulSetPatches;
 import io.setkeeper.operations.StepResult;
-import io.setkeeper.operations.resize.InitialSync;
+import io.setkeeper.operations.storage.resize.InitialSync;
 import io.setkeeper.remote.cluster.Ref;
 import java.time.Duration;
 import java.time.Instant;

@@ -16,7 +16,7 @@ import io.setkeeper.manifests.modernize.Companions;
 import io.setkeeper.manifests.rule.MaintenanceCronJob;
 import io.setkeeper.manifests.template.ActiveTlsSecret;
 import io.setkeeper.manifests.users.UserObjects;
-import io.setkeeper.operations.certificate.CertificateSecrets;
+import io.setkeeper.operations.security.certificate.CertificateSecrets;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.remote.cluster.Ref;
 import java.util.LinkedHashMap;

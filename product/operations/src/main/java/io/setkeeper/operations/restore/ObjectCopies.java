@@ -15,7 +15,7 @@ import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.SidecarContract;
 import io.setkeeper.manifests.users.SecretData;
 import io.setkeeper.manifests.users.UserObjects;
-import io.setkeeper.operations.certificate.CertificateSecrets;
+import io.setkeeper.operations.security.certificate.CertificateSecrets;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.remote.cluster.Ref;
 import java.util.Base64;

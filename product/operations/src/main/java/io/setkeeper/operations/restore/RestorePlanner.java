@@ -10,7 +10,7 @@ import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.mongodb.backup.Topology;
 import io.setkeeper.operations.BlockedException;
 import io.setkeeper.operations.Plan;
-import io.setkeeper.operations.certificate.SetNames;
+import io.setkeeper.operations.security.certificate.SetNames;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.remote.cluster.ShardedCluster;

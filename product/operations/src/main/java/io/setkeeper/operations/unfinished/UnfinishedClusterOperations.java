@@ -6,7 +6,7 @@ import io.setkeeper.core.state.Mongod;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.operations.progress.ClusterChange;
 import io.setkeeper.operations.progress.OperationProgress;
-import io.setkeeper.operations.rotate.ClusterRotationProgress;
+import io.setkeeper.operations.security.rotate.ClusterRotationProgress;
 import io.setkeeper.operations.upgrade.ClusterUpgradeProgress;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.ShardedCluster;

@@ -11,7 +11,7 @@ import io.setkeeper.operations.Plan;
 import io.setkeeper.operations.RollOutChecks;
 import io.setkeeper.operations.SetProcedure;
 import io.setkeeper.operations.StepResult;
-import io.setkeeper.operations.cluster.ClusterTarget;
+import io.setkeeper.operations.sharding.cluster.ClusterTarget;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

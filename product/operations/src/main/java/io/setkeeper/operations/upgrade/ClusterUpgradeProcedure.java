@@ -16,7 +16,7 @@ import io.setkeeper.operations.OperationReason;
 import io.setkeeper.operations.Plan;
 import io.setkeeper.operations.SetProcedure;
 import io.setkeeper.operations.StepResult;
-import io.setkeeper.operations.cluster.ClusterTarget;
+import io.setkeeper.operations.sharding.cluster.ClusterTarget;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -5,7 +5,7 @@ import io.setkeeper.operations.ObservedSet;
 import io.setkeeper.operations.OperationTarget;
 import io.setkeeper.operations.SetClient;
 import io.setkeeper.operations.StatefulSetPatches;
-import io.setkeeper.operations.cluster.ClusterTarget;
+import io.setkeeper.operations.sharding.cluster.ClusterTarget;
 import java.util.function.Function;
 import java.util.function.Supplier;
 

@@ -3,7 +3,7 @@ package io.setkeeper.operations.upgrade;
 import io.setkeeper.operations.Operation;
 import io.setkeeper.operations.OperationGuard;
 import io.setkeeper.operations.OperationTarget;
-import io.setkeeper.operations.cluster.ClusterTarget;
+import io.setkeeper.operations.sharding.cluster.ClusterTarget;
 import java.util.Optional;
 
 /** The operations that change the release of MongoDB. */

@@ -10,7 +10,7 @@ import io.setkeeper.manifests.model.MaintenanceOptions;
 import io.setkeeper.manifests.model.ModernizeOptions;
 import io.setkeeper.manifests.model.NetworkSettings;
 import io.setkeeper.manifests.text.ParsedFile;
-import io.setkeeper.operations.certificate.CertificateSource;
+import io.setkeeper.operations.security.certificate.CertificateSource;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;

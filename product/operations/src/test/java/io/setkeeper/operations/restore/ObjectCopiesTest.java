@@ -8,7 +8,7 @@ import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
-import io.setkeeper.operations.certificate.CertificateSecrets;
+import io.setkeeper.operations.security.certificate.CertificateSecrets;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.remote.cluster.Ref;
 import java.util.List;

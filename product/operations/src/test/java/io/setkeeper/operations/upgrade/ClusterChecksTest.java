@@ -11,7 +11,7 @@ import io.setkeeper.mongodb.ClusterRegistry;
 import io.setkeeper.operations.ClusterReason;
 import io.setkeeper.operations.FakeSet;
 import io.setkeeper.operations.ObservedSet;
-import io.setkeeper.operations.cluster.UnmanagedParts;
+import io.setkeeper.operations.sharding.cluster.UnmanagedParts;
 import io.setkeeper.remote.cluster.MongoSet;
 import java.util.List;
 import java.util.Map;

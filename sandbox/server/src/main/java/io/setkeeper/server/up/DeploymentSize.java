@@ -7,7 +7,7 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.sharding.ClusterParts;
 import io.setkeeper.operations.create.GrowingCluster;
-import io.setkeeper.operations.resize.Scaling;
+import io.setkeeper.operations.storage.resize.Scaling;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Manifest;

@@ -7,7 +7,7 @@ import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.mongodb.Mongods;
 import io.setkeeper.mongodb.connection.MongodAccess;
-import io.setkeeper.operations.cluster.UnmanagedParts;
+import io.setkeeper.operations.sharding.cluster.UnmanagedParts;
 import io.setkeeper.operations.unfinished.UnfinishedOperation;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;

@@ -3,7 +3,7 @@ package io.setkeeper.operations.restore.repository;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.template.Container;
-import io.setkeeper.operations.rotate.NewPassword;
+import io.setkeeper.operations.security.rotate.NewPassword;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -2,7 +2,7 @@ package io.setkeeper.operations.restore.repository;
 
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
-import io.setkeeper.operations.certificate.CertificateAuthority;
+import io.setkeeper.operations.security.certificate.CertificateAuthority;
 import io.setkeeper.remote.CommandException;
 import java.util.Optional;
 

@@ -14,7 +14,7 @@ import io.setkeeper.manifests.pod.PodReferences;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.users.DeclarationSecrets;
 import io.setkeeper.operations.restore.Original;
-import io.setkeeper.operations.rotate.NewPassword;
+import io.setkeeper.operations.security.rotate.NewPassword;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.remote.cluster.Ref;
 import java.util.ArrayList;

@@ -19,7 +19,7 @@ import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.operations.restore.RestoreManifests;
 import io.setkeeper.operations.restore.RestoreReason;
 import io.setkeeper.operations.restore.SeparateRepository;
-import io.setkeeper.operations.rotate.NewPassword;
+import io.setkeeper.operations.security.rotate.NewPassword;
 import io.setkeeper.operations.wording.Wording;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;

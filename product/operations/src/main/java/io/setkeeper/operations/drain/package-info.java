@@ -1,5 +1,0 @@
-/** The order to drain a shard, with its checks and its progress. */
-@NullMarked
-package io.setkeeper.operations.drain;
-
-import org.jspecify.annotations.NullMarked;

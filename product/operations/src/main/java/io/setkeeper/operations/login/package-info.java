@@ -1,5 +1,0 @@
-/** The operation that switches the login on or off in a running set. */
-@NullMarked
-package io.setkeeper.operations.login;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,172 @@
+package io.setkeeper.operations.security.auth;
+
+import io.setkeeper.core.decision.Outcome;
+import io.setkeeper.core.plan.AuthMode;
+import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.core.state.Pod;
+import io.setkeeper.manifests.pod.PodAuthentication;
+import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.mongodb.AuthCommands;
+import io.setkeeper.mongodb.ClientConnection;
+import io.setkeeper.mongodb.connection.Credentials;
+import io.setkeeper.mongodb.connection.MongodAccess;
+import io.setkeeper.operations.BlockedException;
+import io.setkeeper.operations.ObservedSet;
+import io.setkeeper.operations.OperationReason;
+import io.setkeeper.operations.OperationTarget;
+import io.setkeeper.operations.SetClient;
+import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.remote.cluster.SetCredentials;
+import io.setkeeper.status.problem.CredentialsProblem;
+import io.setkeeper.status.problem.Problem;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * The client of members that change their login mode. It logs in only while a pod, or the template,
+ * requires that. All members have the key then. Used by one thread.
+ */
+final class AuthClient implements AuthMembers {
+  private final OperationTarget target;
+  private final MongodAccess given;
+  private MongodAccess access;
+  private SetClient client;
+
+  AuthClient(OperationTarget target) {
+    this.target = target;
+    this.given = target.access();
+    this.access = accessNow();
+    this.client = target.openAsUser(access);
+  }
+
+  /** Reads the template, and then the pods. */
+  static List<PodTemplate> templateAndPods(OperationTarget target) {
+    PodTemplate template = target.template();
+    return Stream.concat(
+            Stream.of(template),
+            target.set().pods(target.kube()).stream()
+                .map(pod -> new PodTemplate(pod.path("spec"), template.configMaps())))
+        .toList();
+  }
+
+  private MongodAccess accessNow() {
+    return templateAndPods(target).stream()
+        .filter(pod -> PodAuthentication.modeOf(pod) == AuthMode.REQUIRED)
+        .findFirst()
+        .map(this::accessTo)
+        .orElseGet(() -> new MongodAccess(Optional.empty(), given.tls()));
+  }
+
+  private SetCredentials logins(PodTemplate pod) {
+    return SetCredentials.of(
+        pod, (kind, name) -> target.kube().find(Ref.to(kind, target.set().namespace(), name)));
+  }
+
+  @Override
+  public Optional<Credentials> sidecarUser(PodTemplate template) {
+    return logins(template).user().filter(Credentials::canBeCreated);
+  }
+
+  private MongodAccess accessTo(PodTemplate pod) {
+    SetCredentials own = logins(pod);
+    return new MongodAccess(own.key().or(given::credentials).or(own::user), given.tls());
+  }
+
+  @Override
+  public ObservedSet read() {
+    MongodAccess wanted = accessNow();
+    if (!wanted.equals(access)) {
+      client.close();
+      client = target.openAsUser(wanted);
+      access = wanted;
+    }
+    ObservedSet seen = client.read();
+    // A pod may have begun to require the login during the read.
+    Problem login = CredentialsProblem.of(target.set());
+    if (seen.status().problems().contains(login) && accessNow().equals(access)) {
+      throw new BlockedException(
+          OperationReason.NO_ACCESS.with(login.object() + ": " + login.cause(), login.remedy()));
+    }
+    return seen;
+  }
+
+  @Override
+  public PodTemplate template(ObservedSet seen) {
+    return client.template(seen);
+  }
+
+  @Override
+  public List<StepReason> warnings(ObservedSet seen) {
+    return client.warnings(seen);
+  }
+
+  @Override
+  public Optional<Map<String, List<String>>> roles(ObservedSet seen) {
+    return seen.isRouter()
+        ? seen.snapshot().pods().stream()
+            .flatMap(pod -> ask(client, pod, AuthCommands::roles).stream())
+            .findFirst()
+        : askPrimary(client, seen, AuthCommands::roles);
+  }
+
+  @Override
+  public Optional<Boolean> accepts(ObservedSet seen, Credentials login) {
+    try (SetClient asUser = target.openAsUser(new MongodAccess(Optional.of(login), given.tls()))) {
+      return askPrimary(asUser, seen, AuthCommands::isAccepted);
+    }
+  }
+
+  @Override
+  public Optional<List<ClientConnection>> connections(ObservedSet seen) {
+    List<ClientConnection> all = new ArrayList<>();
+    boolean isBehindRouters = seen.view().cluster().isPresent() && !seen.isRouter();
+    for (Pod pod : seen.snapshot().pods()) {
+      Optional<List<ClientConnection>> found =
+          isBehindRouters
+              ? client.observer().send(pod, (mongods, at) -> mongods.shard(at).directClients())
+              : ask(client, pod, AuthCommands::connections);
+      if (found.isEmpty()) {
+        return Optional.empty();
+      }
+      all.addAll(found.get());
+    }
+    return Optional.of(all);
+  }
+
+  @Override
+  public Optional<Outcome> createUser(ObservedSet seen, Credentials user) {
+    return askPrimary(client, seen, logins -> Optional.of(logins.createRoot(user)));
+  }
+
+  /** A router that does not answer only takes longer to exit. */
+  @Override
+  public void shortenQuiescing(ObservedSet routers) {
+    for (Pod pod : routers.snapshot().pods()) {
+      var _ =
+          client
+              .observer()
+              .send(pod, (mongods, at) -> Optional.of(mongods.router(at).shortenQuiescing()));
+    }
+  }
+
+  private static <T> Optional<T> askPrimary(
+      SetClient client, ObservedSet seen, Function<AuthCommands, Optional<T>> request) {
+    return seen.primary()
+        .flatMap(_ -> seen.snapshot().selfPod())
+        .flatMap(pod -> ask(client, pod, request));
+  }
+
+  private static <T> Optional<T> ask(
+      SetClient client, Pod pod, Function<AuthCommands, Optional<T>> request) {
+    return client.observer().send(pod, (mongods, at) -> request.apply(mongods.logins(at)));
+  }
+
+  @Override
+  public void close() {
+    client.close();
+  }
+}

@@ -1,0 +1,89 @@
+package io.setkeeper.operations.security.auth;
+
+import io.setkeeper.core.plan.AuthMode;
+import io.setkeeper.core.plan.AuthTransition;
+import io.setkeeper.manifests.pod.PodAuthentication;
+import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.manifests.template.SecretEntry;
+import io.setkeeper.operations.BlockedException;
+import io.setkeeper.operations.OpenServices;
+import io.setkeeper.operations.Operation;
+import io.setkeeper.operations.OperationTarget;
+import io.setkeeper.operations.SetProcedure;
+import io.setkeeper.operations.sharding.cluster.ClusterTarget;
+import io.setkeeper.operations.sharding.cluster.DeploymentTarget;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+
+/** The operation that enables or disables authentication in a replica set or a sharded cluster. */
+public final class AuthOperation {
+  private AuthOperation() {}
+
+  public static Operation of(OperationTarget target, AuthRequest request) {
+    String command = request.target(AuthMode.OFF) == AuthMode.OFF ? "auth off" : "auth on";
+    return new Operation(() -> open(DeploymentTarget.of(target, command), request));
+  }
+
+  public static Operation of(ClusterTarget target, AuthRequest request) {
+    return new Operation(() -> open(DeploymentTarget.of(target), request));
+  }
+
+  private static SetProcedure open(DeploymentTarget deployment, AuthRequest request) {
+    OperationTarget target = deployment.first();
+    List<List<PodTemplate>> parts =
+        deployment.all().stream().map(AuthClient::templateAndPods).toList();
+    List<PodTemplate> present = parts.stream().flatMap(List::stream).toList();
+    AuthSecret secret =
+        new AuthSecret(
+            target.kube(),
+            target.set().namespace(),
+            secretName(present, request.secret()).orElse(deployment.name() + "-auth"));
+    // A name of the user's may be mistyped, so only the usual Secret is created.
+    if (request.secret().isPresent() && secret.read().isEmpty()) {
+      throw new BlockedException(AuthReason.NO_SECRET.with(secret.name()));
+    }
+    AuthMode strictest = Collections.max(parts.stream().map(AuthOperation::mode).toList());
+    if (strictest == AuthMode.REQUIRED && request.target(AuthMode.REQUIRED) != AuthMode.REQUIRED) {
+      deployment.all().forEach(it -> OpenServices.requireNone(it.kube(), it.set()));
+    }
+    if (request.target(strictest) != AuthMode.OFF && parts.size() > 1 && needsUnknownKey(present)) {
+      throw new BlockedException(AuthReason.OPTIONS_ELSEWHERE.with());
+    }
+    return deployment.inLockstep(
+        it ->
+            new AuthProcedure(
+                new AuthClient(it), it.patches(), secret, request, request.target(strictest)));
+  }
+
+  /** Whether some pods lack a key that others have from somewhere else than a Secret. */
+  private static boolean needsUnknownKey(List<PodTemplate> present) {
+    return present.stream()
+            .filter(it -> PodAuthentication.keyOf(it).isEmpty())
+            .map(it -> PodAuthentication.modeOf(it) == AuthMode.OFF)
+            .distinct()
+            .count()
+        > 1;
+  }
+
+  /** The mode of a set with this template and these pods. */
+  static AuthMode mode(List<PodTemplate> present) {
+    List<AuthMode> modes = present.stream().map(PodAuthentication::modeOf).toList();
+    return AuthTransition.hasLostKey(modes.getFirst(), modes)
+        ? AuthMode.REQUIRED
+        : modes.getFirst();
+  }
+
+  /**
+   * Members with the keys of two Secrets would refuse each other, so the one that is in use stays.
+   */
+  private static Optional<String> secretName(List<PodTemplate> present, Optional<String> wanted) {
+    Optional<PodTemplate> withKey =
+        present.stream().filter(pod -> PodAuthentication.modeOf(pod) != AuthMode.OFF).findFirst();
+    Optional<String> used = withKey.flatMap(PodAuthentication::keyOf).map(SecretEntry::secret);
+    if (withKey.isPresent() && wanted.isPresent() && !wanted.equals(used)) {
+      throw new BlockedException(AuthReason.OTHER_KEY_IN_USE.with(wanted.get()));
+    }
+    return wanted.or(() -> used);
+  }
+}

@@ -1,0 +1,145 @@
+package io.setkeeper.operations.security.rotate;
+
+import io.setkeeper.core.decision.Outcome;
+import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.template.SecretEntry;
+import io.setkeeper.mongodb.ClusterRegistry;
+import io.setkeeper.mongodb.Mongods;
+import io.setkeeper.mongodb.connection.Credentials;
+import io.setkeeper.mongodb.connection.MongodAccess;
+import io.setkeeper.mongodb.tls.CertificateView;
+import io.setkeeper.operations.ClusterReason;
+import io.setkeeper.operations.ObservedSet;
+import io.setkeeper.operations.sharding.cluster.ClusterClient;
+import io.setkeeper.operations.sharding.cluster.ClusterTarget;
+import io.setkeeper.remote.cluster.MongoSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * The counterpart of {@link RotationClient} for all parts of a sharded cluster. Used by one thread.
+ */
+final class ClusterMembers implements Members {
+  private final ClusterTarget target;
+  private final MemberTlsCredentials tls;
+  private final Optional<KeyFileEntry> keyFile;
+  private final Predicate<MongoSet> lacksNames;
+  private Optional<Opened> opened = Optional.empty();
+  private List<ObservedSet> parts = List.of();
+  private List<ObservedSet> outside = List.of();
+  private Optional<ClusterRegistry> registry = Optional.empty();
+
+  private record Opened(MongodAccess access, ClusterClient client) {}
+
+  /**
+   * @param lacksNames whether a set needs the new certificate to become healthy. The rotation does
+   *     not wait for such a set, unless it is a shard already
+   */
+  ClusterMembers(
+      ClusterTarget target,
+      MemberTlsCredentials tls,
+      Optional<KeyFileEntry> keyFile,
+      Predicate<MongoSet> lacksNames) {
+    this.target = target;
+    this.tls = tls;
+    this.keyFile = keyFile;
+    this.lacksNames = lacksNames;
+  }
+
+  @Override
+  public ObservedSet read() {
+    return ClusterClient.focus(readParts());
+  }
+
+  @Override
+  public List<ObservedSet> readParts() {
+    ClusterClient client = now();
+    List<ObservedSet> all = client.read();
+    registry = client.registry(all.getFirst()).or(() -> registry);
+    outside =
+        all.stream().skip(1).filter(it -> !it.isRouter() && isOutside(client.set(it))).toList();
+    parts = all.stream().filter(it -> !outside.contains(it)).toList();
+    return parts;
+  }
+
+  private boolean isOutside(MongoSet set) {
+    return lacksNames.test(set)
+        && registry.filter(it -> !it.shards().contains(set.setName())).isPresent();
+  }
+
+  /** With unhealthy config servers no rotation begins, and one that has begun was checked. */
+  @Override
+  public List<StepReason> elsewhere() {
+    if (!parts.getFirst().status().healthy()) {
+      return List.of();
+    }
+    return now().unmanaged(parts.getFirst()).all();
+  }
+
+  @Override
+  public List<StepReason> afterwards() {
+    return outside.stream()
+        .map(
+            it ->
+                ClusterReason.NEW_NAMES.with(
+                    it.name(),
+                    it.podObjects().stream().map(Json::name).collect(Collectors.joining(" "))))
+        .toList();
+  }
+
+  @Override
+  public List<StepReason> warnings(ObservedSet set) {
+    return now().warnings(set);
+  }
+
+  @Override
+  public Optional<SecretEntry> keyFile() {
+    return keyFile.map(KeyFileEntry::entry);
+  }
+
+  /** After a failure, the next step repeats it for all sets. */
+  @Override
+  public Outcome changePassword(ObservedSet any, Credentials next) {
+    ClusterClient client = now();
+    return parts.stream()
+        .filter(it -> !it.isRouter())
+        .map(it -> RotationClient.changePassword(client.client(client.set(it)), it, next))
+        .filter(it -> !(it instanceof Outcome.Done))
+        .findFirst()
+        .orElseGet(Outcome.Done::new);
+  }
+
+  @Override
+  public List<Optional<CertificateView>> served(ObservedSet set) {
+    ClusterClient client = now();
+    return set.isRouter()
+        ? set.podObjects().stream()
+            .map(pod -> client.toRouter(pod, Mongods::servedCertificate))
+            .toList()
+        : RotationClient.served(client.client(client.set(set)), set);
+  }
+
+  private ClusterClient now() {
+    MongodAccess wanted = tls.access(keyFile);
+    if (opened.filter(it -> it.access().equals(wanted)).isEmpty()) {
+      disconnect();
+      opened = Optional.of(new Opened(wanted, new ClusterClient(target, _ -> wanted)));
+    }
+    return opened.orElseThrow().client();
+  }
+
+  private void disconnect() {
+    opened.ifPresent(it -> it.client().close());
+    opened = Optional.empty();
+  }
+
+  @Override
+  public void close() {
+    try (tls) {
+      disconnect();
+    }
+  }
+}

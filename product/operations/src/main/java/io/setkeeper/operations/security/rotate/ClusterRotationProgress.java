@@ -1,0 +1,97 @@
+package io.setkeeper.operations.security.rotate;
+
+import io.setkeeper.core.plan.CertificateRotation;
+import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.core.plan.UnfinishedPlans;
+import io.setkeeper.core.sharding.ClusterRole;
+import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.operations.progress.ClusterChange;
+import io.setkeeper.operations.progress.OperationProgress;
+import io.setkeeper.operations.progress.ProgressReason;
+import io.setkeeper.remote.cluster.ShardedCluster;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * The progress of a cluster's rotations: which parts have the mark of the config servers. A part
+ * that was created after a rotation has no mark, and needs none. Pure.
+ */
+public final class ClusterRotationProgress {
+  private ClusterRotationProgress() {}
+
+  /** The rotations that are under way. */
+  public static List<OperationProgress> of(ClusterChange change) {
+    return Stream.of(key(change), password(change), certificates(change))
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  private static Optional<OperationProgress> key(ClusterChange change) {
+    boolean hasBoth = hasBothKeys(ClusterChange.template(change.config()));
+    OperationProgress progress =
+        change.through(
+            ProgressReason.KEY_ROTATION.with(), change.parts(), pod -> hasBothKeys(pod) == hasBoth);
+    StepReason command = change.command("rotate key-file");
+    return hasBoth
+        ? Optional.of(progress.continuedBy(command))
+        : unfinished(progress, it -> it.continuedBy(command));
+  }
+
+  private static boolean hasBothKeys(JsonNode pod) {
+    return !UnfinishedPlans.of(Set.of(), Meta.annotation(pod, UnfinishedPlans.KEY_FILE)).isEmpty();
+  }
+
+  private static Optional<OperationProgress> password(ClusterChange change) {
+    String mark = Meta.annotation(ClusterChange.template(change.config()), PasswordEntry.MARK);
+    List<ShardedCluster.Part> sets =
+        change.parts().stream()
+            .filter(
+                it ->
+                    it.role() != ClusterRole.ROUTER
+                        && !PasswordEntry.isNewer(it.statefulSet(), mark))
+            .toList();
+    return unfinished(
+        change.through(
+            ProgressReason.PASSWORD_ROTATION.with(),
+            sets,
+            pod -> Meta.annotation(pod, PasswordEntry.MARK).equals(mark)),
+        it -> it.continuedBy(change.command("rotate password")));
+  }
+
+  /**
+   * The mongods load a certificate without a new mark, so only the CAs count. The routers come
+   * last.
+   */
+  private static Optional<OperationProgress> certificates(ClusterChange change) {
+    String cas = cas(ClusterChange.template(change.config()));
+    OperationProgress progress =
+        change.through(
+            ProgressReason.CERTIFICATE_ROTATION.with(),
+            change.parts(),
+            pod -> cas(pod).equals(cas));
+    return Optional.of(progress.noting(ProgressReason.SAME_COMMAND))
+        .filter(
+            it ->
+                !cas.isEmpty()
+                    && !it.steps().isEmpty()
+                    && it.steps().getLast().state() != OperationProgress.State.DONE);
+  }
+
+  private static String cas(JsonNode pod) {
+    return CertificateRotation.caOf(Meta.annotation(pod, CertificateRotator.MARK));
+  }
+
+  /** The last rollout gets no command: a moment later, that would begin the next rotation. */
+  private static Optional<OperationProgress> unfinished(
+      OperationProgress progress, UnaryOperator<OperationProgress> withCommand) {
+    List<OperationProgress.State> states =
+        progress.steps().stream().map(OperationProgress.Step::state).toList();
+    return states.contains(OperationProgress.State.LEFT)
+        ? Optional.of(withCommand.apply(progress))
+        : Optional.of(progress).filter(_ -> states.contains(OperationProgress.State.CURRENT));
+  }
+}

@@ -1,0 +1,144 @@
+package io.setkeeper.operations.security.rotate;
+
+import io.setkeeper.core.plan.KeyRotation;
+import io.setkeeper.core.plan.KeyStep;
+import io.setkeeper.core.plan.Lockstep;
+import io.setkeeper.core.plan.Next;
+import io.setkeeper.core.plan.SecretRotation;
+import io.setkeeper.core.plan.SetState;
+import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.core.plan.UnfinishedPlans;
+import io.setkeeper.core.state.MemberKeys;
+import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.manifests.template.SecretEntry;
+import io.setkeeper.operations.ObservedSet;
+import io.setkeeper.operations.StatefulSetPatches;
+import io.setkeeper.operations.StepResult;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** A rotation of the key by which the members log in to each other. */
+final class KeyRotator implements Rotator<KeyFileEntry.Read, KeyStep> {
+  private final KeyFileEntry file;
+  private final Optional<String> wanted;
+  private final RollingRestart pods;
+  private Predicate<String> isDue = _ -> false;
+  private boolean hasAdded;
+
+  /**
+   * @param wanted the new key; empty for a random one
+   */
+  KeyRotator(KeyFileEntry file, Optional<String> wanted, StatefulSetPatches patches) {
+    this.file = file;
+    this.wanted = wanted;
+    this.pods = new RollingRestart(patches, UnfinishedPlans.KEY_FILE);
+  }
+
+  @Override
+  public KeyFileEntry.Read read(ObservedSet set) {
+    return file.read();
+  }
+
+  @Override
+  public Lockstep<KeyStep> order() {
+    return KeyRotation.ORDER;
+  }
+
+  @Override
+  public boolean shutsOthersOut(List<KeyStep> left) {
+    return left.contains(KeyStep.REMOVE_FORMER_KEY);
+  }
+
+  @Override
+  public boolean hasBegun(KeyFileEntry.Read now, ObservedSet set) {
+    // No key is due yet, so only an earlier rotation has steps left.
+    return pods.isUnderWay(set) || !left(now, set).isEmpty();
+  }
+
+  @Override
+  public Start start(KeyFileEntry.Read now, ObservedSet set) {
+    boolean hasBegun = hasBegun(now, set);
+    isDue = SecretRotation.isDue(wanted, hasBegun, now.keys().newest());
+    return hasBegun
+        ? new Start(true, List.of(RotationReason.KEY_BEGUN.with()), Optional.empty())
+        : new Start(
+            false,
+            List.of(),
+            Optional.of(RotationReason.KEY_IN_USE.with()).filter(_ -> left(now, set).isEmpty()));
+  }
+
+  @Override
+  public List<KeyStep> left(KeyFileEntry.Read now, ObservedSet set) {
+    return KeyRotation.steps(now.keys(), pods.mark(set), isDue);
+  }
+
+  @Override
+  public Next<KeyStep> next(SetState set, List<KeyStep> left) {
+    return KeyRotation.next(set, left, hasAdded);
+  }
+
+  @Override
+  public StepReason describe(KeyStep step, ObservedSet set) {
+    return switch (step) {
+      case ADD_KEY -> RotationReason.ADD_KEY.with(file.entry().secret());
+      case REPLACE_PODS -> RollingRestart.describe(set);
+      case REMOVE_FORMER_KEY -> RotationReason.REMOVE_KEY.with(file.entry().secret());
+    };
+  }
+
+  @Override
+  public List<StepReason> obstacles(
+      KeyFileEntry.Read now, PodTemplate template, SecretReaders others) {
+    List<StepReason> found = new ArrayList<>();
+    SecretOwner.obstacle(now.secret(), RotationReason.KEY_BY_HAND.with()).ifPresent(found::add);
+    List<String> sharing = others.asKeyFile(file.entry());
+    if (!sharing.isEmpty()) {
+      found.add(RotationReason.KEY_SHARED.with(sharing));
+    }
+    if (others.cluster().isEmpty()
+        && template.member().filter(it -> it.has("--shardsvr", "--configsvr")).isPresent()) {
+      found.add(RotationReason.SHARDED.with());
+    }
+    return found;
+  }
+
+  @Override
+  public StepResult apply(KeyStep step, KeyFileEntry.Read now, ObservedSet set) {
+    return new StepResult.Applied(
+        switch (step) {
+          case ADD_KEY -> {
+            write(
+                now,
+                new MemberKeys(List.of(now.keys().newest(), wanted.orElseGet(NewKey::random))));
+            hasAdded = true;
+            yield RotationReason.KEY_ADDED.with(now.secret().name());
+          }
+          case REMOVE_FORMER_KEY -> {
+            write(now, MemberKeys.of(now.keys().newest()));
+            yield RotationReason.KEY_REMOVED.with(now.secret().name());
+          }
+          case REPLACE_PODS -> {
+            pods.replace(set, KeyRotation.mark(now.keys()));
+            yield now.keys().keys().size() > 1
+                ? RotationReason.PODS_GET_BOTH_KEYS.with()
+                : RotationReason.PODS_GET_NEW_KEY.with();
+          }
+        });
+  }
+
+  private void write(KeyFileEntry.Read now, MemberKeys keys) {
+    now.secret().write(file.entry().key(), keys.text());
+  }
+
+  @Override
+  public StepReason reached() {
+    return RotationReason.KEY_ROTATED.with();
+  }
+
+  @Override
+  public List<SecretEntry> entries() {
+    return List.of(file.entry());
+  }
+}

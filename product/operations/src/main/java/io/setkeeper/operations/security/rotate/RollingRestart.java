@@ -1,0 +1,41 @@
+package io.setkeeper.operations.security.rotate;
+
+import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.StatefulSetObject;
+import io.setkeeper.operations.ObservedSet;
+import io.setkeeper.operations.ReplacementTime;
+import io.setkeeper.operations.StatefulSetPatches;
+import java.util.Map;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The replacement of pods that are to read a Secret again. An annotation of the pods marks what
+ * they have read, and another mark makes Kubernetes replace them one by one.
+ */
+record RollingRestart(StatefulSetPatches patches, String annotation) {
+  /** The step of a plan, with the time that it takes. */
+  static StepReason describe(ObservedSet set) {
+    return RotationReason.REPLACE_PODS.with(
+        set.pods(), ReplacementTime.time(set.podObjects()).multipliedBy(set.pods()));
+  }
+
+  /** The mark that new pods get; empty if there is none. */
+  String mark(ObservedSet set) {
+    return new StatefulSetObject(set.statefulSet()).podAnnotation(annotation);
+  }
+
+  /** Whether a replacement is under way: some pods have another mark than new ones get. */
+  boolean isUnderWay(ObservedSet set) {
+    String mark = mark(set);
+    return !mark.isEmpty()
+        && set.podObjects().stream()
+            .anyMatch(pod -> !Json.text(pod, "metadata", "annotations", annotation).equals(mark));
+  }
+
+  void replace(ObservedSet set, String mark) {
+    ObjectNode template = Json.object();
+    template.putObject("metadata").putObject("annotations").put(annotation, mark);
+    patches.of(set).replacePods(set, template, Map.of());
+  }
+}

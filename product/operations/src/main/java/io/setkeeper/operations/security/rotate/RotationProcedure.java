@@ -1,0 +1,213 @@
+package io.setkeeper.operations.security.rotate;
+
+import io.setkeeper.core.plan.Lockstep;
+import io.setkeeper.core.plan.SecretRotation;
+import io.setkeeper.core.plan.SetState;
+import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.operations.BlockedException;
+import io.setkeeper.operations.ObservedSet;
+import io.setkeeper.operations.OperationTarget;
+import io.setkeeper.operations.Plan;
+import io.setkeeper.operations.RollOutChecks;
+import io.setkeeper.operations.SetProcedure;
+import io.setkeeper.operations.StepResult;
+import io.setkeeper.operations.sharding.cluster.ClusterClient;
+import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.remote.cluster.ShardedCluster;
+import io.setkeeper.status.problem.Commands;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The course of every rotation, for one set or for the parts of a cluster in {@link Lockstep}. Its
+ * {@link Rotator} knows the secret.
+ */
+final class RotationProcedure<R, S> implements SetProcedure {
+  private final OperationTarget target;
+  private final PodTemplate template;
+  private final Members members;
+  private final Rotator<R, S> rotator;
+  private Optional<Rotator.Start> start = Optional.empty();
+  private List<ObservedSet> sets = List.of();
+
+  /** A StatefulSet, and what the rotator has read for it. */
+  private record Part<R>(ObservedSet set, R now) {}
+
+  RotationProcedure(
+      OperationTarget target, PodTemplate template, Members members, Rotator<R, S> rotator) {
+    this.target = target;
+    this.template = template;
+    this.members = members;
+    this.rotator = rotator;
+  }
+
+  @Override
+  public ObservedSet read() {
+    sets = members.readParts();
+    ObservedSet set = ClusterClient.focus(sets);
+    if (set.status().mongodb().standIn()) {
+      throw new BlockedException(RotationReason.STAND_IN.with());
+    }
+    return set;
+  }
+
+  /** The names of all pods at the last read. */
+  List<String> pods() {
+    return sets.stream().flatMap(it -> it.podObjects().stream()).map(Json::name).toList();
+  }
+
+  private List<Part<R>> parts() {
+    return sets.stream().map(it -> new Part<>(it, rotator.read(it))).toList();
+  }
+
+  private List<S> left(Part<R> part) {
+    return rotator.left(part.now(), part.set());
+  }
+
+  /** A rotation has begun if any part shows that, and has ended only if all do. */
+  private Rotator.Start start(List<Part<R>> parts) {
+    Part<R> first =
+        parts.stream()
+            .sorted(
+                Comparator.<Part<R>, Boolean>comparing(it -> !rotator.hasBegun(it.now(), it.set()))
+                    .thenComparing(it -> left(it).isEmpty())
+                    .thenComparing(
+                        it ->
+                            !rotator.hasBegun(it.now(), it.set())
+                                || it.set().forPlan().rollOut().isEmpty()))
+            .findFirst()
+            .orElseThrow();
+    return rotator.start(first.now(), first.set());
+  }
+
+  @Override
+  public Plan plan(ObservedSet set) {
+    List<Part<R>> parts = parts();
+    // The first read sets the goal. If a rotation ends after it, no second one begins.
+    Rotator.Start found = start.orElseGet(() -> start(parts));
+    start = Optional.of(found);
+    if (found.nothingToDo().isPresent()) {
+      return new Plan(
+          List.of(), List.of(), List.of(), List.of(), List.of(found.nothingToDo().get()));
+    }
+    List<Lockstep.Turn<S>> turns = rotator.order().merge(parts.stream().map(this::left).toList());
+    List<S> left = turns.stream().map(Lockstep.Turn::step).toList();
+    Set<StepReason> obstacles = new LinkedHashSet<>();
+    List<StepReason> notes = new ArrayList<>();
+    SecretReaders others =
+        new SecretReaders(
+            target.set(),
+            target.kube().list(Kind.POD, target.set().namespace()),
+            set.view().cluster().flatMap(_ -> ShardedCluster.of(target.kube(), target.set())));
+    for (Part<R> part : parts) {
+      ObservedSet it = part.set();
+      PodTemplate own =
+          parts.size() == 1 ? template : MongoSet.template(target.kube(), it.statefulSet());
+      if (rotator.replacesPods(left(part)) && !(it.isRouter() && left(part).isEmpty())) {
+        RollOutChecks.obstacles(it, own).forEach(why -> obstacles.add(it.about(why)));
+        members.warnings(it).forEach(note -> notes.add(it.about(note)));
+      }
+      obstacles.addAll(rotator.obstacles(part.now(), own, others));
+    }
+    if (rotator.shutsOthersOut(left)) {
+      obstacles.addAll(members.elsewhere());
+    }
+    notes.addAll(rotator.notes(left, others));
+    List<Plan.Step> steps =
+        left.isEmpty()
+            ? List.of(new Plan.Step(RotationReason.AWAIT_PODS.with()))
+            : turns.stream().map(this::describe).toList();
+    return new Plan(
+        found.state(),
+        steps,
+        List.copyOf(obstacles),
+        List.copyOf(notes),
+        List.of(RotationReason.EACH_STEP_WAITS.with()));
+  }
+
+  private Plan.Step describe(Lockstep.Turn<S> turn) {
+    ObservedSet set = sets.get(turn.part());
+    StepReason what = rotator.describe(turn.step(), set);
+    return new Plan.Step(rotator.order().isOwn(turn.step()) ? set.about(what) : what);
+  }
+
+  @Override
+  public List<StepReason> begin(ObservedSet set) {
+    Plan plan = plan(set);
+    if (!plan.obstacles().isEmpty()) {
+      throw new BlockedException(
+          StepResult.Blocked.before(plan.obstacles(), RotationReason.CANT_BEGIN::with));
+    }
+    Optional<StepReason> unhealthy =
+        start
+            .filter(it -> it.nothingToDo().isEmpty())
+            .flatMap(it -> SecretRotation.obstacle(set.forPlan(), it.hasBegun()))
+            .map(set::about);
+    if (unhealthy.isPresent()) {
+      throw new BlockedException(
+          new StepResult.Blocked(unhealthy.get(), true, List.of(whenUnhealthy())));
+    }
+    return plan.notes();
+  }
+
+  /** With the wrong key as the login, a healthy set does not seem so. */
+  private StepReason whenUnhealthy() {
+    return members
+        .keyFile()
+        .map(entry -> RotationReason.NEEDS_HEALTH_AND_KEY.with(entry.key(), entry.secret()))
+        .orElseGet(() -> RotationReason.NEEDS_HEALTH.with());
+  }
+
+  @Override
+  public StepResult step(ObservedSet set) {
+    Optional<StepReason> nothingToDo = start.flatMap(Rotator.Start::nothingToDo);
+    if (nothingToDo.isPresent()) {
+      return new StepResult.Done(List.of(nothingToDo.get()));
+    }
+    List<Part<R>> parts = parts();
+    List<Lockstep.Part<S>> plans = parts.stream().map(this::decide).toList();
+    int turn = rotator.order().next(plans);
+    Part<R> part = parts.get(turn);
+    return carryOut(
+        plans.get(turn).next().map(step -> step, part.set()::about),
+        part.set(),
+        target.patches(),
+        step -> apply(step, part),
+        this::summary);
+  }
+
+  private Lockstep.Part<S> decide(Part<R> part) {
+    SetState state = part.set().forPlan();
+    return new Lockstep.Part<>(state, left(part), rotator.next(state, left(part)));
+  }
+
+  private StepResult apply(S step, Part<R> part) {
+    StepResult result = rotator.apply(step, part.now(), part.set());
+    return rotator.order().isOwn(step) ? result.map(part.set()::about) : result;
+  }
+
+  private List<StepReason> summary() {
+    Commands commands = new Commands(target.place(), target.set().namespace());
+    return Stream.concat(
+            Stream.concat(Stream.of(rotator.reached()), members.afterwards().stream()),
+            rotator.entries().stream()
+                .map(
+                    it ->
+                        RotationReason.UPDATE_SECRET.with(
+                            it.key(), it.secret(), commands.secret(it.secret(), it.key()))))
+        .toList();
+  }
+
+  @Override
+  public void close() {
+    members.close();
+  }
+}

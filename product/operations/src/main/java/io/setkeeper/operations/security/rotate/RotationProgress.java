@@ -1,0 +1,55 @@
+package io.setkeeper.operations.security.rotate;
+
+import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.core.plan.UnfinishedPlans;
+import io.setkeeper.operations.progress.OperationProgress;
+import io.setkeeper.operations.progress.ProgressReason;
+import io.setkeeper.operations.progress.TemplateChange;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The progress of a rotation, by the marks on the pods. Its last rollout needs no command, and gets
+ * none: a moment later, that would begin the next rotation. Pure.
+ */
+public final class RotationProgress {
+  private RotationProgress() {}
+
+  /** The rotations that are under way. */
+  public static List<OperationProgress> of(TemplateChange change) {
+    List<OperationProgress> all = new ArrayList<>();
+    StepReason pods = ProgressReason.REPLACE_PODS.with();
+    List<StepReason> keySteps =
+        List.of(ProgressReason.ADD_KEY.with(), pods, ProgressReason.REMOVE_KEY.with(), pods);
+    if (!UnfinishedPlans.of(Set.of(), change.annotation(UnfinishedPlans.KEY_FILE)).isEmpty()) {
+      all.add(
+          OperationProgress.of(
+                  ProgressReason.KEY_ROTATION.with(),
+                  keySteps,
+                  change.isRollingOut() ? 1 : 2,
+                  change.isRollingOut())
+              .continuedBy("rotate key-file"));
+    } else if (change.changes(UnfinishedPlans.KEY_FILE)) {
+      all.add(OperationProgress.of(ProgressReason.KEY_ROTATION.with(), keySteps, 3, true));
+    }
+    if (change.changes(PasswordEntry.MARK)) {
+      all.add(
+          OperationProgress.of(
+              ProgressReason.PASSWORD_ROTATION.with(),
+              List.of(ProgressReason.CHANGE_PASSWORD.with(), pods),
+              1,
+              true));
+    }
+    if (change.changes(CertificateRotator.MARK)) {
+      all.add(
+          OperationProgress.of(
+                  ProgressReason.CERTIFICATE_ROTATION.with(),
+                  List.of(ProgressReason.WRITE_FILES.with(), pods),
+                  1,
+                  true)
+              .noting(ProgressReason.SAME_COMMAND));
+    }
+    return all;
+  }
+}

@@ -1,0 +1,246 @@
+package io.setkeeper.operations.security.rotate;
+
+import io.setkeeper.core.plan.Next;
+import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.core.plan.UserCensus;
+import io.setkeeper.core.plan.UserRotation;
+import io.setkeeper.core.plan.UserRotationStep;
+import io.setkeeper.core.state.Compatibility;
+import io.setkeeper.core.users.Principal;
+import io.setkeeper.core.users.UserAnnotations;
+import io.setkeeper.core.users.UsersView;
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.mongodb.PasswordCheck;
+import io.setkeeper.operations.BlockedException;
+import io.setkeeper.operations.ClusterReason;
+import io.setkeeper.operations.ObservedSet;
+import io.setkeeper.operations.Operation;
+import io.setkeeper.operations.OperationGuard;
+import io.setkeeper.operations.OperationTarget;
+import io.setkeeper.operations.Plan;
+import io.setkeeper.operations.SetClient;
+import io.setkeeper.operations.SetProcedure;
+import io.setkeeper.operations.StepResult;
+import io.setkeeper.operations.sharding.cluster.ClusterClient;
+import io.setkeeper.operations.sharding.cluster.ClusterTarget;
+import io.setkeeper.status.problem.Commands;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The procedure of a {@link UserRotation}. It replaces no pod, so it needs a primary and no healthy
+ * set.
+ */
+public final class UserPasswordProcedure implements SetProcedure {
+  private final OperationTarget target;
+  private final UserPasswordRequest request;
+  private final Optional<String> password;
+  private final String name;
+  private final SetClient client;
+  private final Optional<ClusterClient> cluster;
+  private boolean hasSwitched;
+
+  private UserPasswordProcedure(
+      OperationTarget target, Optional<ClusterTarget> whole, UserPasswordRequest request) {
+    this.target = target;
+    this.request = request;
+    this.password = request.password().map(NewPassword::of);
+    if (password.filter(it -> !PasswordCheck.isAllowed(it)).isPresent()) {
+      throw new BlockedException(UserPasswordReason.BAD_PASSWORD.with());
+    }
+    this.name = UserSecret.find(target, request.user());
+    this.cluster = whole.map(ClusterClient::asUser);
+    this.client =
+        cluster
+            .map(it -> it.client(target.set()))
+            .orElseGet(() -> target.openAsUser(target.access()));
+  }
+
+  /** The operation that a request asks for. */
+  public static Operation of(OperationTarget target, UserPasswordRequest request) {
+    return new Operation(
+        () -> {
+          ClusterTarget.refusePart(target, ClusterReason.ONLY_TOGETHER, "rotate password");
+          OperationGuard.of(target).requireNoMigration("rotate password");
+          return new UserPasswordProcedure(target, Optional.empty(), request);
+        });
+  }
+
+  /** The same for a user of a sharded cluster, whom its config servers declare. */
+  public static Operation of(ClusterTarget cluster, UserPasswordRequest request) {
+    return new Operation(
+        () -> new UserPasswordProcedure(cluster.config(), Optional.of(cluster), request));
+  }
+
+  @Override
+  public ObservedSet read() {
+    ObservedSet set = client.read();
+    if (set.status().mongodb().standIn()) {
+      throw new BlockedException(RotationReason.STAND_IN.with());
+    }
+    if (set.snapshot().statefulSet().paused()) {
+      throw new BlockedException(UserPasswordReason.PAUSED.with());
+    }
+    return set;
+  }
+
+  @Override
+  public Plan plan(ObservedSet set) {
+    if (set.primary().isEmpty()) {
+      throw new BlockedException(new StepResult.Blocked(noPrimary(set), true, List.of()));
+    }
+    UserSecret secret = UserSecret.read(target, name);
+    UserRotation now = state(set, secret);
+    List<StepReason> obstacles =
+        next(now, secret) instanceof Next.Refuse<UserRotationStep>(StepReason why)
+            ? List.of(why)
+            : List.of();
+    if (!request.finish()) {
+      return new Plan(
+          now.hasBegun() ? List.of(UserPasswordReason.BEGUN.with(now.user())) : List.of(),
+          now.hasBegun()
+              ? List.of()
+              : List.of(
+                  new Plan.Step(
+                      UserPasswordReason.SWITCH.with(UserRotation.other(now.user()), name))),
+          obstacles,
+          List.of(),
+          List.of(UserPasswordReason.MOVE_CLIENTS.with(name)));
+    }
+    if (now.former().isEmpty() && now.mark().isEmpty() && now.spentOrders().isEmpty()) {
+      return new Plan(List.of(), List.of(), obstacles, List.of(), summary(now));
+    }
+    StepReason step =
+        now.former().isEmpty()
+            ? UserPasswordReason.TIDY.with()
+            : UserPasswordReason.DROP.with(former(now));
+    return new Plan(
+        List.of(),
+        List.of(new Plan.Step(step)),
+        obstacles,
+        List.of(UserPasswordReason.SHORT_CONNECTIONS.with()),
+        List.of());
+  }
+
+  @Override
+  public StepResult step(ObservedSet set) {
+    if (set.primary().isEmpty()) {
+      return new StepResult.Waiting(noPrimary(set));
+    }
+    UserSecret secret = UserSecret.read(target, name);
+    UserRotation now = state(set, secret);
+    return carryOut(
+        next(now, secret),
+        set,
+        target.patches(),
+        step -> apply(step, now, secret, set),
+        () -> summary(now));
+  }
+
+  private static StepReason noPrimary(ObservedSet set) {
+    return UserPasswordReason.NO_PRIMARY.with(set.status().obstacle());
+  }
+
+  private UserRotation state(ObservedSet set, UserSecret secret) {
+    return new UserRotation(
+        name,
+        secret.user().principal(),
+        secret.secret().annotation(UserRotation.MARK),
+        UserAnnotations.of(Fields.strings(set.statefulSet(), "metadata", "annotations"))
+            .orders(Principal.Kind.USER),
+        set.snapshot().users(),
+        census(set),
+        request.force());
+  }
+
+  private UserCensus census(ObservedSet set) {
+    UserCensusReader reader = new UserCensusReader();
+    reader.askMembers(client.observer(), set.snapshot(), set.primary().orElseThrow());
+    if (cluster.isEmpty()) {
+      return reader.census(set.versions().filter(Compatibility::sharded).isPresent());
+    }
+    ClusterClient all = cluster.get();
+    all.routerPods().forEach(pod -> reader.askRouter(all, pod));
+    return reader.census(all.unmanaged(set).routers(_ -> true).isPresent());
+  }
+
+  private Next<UserRotationStep> next(UserRotation now, UserSecret secret) {
+    if (request.finish()) {
+      return now.finish();
+    }
+    Optional<StepReason> obstacle =
+        now.hasBegun()
+            ? password
+                .filter(it -> !it.equals(secret.user().password()))
+                .map(_ -> UserPasswordReason.OTHER_PASSWORD.with(name))
+            : SecretOwner.obstacle(
+                secret.secret(),
+                UserPasswordReason.BY_HAND.with(UserRotation.other(now.user()).name(), name));
+    return obstacle
+        .<Next<UserRotationStep>>map(Next.Refuse::new)
+        .orElseGet(() -> now.begin(hasSwitched));
+  }
+
+  private StepResult apply(
+      UserRotationStep step, UserRotation now, UserSecret secret, ObservedSet set) {
+    return new StepResult.Applied(
+        switch (step) {
+          case SWITCH_USER -> {
+            Principal next = UserRotation.other(now.user());
+            secret.switchTo(next, password.orElseGet(NewPassword::random));
+            hasSwitched = true;
+            yield UserPasswordReason.SWITCHED.with(next, name);
+          }
+          case ORDER_DROP -> {
+            writeOrders(
+                set,
+                Stream.concat(
+                    now.orders().stream(), now.former().stream().map(UsersView.Stored::order)));
+            yield UserPasswordReason.ORDERED.with(former(now));
+          }
+          case REMOVE_ORDERS -> {
+            writeOrders(set, now.orders().stream().filter(it -> !now.spentOrders().contains(it)));
+            yield UserPasswordReason.ORDERS_REMOVED.with();
+          }
+          case REMOVE_MARK -> {
+            secret.removeMark();
+            yield UserPasswordReason.MARK_REMOVED.with(name);
+          }
+        });
+  }
+
+  private void writeOrders(ObservedSet set, Stream<String> orders) {
+    target
+        .patches()
+        .annotate(
+            set,
+            Map.of(
+                UserAnnotations.DROP_USERS,
+                orders.distinct().reduce((all, one) -> all + "," + one)));
+  }
+
+  private static List<Principal> former(UserRotation now) {
+    return now.former().stream().map(UsersView.Stored::principal).toList();
+  }
+
+  private List<StepReason> summary(UserRotation now) {
+    if (request.finish()) {
+      return List.of(UserPasswordReason.FINISHED.with(name, now.user()));
+    }
+    return List.of(
+        UserPasswordReason.BOTH_WORK.with(
+            UserAnnotations.connectionOf(name), now.user(), UserRotation.other(now.user())),
+        UserPasswordReason.UPDATE_MANIFEST.with(
+            name,
+            now.user().name(),
+            new Commands(target.place(), target.set().namespace()).secret(name, "password")),
+        UserPasswordReason.MOVE_CLIENTS.with(name));
+  }
+
+  @Override
+  public void close() {
+    cluster.ifPresentOrElse(ClusterClient::close, client::close);
+  }
+}

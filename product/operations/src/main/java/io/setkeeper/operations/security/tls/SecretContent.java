@@ -1,0 +1,80 @@
+package io.setkeeper.operations.security.tls;
+
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.pod.TlsSecret;
+import io.setkeeper.mongodb.tls.CertificateText;
+import io.setkeeper.mongodb.tls.TlsSettings;
+import io.setkeeper.operations.BlockedException;
+import io.setkeeper.operations.PrivateDirectory;
+import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.remote.cluster.Ref;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The files in a Secret for TLS.
+ *
+ * @param files their contents by their keys in the Secret, in base64
+ */
+record SecretContent(TlsSecret secret, Map<String, String> files) {
+  /**
+   * Reads the Secret.
+   *
+   * @throws BlockedException if it does not exist, or lacks a file
+   */
+  static SecretContent read(Kube kube, String namespace, TlsSecret secret) {
+    ObjectNode object =
+        kube.find(Ref.to(Kind.SECRET, namespace, secret.name()))
+            .orElseThrow(
+                () ->
+                    new BlockedException(
+                        TlsReason.NO_SECRET.with(
+                            secret.name(), secret.certificate(), secret.ca())));
+    Map<String, String> files = Fields.strings(object, "data");
+    for (String key : List.of(secret.certificate(), secret.ca())) {
+      if (!files.containsKey(key)) {
+        TlsReason code =
+            key.equals(secret.ca()) ? TlsReason.NO_CA_KEY : TlsReason.NO_CERTIFICATE_KEY;
+        throw new BlockedException(
+            code.with(secret.name(), key, files.keySet().stream().sorted().toList()));
+      }
+    }
+    return new SecretContent(secret, files);
+  }
+
+  /** The certificate of all members, with its key. */
+  CertificateText certificate() {
+    return text(secret.certificate());
+  }
+
+  /** The CAs that the members trust. */
+  CertificateText ca() {
+    return text(secret.ca());
+  }
+
+  private CertificateText text(String key) {
+    byte[] text = Base64.getDecoder().decode(files.getOrDefault(key, ""));
+    return new CertificateText(key, new String(text, StandardCharsets.UTF_8));
+  }
+
+  /** Does some work with the files, which are deleted at its end. */
+  <T> T with(Function<TlsSettings, T> work) {
+    try (PrivateDirectory folder = PrivateDirectory.create()) {
+      return work.apply(
+          new TlsSettings(
+              Optional.of(folder.write(secret.ca(), ca().text())),
+              Optional.of(folder.write(secret.certificate(), certificate().text())),
+              Optional.empty(),
+              Optional.empty(),
+              Optional.empty(),
+              false,
+              false));
+    }
+  }
+}

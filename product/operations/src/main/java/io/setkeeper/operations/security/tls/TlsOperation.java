@@ -1,0 +1,201 @@
+package io.setkeeper.operations.security.tls;
+
+import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.core.plan.TlsMode;
+import io.setkeeper.manifests.pod.PodTls;
+import io.setkeeper.manifests.pod.TlsSecret;
+import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.mongodb.tls.MemberCertificate;
+import io.setkeeper.operations.BlockedException;
+import io.setkeeper.operations.OpenServices;
+import io.setkeeper.operations.Operation;
+import io.setkeeper.operations.OperationTarget;
+import io.setkeeper.operations.SetProcedure;
+import io.setkeeper.operations.security.certificate.CertificateAuthority;
+import io.setkeeper.operations.security.certificate.Issuance;
+import io.setkeeper.operations.security.certificate.IssuanceReason;
+import io.setkeeper.operations.security.certificate.SetNames;
+import io.setkeeper.operations.sharding.cluster.ClusterTarget;
+import io.setkeeper.operations.sharding.cluster.DeploymentTarget;
+import io.setkeeper.remote.cluster.ApiException;
+import io.setkeeper.status.problem.Commands;
+import java.net.HttpURLConnection;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** The operation that enables or disables TLS in a replica set or a sharded cluster. */
+public final class TlsOperation {
+  private TlsOperation() {}
+
+  public static Operation of(OperationTarget target, TlsRequest request) {
+    String command = request instanceof TlsRequest.On ? "tls on" : "tls off";
+    return new Operation(() -> open(DeploymentTarget.of(target, command), request));
+  }
+
+  public static Operation of(ClusterTarget target, TlsRequest request) {
+    return new Operation(() -> open(DeploymentTarget.of(target), request));
+  }
+
+  private static SetProcedure open(DeploymentTarget deployment, TlsRequest request) {
+    PodTls strictest =
+        Collections.max(
+            deployment.all().stream().map(it -> PodTls.of(it.template())).toList(),
+            Comparator.comparing(it -> it.use().mode()));
+    return request instanceof TlsRequest.On on && on.secret().isEmpty()
+        ? withoutNamedSecret(deployment, strictest, on)
+        : openAll(deployment, strictest, request, List.of());
+  }
+
+  /** A set keeps the files that it has. Any other gets a new certificate. */
+  private static SetProcedure withoutNamedSecret(
+      DeploymentTarget deployment, PodTls now, TlsRequest.On request) {
+    OperationTarget target = deployment.first();
+    SetNames names = SetNames.of(target);
+    Issuance issuance = new Issuance(target.kube(), names, request.source(), target.clock());
+    Optional<TlsSecret> made =
+        Optional.of(new TlsSecret(names.secret(), TlsSecret.CERTIFICATE, TlsSecret.CA));
+    if (now.secret().isPresent() || now.use().mode().connectsWithTls()) {
+      if (!issuance.isOwn() && !(now.secret().equals(made) && issuance.left().isEmpty())) {
+        throw new BlockedException(TlsReason.HAS_CERTIFICATE.with());
+      }
+      return openAll(deployment, now, request, List.of());
+    }
+    // No client has a certificate of the new CA.
+    TlsRequest.On named =
+        new TlsRequest.On(made, request.source(), request.require(), true, request.shutOut());
+    TlsGoal goal = goal(now, now, named);
+    StepReason createSecret = TlsReason.MANUAL_SECRET.with(names.secret());
+    ManualTlsSteps.requireNone(target.template(), goal, createSecret);
+    if (issuance.left().isEmpty()) {
+      return openAll(
+          deployment, now, named, List.of(IssuanceReason.SECRET_EXISTS.with(names.secret())));
+    }
+    List<StepReason> summary = new ArrayList<>();
+    summary.add(
+        IssuanceReason.GIVE_CA.with(
+            new Commands(target.place(), names.namespace()).secret(names.secret(), TlsSecret.CA)));
+    if (issuance.isOwn()) {
+      summary.add(IssuanceReason.RENEW.with(CertificateAuthority.CERTIFICATE_LIFE.toDays() / 365));
+    }
+    SetProcedure planner =
+        deployment.inLockstep(
+            it -> {
+              ManualTlsSteps.requireNone(it.template(), goal, createSecret);
+              return new TlsProcedure(
+                  TlsClients.open(it, Optional.empty()),
+                  it.patches(),
+                  new TlsChecks(goal, List.of(), !request.shutOut()),
+                  List.of());
+            });
+    return new IssuingProcedure(
+        issuance, planner, () -> openAll(deployment, now, named, List.of()), summary);
+  }
+
+  private static SetProcedure openAll(
+      DeploymentTarget deployment, PodTls strictest, TlsRequest request, List<StepReason> known) {
+    return deployment.inLockstep(it -> openOne(it, strictest, request, known));
+  }
+
+  private static SetProcedure openOne(
+      OperationTarget target, PodTls strictest, TlsRequest request, List<StepReason> known) {
+    PodTemplate template = target.template();
+    PodTls now = PodTls.of(template);
+    TlsGoal goal = goal(now, strictest, request);
+    ManualTlsSteps.requireNone(template, goal);
+    if (goal.mode() == TlsMode.DISABLED && now.use().mode().connectsWithTls()) {
+      OpenServices.requireNone(target.kube(), target.set());
+    }
+    List<StepReason> notes = new ArrayList<>(known);
+    Optional<SecretContent> content =
+        goal.secret().flatMap(secret -> read(target, secret, goal.mode(), notes));
+    List<String> faults =
+        content
+            .filter(_ -> goal.mode() != TlsMode.DISABLED)
+            .map(
+                files ->
+                    MemberCertificate.faults(
+                        files.certificate(),
+                        files.ca(),
+                        target.set().hostNames(),
+                        target.clock().instant()))
+            .orElse(List.of());
+    TlsClients clients = TlsClients.open(target, content);
+    boolean isRequired = goal.mode() == TlsMode.REQUIRE || now.use().mode() == TlsMode.REQUIRE;
+    if (isRequired && clients.withTls().isEmpty() && faults.isEmpty()) {
+      clients.close();
+      throw new BlockedException(TlsReason.NO_FILES.with());
+    }
+    boolean sparesClients = request instanceof TlsRequest.On on && !on.shutOut();
+    return new TlsProcedure(
+        clients, target.patches(), new TlsChecks(goal, faults, sparesClients), notes);
+  }
+
+  /**
+   * The goal of one StatefulSet. If it does not connect with TLS yet, it gets the Secret of the
+   * part that is furthest ahead.
+   *
+   * @param strictest that part of its sharded cluster; for a replica set, the same as {@code now}
+   */
+  private static TlsGoal goal(PodTls now, PodTls strictest, TlsRequest request) {
+    PodTls model = now.use().mode().connectsWithTls() ? now : strictest;
+    boolean isRequired = now.use().mode() == TlsMode.REQUIRE;
+    return switch (request) {
+      case TlsRequest.On on ->
+          new TlsGoal(
+              on.require() || strictest.use().mode() == TlsMode.REQUIRE
+                  ? TlsMode.REQUIRE
+                  : TlsMode.PREFER,
+              secret(now, on.secret().or(model::secret)),
+              on.anyClient() || model.anyClient());
+      case TlsRequest.Off(boolean forClients) ->
+          new TlsGoal(
+              !forClients ? TlsMode.DISABLED : isRequired ? TlsMode.PREFER : now.use().mode(),
+              now.secret(),
+              now.anyClient());
+    };
+  }
+
+  /**
+   * The Secret for all pods. Members with certificates from two Secrets might refuse each other, so
+   * the one that is in use stays. Empty to keep files that are from elsewhere.
+   */
+  private static Optional<TlsSecret> secret(PodTls now, Optional<TlsSecret> wanted) {
+    Optional<TlsSecret> secret = wanted.or(now::secret);
+    boolean isInUse = now.use().mode().connectsWithTls();
+    if (isInUse && !secret.equals(now.secret())) {
+      throw new BlockedException(
+          now.secret()
+              .map(it -> TlsReason.OTHER_SECRET_IN_USE.with(it.name()))
+              .orElse(TlsReason.OTHER_FILES_IN_USE.with()));
+    }
+    if (secret.isEmpty() && !(isInUse && now.use().sidecars())) {
+      throw new BlockedException(TlsReason.NO_SECRET_NAMED.with());
+    }
+    return secret;
+  }
+
+  /**
+   * Reads the Secret. It may be gone already if TLS is switched off.
+   *
+   * @param notes gets a note if the user may not read it
+   */
+  private static Optional<SecretContent> read(
+      OperationTarget target, TlsSecret secret, TlsMode mode, List<StepReason> notes) {
+    try {
+      return Optional.of(SecretContent.read(target.kube(), target.set().namespace(), secret));
+    } catch (BlockedException missing) {
+      if (mode != TlsMode.DISABLED) {
+        throw missing;
+      }
+    } catch (ApiException e) {
+      if (e.code() != HttpURLConnection.HTTP_FORBIDDEN) {
+        throw e;
+      }
+      notes.add(TlsReason.SECRET_NOT_CHECKED.with(secret.name(), String.valueOf(e.getMessage())));
+    }
+    return Optional.empty();
+  }
+}

@@ -1,0 +1,186 @@
+package io.setkeeper.operations.security.tls;
+
+import io.setkeeper.core.plan.Next;
+import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.core.plan.TlsMode;
+import io.setkeeper.core.plan.TlsRollOut;
+import io.setkeeper.core.plan.TlsTransition;
+import io.setkeeper.core.plan.TlsUse;
+import io.setkeeper.manifests.pod.PodTls;
+import io.setkeeper.manifests.template.ConfigMaps;
+import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.operations.BlockedException;
+import io.setkeeper.operations.ObservedSet;
+import io.setkeeper.operations.OperationReason;
+import io.setkeeper.operations.Plan;
+import io.setkeeper.operations.ReplacementTime;
+import io.setkeeper.operations.SetProcedure;
+import io.setkeeper.operations.StatefulSetPatches;
+import io.setkeeper.operations.StepResult;
+import io.setkeeper.status.problem.CredentialsProblem;
+import io.setkeeper.status.problem.Problem;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The change of a set to another use of TLS, as {@link TlsRollOut} decides it. */
+final class TlsProcedure implements SetProcedure {
+  private final TlsReader reader;
+  private final StatefulSetPatches patches;
+  private final TlsChecks checks;
+  private final TlsGoal goal;
+  private final List<StepReason> notes;
+  private boolean isFirstStep = true;
+
+  /**
+   * @param notes what a person should know before the first step
+   */
+  TlsProcedure(
+      TlsReader reader, StatefulSetPatches patches, TlsChecks checks, List<StepReason> notes) {
+    this.reader = reader;
+    this.patches = patches;
+    this.checks = checks;
+    this.goal = checks.goal();
+    this.notes = List.copyOf(notes);
+  }
+
+  @Override
+  public ObservedSet read() {
+    return reader.read();
+  }
+
+  @Override
+  public List<StepReason> begin(ObservedSet set) {
+    if (set.status().mongodb().standIn()) {
+      throw new BlockedException(TlsReason.STAND_IN.with());
+    }
+    Problem login = CredentialsProblem.of(reader.set());
+    if (set.status().problems().contains(login)) {
+      throw new BlockedException(
+          TlsReason.NO_LOGIN.with(login.object(), login.cause(), login.remedy()));
+    }
+    return checks.changesConnectionSecrets(set, reader.template(set))
+        ? Stream.concat(notes.stream(), Stream.of(TlsReason.USERS_NEED_CA.with())).toList()
+        : notes;
+  }
+
+  @Override
+  public Plan plan(ObservedSet set) {
+    List<StepReason> known = new ArrayList<>(begin(set));
+    PodTemplate template = reader.template(set);
+    List<StepReason> state = List.of(TlsReason.STATE.with(PodTls.of(template).use().mode()));
+    List<TlsUse> left = goal.steps(template);
+    if (left.isEmpty()) {
+      return new Plan(
+          state, List.of(), List.of(), known, List.of(OperationReason.NOTHING_TO_DO.with()));
+    }
+    long seconds = ReplacementTime.time(set.podObjects()).multipliedBy(set.pods()).toSeconds();
+    long minutes = Math.max(1, Math.round(seconds / 60.0));
+    Set<StepReason> named = new HashSet<>();
+    List<Plan.Step> steps = new ArrayList<>();
+    for (TlsUse use : left) {
+      TlsMode mode = use.mode();
+      // Only a running mongod that prefers TLS logs who connects without it.
+      boolean isDue = steps.isEmpty() && set.status().healthy() && !isMoving(set);
+      List<StepReason> obstacles =
+          new ArrayList<>(
+              isDue
+                  ? obstacles(set, template, mode)
+                  : checks.obstacles(set, template, mode, List.of()));
+      if (!isDue && checks.dependsOnClients(mode)) {
+        obstacles.add(TlsReason.CLIENTS_CHECKED_LATER.with());
+      }
+      StepReason what = TlsReason.STEP.with(set.pods(), mode, minutes, TlsLines.meaning(mode));
+      steps.add(new Plan.Step(what, obstacles.stream().filter(named::add).toList(), List.of()));
+    }
+    known.addAll(reader.warnings(set));
+    return new Plan(state, steps, List.of(), known, List.of(TlsReason.STEPS_BEGIN_HEALTHY.with()));
+  }
+
+  @Override
+  public StepResult step(ObservedSet set) {
+    PodTemplate template = reader.template(set);
+    ManualTlsSteps.requireNone(template, goal);
+    List<TlsUse> present =
+        Stream.concat(
+                Stream.of(template),
+                set.podObjects().stream()
+                    .map(pod -> new PodTemplate(pod.path("spec"), ConfigMaps.NONE)))
+            .map(it -> PodTls.of(it).use())
+            .toList();
+    TlsRollOut rollOut =
+        new TlsRollOut(
+            goal.mode(),
+            present,
+            use -> goal.patch(template, use).isEmpty(),
+            goal.hasOtherSecret(template));
+    Optional<Next<TlsUse>> restart =
+        isFirstStep ? TlsRollOut.restart(set.forPlan(), checks.faultySecret()) : Optional.empty();
+    isFirstStep = false;
+    return carryOut(
+        restart.orElseGet(() -> rollOut.next(set.forPlan(), goal.steps(template))),
+        set,
+        patches,
+        use -> replacePods(set, template, use),
+        () -> summary(template));
+  }
+
+  /** A step that is under way was checked when it began, and its way back needs no check. */
+  private StepResult replacePods(ObservedSet set, PodTemplate template, TlsUse use) {
+    Optional<ObjectNode> patch = goal.patch(template, use);
+    // TLS is off already, so no pod is replaced and nothing needs a check. A set without a sidecar
+    // has no patch either, whatever its mongods use.
+    boolean isOff =
+        patch.isEmpty()
+            && goal.mode() == TlsMode.DISABLED
+            && PodTls.of(template).use().mode() == TlsMode.DISABLED;
+    List<StepReason> obstacles =
+        isMoving(set) || isOff ? List.of() : obstacles(set, template, use.mode());
+    if (!obstacles.isEmpty()) {
+      return StepResult.Blocked.before(obstacles, it -> TlsReason.CANT_BEGIN.with(use.mode(), it));
+    }
+    if (patch.isEmpty()) {
+      // The sidecars do not use TLS, and there is no Secret whose files they could get.
+      return new StepResult.Done(summary(template));
+    }
+    List<StepReason> warnings = isMoving(set) ? List.of() : reader.warnings(set);
+    patches.replacePods(set, patch.get(), Map.of());
+    return new StepResult.Applied(TlsReason.REPLACING.with(use.mode()), warnings);
+  }
+
+  private List<StepReason> obstacles(ObservedSet set, PodTemplate template, TlsMode next) {
+    return checks.obstacles(
+        set, template, next, checks.dependsOnClients(next) ? reader.plainClients(set) : List.of());
+  }
+
+  private static boolean isMoving(ObservedSet set) {
+    return set.forPlan().rollOut().isPresent();
+  }
+
+  private List<StepReason> summary(PodTemplate template) {
+    return goal.lines(template).summary(PodTls.of(template).use());
+  }
+
+  @Override
+  public int progress(ObservedSet set) {
+    return -TlsTransition.steps(PodTls.of(reader.template(set)).use(), goal.mode()).size();
+  }
+
+  @Override
+  public List<StepReason> advice(ObservedSet set) {
+    return List.of(
+        goal.mode() == TlsMode.DISABLED
+            ? OperationReason.RUN_AGAIN.with()
+            : TlsReason.RUN_AGAIN_OR_RETURN.with());
+  }
+
+  @Override
+  public void close() {
+    reader.close();
+  }
+}

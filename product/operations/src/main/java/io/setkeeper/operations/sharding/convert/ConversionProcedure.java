@@ -1,0 +1,252 @@
+package io.setkeeper.operations.sharding.convert;
+
+import io.setkeeper.core.plan.Next;
+import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.core.plan.sharding.Conversion;
+import io.setkeeper.core.plan.sharding.ConversionStep;
+import io.setkeeper.manifests.drift.ChartValues;
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.sharding.ClusterParts;
+import io.setkeeper.manifests.sharding.PartFile;
+import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.mongodb.ShardCommands;
+import io.setkeeper.mongodb.connection.Credentials;
+import io.setkeeper.operations.BlockedException;
+import io.setkeeper.operations.ObservedSet;
+import io.setkeeper.operations.Operation;
+import io.setkeeper.operations.OperationGuard;
+import io.setkeeper.operations.OperationReason;
+import io.setkeeper.operations.OperationTarget;
+import io.setkeeper.operations.Plan;
+import io.setkeeper.operations.SetProcedure;
+import io.setkeeper.operations.StepResult;
+import io.setkeeper.operations.progress.ConversionProgress;
+import io.setkeeper.operations.progress.ConversionReason;
+import io.setkeeper.operations.progress.OperationProgress;
+import io.setkeeper.operations.unfinished.UnfinishedOperation;
+import io.setkeeper.operations.unfinished.UnfinishedOperations;
+import io.setkeeper.status.ClusterStatus;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/** The conversion of a set into the first shard, as {@link Conversion} decides it. */
+public final class ConversionProcedure implements SetProcedure {
+  private final OperationTarget target;
+  private final ConversionRequest request;
+  private final ConversionClient client;
+  private boolean isFirstStep = true;
+
+  private ConversionProcedure(OperationTarget target, ConversionRequest request) {
+    this.target = target;
+    this.request = request;
+    this.client = new ConversionClient(target);
+  }
+
+  public static Operation of(OperationTarget target, ConversionRequest request) {
+    return new Operation(
+        () -> {
+          OperationGuard.of(target).requireNoMigration("shard");
+          OperationGuard.of(target).requireNoInPlaceRestore("shard");
+          return new ConversionProcedure(target, request);
+        });
+  }
+
+  @Override
+  public ObservedSet read() {
+    return client.set().read();
+  }
+
+  private ObservedConversion observe(ObservedSet set) {
+    PodTemplate template = client.set().template(set);
+    Optional<ClusterStatus> cluster =
+        ConversionProgress.of(set)
+            .map(_ -> client.cluster().read())
+            .filter(it -> it.cluster().config().isPresent() && !it.cluster().routers().isEmpty());
+    if (set.annotation(Conversion.MARK).isEmpty()) {
+      if (template.role().isPresent() && cluster.isEmpty()) {
+        throw new BlockedException(ConversionReason.IN_CLUSTER.with());
+      }
+      if (template.role().isEmpty() && set.view().cluster().isPresent()) {
+        throw new BlockedException(ConversionReason.ROLE_LOST.with());
+      }
+    }
+    int routers =
+        cluster
+            .map(it -> it.routing().wantedRouters())
+            .or(request::routers)
+            .or(
+                () ->
+                    set.annotation(Conversion.MARK)
+                        .filter(it -> it.matches("[1-9][0-9]?"))
+                        .map(Integer::valueOf))
+            .orElse(ClusterParts.ROUTERS);
+    if (request.routers().orElse(routers) != routers) {
+      throw new BlockedException(ConversionReason.OTHER_ROUTERS.with(routers));
+    }
+    NewCluster wanted =
+        new NewCluster(
+            set.statefulSet(),
+            template,
+            routers,
+            target.kube().list(Kind.NETWORK_POLICY, target.set().namespace()));
+    return new ObservedConversion(
+        set, wanted, ClusterCertificate.read(target.kube(), target.set(), wanted), cluster);
+  }
+
+  @Override
+  public Plan plan(ObservedSet set) {
+    ObservedConversion now = observe(set);
+    ConversionLines lines = new ConversionLines(now, request.folder());
+    List<ConversionStep> left = now.forPlan().left();
+    return new Plan(
+        List.of(),
+        left.stream().map(lines::describe).map(Plan.Step::new).toList(),
+        obstacles(now),
+        left.contains(ConversionStep.GIVE_ROLE)
+            ? Stream.concat(lines.notes().stream(), client.set().warnings(set).stream()).toList()
+            : List.of(),
+        left.isEmpty() ? lines.summary() : List.of(ConversionReason.CLIENTS_STAY.with()));
+  }
+
+  @Override
+  public List<StepReason> begin(ObservedSet set) {
+    Plan plan = plan(set);
+    requireNone(plan.obstacles());
+    return plan.notes();
+  }
+
+  private static void requireNone(List<StepReason> obstacles) {
+    if (!obstacles.isEmpty()) {
+      throw new BlockedException(StepResult.Blocked.before(obstacles, UnaryOperator.identity()));
+    }
+  }
+
+  /** Once the pods get their role, going on is safer than stopping. */
+  private List<StepReason> obstacles(ObservedConversion now) {
+    ObservedSet set = now.set();
+    if (now.isDone(ConversionStep.GIVE_ROLE)) {
+      return List.of();
+    }
+    ConversionChecks checks = new ConversionChecks(set, now.wanted().template());
+    List<StepReason> found = new ArrayList<>(checks.obstacles(request.isSuspended()));
+    checks.otherRelease(now.versionsOfParts()).ifPresent(found::add);
+    now.certificate().flatMap(ClusterCertificate::obstacle).ifPresent(found::add);
+    if (target.set().demandsLogin()
+        && client.sidecarLogin().filter(Credentials::canBeCreated).isEmpty()) {
+      found.add(ConversionReason.NO_SIDECAR_USER.with());
+    }
+    if (!found.isEmpty()) {
+      return found;
+    }
+    UnfinishedOperations.read(target.kube(), target.set(), set.snapshot(), set.status()).stream()
+        .filter(UnfinishedOperation::isOperation)
+        .map(OperationProgress::what)
+        .filter(it -> it.code() != ConversionReason.UNDER_WAY)
+        .forEach(it -> found.add(ConversionReason.OTHER_OPERATION.with(it)));
+    if (set.primary().isPresent()) {
+      client
+          .ask(ShardCommands::globals)
+          .filter(_ -> set.versions().isPresent())
+          .map(it -> it.customWriteMode().map(ConversionReason.CUSTOM_WRITE_MODE::with))
+          .orElse(Optional.of(ConversionReason.USERS_UNREADABLE.with()))
+          .ifPresent(found::add);
+    }
+    var _ = now.wanted().rolePatch();
+    folder(now).obstacle().ifPresent(found::add);
+    if (!now.isDone(ConversionStep.BEGIN)) {
+      found.addAll(objects(now).obstacles());
+    }
+    return found;
+  }
+
+  @Override
+  public StepResult step(ObservedSet set) {
+    ObservedConversion now = observe(set);
+    ConversionLines lines = new ConversionLines(now, request.folder());
+    Optional<Next<ConversionStep>> retry =
+        isFirstStep && now.isDone(ConversionStep.GIVE_ROLE) && !now.isDone(ConversionStep.ADMIT)
+            ? Next.retrying(set.forPlan())
+            : Next.replacing(set.forPlan(), _ -> false);
+    isFirstStep = false;
+    return carryOut(
+        retry.orElseGet(() -> now.forPlan().next(set.forPlan())),
+        set,
+        target.patches(),
+        step -> attempt(step, now, lines),
+        lines::summary);
+  }
+
+  private StepResult attempt(ConversionStep step, ObservedConversion now, ConversionLines lines) {
+    // The set may have had no primary to ask when the command began.
+    requireNone(obstacles(now));
+    boolean copies =
+        (step == ConversionStep.GIVE_ROLE || step == ConversionStep.ADMIT)
+            && !now.isDone(ConversionStep.ADMIT);
+    Optional<StepReason> lack = copies ? client.copyGlobals(now.config().set()) : Optional.empty();
+    if (lack.isPresent()) {
+      return new StepResult.Waiting(lack.get());
+    }
+    switch (step) {
+      case BEGIN ->
+          target
+              .patches()
+              .annotate(
+                  now.set(),
+                  Map.of(Conversion.MARK, Optional.of(Integer.toString(now.wanted().routers()))));
+      case EXTEND_CERTIFICATE -> {
+        ClusterCertificate certificate = now.certificate().orElseThrow();
+        requireNone(certificate.obstacle().stream().toList());
+        certificate.extension().write(target.clock().instant());
+      }
+      case CREATE_PARTS -> objects(now).create();
+      case GIVE_ROLE -> target.patches().replacePods(now.set(), now.wanted().rolePatch());
+      case ADMIT -> objects(now).releaseHold(now.config());
+      case HAND_OVER -> handOver(now);
+    }
+    return new StepResult.Applied(lines.describe(step));
+  }
+
+  private void handOver(ObservedConversion now) {
+    folder(now).write();
+    objects(now).declareUsers(now.config());
+    Map<String, Optional<String>> removed =
+        new HashMap<>(Map.of(Conversion.MARK, Optional.empty()));
+    now.wanted().users().texts().keySet().forEach(it -> removed.put(it, Optional.empty()));
+    target.patches().annotate(now.set(), removed);
+  }
+
+  private ClusterObjects objects(ObservedConversion now) {
+    return new ClusterObjects(target.kube(), target.set().namespace(), now.wanted());
+  }
+
+  private ConversionFiles folder(ObservedConversion now) {
+    List<PartFile> files = new ArrayList<>(now.wanted().parts());
+    if (!request.editsManifest() && !ChartValues.isOfChart(now.set().statefulSet())) {
+      files.add(now.wanted().shard());
+    }
+    return new ConversionFiles(request.folder(), files);
+  }
+
+  @Override
+  public int progress(ObservedSet set) {
+    return client.set().template(set).role().isPresent()
+        ? 2
+        : set.annotation(Conversion.MARK).isPresent() ? 1 : 0;
+  }
+
+  @Override
+  public List<StepReason> advice(ObservedSet set) {
+    return List.of(
+        progress(set) == 0 ? OperationReason.SET_STAYS.with() : ConversionReason.RUN_AGAIN.with());
+  }
+
+  @Override
+  public void close() {
+    client.close();
+  }
+}

@@ -1,0 +1,312 @@
+package io.setkeeper.operations.sharding.drain;
+
+import io.setkeeper.core.plan.Next;
+import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.core.plan.sharding.Drain;
+import io.setkeeper.core.plan.sharding.ShardPlanReason;
+import io.setkeeper.core.sharding.Catalog;
+import io.setkeeper.core.sharding.ClusterAnnotations;
+import io.setkeeper.core.sharding.ClusterPart;
+import io.setkeeper.core.sharding.Shard;
+import io.setkeeper.core.state.HostPort;
+import io.setkeeper.core.state.Plural;
+import io.setkeeper.core.state.Pod;
+import io.setkeeper.core.vitals.DiskUse;
+import io.setkeeper.manifests.drift.ChartValues;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.DeclaredSet;
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.model.PodObject;
+import io.setkeeper.manifests.model.StatefulSetObject;
+import io.setkeeper.manifests.template.SidecarContract;
+import io.setkeeper.mongodb.Mongods;
+import io.setkeeper.operations.BlockedException;
+import io.setkeeper.operations.ObservedSet;
+import io.setkeeper.operations.Operation;
+import io.setkeeper.operations.OperationGuard;
+import io.setkeeper.operations.OperationReason;
+import io.setkeeper.operations.OperationTarget;
+import io.setkeeper.operations.Plan;
+import io.setkeeper.operations.RollbackFilesReason;
+import io.setkeeper.operations.SetClient;
+import io.setkeeper.operations.SetProcedure;
+import io.setkeeper.operations.StepResult;
+import io.setkeeper.operations.progress.OperationProgress;
+import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.remote.cluster.ShardedCluster;
+import io.setkeeper.status.ClusterStatusReader;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/** The drain of a shard, as {@link Drain} decides it. */
+public final class DrainProcedure implements SetProcedure {
+  private final OperationTarget target;
+  private final ShardedCluster cluster;
+  private final DrainRequest request;
+  private final ClusterStatusReader reader;
+  private Optional<StepReason> lastWait = Optional.empty();
+  private Instant waitsSince = Instant.EPOCH;
+
+  private DrainProcedure(OperationTarget target, ShardedCluster cluster, DrainRequest request) {
+    this.target = target;
+    this.cluster = cluster;
+    this.request = request;
+    this.reader =
+        new ClusterStatusReader(
+            target.kube(),
+            target.place(),
+            cluster,
+            set -> target.place().access(set, target.login()),
+            target.clock());
+  }
+
+  /** The operation for the target, which is a shard of this cluster. */
+  public static Operation of(OperationTarget target, ShardedCluster cluster, DrainRequest request) {
+    return new Operation(
+        () -> {
+          OperationGuard.of(target).requireNoInPlaceRestore("drain shard");
+          return new DrainProcedure(target, cluster, request);
+        });
+  }
+
+  /** The drain that a set's StatefulSet orders. Only the routers know how far it has come. */
+  public static Optional<OperationProgress> underWay(ObservedSet set) {
+    return set.annotation(ClusterAnnotations.DRAIN)
+        .filter("true"::equals)
+        .map(
+            _ ->
+                OperationProgress.of(
+                        DrainReason.UNDER_WAY.with(),
+                        List.of(DrainReason.MOVE.with(), DrainReason.DELETION.with()),
+                        0,
+                        false)
+                    .continuedBy("drain shard"));
+  }
+
+  @Override
+  public ObservedSet read() {
+    return new SetClient(target.kube(), target.set(), reader.reader(target.set())).read();
+  }
+
+  private Drain drain() {
+    return new Drain(reader.routing().snapshot(), target.set().name());
+  }
+
+  @Override
+  public Plan plan(ObservedSet set) {
+    Drain drain = drain();
+    Next<Drain.Step> next = drain.next();
+    if (next instanceof Next.Refuse<Drain.Step>(StepReason why)) {
+      throw new BlockedException(why);
+    }
+    if (drain.cluster().shard(drain.statefulSet()).isEmpty()) {
+      return new Plan(
+          List.of(),
+          List.of(),
+          List.of(),
+          List.of(),
+          next instanceof Next.Wait<Drain.Step>(StepReason why) ? List.of(why) : summary(set));
+    }
+    requireHoldSupport();
+    Shard shard = drain.shard();
+    DrainChecks.Findings findings =
+        next instanceof Next.Do ? check(drain) : DrainChecks.Findings.NONE;
+    return new Plan(
+        List.of(
+            DrainReason.STATE.with(
+                cluster.toString(),
+                Plural.of(shard.chunks(), "chunk"),
+                Plural.of(shard.databases().count(), "database"))),
+        Stream.of(DrainReason.ORDER, DrainReason.MOVE, lastStep(drain))
+            .skip(drain.isOrdered() ? 1 : 0)
+            .map(it -> new Plan.Step(it.with()))
+            .toList(),
+        switch (next) {
+          case Next.Do<Drain.Step> _ -> findings.obstacles();
+          case Next.Halt<Drain.Step>(StepReason why)
+              when why.code() != ShardPlanReason.REMOVAL_HELD ->
+              List.of(why);
+          default -> List.of();
+        },
+        notes(drain, findings),
+        List.of(DrainReason.DELETES_NOTHING.with()));
+  }
+
+  @Override
+  public StepResult step(ObservedSet set) {
+    Drain drain = drain();
+    Next<Drain.Step> next = drain.next();
+    if (drain.isOrdered()
+        && !(next instanceof Next.Finished)
+        && !(next instanceof Next.Refuse)
+        && holdsRemoval(drain) != drain.holdsRemoval()) {
+      annotate(set, drain);
+      return new StepResult.Applied(lastStep(drain).with());
+    }
+    return next instanceof Next.Wait<Drain.Step>(StepReason why)
+        ? new StepResult.Waiting(why, drain.explains(standstill(why), this::cleanupDelay))
+        : carryOut(next, set, target.patches(), _ -> order(set, drain), () -> summary(set));
+  }
+
+  /** How long the drain has waited for this same reason, which counts what is left. */
+  private Duration standstill(StepReason why) {
+    Instant now = target.clock().instant();
+    if (!lastWait.equals(Optional.of(why))) {
+      lastWait = Optional.of(why);
+      waitsSince = now;
+    }
+    return Duration.between(waitsSince, now);
+  }
+
+  private StepResult order(ObservedSet set, Drain drain) {
+    DrainChecks.Findings findings = check(drain);
+    if (!findings.obstacles().isEmpty()) {
+      return StepResult.Blocked.before(findings.obstacles(), UnaryOperator.identity());
+    }
+    annotate(set, drain);
+    return new StepResult.Applied(DrainReason.ORDERED.with(), notes(drain, findings));
+  }
+
+  /** One patch has both annotations, so the coordinator never sees the request without its hold. */
+  private void annotate(ObservedSet set, Drain drain) {
+    requireHoldSupport();
+    target
+        .patches()
+        .annotate(
+            set,
+            Map.of(
+                ClusterAnnotations.DRAIN,
+                Optional.of("true"),
+                ClusterAnnotations.HOLD_REMOVAL,
+                Optional.of("true").filter(_ -> holdsRemoval(drain))));
+  }
+
+  /** Without an option, an earlier choice stands. */
+  private boolean holdsRemoval(Drain drain) {
+    return request.removes().map(it -> !it).orElseGet(drain::holdsRemoval);
+  }
+
+  private DrainReason lastStep(Drain drain) {
+    return holdsRemoval(drain) ? DrainReason.HOLD : DrainReason.REMOVE;
+  }
+
+  /** Any config server can become the coordinator, and an older one ignores the hold. */
+  private void requireHoldSupport() {
+    if (request.removes().orElse(true)) {
+      return;
+    }
+    for (JsonNode pod : cluster.config().map(it -> it.pods(target.kube())).orElse(List.of())) {
+      if (!new PodObject(pod).hasCapability(SidecarContract.HOLDS_REMOVAL)) {
+        throw new BlockedException(DrainReason.OLD_COORDINATOR.with(Json.name(pod)));
+      }
+    }
+  }
+
+  private Optional<Duration> cleanupDelay(ClusterPart shard) {
+    return shard.pods().stream()
+        .flatMap(
+            pod ->
+                send(shard.name(), pod, (mongods, at) -> mongods.shard(at).orphanCleanupDelay())
+                    .stream())
+        .max(Comparator.naturalOrder());
+  }
+
+  private DrainChecks.Findings check(Drain drain) {
+    return new DrainChecks(
+            request,
+            shards -> reader.send((mongods, at) -> mongods.router(at).collectionsOn(shards)),
+            databases -> reader.send((mongods, at) -> mongods.router(at).immovableIn(databases)),
+            () -> reader.send((mongods, at) -> mongods.router(at).changeStreams()),
+            this::freeBytes)
+        .run(drain);
+  }
+
+  /** An arbiter gets no data. */
+  private Optional<Long> freeBytes(String statefulSet, Pod pod) {
+    return send(
+        statefulSet,
+        pod,
+        (mongods, at) ->
+            mongods
+                .vitals(at)
+                .disk()
+                .map(DiskUse::freeBytes)
+                .or(() -> Optional.of(Long.MAX_VALUE).filter(_ -> mongods.isArbiter(at))));
+  }
+
+  private <T> Optional<T> send(
+      String statefulSet, Pod pod, BiFunction<Mongods, HostPort, Optional<T>> command) {
+    return cluster.part(statefulSet).flatMap(it -> reader.reader(it.set()).send(pod, command));
+  }
+
+  private List<StepReason> notes(Drain drain, DrainChecks.Findings findings) {
+    Catalog.Known catalog = drain.cluster().known().orElseThrow();
+    List<StepReason> notes = new ArrayList<>(List.of(DrainReason.NO_WAY_BACK.with()));
+    if (drain.shard().chunks() > 0 && !catalog.balancer().on()) {
+      notes.add(DrainReason.BALANCER_OFF.with());
+    }
+    if (catalog.features().isSince(8, 0)) {
+      notes.add(DrainReason.MOVES_BLOCK_DDL.with());
+    }
+    notes.addAll(findings.warnings());
+    if (!holdsRemoval(drain)) {
+      notes.add(DrainReason.STREAMS_END.with());
+    }
+    return notes;
+  }
+
+  private List<StepReason> summary(ObservedSet set) {
+    MongoSet shard = target.set();
+    OptionalInt ordinal = StatefulSetObject.ordinal(shard.name(), cluster.name() + "-shard");
+    String record = DeclaredSet.recordName(shard.name());
+    Stream<String> claims =
+        target.kube().list(Kind.PERSISTENT_VOLUME_CLAIM, shard.namespace()).stream()
+            .map(Json::name)
+            .filter(shard::ownsClaim)
+            .map("pvc/"::concat);
+    List<StepReason> lines = new ArrayList<>();
+    lines.addAll(RollbackFilesReason.of(set.podObjects()));
+    lines.add(DrainReason.REMOVED.with(cluster.toString()));
+    lines.add(
+        ChartValues.release(set.statefulSet())
+            .map(
+                it ->
+                    ordinal.isPresent()
+                        ? DrainReason.DELETE_BY_HELM.with(it, ordinal.getAsInt())
+                        : DrainReason.KEEP_RELEASE.with(it))
+            .orElse(DrainReason.DELETE.with()));
+    lines.add(
+        DrainReason.DELETE_DATA.with(
+            Stream.concat(claims, Stream.of("configmap/" + record, "lease/" + record))
+                .collect(Collectors.joining(" "))));
+    set.status().backup().ifPresent(_ -> lines.add(DrainReason.KEEP_BACKUPS.with()));
+    return lines;
+  }
+
+  @Override
+  public int progress(ObservedSet set) {
+    return underWay(set).isPresent() ? 1 : 0;
+  }
+
+  @Override
+  public List<StepReason> advice(ObservedSet set) {
+    return List.of(
+        underWay(set).isPresent() ? DrainReason.GOES_ON.with() : OperationReason.SET_STAYS.with());
+  }
+
+  @Override
+  public void close() {
+    reader.close();
+  }
+}

@@ -1,0 +1,172 @@
+package io.setkeeper.operations.storage.replace;
+
+import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toUnmodifiableSet;
+
+import io.setkeeper.core.plan.UnfinishedPlans;
+import io.setkeeper.core.plan.storage.ReplaceState;
+import io.setkeeper.core.plan.storage.ReplaceState.Stage;
+import io.setkeeper.core.state.Mongod;
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.PodObject;
+import io.setkeeper.operations.ObservedSet;
+import io.setkeeper.operations.storage.resize.VoteHold;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * The pod and the claims of the member that is replaced, at one moment. Their successors have the
+ * same names, so an annotation of the StatefulSet records the UIDs of the old ones. Pure.
+ *
+ * @param claims those of the member's claims that exist
+ * @param isNodeSilent whether the pod's node is known to be gone, or to have stopped reporting
+ */
+record MemberObjects(ObservedSet set, int ordinal, List<JsonNode> claims, boolean isNodeSilent) {
+  /** A kubelet that works has removed a pod this long after its grace period. */
+  private static final Duration OVERDUE = Duration.ofSeconds(30);
+
+  /** Finds the member's claims among those of the namespace. Its node counts as working. */
+  static MemberObjects among(ObservedSet set, int ordinal, List<JsonNode> all) {
+    List<String> names =
+        set.view().claimTemplates().stream()
+            .map(it -> Json.name(it) + "-" + set.name() + "-" + ordinal)
+            .toList();
+    return new MemberObjects(
+        set, ordinal, all.stream().filter(it -> names.contains(Json.name(it))).toList(), false);
+  }
+
+  /** Whether none of the old claims was deleted yet. */
+  boolean hasOldData() {
+    return stage() != Stage.RENEWED
+        && claims.size() == set.view().claimTemplates().size()
+        && claims.stream().noneMatch(Json::terminating);
+  }
+
+  /** Whether the current pod has shown that the member can't rejoin with its data. */
+  boolean hasFault() {
+    return set.status().dataFaults().stream()
+        .anyMatch(fault -> pod().map(Json::uid).equals(Optional.of(fault.podUid())));
+  }
+
+  /** The name of the member's pod. */
+  String name() {
+    return nameOf(ordinal);
+  }
+
+  Optional<JsonNode> pod() {
+    return podOf(ordinal);
+  }
+
+  Optional<String> node() {
+    return pod().flatMap(it -> new PodObject(it).node());
+  }
+
+  /** Kubernetes needs most of a minute to notice a dead node. Until then, its pods look ready. */
+  boolean seemsCutOff() {
+    boolean looksReady = node().isPresent() && pod().filter(MemberObjects::isAvailable).isPresent();
+    return isNodeSilent || (looksReady && set.snapshot().mongod(name()) instanceof Mongod.Unknown);
+  }
+
+  boolean isWanted() {
+    return ordinals().anyMatch(wanted -> wanted == ordinal);
+  }
+
+  /** A pod that keeps an ordered StatefulSet from creating this member's. */
+  Optional<String> unreadyLowerPod() {
+    boolean isOrdered =
+        !Json.text(set.statefulSet(), "spec", "podManagementPolicy").equals("Parallel");
+    return ordinals()
+        .filter(lower -> isOrdered && lower < ordinal)
+        .filter(lower -> podOf(lower).filter(MemberObjects::isAvailable).isEmpty())
+        .mapToObj(this::nameOf)
+        .findFirst();
+  }
+
+  private static boolean isAvailable(JsonNode pod) {
+    return new PodObject(pod).isReady() && !Json.terminating(pod);
+  }
+
+  /** The annotations that record the present objects as the old ones, and take the vote. */
+  Map<String, Optional<String>> begun() {
+    String uids = objects().map(Json::uid).collect(joining(","));
+    Map<String, Optional<String>> annotations = new HashMap<>(VoteHold.begun(set, ordinal));
+    annotations.put(key(), Optional.of(uids.isEmpty() ? "none" : uids));
+    return annotations;
+  }
+
+  /** The annotations that end the replacement. */
+  Map<String, Optional<String>> ended() {
+    return Map.of(key(), Optional.empty());
+  }
+
+  /** If somebody has given the vote back while the old objects exist, nothing has begun. */
+  Stage stage() {
+    Optional<List<String>> old = set.annotation(key()).map(uids -> List.of(uids.split(",", -1)));
+    if (old.isEmpty()) {
+      return Stage.NOT_BEGUN;
+    }
+    List<JsonNode> left = objects().filter(it -> old.get().contains(Json.uid(it))).toList();
+    if (left.isEmpty()) {
+      return Stage.RENEWED;
+    }
+    if (!VoteHold.isInForce(set, ordinal)) {
+      return Stage.NOT_BEGUN;
+    }
+    // A pod that was created since uses the old claims, too.
+    return Stream.concat(left.stream(), pod().stream()).allMatch(Json::terminating)
+        ? Stage.DELETED
+        : Stage.BEGUN;
+  }
+
+  /** The state as the plan needs it. */
+  ReplaceState forPlan(Stage stage, Instant now) {
+    boolean isOverdue =
+        pod()
+            .flatMap(it -> Fields.optional(it, "metadata", "deletionTimestamp"))
+            .filter(deadline -> Instant.parse(deadline).plus(OVERDUE).isBefore(now))
+            .isPresent();
+    Optional<Instant> withoutClaim =
+        pod()
+            .filter(it -> new PodObject(it).phase().equals("Pending") && !Json.terminating(it))
+            .filter(_ -> claims.size() < set.view().claimTemplates().size())
+            .map(Meta::created);
+    return new ReplaceState(
+        set.snapshot(),
+        ordinal,
+        name(),
+        stage,
+        ordinals().filter(it -> VoteHold.isOn(set, it)).boxed().collect(toUnmodifiableSet()),
+        isNodeSilent || isOverdue,
+        Duration.between(withoutClaim.orElse(now), now));
+  }
+
+  private String key() {
+    return UnfinishedPlans.REPLACED_MEMBER + ordinal;
+  }
+
+  private Stream<JsonNode> objects() {
+    return Stream.concat(claims.stream(), pod().stream());
+  }
+
+  private IntStream ordinals() {
+    int first = set.view().firstOrdinal();
+    return IntStream.range(first, first + set.pods());
+  }
+
+  private Optional<JsonNode> podOf(int wanted) {
+    return set.podObjects().stream().filter(it -> Json.name(it).equals(nameOf(wanted))).findFirst();
+  }
+
+  private String nameOf(int wanted) {
+    return Json.name(set.statefulSet()) + "-" + wanted;
+  }
+}

@@ -1,0 +1,38 @@
+package io.setkeeper.operations.storage.replace;
+
+import io.setkeeper.mongodb.StoredData;
+import io.setkeeper.operations.ObservedSet;
+import io.setkeeper.operations.SetClient;
+import java.util.Optional;
+
+/** What a replacement asks the members. */
+interface ReplaceClient extends AutoCloseable {
+  /** Reads the present state. This takes seconds if a member does not answer. */
+  ObservedSet read();
+
+  /** The size of the data, as the primary reports it; empty if it does not. */
+  Optional<StoredData> storedData(ObservedSet seen);
+
+  @Override
+  default void close() {}
+
+  /** The client of a real set. */
+  static ReplaceClient of(SetClient client) {
+    return new ReplaceClient() {
+      @Override
+      public ObservedSet read() {
+        return client.read();
+      }
+
+      @Override
+      public Optional<StoredData> storedData(ObservedSet seen) {
+        return seen.primary().flatMap(_ -> client.storedData(seen));
+      }
+
+      @Override
+      public void close() {
+        client.close();
+      }
+    };
+  }
+}

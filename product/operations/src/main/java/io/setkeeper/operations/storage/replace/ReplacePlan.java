@@ -1,0 +1,96 @@
+package io.setkeeper.operations.storage.replace;
+
+import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.core.plan.storage.ReplaceState;
+import io.setkeeper.core.plan.storage.ReplaceStep;
+import io.setkeeper.manifests.json.Quantity;
+import io.setkeeper.manifests.model.ExpandedStorage;
+import io.setkeeper.operations.RollbackFilesReason;
+import io.setkeeper.operations.storage.resize.ConfigOnlySettings;
+import io.setkeeper.operations.storage.resize.InitialSync;
+import io.setkeeper.operations.storage.resize.VolumeReason;
+import io.setkeeper.operations.storage.resize.VoteHold;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The description of a replacement: its steps, what Kubernetes' objects put in its way, and what a
+ * person should know. Pure.
+ *
+ * @param sync empty if the primary does not report the size of its data
+ * @param canFollow whether another node can mount the volumes; empty if that is not known
+ */
+record ReplacePlan(
+    MemberObjects member,
+    ReplaceState state,
+    Optional<InitialSync> sync,
+    Optional<Boolean> canFollow) {
+
+  /** What a step does; empty if it changes only the record of the progress. */
+  Optional<StepReason> of(ReplaceStep step) {
+    String pod = member.name();
+    return switch (step) {
+      case TAKE_VOTE ->
+          Optional.of(
+              (state.isPrimary() ? VolumeReason.TAKE_PRIMARY_VOTE : VolumeReason.TAKE_VOTE)
+                  .with(pod));
+      case DELETE_VOLUME -> Optional.of(VolumeReason.RENEW.with(pod));
+      case FORCE_DELETE_POD -> member.node().map(it -> ReplaceReason.FORCE_DELETE.with(pod, it));
+      case RETURN_VOTE -> Optional.of(VolumeReason.RETURN_VOTE.with(pod));
+      case END -> Optional.empty();
+    };
+  }
+
+  /** What keeps the replacement from beginning, beside what the members report. */
+  List<StepReason> obstacles(ReplaceRequest request) {
+    List<StepReason> found = new ArrayList<>();
+    if (member.seemsCutOff() && canFollow.orElse(true) && !request.discardsVolume()) {
+      ReplaceReason reason =
+          canFollow.isPresent() ? ReplaceReason.VOLUME_CAN_FOLLOW : ReplaceReason.VOLUME_UNKNOWN;
+      found.add(reason.with(member.name(), member.node().orElseThrow()));
+    }
+    member
+        .unreadyLowerPod()
+        .ifPresent(
+            other -> found.add(ReplaceReason.LOWER_POD_NOT_READY.with(member.name(), other)));
+    state
+        .member()
+        .filter(it -> it.voting() && !VoteHold.isInForce(member.set(), member.ordinal()))
+        .flatMap(it -> ConfigOnlySettings.obstacle(member.set(), member.ordinal(), it))
+        .ifPresent(found::add);
+    sync.ifPresent(it -> found.addAll(obstacles(it)));
+    return List.copyOf(found);
+  }
+
+  /** Of several volumes, the largest is taken for that of the data. */
+  private List<StepReason> obstacles(InitialSync copy) {
+    Quantity size =
+        ExpandedStorage.of(member.set().statefulSet())
+            .map(ExpandedStorage::size)
+            .orElseGet(() -> InitialSync.largest(member.set().view().claimTemplates()));
+    return copy.fits(size)
+        ? copy.obstacles(size)
+        : List.of(ReplaceReason.TEMPLATE_TOO_SMALL.with(Quantity.of(copy.data().bytes()), size));
+  }
+
+  /** What a person should know before the volume is deleted. */
+  List<StepReason> notes() {
+    List<StepReason> notes = new ArrayList<>();
+    RollbackFilesReason.of(member.set(), member.name()).ifPresent(notes::add);
+    sync.ifPresent(
+        it ->
+            notes.add(
+                ReplaceReason.SYNC_ESTIMATE.with(
+                    member.name(), Quantity.of(it.data().bytes()), it.time())));
+    for (String node : member.node().stream().toList()) {
+      if (state.isKubeletSilent() || member.seemsCutOff()) {
+        notes.add(ReplaceReason.NODE_MAY_RUN.with(node));
+      } else {
+        boolean isLocal = !canFollow.orElse(false);
+        notes.add((isLocal ? ReplaceReason.SAME_NODE : ReplaceReason.NOT_LOCAL).with(node));
+      }
+    }
+    return List.copyOf(notes);
+  }
+}

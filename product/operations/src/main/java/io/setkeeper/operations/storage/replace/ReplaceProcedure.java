@@ -1,0 +1,288 @@
+package io.setkeeper.operations.storage.replace;
+
+import io.setkeeper.core.maintenance.MaintenanceReason;
+import io.setkeeper.core.plan.Next;
+import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.core.plan.storage.Replace;
+import io.setkeeper.core.plan.storage.ReplaceState;
+import io.setkeeper.core.plan.storage.ReplaceState.Stage;
+import io.setkeeper.core.plan.storage.ReplaceStep;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.ExpandedStorage;
+import io.setkeeper.operations.BlockedException;
+import io.setkeeper.operations.ObservedSet;
+import io.setkeeper.operations.Operation;
+import io.setkeeper.operations.OperationGuard;
+import io.setkeeper.operations.OperationReason;
+import io.setkeeper.operations.OperationTarget;
+import io.setkeeper.operations.Plan;
+import io.setkeeper.operations.SetProcedure;
+import io.setkeeper.operations.StatefulSetPatches;
+import io.setkeeper.operations.StepResult;
+import io.setkeeper.operations.storage.resize.InitialSync;
+import io.setkeeper.operations.storage.resize.PvcDeletion;
+import io.setkeeper.operations.storage.resize.PvcExpansion;
+import io.setkeeper.operations.storage.resize.VolumeReason;
+import io.setkeeper.operations.storage.resize.VoteHold;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+
+/** The replacement of one member's volumes. {@link Replace} decides each step. */
+public final class ReplaceProcedure implements SetProcedure {
+  private final ReplaceClient client;
+  private final StatefulSetPatches patches;
+  private final InstantSource clock;
+  private final ReplaceRequest request;
+  private final MemberReader reader;
+  private final PvcDeletion deletion;
+
+  /** How far this call has seen the replacement come. One call replaces the member once. */
+  private Stage reached = Stage.NOT_BEGUN;
+
+  ReplaceProcedure(
+      ReplaceClient client,
+      StatefulSetPatches patches,
+      InstantSource clock,
+      ReplaceRequest request) {
+    this.client = client;
+    this.patches = patches;
+    this.clock = clock;
+    this.request = request;
+    this.reader = new MemberReader(patches.kube(), patches.statefulSet().namespace());
+    this.deletion = new PvcDeletion(patches.kube(), patches.statefulSet().namespace());
+  }
+
+  /** The operation that gives a member new volumes. */
+  public static Operation of(OperationTarget target, ReplaceRequest request) {
+    return new Operation(
+        () -> {
+          OperationGuard.of(target).requireTakeOverToReplace(request.ordinal());
+          return new ReplaceProcedure(
+              ReplaceClient.of(target.openAsUser(target.access())),
+              target.patches(),
+              target.clock(),
+              request);
+        });
+  }
+
+  @Override
+  public ObservedSet read() {
+    return client.read();
+  }
+
+  private MemberObjects member(ObservedSet set) {
+    MemberObjects member = reader.read(set, request.ordinal());
+    if (!member.isWanted()) {
+      throw new BlockedException(ReplaceReason.NOT_WANTED.with(member.name()));
+    }
+    if (set.view().claimTemplates().isEmpty()) {
+      throw new BlockedException(ReplaceReason.NO_CLAIMS.with(member.name()));
+    }
+    return member;
+  }
+
+  /** If the node of the new volume has died too, the next call by a person begins again. */
+  private ReplaceState state(MemberObjects member) {
+    Stage stage = member.stage();
+    boolean again =
+        !request.isAutomatic()
+            && reached == Stage.NOT_BEGUN
+            && stage == Stage.RENEWED
+            && member.isNodeSilent();
+    return member.forPlan(again ? Stage.NOT_BEGUN : stage, clock.instant());
+  }
+
+  @Override
+  public Plan plan(ObservedSet set) {
+    MemberObjects member = member(set);
+    ReplaceState state = state(member);
+    ReplacePlan plan =
+        new ReplacePlan(
+            member, state, client.storedData(set).map(InitialSync::new), reader.canFollow(member));
+    List<ReplaceStep> left = Replace.left(state);
+    List<StepReason> obstacles = new ArrayList<>();
+    switch (Replace.next(set.forPlan(), left, state)) {
+      case Next.Refuse<ReplaceStep>(StepReason why) -> obstacles.add(why);
+      case Next.Halt<ReplaceStep>(StepReason why) -> obstacles.add(why);
+      default -> {}
+    }
+    if (state.stage() == Stage.NOT_BEGUN) {
+      obstacles.addAll(plan.obstacles(request));
+      reader
+          .missingClass(member)
+          .ifPresent(name -> obstacles.add(VolumeReason.UNKNOWN_CLASS.with(name)));
+    }
+    return new Plan(
+        List.of(),
+        left.stream().flatMap(step -> plan.of(step).stream()).map(Plan.Step::new).toList(),
+        List.copyOf(obstacles),
+        state.stage() == Stage.RENEWED ? List.of() : plan.notes(),
+        List.of(ReplaceReason.WHEN_STEPS_BEGIN.with()));
+  }
+
+  @Override
+  public List<StepReason> begin(ObservedSet set) {
+    MemberObjects member = member(set);
+    ReplaceState state = state(member);
+    if (Replace.next(set.forPlan(), Replace.left(state), state)
+        instanceof Next.Halt<ReplaceStep>(StepReason why)) {
+      throw new BlockedException(new StepResult.Blocked(why, true, List.of()));
+    }
+    Plan plan = plan(set);
+    if (!plan.obstacles().isEmpty()) {
+      throw new BlockedException(plan.obstacles().getFirst());
+    }
+    if (state.stage() == Stage.NOT_BEGUN) {
+      deletion.askForSuccessors(set.statefulSet(), member.name());
+      ExpandedStorage.of(set.statefulSet()).ifPresent(it -> checkExpansion(member, it));
+    }
+    return plan.notes();
+  }
+
+  /** The new PVC has the old one's name, so it can be expanded only when the old data is gone. */
+  private void checkExpansion(MemberObjects member, ExpandedStorage storage) {
+    if (member.claims().stream()
+        .filter(it -> Json.name(it).equals(storage.claimOf(member.name())))
+        .map(PvcExpansion::new)
+        .filter(PvcExpansion::isPossible)
+        .anyMatch(
+            it ->
+                !it.allowsSuccessor(
+                    patches.kube(), patches.statefulSet().namespace(), storage.size()))) {
+      throw new BlockedException(ReplaceReason.CANT_EXPAND.with(member.name(), storage.size()));
+    }
+  }
+
+  @Override
+  public StepResult step(ObservedSet set) {
+    MemberObjects member = member(set);
+    ReplaceState state = state(member);
+    if (state.stage() == Stage.NOT_BEGUN && reached != Stage.NOT_BEGUN) {
+      return reached == Stage.RENEWED
+          ? new StepResult.Done(summary(member))
+          : new StepResult.Blocked(OperationReason.TAKEN_BACK.with(), true, List.of());
+    }
+    reached = state.stage();
+    Optional<StepResult> expansion = reached == Stage.RENEWED ? expand(member) : Optional.empty();
+    if (expansion.isPresent()) {
+      return expansion.get();
+    }
+    Next<ReplaceStep> next = Replace.next(set.forPlan(), Replace.left(state), state);
+    StepResult result =
+        carryOut(
+            next,
+            set,
+            patches,
+            step -> unattended(step, member).orElseGet(() -> apply(step, member)),
+            () -> summary(member));
+    return switch (next) {
+      case Next.Wait<ReplaceStep> _ when reached == Stage.RENEWED ->
+          InitialSync.underWay(set, clock.instant()).orElse(result);
+      case Next.DeletePod<ReplaceStep>(String pod) ->
+          new StepResult.Applied(VolumeReason.POD_WITHOUT_CLAIM.with(pod));
+      default -> result;
+    };
+  }
+
+  /** Gives the new PVC the size of the others as soon as it is bound, before the sync fills it. */
+  private Optional<StepResult> expand(MemberObjects member) {
+    Optional<ExpandedStorage> storage = ExpandedStorage.of(member.set().statefulSet());
+    for (JsonNode claim : member.claims()) {
+      PvcExpansion expansion = new PvcExpansion(claim);
+      if (storage.isPresent()
+          && storage.get().claimOf(member.name()).equals(Json.name(claim))
+          && storage.get().exceeds(claim)
+          && expansion.isPossible()) {
+        expansion.request(
+            patches.kube(),
+            patches.statefulSet().namespace(),
+            storage.get().size(),
+            clock.instant());
+        return Optional.of(
+            new StepResult.Applied(
+                ReplaceReason.EXPANDING.with(member.name(), storage.get().size())));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * Why an automatic rebuild must not take a step. The evidence has to be in the state on which the
+   * step is based, and only a person can make sure that a silent node is powered off.
+   */
+  private Optional<StepResult> unattended(ReplaceStep step, MemberObjects member) {
+    Optional<StepReason> why =
+        switch (step) {
+          case TAKE_VOTE, DELETE_VOLUME ->
+              Optional.of(MaintenanceReason.NO_EVIDENCE.with(member.name()))
+                  .filter(_ -> member.hasOldData() && !member.hasFault());
+          case FORCE_DELETE_POD -> Optional.of(ReplaceReason.NOT_FORCED.with(member.name()));
+          case RETURN_VOTE, END -> Optional.empty();
+        };
+    return why.filter(_ -> request.isAutomatic()).map(StepResult.Waiting::new);
+  }
+
+  private StepResult apply(ReplaceStep step, MemberObjects member) {
+    ObservedSet set = member.set();
+    RebuildRecord rebuild = new RebuildRecord(set, member.ordinal());
+    return switch (step) {
+      case TAKE_VOTE -> {
+        patches.annotate(
+            set,
+            request.isAutomatic()
+                ? rebuild.marking(member.begun(), clock.instant())
+                : rebuild.unmarking(member.begun()));
+        reached = Stage.BEGUN;
+        yield new StepResult.Applied(VolumeReason.TAKING_VOTE.with(member.name()));
+      }
+      case DELETE_VOLUME -> delete(member);
+      case FORCE_DELETE_POD -> {
+        member.pod().ifPresent(deletion::forceDelete);
+        yield new StepResult.Applied(
+            ReplaceReason.FORCE_DELETING.with(member.name(), member.node().orElse("")));
+      }
+      case RETURN_VOTE -> {
+        patches.annotate(set, VoteHold.ended(set, member.ordinal()));
+        yield new StepResult.Applied(VolumeReason.RETURNING_VOTE.with(member.name()));
+      }
+      case END -> {
+        patches.annotate(set, rebuild.unmarking(member.ended()));
+        yield new StepResult.Done(summary(member));
+      }
+    };
+  }
+
+  private StepResult delete(MemberObjects member) {
+    List<JsonNode> claims = member.claims();
+    deletion.delete(claims, member.name());
+    return new StepResult.Applied(
+        ReplaceReason.DELETING.with(member.name(), claims.stream().map(Json::name).toList()),
+        claims.stream()
+            .filter(claim -> !Json.terminating(claim))
+            .map(claim -> Json.text(claim, "spec", "volumeName"))
+            .filter(volume -> !volume.isEmpty())
+            .map(ReplaceReason.VOLUME_MAY_STAY::with)
+            .toList());
+  }
+
+  private static List<StepReason> summary(MemberObjects member) {
+    StepReason replaced = ReplaceReason.REPLACED.with(member.name());
+    Optional<String> obstacle = member.set().forPlan().obstacle();
+    return obstacle
+        .map(it -> List.of(replaced, ReplaceReason.NOT_HEALTHY_YET.with(it)))
+        .orElse(List.of(replaced));
+  }
+
+  @Override
+  public List<StepReason> advice(ObservedSet set) {
+    return List.of(VolumeReason.READ_STATUS.with(OperationReason.RUN_AGAIN.with()));
+  }
+
+  @Override
+  public void close() {
+    client.close();
+  }
+}

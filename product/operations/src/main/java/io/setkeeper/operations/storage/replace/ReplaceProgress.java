@@ -1,0 +1,46 @@
+package io.setkeeper.operations.storage.replace;
+
+import io.setkeeper.core.plan.UnfinishedPlans;
+import io.setkeeper.operations.ObservedSet;
+import io.setkeeper.operations.progress.OperationProgress;
+import io.setkeeper.operations.progress.ProgressReason;
+import java.util.List;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+import tools.jackson.databind.JsonNode;
+
+/** The progress of the replacement of a member. Pure. */
+public final class ReplaceProgress {
+  private ReplaceProgress() {}
+
+  /** The replacements that have begun, given the claims of the namespace. */
+  public static List<OperationProgress> of(
+      ObservedSet set, List<JsonNode> claims, IntPredicate ordinals) {
+    int first = set.view().firstOrdinal();
+    return IntStream.range(first, first + set.pods())
+        .filter(ordinals)
+        .filter(ordinal -> set.annotation(UnfinishedPlans.REPLACED_MEMBER + ordinal).isPresent())
+        .mapToObj(ordinal -> of(set, ordinal, claims))
+        .toList();
+  }
+
+  private static OperationProgress of(ObservedSet set, int ordinal, List<JsonNode> claims) {
+    String pod = set.view().name() + "-" + ordinal;
+    MemberObjects member = MemberObjects.among(set, ordinal, claims);
+    int done =
+        switch (member.stage()) {
+          case NOT_BEGUN, BEGUN -> 0;
+          case DELETED -> 1;
+          default -> 2;
+        };
+    return OperationProgress.of(
+            ProgressReason.REPLACEMENT.with(pod),
+            List.of(
+                ProgressReason.TAKE_VOTE.with(),
+                ProgressReason.DELETE_VOLUME.with(),
+                ProgressReason.SYNC_AND_VOTE.with()),
+            done,
+            true)
+        .continuedBy(ProgressReason.REPLACE_COMMAND.with(pod));
+  }
+}

@@ -1,0 +1,87 @@
+package io.setkeeper.operations.storage.resize;
+
+import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.core.state.MemberState;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.json.Quantity;
+import io.setkeeper.mongodb.StoredData;
+import io.setkeeper.operations.ObservedSet;
+import io.setkeeper.operations.StepResult;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * The estimate of an initial sync, by which a member gets its data onto a new volume. Pure.
+ *
+ * @param data what the primary has
+ */
+public record InitialSync(StoredData data) {
+  /** A careful figure for a copy over the network that also builds the indexes. */
+  private static final long BYTES_A_SECOND = 30L << 20;
+
+  /** The data grows while it is copied, and mongod needs some space to work. */
+  private static final double NEEDED = 1.2;
+
+  /** The time of a sync that is under way is reported in such steps. */
+  private static final int REPORTED_MINUTES = 5;
+
+  /** The time for one member. */
+  public Duration time() {
+    return Duration.ofSeconds(data.bytes() / BYTES_A_SECOND).plusSeconds(30);
+  }
+
+  /** The size of the largest of some claim templates. */
+  public static Quantity largest(List<? extends JsonNode> templates) {
+    return templates.stream()
+        .map(WantedVolume::requested)
+        .max(Quantity::compareTo)
+        .orElse(Quantity.NONE);
+  }
+
+  /** Whether a volume of this size has enough space for the data. */
+  public boolean fits(Quantity size) {
+    return data.bytes() * NEEDED <= size.bytes();
+  }
+
+  /** What keeps a member from getting its data onto a volume of this size. */
+  public List<StepReason> obstacles(Quantity size) {
+    List<StepReason> found = new ArrayList<>();
+    if (!fits(size)) {
+      found.add(VolumeReason.VOLUME_TOO_SMALL.with(Quantity.of(data.bytes()), size));
+    }
+    if (data.oplogWindow().isPositive() && data.oplogWindow().compareTo(time()) < 0) {
+      found.add(
+          VolumeReason.OPLOG_TOO_SHORT.with(data.oplogWindow(), time(), Quantity.of(data.bytes())));
+    }
+    return List.copyOf(found);
+  }
+
+  StepReason estimate() {
+    return VolumeReason.SYNC_ESTIMATE.with(Quantity.of(data.bytes()), time());
+  }
+
+  /** The wait for a member that is in its initial sync; empty if none is. */
+  public static Optional<StepResult> underWay(ObservedSet set, Instant now) {
+    return set.status().members().stream()
+        .filter(member -> member.state().equals(MemberState.STARTUP2.name()))
+        .flatMap(member -> member.pod().stream())
+        .flatMap(name -> set.podObjects().stream().filter(pod -> Json.name(pod).equals(name)))
+        .findFirst()
+        .map(pod -> waitFor(Json.name(pod), Duration.between(Meta.created(pod), now)));
+  }
+
+  /** A sync may take hours, and nothing shows how far it is. So the wait has no bound. */
+  public static StepResult waitFor(String pod, Duration soFar) {
+    long minutes = soFar.toMinutes() / REPORTED_MINUTES * REPORTED_MINUTES;
+    return new StepResult.Waiting(
+        minutes > 0
+            ? VolumeReason.SYNCING_FOR.with(pod, Duration.ofMinutes(minutes))
+            : VolumeReason.SYNCING.with(pod),
+        true);
+  }
+}

@@ -1,0 +1,139 @@
+package io.setkeeper.operations.storage.resize;
+
+import io.setkeeper.core.plan.storage.Resize;
+import io.setkeeper.core.plan.storage.ResizeState;
+import io.setkeeper.core.state.Member;
+import io.setkeeper.core.state.Pod;
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.PodObject;
+import io.setkeeper.operations.ObservedSet;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * The volumes of a set's members at one moment. Pure.
+ *
+ * @param claims the namespace's claims, by name
+ */
+record MemberVolumes(ObservedSet set, WantedVolume wanted, Map<String, JsonNode> claims) {
+  MemberVolumes {
+    claims = Map.copyOf(claims);
+  }
+
+  /** The volumes as the plan sees them, where they can grow. */
+  List<Resize.Volume> growing() {
+    return volumes(wanted::isReachedBy);
+  }
+
+  /**
+   * The volumes as the plan sees them, where the members move onto new ones. A claim that is being
+   * deleted is still the old one.
+   */
+  List<Resize.Volume> renewing() {
+    return renewing(wanted::isAskedFor);
+  }
+
+  List<Resize.Volume> renewing(Predicate<JsonNode> isNew) {
+    return volumes(claim -> isNew.test(claim) && !Json.terminating(claim));
+  }
+
+  private List<Resize.Volume> volumes(Predicate<JsonNode> fits) {
+    return ordinals().mapToObj(ordinal -> volume(ordinal, fits)).toList();
+  }
+
+  private IntStream ordinals() {
+    int start = set.view().firstOrdinal();
+    return IntStream.range(start, start + set.pods());
+  }
+
+  /**
+   * Without a claim, the StatefulSet makes one as it is wanted now. A member that is not known
+   * counts as a voter: its volume stays.
+   */
+  private Resize.Volume volume(int ordinal, Predicate<JsonNode> fits) {
+    Optional<Member> member = member(ordinal);
+    return new Resize.Volume(
+        ordinal,
+        claim(ordinal).filter(fits.negate()).isEmpty(),
+        member.map(Member::voting).orElse(true),
+        VoteHold.isOn(set, ordinal),
+        set.primary()
+            .filter(in -> member.filter(m -> m.id() == in.selfId()).isPresent())
+            .isPresent());
+  }
+
+  /** The members and pods, as the plan needs them. */
+  ResizeState forPlan(Instant now) {
+    return new ResizeState(
+        members(), ordinals().mapToObj(ordinal -> replica(ordinal, now)).toList());
+  }
+
+  private ResizeState.Replica replica(int ordinal, Instant now) {
+    Optional<JsonNode> pod =
+        set.podObjects().stream().filter(it -> Json.name(it).equals(pod(ordinal))).findFirst();
+    Optional<Instant> fileSystemPending =
+        claim(ordinal)
+            .filter(claim -> WantedVolume.requested(claim).compareTo(wanted.size()) >= 0)
+            .flatMap(MemberVolumes::fileSystemPendingSince)
+            .filter(since -> pod.filter(it -> Meta.created(it).isBefore(since)).isPresent());
+    Optional<Instant> withoutClaim =
+        pod.filter(it -> new PodObject(it).phase().equals("Pending") && !Json.terminating(it))
+            .filter(_ -> claim(ordinal).isEmpty())
+            .map(Meta::created);
+    return new ResizeState.Replica(
+        ordinal,
+        pod(ordinal),
+        member(ordinal),
+        VoteHold.isOn(set, ordinal),
+        Duration.between(fileSystemPending.orElse(now), now),
+        Duration.between(withoutClaim.orElse(now), now));
+  }
+
+  static Optional<Instant> fileSystemPendingSince(JsonNode claim) {
+    return Fields.objects(claim, "status", "conditions").stream()
+        .filter(it -> Json.text(it, "type").equals("FileSystemResizePending"))
+        .map(it -> Json.text(it, "lastTransitionTime"))
+        .filter(time -> !time.isEmpty())
+        .map(Instant::parse)
+        .findFirst();
+  }
+
+  /** The members in the primary's config; empty if there is no primary. */
+  List<Member> members() {
+    return set.primary().map(in -> in.config().members()).orElse(List.of());
+  }
+
+  /** The member of a pod; empty if the primary's config does not name the pod. */
+  Optional<Member> member(int ordinal) {
+    return set.snapshot()
+        .pod(ordinal)
+        .map(Pod::host)
+        .flatMap(host -> set.primary().flatMap(in -> in.config().member(host)));
+  }
+
+  /** The claims of the pods that the StatefulSet wants. */
+  List<JsonNode> ofPods() {
+    return ordinals().boxed().flatMap(ordinal -> claim(ordinal).stream()).toList();
+  }
+
+  Optional<JsonNode> claim(int ordinal) {
+    return claim(pod(ordinal));
+  }
+
+  Optional<JsonNode> claim(String pod) {
+    return Optional.ofNullable(claims.get(wanted.claimOf(pod)));
+  }
+
+  /** The name of a pod. */
+  String pod(int ordinal) {
+    return Json.name(set.statefulSet()) + "-" + ordinal;
+  }
+}

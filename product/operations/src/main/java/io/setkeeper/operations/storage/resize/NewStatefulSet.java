@@ -1,0 +1,98 @@
+package io.setkeeper.operations.storage.resize;
+
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.remote.cluster.Kube;
+import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The manifest that creates a StatefulSet again with other claim templates. Pure.
+ *
+ * <p>It is the live object without the fields that only the API server sets. So the new StatefulSet
+ * has the same selector and the same pod template, down to the defaults. Its controller finds the
+ * template's ControllerRevision again, and replaces no pod. Labels, annotations, owners and the
+ * fields' managers stay, so Helm and kubectl go on with it as before.
+ */
+final class NewStatefulSet {
+  /** The annotation that remembers {@code whenDeleted} while the old StatefulSet is deleted. */
+  static final String WHEN_DELETED = "resize.setkeeper.io/when-deleted";
+
+  private static final String POLICY = "persistentVolumeClaimRetentionPolicy";
+
+  private static final List<String> OF_SERVER =
+      List.of(
+          "uid",
+          "resourceVersion",
+          "generation",
+          "creationTimestamp",
+          "selfLink",
+          "deletionTimestamp",
+          "deletionGracePeriodSeconds");
+
+  /** The finalizers by which a deletion says what happens to the pods. */
+  static final List<String> OF_DELETION = List.of("orphan", "foregroundDeletion");
+
+  private NewStatefulSet() {}
+
+  static ObjectNode of(JsonNode live, WantedVolume wanted) {
+    ObjectNode fresh = (ObjectNode) live.deepCopy();
+    fresh.remove("status");
+    ObjectNode metadata = Json.with(fresh, "metadata");
+    metadata.remove(OF_SERVER);
+    replace(
+        metadata,
+        "finalizers",
+        Fields.texts(live, "metadata", "finalizers").stream()
+            .filter(finalizer -> !OF_DELETION.contains(finalizer))
+            .map(Json.MAPPER::<JsonNode>valueToTree)
+            .toList());
+    replace(
+        metadata,
+        "managedFields",
+        Fields.objects(live, "metadata", "managedFields").stream()
+            .filter(manager -> !Json.text(manager, "subresource").equals("status"))
+            .<JsonNode>map(manager -> manager)
+            .toList());
+    String whenDeleted = Json.text(live, "metadata", "annotations", WHEN_DELETED);
+    if (!whenDeleted.isEmpty()) {
+      Json.with(metadata, "annotations").remove(WHEN_DELETED);
+      Json.with(fresh, "spec", POLICY).put("whenDeleted", whenDeleted);
+    }
+    wanted.writeInto(fresh);
+    return fresh;
+  }
+
+  private static void replace(ObjectNode metadata, String list, List<JsonNode> elements) {
+    metadata.remove(list);
+    if (!elements.isEmpty()) {
+      metadata.putArray(list).addAll(elements);
+    }
+  }
+
+  /** Whether two manifests create the same, whoever manages the fields. */
+  static boolean same(JsonNode one, JsonNode other) {
+    return Json.same(withoutManagers(one), withoutManagers(other));
+  }
+
+  private static JsonNode withoutManagers(JsonNode manifest) {
+    ObjectNode copy = (ObjectNode) manifest.deepCopy();
+    Json.with(copy, "metadata").remove("managedFields");
+    return copy;
+  }
+
+  /** The patch with which the deletion of a StatefulSet deletes no claims. */
+  static ObjectNode releasing(JsonNode live) {
+    ObjectNode patch = Kube.patchOf(live);
+    Json.with(patch, "metadata", "annotations")
+        .put(WHEN_DELETED, Json.text(live, "spec", POLICY, "whenDeleted"));
+    patch.putObject("spec").putObject(POLICY).put("whenDeleted", "Retain");
+    return patch;
+  }
+
+  /** Whether the deletion of a StatefulSet deletes its claims. */
+  static boolean deletesClaims(JsonNode live) {
+    return Json.text(live, "spec", POLICY, "whenDeleted").equals("Delete");
+  }
+}

@@ -1,0 +1,61 @@
+package io.setkeeper.operations.storage.resize;
+
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.model.StatefulSetObject;
+import io.setkeeper.remote.cluster.ApiException;
+import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.remote.cluster.Ref;
+import java.net.HttpURLConnection;
+import java.util.List;
+import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The deletion of a member's claims and pod, so that the StatefulSet makes them anew. */
+public record PvcDeletion(Kube kube, String namespace) {
+  /** Asks whether the API server would create a pod's new claims, before the old ones go. */
+  public void askForSuccessors(JsonNode statefulSet, String pod) {
+    for (ObjectNode template : new StatefulSetObject(statefulSet).claimTemplates()) {
+      ObjectNode claim = template.deepCopy();
+      claim.put("apiVersion", "v1").put("kind", "PersistentVolumeClaim").remove("status");
+      String name = "%s-%s-trial".formatted(Json.name(template), pod);
+      Json.with(claim, "metadata").put("name", name).put("namespace", namespace);
+      try {
+        kube.askToCreate(claim(name), claim);
+      } catch (ApiException e) {
+        throw Quotas.refusal(e);
+      }
+    }
+  }
+
+  /** Deletes the claims and then their pod. Kubernetes keeps a claim until the pod is gone. */
+  public void delete(List<JsonNode> claims, String pod) {
+    Optional<ObjectNode> user = kube.find(pod(pod));
+    claims.forEach(old -> unlessGone(() -> kube.delete(claim(Json.name(old)), old)));
+    user.ifPresent(old -> unlessGone(() -> kube.delete(pod(pod), old)));
+  }
+
+  /** Removes a pod without waiting for its kubelet. A successor of the same name stays. */
+  public void forceDelete(JsonNode pod) {
+    unlessGone(() -> kube.deleteNow(pod(Json.name(pod)), pod));
+  }
+
+  private static void unlessGone(Runnable deletion) {
+    try {
+      deletion.run();
+    } catch (ApiException e) {
+      if (e.code() != HttpURLConnection.HTTP_NOT_FOUND) {
+        throw e;
+      }
+    }
+  }
+
+  private Ref claim(String name) {
+    return Ref.to(Kind.PERSISTENT_VOLUME_CLAIM, namespace, name);
+  }
+
+  private Ref pod(String name) {
+    return Ref.to(Kind.POD, namespace, name);
+  }
+}

@@ -1,0 +1,129 @@
+package io.setkeeper.operations.storage.resize;
+
+import io.setkeeper.core.sharding.ClusterRole;
+import io.setkeeper.core.state.Join;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.ExpandedStorage;
+import io.setkeeper.manifests.model.ExternalServices;
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.model.StatefulSetObject;
+import io.setkeeper.operations.RollbackFilesReason;
+import io.setkeeper.operations.wording.Wording;
+import io.setkeeper.remote.CommandException;
+import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.remote.cluster.ObjectArgument;
+import io.setkeeper.remote.cluster.Place;
+import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.remote.cluster.UnfinishedMigration;
+import io.setkeeper.status.external.ExternalWarnings;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** A change of the number of a StatefulSet's members or routers. */
+public record Scaling(Kube kube, Ref ref, ObjectNode current, int replicas, boolean areRouters) {
+  /** MongoDB's limit for the members of a replica set (manual: reference/limits). */
+  private static final int MAX_MEMBERS = 50;
+
+  /** Refuses a number of members that no replica set can have. */
+  public static void check(int replicas) {
+    if (replicas < 0) {
+      throw new CommandException("--replicas=%d is below 0".formatted(replicas), "Use 0 or more");
+    }
+    if (replicas > MAX_MEMBERS) {
+      throw new CommandException(
+          "--replicas=%d is more than the %d members that a replica set can have"
+              .formatted(replicas, MAX_MEMBERS),
+          "Use %d or less".formatted(MAX_MEMBERS));
+    }
+  }
+
+  /** Reads the StatefulSet, and refuses one that runs neither members nor routers. */
+  public static Scaling of(Kube kube, Ref ref, int replicas) {
+    ObjectNode statefulSet = (ObjectNode) ObjectArgument.require(kube, ref);
+    boolean areRouters =
+        MongoSet.template(kube, statefulSet).role().equals(Optional.of(ClusterRole.ROUTER));
+    if (!areRouters && MongoSet.of(statefulSet).isEmpty()) {
+      throw new CommandException(
+          "%s in namespace '%s' has no mongod --replSet".formatted(ref, ref.namespace()),
+          "Its pods are not members of a replica set: scale it with kubectl");
+    }
+    return new Scaling(kube, ref, statefulSet, replicas, areRouters);
+  }
+
+  /** Refuses to stop the members whose votes the source of a migration needs. */
+  public void checkMigration(Place place) {
+    if (replicas == 0 && UnfinishedMigration.read(kube, ref).filter(Join::needsPods).isPresent()) {
+      throw new CommandException(
+          ref + " is being migrated, and the source would have no primary without its votes",
+          "Finish the migration, or return the votes first: setkeeper migrate --back statefulset/"
+              + ref.name()
+              + place.options(ref.namespace()));
+    }
+  }
+
+  /** The StatefulSet after the change. */
+  public ObjectNode scaled() {
+    ObjectNode scaled = current.deepCopy();
+    Json.with(scaled, "spec").put("replicas", replicas);
+    return scaled;
+  }
+
+  public void apply() {
+    ExpandedStorage.of(current).ifPresent(this::createClaims);
+    kube.scale(ref, replicas);
+  }
+
+  private void createClaims(ExpandedStorage storage) {
+    int existing = new StatefulSetObject(current).replicas();
+    for (ObjectNode claim : storage.claims(scaled()).skip(existing).toList()) {
+      Ref name = Ref.to(Kind.PERSISTENT_VOLUME_CLAIM, ref.namespace(), Json.name(claim));
+      if (kube.find(name).isEmpty()) {
+        kube.create(name, claim);
+      }
+    }
+  }
+
+  /** The notes about rollback files on the volumes that Kubernetes deletes with their pods. */
+  public List<String> deletedRollbackFiles(Place place) {
+    Optional<MongoSet> set = MongoSet.of(current);
+    if (set.isEmpty()
+        || !Json.text(current, "spec", "persistentVolumeClaimRetentionPolicy", "whenScaled")
+            .equals("Delete")) {
+      return List.of();
+    }
+    int end = new StatefulSetObject(current).firstOrdinal() + replicas;
+    List<JsonNode> leaving =
+        set.get().pods(kube).stream()
+            .filter(it -> StatefulSetObject.ordinal(Json.name(it), ref.name()).orElse(0) >= end)
+            .toList();
+    return RollbackFilesReason.of(leaving).stream().map(new Wording(place, set.get())::of).toList();
+  }
+
+  /** What the user must do so that clients reach the new pods. */
+  public List<String> warnings() {
+    List<String> warnings = new ArrayList<>();
+    if (areRouters) {
+      warnings.add(
+          "Drivers do not discover routers: give the clients the new connection string from"
+              + " setkeeper uri");
+    }
+    String missingName =
+        "External clients need the name %s in the members' certificate. To add it:"
+            + " setkeeper rotate certificates";
+    outsideNames(scaled()).stream()
+        .filter(name -> !outsideNames(current).contains(name))
+        .map(missingName::formatted)
+        .forEach(warnings::add);
+    ExternalWarnings.missingServices(kube, scaled())
+        .ifPresent(it -> warnings.add("Warning: " + it));
+    return warnings;
+  }
+
+  private static List<String> outsideNames(ObjectNode statefulSet) {
+    return new ExternalServices(new StatefulSetObject(statefulSet)).certificateNames();
+  }
+}

@@ -1,0 +1,78 @@
+package io.setkeeper.operations.storage.resize;
+
+import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Quantity;
+import io.setkeeper.manifests.model.StatefulSetObject;
+import io.setkeeper.manifests.rule.PvcStorageClasses;
+import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The volumes that the members should have. Pure.
+ *
+ * @param template the name of the StatefulSet's claim template
+ * @param storageClass the StorageClass; empty to keep the present one
+ */
+record WantedVolume(String template, Quantity size, Optional<String> storageClass) {
+  private static final String CLASS_ANNOTATION = "volume.beta.kubernetes.io/storage-class";
+
+  /** The storage that a claim or a claim template asks for. */
+  static Quantity requested(JsonNode claim) {
+    return Quantity.parse(Json.text(claim, "spec", "resources", "requests", "storage"))
+        .orElse(Quantity.NONE);
+  }
+
+  /** The storage that a claim has. */
+  static Quantity capacity(JsonNode claim) {
+    return Quantity.parse(Json.text(claim, "status", "capacity", "storage")).orElse(Quantity.NONE);
+  }
+
+  /** The name of the claim of a pod. */
+  String claimOf(String pod) {
+    return template + "-" + pod;
+  }
+
+  /** Whether a StatefulSet makes such volumes. */
+  boolean isIn(JsonNode statefulSet) {
+    return in(statefulSet).filter(this::isAskedFor).isPresent();
+  }
+
+  /** Whether a claim, or a claim template, asks for exactly such a volume. */
+  boolean isAskedFor(JsonNode claim) {
+    return requested(claim).bytes() == size.bytes()
+        && (storageClass.isEmpty() || storageClass.equals(PvcStorageClasses.of(claim)));
+  }
+
+  /** Whether a claim has got as much storage. */
+  boolean isReachedBy(JsonNode claim) {
+    return capacity(claim).compareTo(size) >= 0 && requested(claim).compareTo(size) >= 0;
+  }
+
+  /** Changes the claim template of a StatefulSet. */
+  void writeInto(ObjectNode statefulSet) {
+    ObjectNode claim = in(statefulSet).orElseThrow();
+    Json.with(claim, "spec", "resources", "requests").put("storage", size.text());
+    storageClass.ifPresent(
+        name -> {
+          Json.with(claim, "spec").put("storageClassName", name);
+          if (Json.has(claim, "metadata", "annotations", CLASS_ANNOTATION)) {
+            Json.with(claim, "metadata", "annotations").remove(CLASS_ANNOTATION);
+          }
+        });
+  }
+
+  /** The claim template in a StatefulSet. */
+  Optional<ObjectNode> in(JsonNode statefulSet) {
+    return new StatefulSetObject(statefulSet)
+        .claimTemplates().stream().filter(claim -> Json.name(claim).equals(template)).findFirst();
+  }
+
+  /** The size and the class as a fact. */
+  StepReason asFact() {
+    return storageClass
+        .map(name -> VolumeReason.VOLUME_OF_CLASS.with(size, name))
+        .orElseGet(() -> VolumeReason.VOLUME.with(size));
+  }
+}

@@ -1,5 +1,0 @@
-/** Keeps a user's manifests and Helm values in line with the live objects. */
-@NullMarked
-package io.setkeeper.operations.sync;
-
-import org.jspecify.annotations.NullMarked;

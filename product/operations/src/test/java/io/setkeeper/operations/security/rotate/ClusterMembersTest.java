@@ -1,0 +1,64 @@
+package io.setkeeper.operations.security.rotate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.setkeeper.core.decision.Outcome;
+import io.setkeeper.mongodb.connection.Credentials;
+import io.setkeeper.mongodb.connection.MongodAccess;
+import io.setkeeper.operations.ClusterReason;
+import io.setkeeper.operations.FakeShardedCluster;
+import io.setkeeper.operations.ObservedSet;
+import io.setkeeper.operations.OperationTarget;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+class ClusterMembersTest {
+  @AutoClose private final FakeShardedCluster cluster = new FakeShardedCluster().complete();
+
+  private ClusterMembers members(boolean lacksNames) {
+    OperationTarget config = cluster.target("db-config");
+    return new ClusterMembers(
+        cluster.target(),
+        MemberTlsCredentials.of(config, config.template(), MongodAccess.OPEN),
+        Optional.empty(),
+        _ -> lacksNames);
+  }
+
+  @Test
+  void aPasswordChangeIsDoneOnlyWhenEveryReplicaSetHasIt() {
+    Credentials next = Credentials.of("ann", "new");
+    try (ClusterMembers members = members(false)) {
+      cluster.replies.put("db-shard updateUser", "{ok: 0, code: 13, errmsg: 'not authorized'}");
+      assertThat(members.changePassword(members.read(), next)).isInstanceOf(Outcome.Refused.class);
+      cluster.replies.clear();
+      assertThat(members.changePassword(members.read(), next)).isInstanceOf(Outcome.Done.class);
+    }
+    assertThat(cluster.changes)
+        .containsExactly(
+            "db-config updateUser ann", "db-config updateUser ann", "db-shard updateUser ann");
+  }
+
+  @Test
+  void aSetThatTheCertificateLacksIsSkippedUnlessItIsAShard() {
+    cluster.add("db-new", "mongod --replSet db-new --shardsvr");
+    try (ClusterMembers members = members(true)) {
+      assertThat(members.readParts())
+          .map(ObservedSet::name)
+          .containsExactly("db-config", "db-shard", "db-router");
+      assertThat(members.afterwards())
+          .containsExactly(ClusterReason.NEW_NAMES.with("db-new", "db-new-0"));
+    }
+  }
+
+  @Test
+  void aShardWithoutAStatefulSetIsReported() {
+    cluster.shards.add("other");
+    try (ClusterMembers members = members(false)) {
+      members.read();
+      assertThat(members.elsewhere())
+          .containsExactly(ClusterReason.SHARDS_ELSEWHERE.with(List.of("other")));
+    }
+  }
+}

@@ -1,0 +1,40 @@
+package io.setkeeper.operations.security.rotate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class NewKeyTest {
+  private static final String KEY = "bWVtYmVycyBrbm93IGVhY2ggb3RoZXI+Lw==";
+
+  private static String read(String text) {
+    return NewKey.of(new RotationRequest.Content("new.key", text));
+  }
+
+  @Test
+  void aRandomKeyIsNeverTheSameAndIsAccepted() {
+    String key = NewKey.random();
+
+    assertThat(read(key)).isEqualTo(key).isNotEqualTo(NewKey.random());
+  }
+
+  @Test
+  void theLinesOfAKeyBelongTogether() {
+    assertThat(read(KEY.substring(0, 8) + "\n" + KEY.substring(8) + "\n")).isEqualTo(KEY);
+  }
+
+  @Test
+  void aKeyThatIsEasyToGuessIsRefused() {
+    assertThat(Reasons.blocking(() -> read("c2hvcnQ=")))
+        .isEqualTo(RotationReason.KEY_LENGTH.with("new.key", 8, 32, 1024));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"- bWVtYmVycw==\n- b3RoZXI=", "it is a secret!", ""})
+  void aFileThatNoMongodShouldHaveIsNamed(String text) {
+    assertThat(Reasons.blocking(() -> read(text)))
+        .isEqualTo(RotationReason.NOT_A_KEY.with("new.key"));
+  }
+}

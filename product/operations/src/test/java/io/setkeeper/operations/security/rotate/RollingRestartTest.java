@@ -1,0 +1,17 @@
+package io.setkeeper.operations.security.rotate;
+
+import io.setkeeper.operations.FakeSet;
+import io.setkeeper.operations.ProcedureFixture;
+import io.setkeeper.testkit.ExpectedFile;
+import org.junit.jupiter.api.Test;
+
+class RollingRestartTest {
+  @Test
+  void aRotationChangesOnlyAnAnnotationOfThePods() {
+    try (ProcedureFixture fixture = new ProcedureFixture()) {
+      new RollingRestart(fixture.patches(), PasswordEntry.MARK)
+          .replace(new FakeSet(fixture, "db", 1).read(), "mark");
+      ExpectedFile.check("patches/rotate.txt", fixture.api().requests().getLast() + "\n");
+    }
+  }
+}

@@ -1,0 +1,62 @@
+package io.setkeeper.operations.sharding.convert;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.setkeeper.core.plan.sharding.ShardPlanReason;
+import io.setkeeper.core.sharding.ClusterAnnotations;
+import io.setkeeper.operations.FakeShardedCluster;
+import io.setkeeper.operations.ProcedureFixture;
+import io.setkeeper.operations.StepResult;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+class FinishProcedureTest {
+  @AutoClose private final FakeShardedCluster cluster = new FakeShardedCluster().complete();
+
+  FinishProcedureTest() {
+    cluster
+        .statefulSet("db-shard")
+        .withObject("/metadata/annotations")
+        .put(ClusterAnnotations.DIRECT_CLIENTS, "true");
+  }
+
+  private StepResult finish(String... ignored) {
+    return ProcedureFixture.results(
+            FinishProcedure.of(cluster.target("db-shard"), List.of(ignored)))
+        .getLast();
+  }
+
+  @Test
+  void aDatabaseThatOnlyTheShardKnowsIsRegistered() {
+    cluster.replies.put("db-shard listDatabases", "{databases: [{name: 'admin'}, {name: 'late'}]}");
+    assertThat(finish()).isInstanceOf(StepResult.Done.class);
+    assertThat(cluster.changes).containsExactly("db-router enableSharding late");
+    assertThat(cluster.annotations("db-shard")).isEmpty();
+  }
+
+  @Test
+  void aDirectClientBlocksFurtherShardsUnlessItIsIgnored() {
+    cluster.replies.put(
+        "db-shard aggregate",
+        """
+        {cursor: {id: 0, firstBatch: [{client: '10.0.0.7:1', appName: 'cron', driver: 'nodejs'},
+          {client: '10.0.0.8:1', appName: 'shop', driver: 'nodejs', router: {}}]}}
+        """);
+    assertThat(finish())
+        .isEqualTo(
+            StepResult.Blocked.refused(
+                ShardPlanReason.DIRECT_CLIENTS.with(List.of("10.0.0.7 (cron)"))));
+    assertThat(cluster.annotations("db-shard")).containsKey(ClusterAnnotations.DIRECT_CLIENTS);
+    assertThat(finish("cron")).isInstanceOf(StepResult.Done.class);
+  }
+
+  @Test
+  void aMemberThatDoesNotListItsClientsBlocksFurtherShards() {
+    cluster.replies.put("db-shard aggregate", "{ok: 0, code: 13, errmsg: 'not authorized'}");
+    assertThat(finish())
+        .isInstanceOfSatisfying(
+            StepResult.Blocked.class,
+            it -> assertThat(it.why().code()).isEqualTo(ShardPlanReason.CLIENTS_UNKNOWN));
+  }
+}

@@ -1,0 +1,304 @@
+package io.setkeeper.operations.storage.replace;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.setkeeper.core.maintenance.MaintenanceReason;
+import io.setkeeper.core.maintenance.MaintenanceState.RebuildStage;
+import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.core.plan.storage.ReplacePlanReason;
+import io.setkeeper.core.state.DataFault;
+import io.setkeeper.kubernetes.history.RollbackAnnotation;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.ExpandedStorage;
+import io.setkeeper.operations.Operation;
+import io.setkeeper.operations.OperationReason;
+import io.setkeeper.operations.Plan;
+import io.setkeeper.operations.ProcedureFixture;
+import io.setkeeper.operations.RollbackFilesReason;
+import io.setkeeper.operations.StatefulSetPatches;
+import io.setkeeper.operations.StepResult;
+import io.setkeeper.operations.storage.resize.VolumeReason;
+import io.setkeeper.status.problem.Problem;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ReplaceProcedureTest {
+  private static final String MEMBER = "setkeeper.io/member-2";
+  private static final StepResult DONE =
+      new StepResult.Done(List.of(ReplaceReason.REPLACED.with("db-2")));
+  private static final List<String> DELETIONS =
+      List.of(
+          "DELETE " + DeadNodeSet.CLAIM + " {\"preconditions\":{\"uid\":\"old-claim\"}}",
+          "DELETE " + DeadNodeSet.POD + " {\"preconditions\":{\"uid\":\"pod-2\"}}",
+          "DELETE "
+              + DeadNodeSet.POD
+              + " {\"gracePeriodSeconds\":0,\"preconditions\":{\"uid\":\"pod-2\"}}");
+
+  @AutoClose private final ProcedureFixture fixture = new ProcedureFixture();
+  private final DeadNodeSet set = new DeadNodeSet(fixture);
+  private final StatefulSetPatches patches = fixture.patches();
+  private Instant now = Instant.parse(DeadNodeSet.DEADLINE);
+
+  @Test
+  void theMemberOfADeadNodeGetsANewVolumeAndItsSettingsBack() {
+    set.annotations.put(MEMBER, "{\"priority\":2}");
+
+    assertThat(run(false)).endsWith(DONE);
+
+    assertThat(fixture.requests("DELETE")).isEqualTo(DELETIONS);
+    assertThat(set.annotations).isEqualTo(Json.object().put(MEMBER, "{\"priority\":2}"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 3, 4, 5})
+  void anInterruptedReplacementGoesOnAndDeletesNothingTwice(int steps) {
+    try (Operation first = operation()) {
+      for (int i = 0; i < steps; i++) {
+        assertThat(first.step()).isNotEqualTo(DONE);
+      }
+    }
+
+    assertThat(run(false)).endsWith(DONE);
+    assertThat(fixture.requests("DELETE")).isEqualTo(DELETIONS);
+  }
+
+  @Test
+  void thePlanNamesTheStepsAndChangesNothing() {
+    try (Operation operation = operation()) {
+      assertThat(operation.plan().steps())
+          .extracting(Plan.Step::what)
+          .containsExactly(
+              VolumeReason.TAKE_VOTE.with("db-2"),
+              VolumeReason.RENEW.with("db-2"),
+              ReplaceReason.FORCE_DELETE.with("db-2", "c"),
+              VolumeReason.RETURN_VOTE.with("db-2"));
+    }
+    assertThat(fixture.api().requests()).allMatch(request -> request.startsWith("GET"));
+  }
+
+  @Test
+  void rollbackFilesOfAnyAgeAreNamedBeforeTheFirstStep() {
+    Json.with(set.pod(2), "metadata", "annotations")
+        .put(
+            RollbackAnnotation.KEY,
+            """
+            {"directory": "/data/db/rollback", "rollbacks": [{"at": "2020-01-01T00:00:00Z",
+             "lastWrite": "2020-01-01T00:00:00Z", "inserts": 5, "hasFiles": true}]}
+            """);
+
+    try (Operation operation = operation()) {
+      assertThat(operation.step())
+          .isInstanceOf(StepResult.Begun.class)
+          .asString()
+          .contains("ON_VOLUME", "/data/db/rollback", "5 inserts");
+    }
+  }
+
+  @Test
+  void aMemberThatDoesNotAnswerMayHaveRollbackFiles() {
+    try (Operation operation = operation()) {
+      assertThat(operation.plan().notes()).contains(RollbackFilesReason.NOT_KNOWN.with("db-2"));
+    }
+  }
+
+  @Test
+  void aVolumeThatCanFollowItsPodIsDeletedOnlyOnRequest() {
+    fixture.api().with(DeadNodeSet.VOLUME, "{\"spec\": {\"csi\": {}}}");
+
+    isRefused(ReplaceReason.VOLUME_CAN_FOLLOW);
+    assertThat(run(true)).endsWith(DONE);
+  }
+
+  @Test
+  void aVolumeOfAZoneIsKeptAlsoBeforeKubernetesNoticesTheDeadNode() {
+    fixture.api().with(DeadNodeSet.VOLUME, DeadNodeSet.volume("topology.kubernetes.io/zone"));
+    fixture.api().with(DeadNodeSet.NODE, DeadNodeSet.node("True"));
+
+    isRefused(ReplaceReason.VOLUME_CAN_FOLLOW);
+  }
+
+  @Test
+  void aVolumeWithAnUnknownAffinityIsNotTakenForLocal() {
+    fixture.api().with(DeadNodeSet.VOLUME, DeadNodeSet.volume("example.org/rack"));
+
+    isRefused(ReplaceReason.VOLUME_UNKNOWN);
+  }
+
+  @Test
+  void aVolumeStaysIfItsStorageClassIsGone() {
+    set.useStorageClass("removed");
+
+    isRefused(VolumeReason.UNKNOWN_CLASS);
+  }
+
+  @Test
+  void aPodOfAnUnknownNodeIsForcedOnlyAfterItsGracePeriod() {
+    fixture.api().forbidding(DeadNodeSet.NODE, "no").forbidding(DeadNodeSet.VOLUME, "no");
+    isRefused(ReplaceReason.VOLUME_UNKNOWN);
+    assertThat(run(true))
+        .endsWith(new StepResult.Waiting(ReplacePlanReason.OLD_POD_ENDING.with("db-2")));
+
+    now = now.plusSeconds(31);
+    assertThat(run(true)).endsWith(DONE);
+  }
+
+  @Test
+  void withoutTheRightToReadNodesThePodsStatusShowsTheDeadNode() {
+    fixture.api().forbidding(DeadNodeSet.NODE, "no");
+    String status =
+        """
+        {"conditions": [{"type": "ContainersReady", "status": "True"},
+          {"type": "Ready", "status": "False", "lastTransitionTime": "2026-12-31T23:00:00Z"}]}
+        """;
+    set.pod(2).set("status", Json.parse(status));
+
+    assertThat(run(false)).endsWith(DONE);
+  }
+
+  @Test
+  void aPodThatKubernetesWouldNotCreateAgainStays() {
+    set.pod(1).remove("status");
+
+    isRefused(ReplaceReason.LOWER_POD_NOT_READY);
+  }
+
+  @Test
+  void aClaimTemplateThatIsTooSmallIsRefused() {
+    set.bytes = 9L << 30;
+
+    isRefused(ReplaceReason.TEMPLATE_TOO_SMALL);
+  }
+
+  @Test
+  void aFullQuotaIsFoundBeforeTheVoteIsTaken() {
+    fixture.api().forbidding("POST " + DeadNodeSet.CLAIMS, "exceeded quota: storage");
+
+    isRefused(VolumeReason.QUOTA_EXCEEDED);
+  }
+
+  @Test
+  void aVoteThatSomebodyGivesBackStopsTheCommand() {
+    try (Operation operation = operation()) {
+      operation.step();
+      operation.step();
+      set.annotations.remove(MEMBER);
+
+      assertThat(operation.step())
+          .isEqualTo(new StepResult.Blocked(OperationReason.TAKEN_BACK.with(), true, List.of()));
+    }
+    assertThat(fixture.requests("DELETE")).isEmpty();
+  }
+
+  @Test
+  void aMemberThatAnInterruptedResizeHasLeftWithoutItsVoteGetsItBack() {
+    set.annotations.put(MEMBER, "{\"votes\":0}").put("resize.setkeeper.io/former-member-2", "none");
+
+    assertThat(run(false)).endsWith(DONE);
+    assertThat(set.annotations).isEmpty();
+  }
+
+  @Test
+  void theNewVolumeGetsTheSizeToWhichMaintenanceHasExpandedTheOthers() {
+    set.bytes = 20L << 30;
+    set.annotations.put(ExpandedStorage.KEY, "data=35Gi");
+    List<String> requests = new CopyOnWriteArrayList<>();
+    fixture.api().reacting((request, body) -> requests.add(request + body));
+
+    assertThat(run(false)).endsWith(DONE);
+
+    assertThat(requests)
+        .filteredOn(it -> it.startsWith("PATCH " + DeadNodeSet.CLAIM) && !it.contains("dryRun=All"))
+        .singleElement()
+        .asString()
+        .contains("35Gi");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "35Gi, the storageclass must support resize, CANT_EXPAND",
+    "50Gi, exceeded quota, QUOTA_EXCEEDED"
+  })
+  void aVolumeStaysIfItsSuccessorCouldNotBeExpanded(String size, String refusal, String code) {
+    set.annotations.put(ExpandedStorage.KEY, "data=" + size);
+    fixture.api().forbidding("PATCH " + DeadNodeSet.CLAIM, refusal);
+
+    assertThat(run(false)).singleElement().asString().contains(code);
+    assertThat(fixture.requests("DELETE")).isEmpty();
+  }
+
+  @Test
+  void anAutomaticRebuildChangesNothingWithTheEvidenceOfAnEarlierPod() {
+    assertThat(ProcedureFixture.results(rebuild("earlier")))
+        .endsWith(new StepResult.Waiting(MaintenanceReason.NO_EVIDENCE.with("db-2")));
+    assertThat(fixture.api().requests()).noneMatch(it -> it.matches("(PATCH|DELETE) .*"));
+  }
+
+  @Test
+  void anAutomaticRebuildLeavesThePodOfASilentNodeToAPerson() {
+    assertThat(ProcedureFixture.results(rebuild("pod-2")))
+        .endsWith(new StepResult.Waiting(ReplaceReason.NOT_FORCED.with("db-2")));
+    assertThat(new RebuildRecord(set.read(), 2).stage(List.of()))
+        .isEqualTo(RebuildStage.VOLUME_DELETED);
+
+    assertThat(run(false)).endsWith(DONE);
+
+    assertThat(new RebuildRecord(set.read(), 2).begunAt()).contains(now);
+    assertThat(set.annotations).hasSize(1);
+  }
+
+  @Test
+  void aCancelledRebuildLeavesOnlyTheMembersOwnSettings() {
+    set.annotations.put(MEMBER, "{\"priority\":2}");
+    try (Operation operation = new Operation(() -> rebuild("pod-2"))) {
+      operation.step();
+      assertThat(operation.step()).isInstanceOf(StepResult.Applied.class);
+    }
+
+    patches.annotate(set.read(), new RebuildRecord(set.read(), 2).cancelled());
+
+    assertThat(set.annotations).isEqualTo(Json.object().put(MEMBER, "{\"priority\":2}"));
+  }
+
+  private ReplaceProcedure rebuild(String faultyPod) {
+    DataFault fault = new DataFault("db-2", faultyPod, DataFault.Kind.DAMAGED, "it is damaged");
+    set.problems =
+        List.of(
+            new Problem(
+                "pod/db-2",
+                Optional.empty(),
+                "",
+                "",
+                List.of(),
+                true,
+                Problem.Topic.OTHER,
+                Optional.of(fault)));
+    return new ReplaceProcedure(set, patches, () -> now, new ReplaceRequest(2, false, true));
+  }
+
+  private void isRefused(StepReason.Code code) {
+    assertThat(run(false))
+        .singleElement()
+        .isInstanceOfSatisfying(
+            StepResult.Blocked.class, it -> assertThat(it.why().code()).isEqualTo(code));
+    assertThat(fixture.api().requests()).noneMatch(it -> it.matches("(PATCH|DELETE) .*"));
+  }
+
+  private List<StepResult> run(boolean discardsVolume) {
+    return ProcedureFixture.results(procedure(discardsVolume));
+  }
+
+  private Operation operation() {
+    return new Operation(() -> procedure(false));
+  }
+
+  private ReplaceProcedure procedure(boolean discardsVolume) {
+    return new ReplaceProcedure(set, patches, () -> now, new ReplaceRequest(2, discardsVolume));
+  }
+}

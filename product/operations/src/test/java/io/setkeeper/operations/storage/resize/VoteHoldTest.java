@@ -1,0 +1,53 @@
+package io.setkeeper.operations.storage.resize;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.setkeeper.core.state.Annotations;
+import io.setkeeper.core.state.Member;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.operations.FakeSet;
+import io.setkeeper.operations.ObservedSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.ObjectNode;
+
+class VoteHoldTest {
+  private static final String MEMBER = Annotations.MEMBER + 0;
+
+  private static ObservedSet set(ObjectNode annotations) {
+    return AnySet.of(List.of(Member.voter(0, FakeSet.host(0))), annotations.toString());
+  }
+
+  /** The annotations after a change, as the API server merges it. */
+  private static ObjectNode after(ObjectNode annotations, Map<String, Optional<String>> change) {
+    ObjectNode next = annotations.deepCopy();
+    change.forEach(
+        (name, value) ->
+            value.ifPresentOrElse(text -> next.put(name, text), () -> next.remove(name)));
+    return next;
+  }
+
+  private static void isReturned(ObjectNode before, String held) {
+    ObjectNode during = after(before, VoteHold.begun(set(before), 0));
+    assertThat(Json.parse(Json.text(during, MEMBER))).isEqualTo(Json.parse(held));
+    assertThat(VoteHold.isOn(set(during), 0)).isTrue();
+
+    ObjectNode afterwards = after(during, VoteHold.ended(set(during), 0));
+    assertThat(afterwards).isEqualTo(before);
+    assertThat(VoteHold.isOn(set(afterwards), 0)).isFalse();
+  }
+
+  @Test
+  void aMemberWithoutAnAnnotationHasNoneAfterwards() {
+    isReturned(Json.object(), "{\"votes\": 0}");
+  }
+
+  @Test
+  void whatAPersonHasWrittenForAMemberComesBack() {
+    isReturned(
+        Json.object().put(MEMBER, "{\"priority\": 2, \"tags\": {\"use\": \"reports\"}}"),
+        "{\"tags\": {\"use\": \"reports\"}, \"votes\": 0}");
+  }
+}
