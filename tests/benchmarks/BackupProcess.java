@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * The JVM in a container of {@code e2e/cluster} that makes or restores backups. It may end at any
  * time, and then uses nothing.
  *
- * @param ofSnapshot whether its data folder is a volume from a snapshot, and not a member's
+ * @param ofSnapshot whether its data directory is a volume from a snapshot, and not a member's
  */
 record BackupProcess(ProcessHandle process, boolean ofSnapshot) {
   private static final String DATA = "/data/db";
@@ -65,7 +65,9 @@ record BackupProcess(ProcessHandle process, boolean ofSnapshot) {
     return process.descendants().mapToDouble(BackupProcess::rss).sum();
   }
 
-  /** The size of its work folder and of a snapshot's volume in MB. Shared blocks count in full. */
+  /**
+   * The size of its work directory and of a snapshot's volume in MB. Shared blocks count in full.
+   */
   double disk() {
     return megabytes(file("/work"), Set.of()) + (ofSnapshot ? megabytes(file(DATA), Set.of()) : 0);
   }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A sandbox in a new folder. {@link #close} removes both. */
+/** A sandbox in a new directory. {@link #close} removes both. */
 final class Sandbox implements AutoCloseable {
   private final Path folder;
   private final Path state;

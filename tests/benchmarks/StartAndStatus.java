@@ -16,7 +16,7 @@ import java.util.Map;
  *       more round comes first, and does not count.
  *   <li>{@code --before CHECKOUT}: adds a column for another built checkout.
  *   <li>{@code --memory-server FOLDER}: adds one for npm's {@code mongodb-memory-server-core},
- *       which is installed in that folder. It runs the same mongod.
+ *       which is installed in that directory. It runs the same mongod.
  *   <li>{@code --kubeconfig FILE --namespace NAME [--kubectl PATH]}: measures only {@code status}
  *       for the set in that namespace. A cluster on the same machine would slow down the other
  *       rows.

@@ -31,7 +31,7 @@ import javax.net.ssl.TrustManagerFactory;
  *
  * <p>Run it from a built checkout with JDK 25 and nothing else running: {@code java
  * tests/benchmarks/UpToHealthy.java [RUNS [MONGOD]]}. There are five runs by default, each with a
- * new state folder.
+ * new state directory.
  *
  * <p>The times come from a watch on the pods, which is opened as soon as the API server answers,
  * and from the end of the command. Prints the median, the lowest and the highest value.

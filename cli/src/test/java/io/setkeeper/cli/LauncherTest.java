@@ -175,7 +175,7 @@ class LauncherTest {
     assertThat(run("status").said()).doesNotContain("plugin");
   }
 
-  /** A release has the same launcher in its folder bin, and nothing to build. */
+  /** A release has the same launcher in its directory bin, and nothing to build. */
   private Path release() throws IOException {
     Path release = folder.resolve("a release");
     Path launcher = release.resolve("bin/setkeeper");

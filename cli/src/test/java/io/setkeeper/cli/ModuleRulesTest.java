@@ -331,7 +331,7 @@ class ModuleRulesTest {
         .check(OURS);
   }
 
-  /** The folder of a module decides, so no line in the table above can allow it. */
+  /** The directory of a module decides, so no line in the table above can allow it. */
   @Test
   void theProductUsesNothingOutsideItsFolder() throws IOException {
     List<String> product = productModules();

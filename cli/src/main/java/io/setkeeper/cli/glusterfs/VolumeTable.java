@@ -24,7 +24,7 @@ final class VolumeTable {
    * The lines, oldest volume first.
    *
    * @param known the cluster's PersistentVolumes; without them, only a volume's name may show its
-   *     claim
+   *     PVC
    */
   static List<String> render(List<Volume> volumes, Optional<PersistentVolumes> known, Instant now) {
     List<List<String>> rows = new ArrayList<>();
@@ -58,7 +58,7 @@ final class VolumeTable {
   record PersistentVolumes(List<JsonNode> objects) {
     private static final String ID = "gluster.kubernetes.io/heketi-volume-id";
 
-    /** What the cluster says about a volume: its claim, or the PersistentVolume that has none. */
+    /** What the cluster says about a volume: its PVC, or the PersistentVolume that has none. */
     Optional<String> use(Volume volume) {
       return objects.stream()
           .filter(object -> names(object, volume))

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** The option {@code --state}: the sandbox's folder. */
+/** The option {@code --state}: the sandbox's directory. */
 public final class StateOption {
   @Option(
       names = "--state",
@@ -18,12 +18,12 @@ public final class StateOption {
               + " $XDG_STATE_HOME/setkeeper, or else ~/.local/state/setkeeper.")
   private Optional<Path> state = Optional.empty();
 
-  /** Whether a folder was given on the command line. */
+  /** Whether a directory was given on the command line. */
   public boolean isGiven() {
     return state.isPresent();
   }
 
-  /** The sandbox's folder. It need not exist. */
+  /** The sandbox's directory. It need not exist. */
   public StateDirectory folder() {
     return StateDirectory.of(state, Environment.ofProcess());
   }

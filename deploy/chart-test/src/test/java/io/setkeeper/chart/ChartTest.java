@@ -183,7 +183,7 @@ class ChartTest {
             (name, object) -> {
               Object typed = models.unmarshal(object.toString());
               JsonNode again = known.readTree(known.writeValueAsString(typed));
-              // The model adds fields to the claims that their position already implies.
+              // The model adds fields to the PVCs that their position already implies.
               again
                   .at("/spec/volumeClaimTemplates")
                   .forEach(claim -> ((ObjectNode) claim).remove(List.of("apiVersion", "kind")));

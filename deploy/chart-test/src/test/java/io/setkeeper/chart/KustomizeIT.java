@@ -29,7 +29,7 @@ class KustomizeIT {
   @TempDir private Path own = Path.of("");
 
   /**
-   * Renders a folder with the patches of the token's component, because kubectl 1.20 has no
+   * Renders a directory with the patches of the token's component, because kubectl 1.20 has no
    * components.
    */
   private String withSidecarToken(String folder) {

@@ -9,30 +9,30 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The operations on folders and their contents. */
+/** The operations on directories and their contents. */
 public final class Directories {
   private Directories() {}
 
-  /** Returns everything in a folder, including the folder, in a fixed order. */
+  /** Returns everything in a directory, including the directory, in a fixed order. */
   public static List<Path> everything(Path folder) throws IOException {
     try (Stream<Path> paths = Files.walk(folder)) {
       return paths.sorted().toList();
     }
   }
 
-  /** Copies a file and creates the folders that it needs. For a link, the target is copied. */
+  /** Copies a file and creates the directories that it needs. For a link, the target is copied. */
   public static void copy(Path from, Path to) throws IOException {
     Files.createDirectories(to.resolveSibling("."));
     Files.copy(from, to, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.COPY_ATTRIBUTES);
   }
 
-  /** Writes a text file and creates the folders that it needs. */
+  /** Writes a text file and creates the directories that it needs. */
   public static void write(Path file, String text) throws IOException {
     Files.createDirectories(file.resolveSibling("."));
     Files.writeString(file, text);
   }
 
-  /** Sets the same modification time on everything in a folder. */
+  /** Sets the same modification time on everything in a directory. */
   public static void setAge(Path folder, Instant time) throws IOException {
     for (Path path : everything(folder)) {
       if (!Files.isSymbolicLink(path)) {

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The files of a Linux other than this machine, in a folder. The build runs none of them: jlink
+ * The files of a Linux other than this machine, in a directory. The build runs none of them: jlink
  * links the runtime from the JDK's jmods, and the headers of programs name their libraries.
  */
 record ForeignMachine(Path folder, String architecture, String javaVendor, String javaVersion)
@@ -23,7 +23,7 @@ record ForeignMachine(Path folder, String architecture, String javaVendor, Strin
   private static final String JDK = "opt/jdk";
 
   /**
-   * Reads a folder.
+   * Reads a directory.
    *
    * @throws Unbuildable it has no JDK with jmods
    */

@@ -121,8 +121,8 @@ final class GivenMongod {
 
   /**
    * Returns the search path for these libraries (LD_LIBRARY_PATH). The image has no loader cache,
-   * and without one the loader searches only a few folders. The system's folders come last: a
-   * mongod that brings its own C++ library does not start with the system's.
+   * and without one the loader searches only a few directories. The system's directories come last:
+   * a mongod that brings its own C++ library does not start with the system's.
    */
   static String folders(Collection<String> libraries) {
     return libraries.stream()

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 public final class JavaRuntime {
   private JavaRuntime() {}
 
-  /** Links the runtime of a machine into a new folder. */
+  /** Links the runtime of a machine into a new directory. */
   static void link(Machine machine, List<String> modules, Path folder) throws IOException {
     link(machine.linkOptions(), modules, folder);
   }

@@ -3,7 +3,7 @@ package io.setkeeper.image;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The paths in an image. They are absolute there; {@link #in} finds them in a folder. */
+/** The paths in an image. They are absolute there; {@link #in} finds them in a directory. */
 final class Layout {
   static final String HOME = "/opt/setkeeper";
 
@@ -22,10 +22,10 @@ final class Layout {
   /** The list of the image's contents. */
   static final String SBOM = HOME + "/sbom.cdx.json";
 
-  /** The program restic, with its libraries in a folder {@code lib}. */
+  /** The program restic, with its libraries in a directory {@code lib}. */
   static final String RESTIC = HOME + "/restic";
 
-  /** The name of restic's loader in that folder, whatever it is called on this machine. */
+  /** The name of restic's loader in that directory, whatever it is called on this machine. */
   static final String LOADER = "loader";
 
   /** The launcher that starts the stand-in under the name mongod. */
@@ -33,12 +33,14 @@ final class Layout {
 
   private Layout() {}
 
-  /** Returns a path of the image in the folder that holds its root file system. */
+  /** Returns a path of the image in the directory that holds its root file system. */
   static Path in(Path root, String path) {
     return root.resolve(path.substring(1));
   }
 
-  /** Returns the command that starts the program, in an image or in a folder (for the training). */
+  /**
+   * Returns the command that starts the program, in an image or in a directory (for the training).
+   */
   static List<String> command(String root, List<String> more, String jar) {
     List<String> command = new java.util.ArrayList<>();
     command.add(root + JAVA + "/bin/java");

@@ -9,9 +9,9 @@ import java.util.Optional;
 /**
  * The options of the build.
  *
- * @param work the working folder; it has {@code jars} and {@code bom.json}, and receives the
+ * @param work the working directory; it has {@code jars} and {@code bom.json}, and receives the
  *     tarballs
- * @param flags the folder with the JVM flags of each program
+ * @param flags the directory with the JVM flags of each program
  * @param licence the licence of the project
  * @param version the version of the project
  * @param time the modification time of every file, so that the same sources always give the same
@@ -68,7 +68,7 @@ record Order(
         new OwnMachine());
   }
 
-  /** Returns the order for the image of one release of MongoDB. It has a folder of its own. */
+  /** Returns the order for the image of one release of MongoDB. It has a directory of its own. */
   Order forRelease(String release) {
     Path folder = work.resolve("releases").resolve(release);
     return new Order(
@@ -83,7 +83,7 @@ record Order(
         other);
   }
 
-  /** Cross-built images have a folder of their own. */
+  /** Cross-built images have a directory of their own. */
   private Path output() {
     return machine instanceof OwnMachine ? work : work.resolve(machine.architecture());
   }
@@ -104,7 +104,7 @@ record Order(
         : List.of(name(program));
   }
 
-  /** Returns the folder of a program's root file system. */
+  /** Returns the directory of a program's root file system. */
   Path root(Program program) {
     return output().resolve("root").resolve(program.label());
   }

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The root file system of an image, in a folder.
+ * The root file system of an image, in a directory.
  *
  * @param jars the file names of the jars, beginning with the program's own
  * @param libraries the paths of the libraries that were copied from this machine; empty with a base
@@ -55,7 +55,7 @@ record Root(Program program, Path folder, List<String> jars, Set<String> librari
     };
   }
 
-  /** Returns the command that starts the program from the folder, with flags before its jar. */
+  /** Returns the command that starts the program from the directory, with flags before its jar. */
   List<String> commandHere(String... flags) {
     return Layout.command(folder.toString(), List.of(flags), jars.getFirst());
   }

@@ -23,7 +23,7 @@ import java.util.concurrent.TimeUnit;
  * sandbox runs a set of one member with both programs as in their images: with the same runtimes,
  * flags and jars. Each program records the classes that it loaded.
  *
- * @param scratch a folder that only the training uses
+ * @param scratch a directory that only the training uses
  */
 record Training(Root sidecar, Root standin, Path scratch) {
   private static final long TIMEOUT_SECONDS = 300;

@@ -10,11 +10,11 @@ import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The blobs of a tarball of this build, in a folder. Closing deletes the folder. */
+/** The blobs of a tarball of this build, in a directory. Closing deletes the directory. */
 record Unpacked(Path folder) implements AutoCloseable {
   private static final JsonMapper JSON = new JsonMapper();
 
-  /** Unpacks a tarball into a folder beside it. */
+  /** Unpacks a tarball into a directory beside it. */
   static Unpacked of(Path tarball) throws IOException {
     Path folder = tarball.resolveSibling("unpacked");
     FileTree.delete(folder);

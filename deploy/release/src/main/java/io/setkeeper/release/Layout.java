@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The unpacked release, in a folder. */
+/** The unpacked release, in a directory. */
 record Layout(Order order, Path root) {
-  /** The folder in the working folder. {@code .build/build.sh} knows it too. */
+  /** The directory in the working directory. {@code .build/build.sh} knows it too. */
   static final String FOLDER = "setkeeper";
 
   static final String CHART = "deploy/chart";

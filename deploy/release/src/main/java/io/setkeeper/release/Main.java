@@ -160,7 +160,7 @@ public final class Main {
   /** The files that package managers read: their text has {@code @KEYS@} for what a build knows. */
   private static final class Templates {
 
-    /** Writes a template into a folder, under its own name. */
+    /** Writes a template into a directory, under its own name. */
     static Path write(String name, Map<String, String> values, Path folder) throws IOException {
       return Files.writeString(folder.resolve(name), fill(name, values));
     }

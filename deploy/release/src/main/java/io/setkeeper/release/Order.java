@@ -10,12 +10,12 @@ import java.util.Optional;
  * The options of the build.
  *
  * @param checkout the sources; {@code cli/target/dist} there has the built program
- * @param work the working folder, in which the release is laid out
+ * @param work the working directory, in which the release is laid out
  * @param version the version of the project
  * @param time the modification time of every file, so that the same sources always give the same
  *     archive
- * @param url the folder from which users will download the archives
- * @param archives whether to pack the release, or only lay it out in a folder
+ * @param url the directory from which users will download the archives
+ * @param archives whether to pack the release, or only lay it out in a directory
  * @param aot whether this machine's runtime gets class caches
  * @param registry the registry and path of the release's images; empty if they are not published
  * @param jdks JDKs for other platforms; the first one for each platform is used

@@ -42,8 +42,8 @@ final class Tar implements AutoCloseable {
   }
 
   /**
-   * Adds everything in a folder, under another path. Krew unpacks no links, so the archive has what
-   * they lead to.
+   * Adds everything in a directory, under another path. Krew unpacks no links, so the archive has
+   * what they lead to.
    */
   void addAll(Path folder, String at) throws IOException {
     for (Path path : Directories.everything(folder)) {

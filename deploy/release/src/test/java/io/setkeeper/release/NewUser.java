@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /**
  * A user who has never seen setkeeper: with an empty home directory, without Java on the PATH, and
- * without the rights of root.
+ * without the permissions of root.
  */
 record NewUser(Path folder) {
   private static final List<String> NOBODY =

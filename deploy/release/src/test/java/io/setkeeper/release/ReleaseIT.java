@@ -32,7 +32,9 @@ class ReleaseIT {
     user = NewUser.in(folder);
   }
 
-  /** JUnit can't delete a read-only folder, and warns of each link that leads out of this one. */
+  /**
+   * JUnit can't delete a read-only directory, and warns of each link that leads out of this one.
+   */
   @AfterEach
   void tidyUp() throws Exception {
     shell("chmod -R u+w %1$s; rm -r %1$s/programs".formatted(folder));

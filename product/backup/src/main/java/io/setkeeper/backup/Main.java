@@ -17,8 +17,8 @@ import java.util.concurrent.CountDownLatch;
 /**
  * The entry point of the backup process. Without an argument, it makes backups until it is asked to
  * end. With {@code restore}, it restores a member's data and ends, or runs a {@link
- * CollectionRestoreJob}. With {@code install} and a folder, it copies the program there. With the
- * arguments of a {@link SnapshotJob}, it runs that.
+ * CollectionRestoreJob}. With {@code install} and a directory, it copies the program there. With
+ * the arguments of a {@link SnapshotJob}, it runs that.
  */
 public final class Main {
   private static final int FAILED = 1;

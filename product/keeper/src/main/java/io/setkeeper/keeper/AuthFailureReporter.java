@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A listener that reports once that this pod's mongod refuses the sidecar's login. */
+/** A listener that reports once that this pod's mongod rejects the sidecar's credentials. */
 final class AuthFailureReporter implements ControlLoop.Listener {
   private static final Logger log = LoggerFactory.getLogger(AuthFailureReporter.class);
 

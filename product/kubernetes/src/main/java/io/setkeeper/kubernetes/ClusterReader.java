@@ -71,7 +71,7 @@ public final class ClusterReader {
     return zones;
   }
 
-  /** Only an initiation needs the claims. If they can't be listed, everything else still works. */
+  /** Only an initiation needs the PVCs. If they can't be listed, everything else still works. */
   private List<Pvc> claims(StatefulSetObject statefulSet) {
     try {
       return StateMapper.claims(api.list(Selection.claims(statefulSet)), statefulSet);

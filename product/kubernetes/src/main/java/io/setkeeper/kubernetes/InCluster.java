@@ -25,8 +25,8 @@ public final class InCluster {
   /**
    * Creates a client of the API server.
    *
-   * @param serviceAccount the folder with {@code token} and {@code ca.crt}; the token is read again
-   *     for every request, because Kubernetes renews it
+   * @param serviceAccount the directory with {@code token} and {@code ca.crt}; the token is read
+   *     again for every request, because Kubernetes renews it
    */
   public static KubernetesClient client(Path serviceAccount, String host, int port) {
     Config config =

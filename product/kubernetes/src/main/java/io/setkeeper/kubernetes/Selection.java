@@ -25,10 +25,10 @@ record Selection(
   }
 
   /**
-   * The claims that a pod of the StatefulSet would mount, at any ordinal.
+   * The PVCs that a pod of the StatefulSet would mount, at any ordinal.
    *
    * <p>They are evidence against a second initiation, so none may be missed. Kubernetes gives a pod
-   * the claim that has the right name, whatever its labels are. A claim that was made by hand,
+   * the PVC that has the right name, whatever its labels are. A PVC that was made by hand,
    * restored, or left by an earlier StatefulSet may lack the selector's labels, and its ordinal may
    * be far above {@code replicas}. So neither labels nor a range of ordinals narrow the request.
    */

@@ -20,7 +20,10 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The set's record as a ConfigMap. The ConfigMap has no owner, so it outlives the StatefulSet. */
+/**
+ * The mapping between a set's persisted state and its ConfigMap. The ConfigMap has no owner, so it
+ * outlives the StatefulSet.
+ */
 public final class StateConfigMaps {
   private static final String STATE = "state";
   private static final String INITIATING = "initiating";

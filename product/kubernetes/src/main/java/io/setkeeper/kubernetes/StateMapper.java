@@ -116,7 +116,7 @@ final class StateMapper {
             .isPresent();
   }
 
-  /** The claims from the StatefulSet's templates: {@code <template>-<statefulset>-<ordinal>}. */
+  /** The PVCs from the StatefulSet's templates: {@code <template>-<statefulset>-<ordinal>}. */
   static List<Pvc> claims(List<ObjectNode> objects, StatefulSetObject statefulSet) {
     List<String> prefixes = claimPrefixes(statefulSet);
     return objects.stream()
@@ -125,7 +125,7 @@ final class StateMapper {
         .toList();
   }
 
-  /** The names of the StatefulSet's claims without the ordinal, one for each template. */
+  /** The names of the StatefulSet's PVCs without the ordinal, one for each template. */
   static List<String> claimPrefixes(StatefulSetObject statefulSet) {
     return statefulSet.claimTemplates().stream()
         .map(template -> Json.name(template) + "-" + statefulSet.name())

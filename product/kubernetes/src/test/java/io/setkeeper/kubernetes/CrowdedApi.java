@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /**
  * A {@link FakeApi} whose namespace is full of other people's objects. Those of the set "mongo" are
  * at the beginning, in the middle and at the end of each list. Every pod has the set's labels, and
- * no claim has. The watch of the pods brings a crowd of further pods, and then mongo-2.
+ * no PVC has. The watch of the pods brings a crowd of further pods, and then mongo-2.
  */
 final class CrowdedApi implements AutoCloseable {
   /** What the server does with a list. */
@@ -40,7 +40,7 @@ final class CrowdedApi implements AutoCloseable {
    * Starts the server.
    *
    * @param crowd how many foreign objects of 10 kB each kind has
-   * @param lists how the claims are listed; other kinds have no failures
+   * @param lists how the PVCs are listed; other kinds have no failures
    */
   CrowdedApi(int crowd, Lists lists) {
     this.crowd = crowd;

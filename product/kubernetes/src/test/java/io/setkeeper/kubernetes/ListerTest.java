@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests that the set's claims are either all found or unknown. */
+/** Tests that the set's PVCs are either all found or unknown. */
 class ListerTest {
   @Test
   void claimsWithoutLabelsAreFoundOnEveryPageAndAtAnyOrdinal() {

@@ -22,7 +22,8 @@ import org.bson.BsonString;
 import org.bson.json.JsonParseException;
 
 /**
- * The commands about who logs in to one mongod. A result is empty if the mongod does not give it.
+ * The commands that show how the clients of one mongod authenticate. A result is empty if the
+ * mongod does not give it.
  */
 public final class AuthCommands {
   private final Commands mongod;

@@ -112,8 +112,8 @@ public record ObservedSet(
   }
 
   /**
-   * The replacement of pods that is under way. At its end, the controller reports both revisions as
-   * equal. They are equal from the beginning if the template is changed back before that, so the
+   * The replacement of pods that is in progress. At its end, the controller reports both revisions
+   * as equal. They are equal from the beginning if the template is changed back before that, so the
    * pods of the newest revision count, too.
    */
   private Optional<SetState.RollOut> rollOut() {

@@ -7,11 +7,11 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /**
- * A temporary folder for files from Secrets, which only this user can read. It is deleted when it
- * is closed, and also if the user ends the command before.
+ * A temporary directory for files from Secrets, which only this user can read. It is deleted when
+ * it is closed, and also if the user ends the command before.
  */
 public record PrivateDirectory(Path path) implements AutoCloseable {
-  /** Creates the folder. */
+  /** Creates the directory. */
   public static PrivateDirectory create() {
     try {
       Path path = Files.createTempDirectory("setkeeper-tls-");

@@ -31,7 +31,7 @@ public interface Procedure<S> extends AutoCloseable {
    * Goes on with a change during which the set can't be read, such as the replacement of its
    * StatefulSet. It is called before each read for a step.
    *
-   * @return empty if no such change is under way
+   * @return empty if no such change is in progress
    */
   default Optional<StepResult> urgentStep() {
     return Optional.empty();

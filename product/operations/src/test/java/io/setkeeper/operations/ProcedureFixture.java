@@ -24,8 +24,8 @@ import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A trial of an operation in the namespace {@code shop}: the fake API server, its StatefulSet
- * controller and a client.
+ * The fixture for the tests of an operation, in the namespace {@code shop}: the fake API server,
+ * its StatefulSet controller and a client.
  */
 public final class ProcedureFixture implements AutoCloseable {
   /** The path of the StatefulSet {@code db}. */

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The environment variables of the process, and the folders that they determine. Java's {@code
+ * The environment variables of the process, and the directories that they determine. Java's {@code
  * user.home} is never used for these, because it ignores {@code HOME}.
  */
 public record Environment(Map<String, String> variables) {
@@ -37,12 +37,12 @@ public record Environment(Map<String, String> variables) {
     return SearchPath.find(get("PATH").orElse(""), name);
   }
 
-  /** The folder for state, as the XDG base directory specification defines it. */
+  /** The directory for state, as the XDG base directory specification defines it. */
   public Path stateHome() {
     return under("XDG_STATE_HOME", ".local/state");
   }
 
-  /** The folder for downloads and the error log, as the same specification defines it. */
+  /** The directory for downloads and the error log, as the same specification defines it. */
   public Path cacheHome() {
     return under("XDG_CACHE_HOME", ".cache");
   }

@@ -7,13 +7,13 @@ import java.nio.file.Path;
 import java.time.Instant;
 
 /**
- * The file with the stack trace of the last unexpected error. It is in the cache folder. In a state
- * folder it would be taken for the file of somebody else.
+ * The file with the stack trace of the last unexpected error. It is in the cache directory. In a
+ * state directory it would be taken for the file of somebody else.
  */
 public final class ErrorLog {
   private ErrorLog() {}
 
-  /** The file's name. Earlier versions wrote it into the state folder of the default sandbox. */
+  /** The file's name. Earlier versions wrote it into the state directory of the default sandbox. */
   public static final String NAME = "error.log";
 
   /**

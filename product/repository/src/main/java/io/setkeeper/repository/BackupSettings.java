@@ -29,10 +29,10 @@ public record BackupSettings(Map<String, String> environment) {
   /** The port of this pod's mongod. */
   public static final String PORT = "SETKEEPER_BACKUP_PORT";
 
-  /** The folder of its data. */
+  /** The directory of its data. */
   public static final String DATA = "SETKEEPER_BACKUP_DATA";
 
-  /** The program that reads copies of this folder: a mongod of the same version. */
+  /** The program that reads copies of this directory: a mongod of the same version. */
   public static final String PROGRAM = "SETKEEPER_BACKUP_PROGRAM";
 
   /** The time between two copies, such as {@code 24h}. */
@@ -81,7 +81,7 @@ public record BackupSettings(Map<String, String> environment) {
   /** {@code true} if a restore stops only for a full disk, and not for an estimate or a reserve. */
   public static final String ANYWAY = "SETKEEPER_RESTORE_ANYWAY";
 
-  /** The folder of a mongod's data if nothing else is said. */
+  /** The directory of a mongod's data if nothing else is said. */
   public static final String USUAL_DATA = "/data/db";
 
   private static final String LOOPBACK = "127.0.0.1";

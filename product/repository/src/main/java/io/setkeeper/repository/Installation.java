@@ -7,7 +7,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.stream.Stream;
 
 /**
- * The installation of this program into a folder: its Java runtime, jars and restic. An init
+ * The installation of this program into a directory: its Java runtime, jars and restic. An init
  * container of the image {@code setkeeper/backup} copies them into a volume. From there, they run
  * in a container of mongod's own image, because only that mongod can open copies.
  */
@@ -25,7 +25,7 @@ public final class Installation {
     return Files.exists(home().resolve(ARGUMENTS));
   }
 
-  /** The folder that has this process's Java runtime in a folder of its own. */
+  /** The directory that has this process's Java runtime in a directory of its own. */
   public static Path home() {
     return Path.of(System.getProperty("java.home")).resolveSibling("");
   }
@@ -33,7 +33,7 @@ public final class Installation {
   /**
    * Copies the program. What an earlier attempt has left there is replaced.
    *
-   * @param home the folder that has the Java runtime in a folder of its own
+   * @param home the directory that has the Java runtime in a directory of its own
    * @throws BackupFailure if the program is not that of the image, or can't be copied
    */
   public static void copy(Path home, Path to) {

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  *
  * @param wanted the desired number of pods
  * @param pods by ordinal
- * @param claims the phase of each claim, by name
+ * @param claims the phase of each PVC, by name
  * @param connection the connection string for clients on this machine, once there is a proxy
  * @param vitals known only after a {@linkplain DeploymentReader#diagnose diagnosis}
  */
@@ -108,7 +108,7 @@ public record StatusSnapshot(
         .findFirst();
   }
 
-  /** The phase of a pod's claims: {@code Bound} if all are bound; empty if the pod has none. */
+  /** The phase of a pod's PVCs: {@code Bound} if all are bound; empty if the pod has none. */
   public String volume(String pod) {
     List<String> phases =
         claims.entrySet().stream()

@@ -12,14 +12,14 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Operations on a folder with everything in it. */
+/** Operations on a directory with everything in it. */
 public final class FileTree {
   private FileTree() {}
 
   /**
-   * Copies a folder. The copy belongs to this user, and its folders are writable, whatever the
-   * original is. Files keep their time, because a JVM refuses a class cache whose jars have another
-   * age.
+   * Copies a directory. The copy belongs to this user, and its directories are writable, whatever
+   * the original is. Files keep their time, because a JVM refuses a class cache whose jars have
+   * another age.
    */
   public static void copy(Path from, Path to) throws IOException {
     try (Stream<Path> paths = Files.walk(from)) {
@@ -36,8 +36,8 @@ public final class FileTree {
   }
 
   /**
-   * Deletes a folder or a file if it exists. A link is deleted, and what it leads to stays. Another
-   * process may delete files meanwhile.
+   * Deletes a directory or a file if it exists. A link is deleted, and what it leads to stays.
+   * Another process may delete files meanwhile.
    */
   public static void delete(Path folder) throws IOException {
     if (!Files.exists(folder, LinkOption.NOFOLLOW_LINKS)) {
@@ -48,12 +48,12 @@ public final class FileTree {
         Files.deleteIfExists(path);
       }
     } catch (UncheckedIOException e) {
-      throw new IOException(e.getMessage(), e); // a folder has vanished meanwhile
+      throw new IOException(e.getMessage(), e); // a directory has vanished meanwhile
     }
   }
 
   /**
-   * Keeps other users out of a folder, and so away from everything in it.
+   * Keeps other users out of a directory, and so away from everything in it.
    *
    * @return false if they can still enter: it belongs to another user, or its file system has no
    *     modes

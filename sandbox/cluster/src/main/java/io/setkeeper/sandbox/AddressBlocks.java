@@ -32,8 +32,8 @@ final class AddressBlocks {
   private AddressBlocks() {}
 
   /**
-   * The blocks to try, in order: first the one used last time, then those derived from the folder's
-   * name.
+   * The blocks to try, in order: first the one used last time, then those derived from the
+   * directory's name.
    */
   static List<String> candidates(Path state, Optional<String> last) {
     Set<String> blocks = new LinkedHashSet<>();

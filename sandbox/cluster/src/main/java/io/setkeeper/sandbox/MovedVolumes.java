@@ -12,10 +12,10 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The volumes of a state folder that was moved, copied or restored elsewhere. A PersistentVolume
- * names its folder by an absolute path, as in Kubernetes, so that path is corrected at each start.
- * Otherwise a moved sandbox would start with empty volumes, and a copy would use those of the
- * original.
+ * The volumes of a state directory that was moved, copied or restored elsewhere. A PersistentVolume
+ * names its directory by an absolute path, as in Kubernetes, so that path is corrected at each
+ * start. Otherwise a moved sandbox would start with empty volumes, and a copy would use those of
+ * the original.
  */
 final class MovedVolumes {
   private static final Logger LOG = LoggerFactory.getLogger(MovedVolumes.class);
@@ -26,7 +26,7 @@ final class MovedVolumes {
   /**
    * Corrects the paths of all volumes that a sandbox has made.
    *
-   * @param root the folder that contains the volumes' folders
+   * @param root the directory that contains the volumes' directories
    */
   static void relocate(ObjectStore store, Path root) {
     for (ObjectNode volume : store.all(Kinds.PERSISTENT_VOLUME, "")) {
@@ -44,8 +44,8 @@ final class MovedVolumes {
   }
 
   /**
-   * The folder of a volume below this root, if the volume names one below another root. A folder
-   * that a user has named stays as it is.
+   * The directory of a volume below this root, if the volume names one below another root. A
+   * directory that a user has named stays as it is.
    */
   private static Optional<Path> moved(ObjectNode volume, Path root) {
     Path named = Path.of(Json.text(volume, "spec", "hostPath", "path"));

@@ -30,8 +30,8 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A running sandbox: a small Kubernetes on one machine, with all its state in one folder. Objects,
- * volumes and addresses survive a restart. The controllers create the pods again.
+ * A running sandbox: a small Kubernetes on one machine, with all its state in one directory.
+ * Objects, volumes and addresses survive a restart. The controllers create the pods again.
  */
 public final class Sandbox implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Sandbox.class);
@@ -76,9 +76,9 @@ public final class Sandbox implements AutoCloseable {
   }
 
   /**
-   * Ends the processes that a crashed sandbox left behind in this folder.
+   * Ends the processes that a crashed sandbox left behind in this directory.
    *
-   * @throws SandboxException a sandbox is running there, or the folder can't be used
+   * @throws SandboxException a sandbox is running there, or the directory can't be used
    */
   public static void endLeftovers(Path state) {
     try (StateFiles folder = StateFiles.take(state)) {
@@ -89,10 +89,10 @@ public final class Sandbox implements AutoCloseable {
   }
 
   /**
-   * Kills the processes that a killed sandbox left behind in this folder. They get no time to write
-   * their data.
+   * Kills the processes that a killed sandbox left behind in this directory. They get no time to
+   * write their data.
    *
-   * @throws SandboxException a sandbox is running there, or the folder can't be used
+   * @throws SandboxException a sandbox is running there, or the directory can't be used
    */
   public static void killLeftovers(Path state) {
     try (StateFiles folder = StateFiles.take(state)) {
@@ -236,7 +236,7 @@ public final class Sandbox implements AutoCloseable {
     return store;
   }
 
-  /** The state folder. */
+  /** The state directory. */
   public Path state() {
     return state;
   }

@@ -14,7 +14,7 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * The logs of a sandbox that does not run, as it has left them.
  *
- * @param state its state folder
+ * @param state its state directory
  */
 public record SavedLogs(Path state) {
 

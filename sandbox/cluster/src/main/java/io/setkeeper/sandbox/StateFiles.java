@@ -18,9 +18,9 @@ import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The state folder of a sandbox, locked by one server at a time. */
+/** The state directory of a sandbox, locked by one server at a time. */
 final class StateFiles implements AutoCloseable {
-  /** The folder with the ids of the containers' processes. */
+  /** The directory with the ids of the containers' processes. */
   private static final String PROCESSES = "processes";
 
   private final Path folder;
@@ -32,9 +32,9 @@ final class StateFiles implements AutoCloseable {
   }
 
   /**
-   * Locks the folder, and creates it if it is missing.
+   * Locks the directory, and creates it if it is missing.
    *
-   * @throws SandboxException another server has locked the folder, or it can't be written
+   * @throws SandboxException another server has locked the directory, or it can't be written
    */
   static StateFiles take(Path folder) {
     try {
@@ -59,8 +59,8 @@ final class StateFiles implements AutoCloseable {
   }
 
   /**
-   * Forgets the processes that a copy of a folder shares with the original, where they may still
-   * run. Those of a folder that was moved belong to it.
+   * Forgets the processes that a copy of a directory shares with the original, where they may still
+   * run. Those of a directory that was moved belong to it.
    */
   private static void forgetProcessesOfTheOriginal(Path folder) throws IOException {
     Path listed = folder.resolve(PROCESSES);
@@ -111,7 +111,7 @@ final class StateFiles implements AutoCloseable {
     return folder;
   }
 
-  /** The address block that the last server used with this folder, such as {@code 127.79.3}. */
+  /** The address block that the last server used with this directory, such as {@code 127.79.3}. */
   Optional<String> lastBlock() {
     return server(folder)
         .map(server -> Json.text(server, "block"))
@@ -134,7 +134,7 @@ final class StateFiles implements AutoCloseable {
     }
   }
 
-  /** Records this server's process id, URL, address block and folder. */
+  /** Records this server's process id, URL, address block and directory. */
   void note(URI api, String block) throws IOException {
     ObjectNode server =
         Json.object()

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The changes of a claim's size that the API server takes. */
+/** The changes of a PVC's size that the API server takes. */
 class ClaimSizesTest {
   private static ObjectNode claim(ObjectStore store, boolean mayGrow) {
     store.create(Kinds.NAMESPACE, Yaml.parse("metadata: {name: shop}"));

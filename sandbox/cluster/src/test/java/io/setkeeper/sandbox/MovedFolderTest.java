@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.node.ObjectNode;
 
-/** State folders that were moved, copied or restored elsewhere. */
+/** State directories that were moved, copied or restored elsewhere. */
 class MovedFolderTest {
   private static final String POD =
       """

@@ -60,7 +60,7 @@ public @interface MongoReplicaSet {
 
   /**
    * The data with which each class begins, by the rules of {@code setkeeper up --seed}: scripts,
-   * mongodump's files, exports, or folders with them, such as {@code src/test/resources/seed}.
+   * mongodump's files, exports, or directories with them, such as {@code src/test/resources/seed}.
    */
   String[] seed() default {};
 

@@ -18,8 +18,8 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * The setkeeper program, whose files are in this artifact. They are unpacked once into the folder
- * for caches.
+ * The setkeeper program, whose files are in this artifact. They are unpacked once into the
+ * directory for caches.
  */
 final class Program {
   private static final String VERSION = "program/version";
@@ -100,7 +100,7 @@ final class Program {
     }
   }
 
-  /** Moves a folder to its place. Another JVM may have been quicker. */
+  /** Moves a directory to its place. Another JVM may have been quicker. */
   private static void move(Path fresh, Path folder) throws IOException {
     try {
       Files.move(fresh, folder, StandardCopyOption.ATOMIC_MOVE);

@@ -15,11 +15,11 @@ import java.util.jar.JarFile;
 import java.util.stream.Stream;
 
 /**
- * The built distribution: a folder with every jar in {@code lib/}, each program's JVM flags in
+ * The built distribution: a directory with every jar in {@code lib/}, each program's JVM flags in
  * {@code jvm/}, the programs' caches in {@code aot/}, and {@code examples/}.
  *
- * @param root the folder
- * @param training the folder where the programs record what they load, while a cache is created;
+ * @param root the directory
+ * @param training the directory where the programs record what they load, while a cache is created;
  *     otherwise empty
  */
 public record Dist(Path root, Optional<Path> training) {
@@ -52,7 +52,7 @@ public record Dist(Path root, Optional<Path> training) {
           .isPresent();
     }
 
-    /** The program's name in the folders {@code jvm} and {@code aot}. */
+    /** The program's name in the directories {@code jvm} and {@code aot}. */
     public String label() {
       return name().toLowerCase(java.util.Locale.ROOT);
     }
@@ -65,7 +65,7 @@ public record Dist(Path root, Optional<Path> training) {
 
   /**
    * The distribution that a class path belongs to. The class path is where the JVM found the code
-   * now. A class that comes from a cache names the folder in which the cache was made, and the
+   * now. A class that comes from a cache names the directory in which the cache was made, and the
    * distribution may have been moved or copied since.
    */
   static Dist of(String classPath) {

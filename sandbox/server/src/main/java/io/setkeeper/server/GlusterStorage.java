@@ -12,8 +12,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * GlusterFS behind the sandbox's StorageClasses. Each claim gets a volume of a glusterd that only
- * this sandbox has. The volume is mounted where the claim's folder would be.
+ * GlusterFS behind the sandbox's StorageClasses. Each PVC gets a volume of a glusterd that only
+ * this sandbox has. The volume is mounted where the PVC's directory would be.
  *
  * <p>A sandbox that has begun with it goes on with it: its data is in there.
  */

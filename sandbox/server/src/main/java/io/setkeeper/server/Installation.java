@@ -14,7 +14,7 @@ import java.util.Optional;
 /**
  * An installation: the program in {@code lib/setkeeper}, and links to it where shells look.
  *
- * @param prefix the folder that has {@code bin} and {@code lib}, such as {@code ~/.local}
+ * @param prefix the directory that has {@code bin} and {@code lib}, such as {@code ~/.local}
  */
 public record Installation(Path prefix) {
   /** A file that only {@link #put} writes, so that a package manager's files are left alone. */
@@ -27,7 +27,7 @@ public record Installation(Path prefix) {
     prefix = prefix.toAbsolutePath().normalize();
   }
 
-  /** The folder with the commands. */
+  /** The directory with the commands. */
   public Path commands() {
     return prefix.resolve("bin");
   }
@@ -36,7 +36,7 @@ public record Installation(Path prefix) {
     return prefix.resolve(PROGRAM);
   }
 
-  /** The links, with the files in the program's folder that they lead to. */
+  /** The links, with the files in the program's directory that they lead to. */
   private Map<Path, String> links() {
     Map<Path, String> links = new LinkedHashMap<>();
     links.put(commands().resolve("setkeeper"), "bin/setkeeper");
@@ -52,7 +52,7 @@ public record Installation(Path prefix) {
    * stays.
    *
    * @param dist an unpacked release
-   * @throws CommandException if something else is in the way, or the folder can't be written
+   * @throws CommandException if something else is in the way, or the directory can't be written
    */
   public void put(Dist dist) {
     if (!Files.exists(dist.root().resolve("bin/setkeeper"))) {

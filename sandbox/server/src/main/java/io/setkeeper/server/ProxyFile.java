@@ -7,7 +7,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The file in the state folder with the port of each member's proxy, as {@code host:port=port}
+ * The file in the state directory with the port of each member's proxy, as {@code host:port=port}
  * lines. It lists former members too, so that a member that comes back gets its old port.
  */
 public final class ProxyFile {

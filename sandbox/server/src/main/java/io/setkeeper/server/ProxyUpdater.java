@@ -58,7 +58,7 @@ final class ProxyUpdater implements AutoCloseable {
   /**
    * Starts an updater, which runs until it is closed.
    *
-   * @param state the sandbox's folder, with the file for the proxies' ports
+   * @param state the sandbox's directory, with the file for the proxies' ports
    */
   ProxyUpdater(ObjectStore store, ReplicaSetProxy proxies, StateDirectory state) {
     this.store = store;

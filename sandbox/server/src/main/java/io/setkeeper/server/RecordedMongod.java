@@ -145,7 +145,7 @@ public final class RecordedMongod {
     try {
       return Files.readString(state.mongod()).strip().lines();
     } catch (IOException none) {
-      return Stream.empty(); // if the folder can't be read, the start reports why
+      return Stream.empty(); // if the directory can't be read, the start reports why
     }
   }
 }

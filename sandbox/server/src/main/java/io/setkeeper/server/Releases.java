@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * The file in the state folder with the programs of several releases of mongod, one {@code
+ * The file in the state directory with the programs of several releases of mongod, one {@code
  * VERSION=PATH} per line. An upgrade writes it. A container whose image has one of these releases
  * runs that program, and every other one the sandbox's own.
  */

@@ -18,13 +18,13 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** What can be done with the folder of a sandbox whose server does not run. */
+/** The operations on the directory of a sandbox whose server does not run. */
 public final class SandboxDirectory {
   private SandboxDirectory() {}
 
   /**
-   * Whether a folder is a sandbox's. A folder named {@code volumes} alone does not show that: many
-   * other folders have one.
+   * Whether a directory is a sandbox's. A directory named {@code volumes} alone does not show that:
+   * many other directories have one.
    */
   public static boolean isSandbox(StateDirectory folder) {
     return Files.isRegularFile(folder.lock()) && Files.isDirectory(folder.objects());
@@ -49,7 +49,7 @@ public final class SandboxDirectory {
   }
 
   /**
-   * Deletes the folder with everything in it.
+   * Deletes the directory with everything in it.
    *
    * @throws CommandException if it is not a sandbox's
    */
@@ -60,20 +60,20 @@ public final class SandboxDirectory {
     deleteOwn(state);
   }
 
-  /** The refusal to delete a folder that is not a sandbox's. */
+  /** The refusal to delete a directory that is not a sandbox's. */
   public static CommandException notOne(StateDirectory state) {
     return new CommandException(
         state.path() + " does not look like a sandbox's directory, so it is not deleted",
         "Delete it manually");
   }
 
-  /** Kills what a killed server has left running, and deletes the folder. */
+  /** Kills what a killed server has left running, and deletes the directory. */
   static void discard(StateDirectory folder) {
     endLeftovers(folder, Sandbox::killLeftovers);
     deleteOwn(folder);
   }
 
-  /** Its volumes are mounted in the folder, and can't be deleted before they are unmounted. */
+  /** Its volumes are mounted in the directory, and can't be deleted before they are unmounted. */
   private static void endGluster(StateDirectory folder) {
     try {
       GlusterStorage.endLeftovers(folder);
@@ -84,7 +84,7 @@ public final class SandboxDirectory {
     }
   }
 
-  /** Deletes a folder that this program has created for one run. It may be gone already. */
+  /** Deletes a directory that this program has created for one run. It may be gone already. */
   static void deleteOwn(StateDirectory state) {
     Path folder = state.path();
     try {

@@ -23,9 +23,9 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * The sandbox in a folder.
+ * The sandbox in a directory.
  *
- * @param environment the variables that name the default folder
+ * @param environment the variables that name the default directory
  * @param database the default database in its connection strings
  */
 public record SandboxPlace(

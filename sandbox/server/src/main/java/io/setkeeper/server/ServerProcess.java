@@ -47,12 +47,13 @@ public record ServerProcess(StateDirectory state, ProcessHandle process) {
     UNTIL_STOPPED,
     /** As long as the process that started it, however that ends. */
     WITH_ITS_STARTER,
-    /** The same, and then it deletes its folder. */
+    /** The same, and then it deletes its directory. */
     TEMPORARY
   }
 
   /**
-   * The server of a state folder, if one runs. The files of a crashed server do not count as one.
+   * The server of a state directory, if one runs. The files of a crashed server do not count as
+   * one.
    */
   public static Optional<ServerProcess> find(StateDirectory state) {
     return pid(state)
@@ -63,7 +64,7 @@ public record ServerProcess(StateDirectory state, ProcessHandle process) {
   }
 
   /**
-   * The server of a state folder.
+   * The server of a state directory.
    *
    * @throws CommandException if none runs
    */
@@ -91,7 +92,7 @@ public record ServerProcess(StateDirectory state, ProcessHandle process) {
     return kube;
   }
 
-  /** The refusal for a folder without a server. */
+  /** The refusal for a directory without a server. */
   public static CommandException notRunning(StateDirectory state) {
     return new CommandException(
         "No sandbox is running in " + state.path(),
@@ -187,7 +188,7 @@ public record ServerProcess(StateDirectory state, ProcessHandle process) {
     }
   }
 
-  /** Whether a folder is empty, but for what a start that was broken off has left there. */
+  /** Whether a directory is empty, but for what a start that was broken off has left there. */
   private static boolean isUnused(StateDirectory state) throws IOException {
     try (Stream<Path> entries = Files.list(state.path())) {
       return entries.allMatch(
@@ -253,7 +254,7 @@ public record ServerProcess(StateDirectory state, ProcessHandle process) {
    * killed. Only backups get a graceful end, because their repository outlives the sandbox.
    */
   public void discard() {
-    // The user's command may have deleted the folder, and with it the list of these processes.
+    // The user's command may have deleted the directory, and with it the list of these processes.
     List<ProcessHandle> containers = process.descendants().toList();
     stopIfBackedUp();
     process.destroyForcibly();

@@ -9,31 +9,31 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The folder with everything that belongs to one sandbox: objects, volumes and logs. Each folder is
- * a separate sandbox.
+ * The directory with everything that belongs to one sandbox: objects, volumes and logs. Each
+ * directory is a separate sandbox.
  *
  * @param path absolute
  */
 public record StateDirectory(Path path) {
-  /** The environment variable that names the folder for a call without {@code --state}. */
+  /** The environment variable that names the directory for a call without {@code --state}. */
   public static final String VARIABLE = "SETKEEPER_STATE";
 
   public StateDirectory {
     path = path.toAbsolutePath().normalize();
   }
 
-  /** The folder given by the user, or else the default one. */
+  /** The directory given by the user, or else the default one. */
   public static StateDirectory of(Optional<Path> given, Environment environment) {
     return new StateDirectory(given.orElseGet(() -> usual(environment)));
   }
 
-  /** The folder that is used without {@code --state}. */
+  /** The directory that is used without {@code --state}. */
   public static Path usual(Environment environment) {
     return environment.get(VARIABLE).map(Path::of).orElseGet(environment::stateHome);
   }
 
   /**
-   * Creates a folder for a sandbox that lasts as long as one command.
+   * Creates a directory for a sandbox that lasts as long as one command.
    *
    * @throws CommandException if there is no room for it
    */
@@ -49,8 +49,8 @@ public record StateDirectory(Path path) {
   }
 
   /**
-   * The option that names this folder in a command, with a space before it. Empty for the folder
-   * that is used without the option.
+   * The option that names this directory in a command, with a space before it. Empty for the
+   * directory that is used without the option.
    */
   public String option(Environment environment) {
     return isDefault(environment) ? "" : " --state " + ShellWord.of(path.toString());
@@ -94,7 +94,7 @@ public record StateDirectory(Path path) {
     return path.resolve("releases");
   }
 
-  /** The volumes, one folder for each claim. */
+  /** The volumes, one directory for each PVC. */
   public Path volumes() {
     return path.resolve("volumes");
   }
@@ -110,7 +110,8 @@ public record StateDirectory(Path path) {
   }
 
   /**
-   * The API server's objects. Every sandbox's folder has them, even one that {@code serve} created.
+   * The API server's objects. Every sandbox's directory has them, even one that {@code serve}
+   * created.
    */
   public Path objects() {
     return path.resolve("objects");

@@ -26,7 +26,7 @@ final class OwnProcess implements AutoCloseable {
   }
 
   /**
-   * Starts a member of rs0 on this address. Its log file is beside the data folder.
+   * Starts a member of rs0 on this address. Its log file is beside the data directory.
    *
    * @param toEnd the shutdown timeout
    */

@@ -127,7 +127,7 @@ class DocumentsTest {
     }
   }
 
-  /** The source files, without the folders that a build may be writing to. */
+  /** The source files, without the directories that a build may be writing to. */
   private static List<Path> sources() throws IOException {
     List<Path> found = new ArrayList<>();
     for (String folder : List.of("product", "sandbox", "cli", "tests", "deploy")) {

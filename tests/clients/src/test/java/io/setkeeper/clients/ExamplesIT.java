@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The examples of applications whose tests need a replica set, each in a folder of its own. */
+/** The examples of applications whose tests need a replica set, each in a directory of its own. */
 class ExamplesIT {
   @TempDir private Path folder = Path.of("");
 

@@ -33,7 +33,7 @@ class OverlaysIT {
     assertThat(kinds(Kustomize.render(overlay))).containsAll(kinds(Kustomize.render("manifests")));
   }
 
-  /** A set from these folders may run any release, so they must not get a version. */
+  /** A set from these directories may run any release, so they must not get a version. */
   @ParameterizedTest
   @MethodSource("io.setkeeper.testkit.Kustomize#all")
   void eachFolderKeepsItsImageAndHasATwinThatOnlyPinsTheVersion(String folder) {

@@ -35,7 +35,7 @@ record Audit(Path log, long from, String namespace) {
     return new Audit(log, log.toFile().length(), namespace);
   }
 
-  /** Returns the rights in the Roles among some objects. */
+  /** Returns the permissions in the Roles among some objects. */
   static Set<String> given(List<HasMetadata> objects) {
     Set<String> given = new TreeSet<>();
     objects.stream()

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 
 /**
  * A bucket of a real S3 server, outside the cluster. The cluster has a network of its own, so a
- * relay offers the server at the node's address, through a socket in a folder.
+ * relay offers the server at the node's address, through a socket in a directory.
  */
 final class Bucket implements AutoCloseable {
   private static final String NODE = "10.244.0.1";

@@ -79,7 +79,7 @@ final class Clerk implements AutoCloseable {
 
   /**
    * Returns how a restored database differs from what was acknowledged up to a second. The one step
-   * that was under way may be there, too, but only as a whole.
+   * that was in progress may be there, too, but only as a whole.
    */
   List<String> differences(MongoClient restored, Instant second) {
     Content found = Content.of(restored.getDatabase(database));

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
     MONGOD,
     /** At least two major releases of MongoDB: images, or programs for a sandbox. */
     RELEASES,
-    /** The backup process, and a folder for its repository. */
+    /** The backup process, and a directory for its repository. */
     BACKUPS,
     /** A kubelet, which pulls images and enforces limits. */
     KUBELET,

@@ -28,7 +28,8 @@ record Declared(TestSet set, Path folder) {
   }
 
   /**
-   * Applies the rights and connection Secrets that {@code modernize} writes for the annotations.
+   * Applies the permissions and connection Secrets that {@code modernize} writes for the
+   * annotations.
    */
   void applyCompanions() throws IOException {
     Path live =

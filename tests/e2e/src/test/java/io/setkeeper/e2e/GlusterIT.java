@@ -57,7 +57,7 @@ class GlusterIT {
     set.awaitConverged();
   }
 
-  /** Deletes the claims with their namespace. Their volumes and files go, too. */
+  /** Deletes the PVCs with their namespace. Their volumes and files go, too. */
   @AfterAll
   void end() {
     set.close();
@@ -155,7 +155,7 @@ class GlusterIT {
     haveMachinesOfTheirOwn(pool, other);
   }
 
-  /** A volume leaves the pool's list before its folder, with Gluster's own files, is removed. */
+  /** A volume leaves the pool's list before its directory, with Gluster's own files, is removed. */
   private void awaitNoFiles(int machine, String test, String value) {
     TestSet.patiently("no files on machine " + machine)
         .untilAsserted(() -> assertThat(pool.on(machine, "find", "/srv", test, value)).isEmpty());
@@ -211,7 +211,7 @@ class GlusterIT {
         .build();
   }
 
-  /** The name of the GlusterFS volume that a pod's claim is bound to. */
+  /** The name of the GlusterFS volume that a pod's PVC is bound to. */
   private static String volumeOf(TestSet owner, String pod) {
     return volume(owner, "mongo-persistent-storage-" + pod).orElseThrow();
   }

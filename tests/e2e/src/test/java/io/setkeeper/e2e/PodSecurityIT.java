@@ -117,7 +117,7 @@ class PodSecurityIT {
     return command.call();
   }
 
-  /** Returns the first pod of the StatefulSet among some objects, with a volume for each claim. */
+  /** Returns the first pod of the StatefulSet among some objects, with a volume for each PVC. */
   private static Pod pod(String yaml) {
     StatefulSet set =
         client.load(new ByteArrayInputStream(yaml.getBytes(UTF_8))).items().stream()

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The tests of sidecars without rights, on clusters that enforce RBAC. */
+/** The tests of sidecars without permissions, on clusters that enforce RBAC. */
 @Tag("cluster")
 @Tag("long")
 @ClusterNeeds(ClusterNeeds.Thing.RIGHTS)

@@ -102,7 +102,7 @@ class SnapshotIT {
     return set.findPod(NAME);
   }
 
-  /** The UIDs of the snapshot, its claim and its pod, as far as they exist. */
+  /** The UIDs of the snapshot, its PVC and its pod, as far as they exist. */
   private List<String> objects() {
     String namespace = set.namespace();
     return Stream.<HasMetadata>of(

@@ -181,7 +181,7 @@ final class StoragePool implements AutoCloseable {
     return Integer.parseInt(brick(volume).group(1));
   }
 
-  /** The folder with the files of a volume. */
+  /** The directory with the files of a volume. */
   String folderOf(String volume) {
     return brick(volume).group(2);
   }

@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** A ServiceAccount without any rights, in the namespace of a set. */
+/** A ServiceAccount without any permissions, in the namespace of a set. */
 final class Stranger {
   private static final String NAME = "stranger";
 
@@ -24,7 +24,7 @@ final class Stranger {
 
   /**
    * Creates the account. Writes the administrator's kubeconfig, with the account's token, into a
-   * folder.
+   * directory.
    */
   static Path kubeconfig(TestSet set, Path folder) throws IOException {
     set.apply(new ServiceAccountBuilder().withNewMetadata().withName(NAME).endMetadata().build());

@@ -73,7 +73,7 @@ class VerbsIT {
     try {
       assertThat(set.kubectl().with(path).ok("setkeeper", "uri")).isEqualTo(setkeeper.ok("uri"));
     } finally {
-      // JUnit warns about links that point outside its folder.
+      // JUnit warns about links that point outside its directory.
       Files.delete(link);
     }
   }

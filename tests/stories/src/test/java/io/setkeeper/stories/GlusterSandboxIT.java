@@ -53,7 +53,7 @@ class GlusterSandboxIT {
     return client.getDatabase("shop").getCollection("numbers");
   }
 
-  /** The number of GlusterFS volumes that are mounted in the sandbox's folder. */
+  /** The number of GlusterFS volumes that are mounted in the sandbox's directory. */
   private long mounts() throws IOException {
     return Files.readAllLines(Path.of("/proc/self/mounts")).stream()
         .filter(line -> line.contains("fuse.glusterfs") && line.contains(folder.toString()))

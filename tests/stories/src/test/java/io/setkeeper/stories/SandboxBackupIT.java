@@ -139,7 +139,9 @@ class SandboxBackupIT {
     assertThat(set.orders().idsAt(meanwhile)).contains("meanwhile");
   }
 
-  /** restic writes a lock before all else, so the folder of the locks stands for the whole disk. */
+  /**
+   * restic writes a lock before all else, so the directory of the locks stands for the whole disk.
+   */
   @Test
   @Order(5)
   @Needs(Need.MOUNT_NAMESPACE)

@@ -123,7 +123,7 @@ class StartupFailureIT {
     assertThat(result.out()).contains("the members' names do not resolve", "sidecars use my.org");
   }
 
-  /** Earlier versions wrote the stack trace of any error into the default sandbox's folder. */
+  /** Earlier versions wrote the stack trace of any error into the default sandbox's directory. */
   @Test
   void aStackTraceInTheStateFolderIsNoObstacleAndZeroReplicasAreNoFailure() throws IOException {
     Files.createDirectories(setkeeper.state());

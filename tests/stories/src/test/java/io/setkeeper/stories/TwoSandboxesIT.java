@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Two sandboxes side by side, with manifests from another folder. */
+/** Two sandboxes side by side, with manifests from another directory. */
 @Tag("long")
 class TwoSandboxesIT {
   @RegisterExtension private final TestSet set = TestSet.inSandbox().stopped().build();
@@ -25,7 +25,7 @@ class TwoSandboxesIT {
   private final Cli setkeeper = set.cli();
   private final Path folder = set.folder();
 
-  /** The recipe's files with one replica, in a folder of their own. */
+  /** The recipe's files with one replica, in a directory of their own. */
   private Path manifests() {
     return Manifests.copy(
         Manifests.RECIPE,

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A sandbox with a login and TLS is deleted. Only the folder of its backups is left. */
+/** A sandbox with a login and TLS is deleted. Only the directory of its backups is left. */
 @Needs({Need.MONGOD, Need.RESTIC})
 @Tag("long")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -135,7 +135,7 @@ class WorstDayIT {
     }
   }
 
-  /** The time of a folder changes with each lock in it. */
+  /** The time of a directory changes with each lock in it. */
   private Map<Path, FileTime> changes() throws IOException {
     Map<Path, FileTime> times = new HashMap<>();
     try (Stream<Path> files = Files.walk(Path.of(repository))) {

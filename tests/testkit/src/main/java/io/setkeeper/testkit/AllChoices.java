@@ -5,8 +5,8 @@ import java.util.List;
 
 /**
  * Every sequence of choices, one for each run of a check. It counts like an odometer: the last
- * choice that is below its bound goes up by one, and the choices after it begin anew. So the bounds
- * of a choice may depend on the choices before it.
+ * choice that is below its bound goes up by one, and the choices after it begin again. So the
+ * bounds of a choice may depend on the choices before it.
  */
 final class AllChoices implements Choices {
   private record Choice(int value, int max) {}

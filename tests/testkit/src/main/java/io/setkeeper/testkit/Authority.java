@@ -90,12 +90,12 @@ public final class Authority {
     return own.pem();
   }
 
-  /** Writes the authority's certificate into a folder, and returns the file. */
+  /** Writes the authority's certificate into a directory, and returns the file. */
   public Path ca(Path folder) {
     return TestCertificate.write(folder.resolve(name + ".crt"), pem());
   }
 
-  /** Writes the list that revokes one certificate into a folder, and returns the file. */
+  /** Writes the list that revokes one certificate into a directory, and returns the file. */
   public Path revoke(Path folder, X509Certificate revoked) {
     Date now = Date.from(Instant.now());
     JcaX509v2CRLBuilder list = new JcaX509v2CRLBuilder(own.certificate(), now);
@@ -121,7 +121,7 @@ public final class Authority {
 
   /**
    * Returns the options for the JVM of a client that trusts this authority and has a certificate of
-   * it. They name a new file in the folder.
+   * it. They name a new file in the directory.
    */
   public List<String> clientOptions(Path folder) throws GeneralSecurityException, IOException {
     Path file = Files.createTempFile(folder, "client-", ".p12");

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 
 /** The checkout that the tests run in. */
 public final class Checkout {
-  /** Its root folder. Maven runs a test in the folder of its module, two levels below. */
+  /** Its root directory. Maven runs a test in the directory of its module, two levels below. */
   public static final Path ROOT =
       Path.of(System.getProperty("setkeeper.checkout", "../..")).toAbsolutePath().normalize();
 

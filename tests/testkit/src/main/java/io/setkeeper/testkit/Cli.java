@@ -39,8 +39,8 @@ public record Cli(Supplier<ProcessBuilder> program, List<String> place, Duration
   }
 
   /**
-   * The program that the build has made, without the launcher, for the sandbox in a state folder.
-   * It has a home folder of its own, and prints its errors to its standard output.
+   * The program that the build has made, without the launcher, for the sandbox in a state
+   * directory. It has a home directory of its own, and prints its errors to its standard output.
    */
   public static Cli sandbox(Path home, Path state) {
     return new Cli(Cli::built, List.of("--state", state.toString()), Run.LONG)
@@ -111,7 +111,7 @@ public record Cli(Supplier<ProcessBuilder> program, List<String> place, Duration
     return new Cli(changed, place, timeout);
   }
 
-  /** The state folder of the sandbox that {@link #place} names. */
+  /** The state directory of the sandbox that {@link #place} names. */
   public Path state() {
     if (!place.contains("--state")) {
       throw new IllegalStateException(place + " names no sandbox");

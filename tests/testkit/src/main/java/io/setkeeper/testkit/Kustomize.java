@@ -12,19 +12,19 @@ public final class Kustomize {
 
   private Kustomize() {}
 
-  /** The folders of the overlays, relative to deploy/. */
+  /** The directories of the overlays, relative to deploy/. */
   public static List<String> overlays() throws IOException {
     try (Stream<Path> folders = Files.list(DEPLOY.resolve("overlays"))) {
       return folders.map(folder -> "overlays/" + folder.getFileName()).sorted().toList();
     }
   }
 
-  /** The folder of the manifests, and those of the overlays. */
+  /** The directory of the manifests, and those of the overlays. */
   public static List<String> all() throws IOException {
     return Stream.concat(Stream.of("manifests"), overlays().stream()).toList();
   }
 
-  /** Returns the objects of a folder as YAML. The test must declare {@link Need#KUBECTL}. */
+  /** Returns the objects of a directory as YAML. The test must declare {@link Need#KUBECTL}. */
   public static String render(String folder) {
     String kubectl = Need.KUBECTL.program().toString();
     return Run.ok(List.of(kubectl, "kustomize", DEPLOY.resolve(folder).toString()));

@@ -39,7 +39,7 @@ public record Run(List<String> command, int exitCode, String out, String err) {
     return of(builder, LONG);
   }
 
-  /** Runs a program in a folder, for at most {@link #SHORT}. */
+  /** Runs a program in a directory, for at most {@link #SHORT}. */
   public static Run of(Path folder, Map<String, String> variables, List<String> command) {
     return of(builder(folder, variables, command), SHORT);
   }

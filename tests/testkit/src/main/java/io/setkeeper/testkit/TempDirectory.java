@@ -7,9 +7,9 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.stream.Stream;
 
-/** A temporary folder, for a fixture that can't use JUnit's {@code @TempDir}. */
+/** A temporary directory, for a fixture that can't use JUnit's {@code @TempDir}. */
 public record TempDirectory(Path path) implements AutoCloseable {
-  /** Creates an empty folder whose name begins with this prefix. */
+  /** Creates an empty directory whose name begins with this prefix. */
   public static TempDirectory create(String prefix) {
     try {
       return new TempDirectory(Files.createTempDirectory(prefix));
@@ -18,7 +18,7 @@ public record TempDirectory(Path path) implements AutoCloseable {
     }
   }
 
-  /** Deletes the folder with its content. */
+  /** Deletes the directory with its content. */
   @Override
   public void close() {
     try (Stream<Path> files = Files.walk(path)) {

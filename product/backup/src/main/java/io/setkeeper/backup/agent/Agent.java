@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The backup process beside a member. It runs until it is asked to end.
  *
- * @param work a folder for its files, as large as the data needs
+ * @param work a directory for its files, as large as the data needs
  */
 public record Agent(BackupSettings settings, Path work) {
   private static final Logger LOG = LoggerFactory.getLogger(Agent.class);

@@ -59,7 +59,7 @@ final class Archiver {
   /**
    * An archiver that has not begun.
    *
-   * @param folder a folder for the entries on their way to the repository
+   * @param folder a directory for the entries on their way to the repository
    */
   Archiver(
       OplogSource source, Role role, Repository repository, BackupCatalog catalog, Path folder) {

@@ -25,7 +25,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One attempt at a copy, with the steps that every {@link BaseBackupMethod} needs.
+ * One attempt at a base backup, with the steps that every {@link BaseBackupMethod} needs.
  *
  * @param set the {@code replicaSetId}
  */
@@ -151,7 +151,10 @@ record BaseBackupAttempt(
             Listener.LOGGING.progress().andThen(catalog::hasStep), Listener.LOGGING.delay()));
   }
 
-  /** Waits until a majority has the copy's last entry. Otherwise, it could still be rolled back. */
+  /**
+   * Waits until a majority has the base backup's last entry. Otherwise, it could still be rolled
+   * back.
+   */
   private void awaitMajority(OpTime at) throws InterruptedException {
     if (!Poll.of(Duration.ofMillis(200), MAJORITY)
         .until(() -> OplogTail.newest(mongod).filter(it -> it.compareTo(at) >= 0).isPresent())) {
@@ -164,7 +167,7 @@ record BaseBackupAttempt(
     }
   }
 
-  /** Takes note that the repository has the copy, and has the oplog archived beyond it. */
+  /** Takes note that the repository has the base backup, and has the oplog archived beyond it. */
   void saved(BaseBackup copy) {
     OpTime at = copy.at();
     LOG.info("Saved the base backup of {}", at.words());

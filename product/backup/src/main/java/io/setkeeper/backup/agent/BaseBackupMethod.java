@@ -1,9 +1,12 @@
 package io.setkeeper.backup.agent;
 
-/** A way to bring a copy of the member's files into the repository, and to prove it. */
+/**
+ * A way to store the member's files in the repository as a base backup, and to run its restore
+ * test.
+ */
 interface BaseBackupMethod {
   /**
-   * Takes, saves and proves a copy.
+   * Takes, saves and verifies a base backup.
    *
    * @return false if this way is not available here, so that the next one is tried
    * @throws io.setkeeper.repository.BackupFailure if it has failed

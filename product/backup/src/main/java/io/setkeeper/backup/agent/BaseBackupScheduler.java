@@ -29,8 +29,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The copier of this pod's mongod. When a copy is due, it copies the files, saves them, and has
- * them proved.
+ * The scheduler of the base backups of this pod's mongod. When one is due, it copies the files,
+ * saves them, and starts the restore test.
  */
 final class BaseBackupScheduler {
   private static final Logger LOG = LoggerFactory.getLogger(BaseBackupScheduler.class);
@@ -61,8 +61,9 @@ final class BaseBackupScheduler {
   /**
    * A copier that has not begun.
    *
-   * @param methods the ways to take a copy, the best one first. The last one is always available.
-   * @param work the work folder
+   * @param methods the ways to take a base backup, the best one first. The last one is always
+   *     available.
+   * @param work the work directory
    */
   BaseBackupScheduler(
       BackupSettings settings,
@@ -99,13 +100,15 @@ final class BaseBackupScheduler {
             () -> MongodOptions.role(mongod).isPresent());
   }
 
-  /** Copies whenever a copy is due and that is this process's duty, until it is interrupted. */
+  /**
+   * Copies whenever a base backup is due and that is this process's duty, until it is interrupted.
+   */
   void run() throws InterruptedException {
     Instant pausedUntil =
         retries.isUnfinished() ? Instant.now().plus(retries.pause()) : Instant.MIN;
     while (true) {
       Thread.sleep(PAUSE);
-      // A copy that is older than the archive could not be brought to a later time.
+      // A base backup that is older than the archive could not be brought to a later time.
       Optional<String> set = archiver.active().filter(it -> role.duty().equals(Optional.of(it)));
       if (set.isEmpty()) {
         continue;
@@ -133,7 +136,9 @@ final class BaseBackupScheduler {
     }
   }
 
-  /** The order that no copy has fulfilled, once this member has the writes that it asks for. */
+  /**
+   * The order that no base backup has fulfilled, once this member has the writes that it asks for.
+   */
   private Optional<Instant> dueOrder(String set) {
     Optional<Instant> open =
         orders.get().filter(at -> DueBackup.isOpen(catalog.backups(), set, at));
@@ -204,7 +209,7 @@ final class BaseBackupScheduler {
             });
   }
 
-  /** Without a stable checkpoint, mongod would apply no oplog to the copy (measured). */
+  /** Without a stable checkpoint, mongod would apply no oplog to the base backup (measured). */
   private void checkStable() {
     var _ = run("fsync");
     BsonTimestamp none = new BsonTimestamp(0);

@@ -9,8 +9,8 @@ import io.setkeeper.repository.BackupFailure;
 import java.nio.file.Path;
 
 /**
- * The step before a copy is saved. The archive has the oplog, so the copy keeps only the entries
- * that its recovery needs.
+ * The step before a base backup is saved. The archive has the oplog, so the base backup keeps only
+ * the entries that its recovery needs.
  *
  * @param program the mongod
  * @param files the copied files, which are changed
@@ -20,8 +20,8 @@ public record BaseBackupTrim(Path program, Path files) {
   private static final long ROOM = 300L * 1024 * 1024;
 
   /**
-   * Checks that a folder has room for more files and for this step, so that no member is locked for
-   * a copy that can't be finished.
+   * Checks that a directory has room for more files and for this step, so that no member is locked
+   * for a base backup that can't be finished.
    *
    * @throws BackupFailure if not
    */

@@ -9,10 +9,11 @@ import io.setkeeper.repository.history.BaseBackup;
 import java.nio.file.Path;
 
 /**
- * The copy of the member's files into the work folder. It is possible on every kind of volume.
+ * The base backup that copies the member's files into the work directory. It works on every kind of
+ * volume.
  *
- * @param data the folder of the member's files
- * @param folder a folder for the copied files
+ * @param data the directory of the member's files
+ * @param folder a directory for the copied files
  */
 record FileCopyMethod(Path data, RestoreVerifier verifier, Path folder)
     implements BaseBackupMethod {

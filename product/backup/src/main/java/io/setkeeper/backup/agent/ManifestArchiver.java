@@ -41,7 +41,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The writer of the StatefulSet's description in the repository. It asks the sidecar, because this
+ * The writer of the StatefulSet's manifest to the repository. It asks the sidecar, because this
  * process has no permissions at the API server. No backup waits for it, and none fails with it.
  */
 final class ManifestArchiver {
@@ -66,7 +66,7 @@ final class ManifestArchiver {
    *
    * @param duty the {@code replicaSetId} while this process writes to the repository
    * @param backups what the repository has
-   * @param folder a folder for one small file
+   * @param folder a directory for one small file
    */
   ManifestArchiver(
       BackupSettings settings,

@@ -47,7 +47,7 @@ import org.slf4j.LoggerFactory;
  * with the archived oplog, must have the same data.
  *
  * @param program the mongod
- * @param folder a folder for the restored files
+ * @param folder a directory for the restored files
  * @param volume the size of a member's volume in bytes. It can grow.
  */
 record RestoreVerifier(

@@ -68,7 +68,7 @@ public record SnapshotJob(String set, OpTime at, Optional<MongoVersion> features
   /**
    * Saves and proves the copy. A proof that finds other data is a result, not a failure.
    *
-   * @param work a folder for restic's cache
+   * @param work a directory for restic's cache
    * @throws BackupFailure if the copy or the result of its proof is not in the repository
    */
   public void run(BackupSettings settings, Path work) throws InterruptedException {

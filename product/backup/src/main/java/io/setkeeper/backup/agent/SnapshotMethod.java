@@ -20,8 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The copy from a VolumeSnapshot. The member is locked only until the storage has cut the snapshot.
- * Then a pod of its own runs the {@link SnapshotJob} on a volume that is made from the snapshot.
+ * The base backup from a VolumeSnapshot. The member is locked only until the storage has cut the
+ * snapshot. Then a pod of its own runs the {@link SnapshotJob} on a volume that is made from the
+ * snapshot.
  *
  * <p>Why the snapshot has the files of the lock: it is requested after the lock has begun, and
  * {@link BaseBackupAttempt#whileLocked} fails unless the lock has lasted until the snapshot was
@@ -38,7 +39,7 @@ final class SnapshotMethod implements BaseBackupMethod {
   private final Optional<String> snapshotClass;
   private final Function<SnapshotRequest, SnapshotAnswer> sidecar;
 
-  /** Held during a copy, so that no sweep deletes its objects. */
+  /** Held during a base backup, so that no sweep deletes its objects. */
   private final ReentrantLock inUse = new ReentrantLock();
 
   /** Whether objects may be left. At first, they may be those of a process that was killed. */
@@ -126,7 +127,7 @@ final class SnapshotMethod implements BaseBackupMethod {
       throws InterruptedException {
     attempt.catalog().hasStep("Taking a VolumeSnapshot");
     steps.await(Step.PREPARE, snapshotClass);
-    // The proof needs the files once, and room for the oplog.
+    // The restore test needs the files once, and room for the oplog.
     long leastBytes = 2 * DiskSpace.used(attempt.settings().data());
     long volume = attempt.settings().data().toFile().getTotalSpace();
     BaseBackupAttempt.Moment moment =
@@ -159,7 +160,8 @@ final class SnapshotMethod implements BaseBackupMethod {
   }
 
   /**
-   * The reader of what a {@link SnapshotJob} has saved. It puts copy and proof into the catalog.
+   * The reader of what a {@link SnapshotJob} has saved. It puts copy and restore test into the
+   * catalog.
    */
   private static final class SnapshotResults {
     private static final Duration EVERY = Duration.ofMinutes(1);
@@ -176,7 +178,9 @@ final class SnapshotMethod implements BaseBackupMethod {
       this.at = at;
     }
 
-    /** Looks for the copy now and then: it can be restored long before its proof ends. */
+    /**
+     * Looks for the base backup now and then: it can be restored long before its restore test ends.
+     */
     boolean lookForCopy() throws InterruptedException {
       if (looked.plus(EVERY).isBefore(Instant.now()) && !hasCopy()) {
         try {
@@ -206,7 +210,7 @@ final class SnapshotMethod implements BaseBackupMethod {
           .forEach(attempt.catalog()::add);
     }
 
-    /** Whether the repository had the copy when it was last read. */
+    /** Whether the repository had the base backup when it was last read. */
     boolean hasCopy() {
       return !own(attempt.catalog().backups()).isEmpty();
     }

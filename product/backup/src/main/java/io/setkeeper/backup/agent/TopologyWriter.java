@@ -57,7 +57,7 @@ final class TopologyWriter {
   private Instant due = Instant.MIN;
   private String reported = "";
 
-  /** A writer that has not begun. The folder gets one small file. */
+  /** A writer that has not begun. The directory gets one small file. */
   TopologyWriter(
       BackupSettings settings,
       MongoClient mongod,

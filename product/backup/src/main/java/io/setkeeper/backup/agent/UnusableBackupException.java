@@ -2,7 +2,7 @@ package io.setkeeper.backup.agent;
 
 import io.setkeeper.backup.task.FailureReason;
 
-/** Thrown if mongod can't open a new copy. */
+/** Thrown if mongod can't open a new base backup. */
 final class UnusableBackupException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

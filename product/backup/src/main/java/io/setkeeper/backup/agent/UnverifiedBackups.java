@@ -24,7 +24,7 @@ import java.util.function.Predicate;
  * damaged file still blocks seconds that are offered.
  *
  * @param own the backups of one replica set
- * @param folder a folder for the fetched files, which is emptied
+ * @param folder a directory for the fetched files, which is emptied
  * @param opens whether the mongod of a restore can open a copy
  */
 record UnverifiedBackups(

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 
-/** The files in the data folder of a mongod. */
+/** The files in the data directory of a mongod. */
 public final class DataFiles {
   /**
    * What a copy of a locked mongod does not need. The lock comes after a checkpoint, so the journal
@@ -57,7 +57,7 @@ public final class DataFiles {
         });
   }
 
-  /** Whether a copy of a data folder does not have a file. */
+  /** Whether a copy of a data directory does not have a file. */
   static boolean isLeftOut(Path from, Path file) {
     String name = String.valueOf(file.getFileName());
     return from.equals(file.getParent())
@@ -65,7 +65,7 @@ public final class DataFiles {
             || (!OF_MONGOD.matcher(name).matches() && !Files.isReadable(file)));
   }
 
-  /** Makes an empty folder, whatever was there. */
+  /** Makes an empty directory, whatever was there. */
   public static Path empty(Path folder) {
     try {
       FileTree.delete(folder);

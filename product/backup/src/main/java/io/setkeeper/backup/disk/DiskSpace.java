@@ -18,19 +18,21 @@ import java.util.stream.Stream;
 /**
  * The disk space that this process may use. Its pod has a mongod, and the kubelet evicts the whole
  * pod if the node's disk is nearly full, or if the pod's emptyDirs and logs exceed its {@code
- * ephemeral-storage} limit. So the work folder stays clear of both. Any other folder is on the
- * member's own volume, which may be filled.
+ * ephemeral-storage} limit. So the work directory stays clear of both. Any other directory is on
+ * the member's own volume, which may be filled.
  *
- * @param work the work folder
- * @param limit the container's {@code ephemeral-storage} limit in bytes, if the work folder counts
- *     against it
+ * @param work the work directory
+ * @param limit the container's {@code ephemeral-storage} limit in bytes, if the work directory
+ *     counts against it
  * @param isInContainer whether a kubelet runs this process. Nobody evicts the pods of a sandbox.
  */
 public record DiskSpace(Path work, OptionalLong limit, boolean isInContainer) {
   /** The variable with the limit. */
   static final String LIMIT = "SETKEEPER_BACKUP_DISK_LIMIT";
 
-  /** The variable with the {@code sizeLimit} of the work folder's emptyDir, which evicts, too. */
+  /**
+   * The variable with the {@code sizeLimit} of the work directory's emptyDir, which evicts, too.
+   */
   static final String VOLUME_LIMIT = "SETKEEPER_BACKUP_VOLUME_LIMIT";
 
   private static final long MEGABYTE = 1024 * 1024;
@@ -49,7 +51,7 @@ public record DiskSpace(Path work, OptionalLong limit, boolean isInContainer) {
   private static final String REMEDY =
       "Give the backups a larger volume of their own (modernize --backup-work-volume SIZE, or the chart's backup.workVolume.size)";
 
-  /** The space of this process, whose work folder is its working directory. */
+  /** The space of this process, whose work directory is its working directory. */
   public static DiskSpace ofProcess() {
     return new DiskSpace(
         Path.of("").toAbsolutePath(), limit(System.getenv()), Installation.isInContainer());
@@ -73,13 +75,13 @@ public record DiskSpace(Path work, OptionalLong limit, boolean isInContainer) {
     return new DiskSpace(work, OptionalLong.empty(), false);
   }
 
-  /** The bytes that may still be written into a folder; negative if it has too many already. */
+  /** The bytes that may still be written into a directory; negative if it has too many already. */
   public long room(Path folder) {
     return Math.min(roomOnDisk(folder), roomInLimit(folder));
   }
 
   /**
-   * Checks that more bytes may be written into a folder.
+   * Checks that more bytes may be written into a directory.
    *
    * @param what the subject of the message, such as "the proof"
    * @throws BackupFailure if not
@@ -141,7 +143,7 @@ public record DiskSpace(Path work, OptionalLong limit, boolean isInContainer) {
         : Long.MAX_VALUE;
   }
 
-  /** The bytes of all files in a folder. They may be changing. */
+  /** The bytes of all files in a directory. They may be changing. */
   public static long used(Path folder) {
     AtomicLong size = new AtomicLong();
     try {

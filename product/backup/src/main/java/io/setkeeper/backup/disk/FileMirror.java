@@ -51,7 +51,7 @@ public final class FileMirror {
   }
 
   /**
-   * @param to an empty folder
+   * @param to an empty directory
    */
   public FileMirror(Path from, Path to) {
     this.from = from;

@@ -25,7 +25,7 @@ public final class MirrorProgress implements FileMirror.Progress {
   /**
    * Reports that the pass begins.
    *
-   * @param folder the folder of the copy
+   * @param folder the directory of the copy
    */
   public MirrorProgress(String step, Consumer<String> out, Path folder, BooleanSupplier goesOn) {
     this.step = step;

@@ -14,11 +14,11 @@ public final class SnapshotFiles {
   private SnapshotFiles() {}
 
   /**
-   * Moves the files that a copy has into a new folder, and deletes the member's journal. Then there
-   * is room for the proof's folder beside that one.
+   * Moves the files that a copy has into a new directory, and deletes the member's journal. Then
+   * there is room for the proof's directory beside that one.
    *
-   * @param data the member's data folder on that volume
-   * @return the new folder
+   * @param data the member's data directory on that volume
+   * @return the new directory
    */
   public static Path gather(Path data) {
     Path files = DataFiles.empty(data.resolve(OWN).resolve("copy"));

@@ -67,7 +67,7 @@ public final class CloneMongod implements AutoCloseable {
   /**
    * Starts the mongod and waits until it answers. As a member of a set, it first applies its oplog.
    *
-   * @param files the folder of its data
+   * @param files the directory of its data
    * @param more further options
    * @throws BackupFailure if it ends instead
    */

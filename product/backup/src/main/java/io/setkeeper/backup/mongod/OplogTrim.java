@@ -72,7 +72,7 @@ final class OplogTrim {
    * Removes the entries. Each release has one way that makes the file smaller: 8.0 does not compact
    * an oplog, and earlier releases abort when it is replaced (both measured).
    *
-   * @param files the folder that the mongod has open
+   * @param files the directory that the mongod has open
    * @param applied an entry that was applied and must stay
    */
   void run(MongoVersion release, Path files, Optional<BsonTimestamp> applied)

@@ -25,7 +25,7 @@ import org.bson.RawBsonDocument;
  * <p>Each step can be repeated. After a crash, begin with new files.
  *
  * @param program the mongod
- * @param files the folder with the copied files, which are changed
+ * @param files the directory with the copied files, which are changed
  */
 public record Restoration(Path program, Path files, Supervision supervision) {
   private static final String CONFIGS = "system.replset";

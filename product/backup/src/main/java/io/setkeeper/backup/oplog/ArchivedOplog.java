@@ -21,7 +21,7 @@ import org.bson.RawBsonDocument;
 /**
  * Stretches of the archived oplog that follow each other.
  *
- * @param folders a folder for each, in order
+ * @param folders a directory for each, in order
  * @param limit the last entry that counts
  */
 public record ArchivedOplog(List<Path> folders, Limit limit) implements LaterEntries {
@@ -50,7 +50,7 @@ public record ArchivedOplog(List<Path> folders, Limit limit) implements LaterEnt
     return reader.finish();
   }
 
-  /** The reader of stretches whose files may come in several folders. */
+  /** The reader of stretches whose files may come in several directories. */
   public static final class Reader {
     private final Limit limit;
     private final Consumer<RawBsonDocument> to;

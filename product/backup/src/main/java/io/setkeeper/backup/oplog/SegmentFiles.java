@@ -26,7 +26,7 @@ public final class SegmentFiles implements AutoCloseable {
   /**
    * Begins a stretch.
    *
-   * @param folder an empty folder
+   * @param folder an empty directory
    */
   public SegmentFiles(Path folder) {
     this.folder = folder;
@@ -77,7 +77,7 @@ public final class SegmentFiles implements AutoCloseable {
     return to;
   }
 
-  /** The folder. */
+  /** The directory. */
   public Path folder() {
     return folder;
   }

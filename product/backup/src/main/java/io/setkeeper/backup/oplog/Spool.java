@@ -14,8 +14,8 @@ import org.bson.RawBsonDocument;
 
 /**
  * The entries of the oplog on their way to the repository. One thread adds them to files that wait.
- * Another one moves these files into the folder of the current stretch, and saves it. So the folder
- * does not change during a save, however long that takes.
+ * Another one moves these files into the directory of the current stretch, and saves it. So the
+ * directory does not change during a save, however long that takes.
  *
  * <p>A stretch must have no gap, and must begin with the last entry of the one before it. So a file
  * after a gap begins a stretch, and the last entry of a stretch stays for the next one.
@@ -42,7 +42,7 @@ public final class Spool implements AutoCloseable {
   private long waitingSize;
   private boolean isAfterGap;
 
-  /** The first entry in the folder of the stretch, its last file, and the bytes that it took. */
+  /** The first entry in the directory of the stretch, its last file, and the bytes that it took. */
   private OpTime from = OpTime.NONE;
 
   private Optional<Part> taken = Optional.empty();
@@ -52,7 +52,7 @@ public final class Spool implements AutoCloseable {
   /**
    * An empty spool.
    *
-   * @param folder an empty folder, which is deleted in the end
+   * @param folder an empty directory, which is deleted in the end
    * @param stretchSize the bytes after which a stretch ends
    */
   public Spool(Path folder, long stretchSize) {

@@ -49,7 +49,7 @@ public final class FetchedBackup implements LaterEntries {
   /**
    * Asks the repository for the files of the oplog.
    *
-   * @param folder a folder for a part of the oplog
+   * @param folder a directory for a part of the oplog
    * @throws AbortedException if it can't say
    */
   public FetchedBackup(Repository repository, RecoveryPlan plan, Path folder)
@@ -87,7 +87,7 @@ public final class FetchedBackup implements LaterEntries {
     return sizes().sum();
   }
 
-  /** The most that is in the folder at once. */
+  /** The most that is in the directory at once. */
   public long partBytes() {
     return sizes().max().orElse(0);
   }

@@ -40,8 +40,8 @@ public final class RestoreSpace {
   /**
    * Checks the space before a restore fetches anything.
    *
-   * @param data the member's folder
-   * @param work the folder for a part of the oplog
+   * @param data the member's directory
+   * @param work the directory for a part of the oplog
    * @throws AbortedException if one of them has too little
    */
   public static void check(FetchedBackup parts, DiskSpace space, Path data, Path work)
@@ -59,7 +59,7 @@ public final class RestoreSpace {
                   free / MEGABYTE,
                   TRY_ANYWAY));
     }
-    // A volume can be a folder on the node's disk, whose reserve counts then.
+    // A volume can be a directory on the node's disk, whose reserve counts then.
     try {
       space.check(work, parts.partBytes(), "the restore");
       if (isOneDisk(data, work)) {
@@ -71,7 +71,7 @@ public final class RestoreSpace {
     }
   }
 
-  /** In a pod, each folder has a mount point of its own, so only the device tells. */
+  /** In a pod, each directory has a mount point of its own, so only the device tells. */
   static boolean isOneDisk(Path one, Path other) throws IOException {
     return Files.getAttribute(one, "unix:dev").equals(Files.getAttribute(other, "unix:dev"));
   }

@@ -16,7 +16,7 @@ import java.util.concurrent.FutureTask;
  * it are estimates, and others write to the disk, too.
  *
  * @param what the subject of the message, such as "the proof"
- * @param folders the folders that the work fills
+ * @param folders the directories that the work fills
  * @param remedy what the user can do if only the reserve or the limit is in the way
  */
 public record SpaceWatch(

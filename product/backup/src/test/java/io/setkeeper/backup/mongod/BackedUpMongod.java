@@ -158,7 +158,7 @@ public final class BackedUpMongod implements AutoCloseable {
   }
 
   /**
-   * Copies the member's files into a new folder, and returns their newest entry. The member is a
+   * Copies the member's files into a new directory, and returns their newest entry. The member is a
    * locked secondary meanwhile: the files of a primary can't be restored.
    */
   public OpTime copyTo(Path to) throws IOException, InterruptedException {

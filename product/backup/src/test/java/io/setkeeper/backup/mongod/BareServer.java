@@ -53,7 +53,7 @@ final class BareServer implements AutoCloseable {
                 .formatted(login.replace("HOST", "127.0.0.1:" + port)));
   }
 
-  /** Starts the only member of the set that is named like its folder. */
+  /** Starts the only member of the set that is named like its directory. */
   static BareServer mongod(Path program, Path files, int port, String role) throws IOException {
     return new BareServer(
         program,
@@ -148,7 +148,9 @@ final class BareServer implements AutoCloseable {
     return OplogTail.newestHere(client);
   }
 
-  /** Copies the files of the locked secondary into a new folder, and returns their newest entry. */
+  /**
+   * Copies the files of the locked secondary into a new directory, and returns their newest entry.
+   */
   OpTime copyTo(Path to) throws IOException {
     Files.createDirectories(to);
     run("{appendOplogNote: 1, data: {}, writeConcern: {w: 'majority'}}");

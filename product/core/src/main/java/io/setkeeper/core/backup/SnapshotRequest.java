@@ -30,9 +30,9 @@ public record SnapshotRequest(Step step, String attempt, List<String> arguments)
     /** Is done when a volume can be made from the snapshot. */
     READY,
     /**
-     * Creates the claim and the pod, and is done when the container has started. The arguments are
+     * Creates the PVC and the pod, and is done when the container has started. The arguments are
      * the least size of the volume in bytes, and then those of the container. A smaller size
-     * replaces a claim that is still pending.
+     * replaces a PVC that is still pending.
      */
     START,
     /** Is done when the container has succeeded. */

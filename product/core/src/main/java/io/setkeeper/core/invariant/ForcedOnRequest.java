@@ -9,9 +9,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * No reconfig is forced without an order. The order names this survivor, the version of its config,
- * and every member that the forced config leaves out. A forced config has another version, so an
- * order can't serve twice.
+ * No reconfig is forced without a request. The request names this survivor, the version of its
+ * config, and every member that the forced config leaves out. A forced config has another version,
+ * so a request can't serve twice.
  */
 public final class ForcedOnRequest {
   private static final String NAME = "forced-by-order";
@@ -22,7 +22,7 @@ public final class ForcedOnRequest {
    * Checks the request for a forced reconfig.
    *
    * @param who the pod whose mongod gets the request
-   * @param orders the orders that the StatefulSet had at any moment between the start of the
+   * @param orders the requests that the StatefulSet had at any moment between the start of the
    *     snapshot and now
    */
   public static Optional<Violation> asked(
@@ -53,7 +53,7 @@ public final class ForcedOnRequest {
   }
 
   /**
-   * An order names a member by {@code host:port}, or by its pod, which is the first label of the
+   * A request names a member by {@code host:port}, or by its pod, which is the first label of the
    * host name.
    */
   private static boolean isGivenUp(RecoveryRequest order, HostPort host) {

@@ -4,9 +4,9 @@ import io.setkeeper.core.state.PersistedState;
 import java.util.Optional;
 
 /**
- * The set's record as a watch shows it, plus what this sidecar itself has read or written since. So
- * the sidecar never decides on a record that is older than its own last write. The next watch event
- * that changes the record replaces the cached one.
+ * The persisted state as a watch shows it, plus what this sidecar itself has read or written since.
+ * So the sidecar never decides on a record that is older than its own last write. The next watch
+ * event that changes the persisted state replaces the cached one.
  *
  * @param newer what the watch does not show yet
  */
@@ -21,7 +21,7 @@ public record PersistedStateCache(Optional<Newer> newer) {
    */
   public record Newer(PersistedState watched, PersistedState record) {}
 
-  /** The cache after the sidecar has read or written the record itself. */
+  /** The cache after the sidecar has read or written the persisted state itself. */
   public PersistedStateCache with(PersistedState watched, PersistedState record) {
     return new PersistedStateCache(Optional.of(new Newer(watched, record)));
   }

@@ -188,7 +188,7 @@ public record Readiness(
     Optional<Member> primary = own.primary();
     if (primary.isEmpty()) {
       return own.seesMajority()
-          ? Optional.empty() // an election is under way
+          ? Optional.empty() // an election is in progress
           : Optional.of("the set has a primary, but this pod's mongod does not reach it");
     }
     Optional<PeerView> seen = own.peer(primary.get().id());

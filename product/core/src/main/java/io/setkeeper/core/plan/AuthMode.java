@@ -1,6 +1,6 @@
 package io.setkeeper.core.plan;
 
-/** Whether a mongod asks for a login. */
+/** Whether a mongod requires authentication. */
 public enum AuthMode {
   /** It has no key file. It checks the password of a client that logs in, and allows everything. */
   OFF(0),

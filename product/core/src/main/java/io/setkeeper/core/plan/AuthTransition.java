@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The plan that switches the login on or off in a running set. Pods of two templates run side by
- * side, and each mongod must accept each other mongod and each sidecar:
+ * The plan that enables or disables authentication in a running set. Pods of two templates run side
+ * by side, and each mongod must accept each other mongod and each sidecar:
  *
  * <pre>
  *                mongod accepts          mongod logs in          sidecar logs in

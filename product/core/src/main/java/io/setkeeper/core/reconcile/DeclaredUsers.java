@@ -15,8 +15,8 @@ import java.util.Optional;
  * The rule that makes users and roles as their Secrets declare them ({@link UserStatus}).
  *
  * <p>It comes after every other rule, and acts only when none of them has a change to make and this
- * pod stays. So it delays no reconfig and no hand-over by more than the one command that is under
- * way. It does not wait for a whole set: a password must change while a member is down, too.
+ * pod stays. So it delays no reconfig and no step-down by more than the one command that is in
+ * progress. It does not wait for a whole set: a password must change while a member is down, too.
  *
  * <p>A bad declaration leaves the set whole. Upgrades and rollouts wait for a whole set, and a
  * mistyped role must not stop them.

@@ -26,7 +26,7 @@ final class ElectableSecondaries {
   private ElectableSecondaries() {}
 
   /**
-   * The next step of the hand-over to a member that can stay primary; empty if there is none now.
+   * The next step of the step-down to a member that can stay primary; empty if there is none now.
    *
    * @param what the reason for the step-down, as text
    */

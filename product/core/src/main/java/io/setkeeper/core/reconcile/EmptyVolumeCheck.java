@@ -58,7 +58,7 @@ final class EmptyVolumeCheck {
                     .formatted(claim.name()));
   }
 
-  /** Why the claims are not known; empty if they are. */
+  /** Why the PVCs are not known; empty if they are. */
   static Optional<String> unlistedClaims(Snapshot snapshot) {
     return snapshot.claims().stream()
         .filter(claim -> !claim.listed())

@@ -81,7 +81,7 @@ import java.util.stream.IntStream;
  * does not run, or whose sidecar or mongod has just resumed. The others can't freeze its mongod for
  * it: they don't know whether its sidecar has read the record and lets it run for election. They
  * help it only after a recovery, by a forced config, and if one of them reads the record. So a
- * recovery also asks the person to delete the claims of the members that were given up: an empty
+ * recovery also asks the person to delete the PVCs of the members that were given up: an empty
  * volume has no config.
  *
  * <p>This rule elects and removes no member. So it also applies in a paused set, and without a

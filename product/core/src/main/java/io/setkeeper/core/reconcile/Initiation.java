@@ -36,8 +36,8 @@ import java.util.stream.Collectors;
  * <ol>
  *   <li>Only the sidecar of the lowest wanted ordinal continues here, and only while its own mongod
  *       has no config.
- *   <li>It continues only if every claim of the set belongs to a pod whose mongod has answered that
- *       it is empty. All of this is read from the API server itself. A claim whose pod does not
+ *   <li>It continues only if every PVC of the set belongs to a pod whose mongod has answered that
+ *       it is empty. All of this is read from the API server itself. A PVC whose pod does not
  *       answer, or does not exist, may hold a config, so the sidecar waits.
  *   <li>Then it creates the record. Kubernetes creates only one object with a given name: the
  *       creation by a second sidecar is refused, and a sidecar that sees a record does not create

@@ -7,22 +7,23 @@ import io.setkeeper.core.state.PersistedState;
 import java.util.Optional;
 
 /**
- * The rule that brings the set's record up to date before anything else is changed.
+ * The rule that brings the persisted state up to date before anything else is changed.
  *
- * <p>No {@code _id} is ever used twice. Those that a sidecar assigns are in the record before
- * ({@link MemberIdReservation}). One that somebody else has assigned is recorded before the next
- * reconfig, and so before its member can be removed. If the record names another set, nothing is
- * changed: then this primary does not belong to the set that was formed here.
+ * <p>No {@code _id} is ever used twice. Those that a sidecar assigns are in the persisted state
+ * before ({@link MemberIdReservation}). One that somebody else has assigned is recorded before the
+ * next reconfig, and so before its member can be removed. If the persisted state names another set,
+ * nothing is changed: then this primary does not belong to the set that was formed here.
  *
- * <p>The record also has the version of the set's newest config. It is written when nothing else is
- * to be changed. A volume that comes back with an older config can meet others that were emptied in
- * the meantime, and be a majority with them. {@link Fencing} keeps them from electing a primary.
+ * <p>The persisted state also has the version of the set's newest config. It is written when
+ * nothing else is to be changed. A volume that comes back with an older config can meet others that
+ * were emptied in the meantime, and be a majority with them. {@link Fencing} keeps them from
+ * electing a primary.
  *
  * <p>A set that was initiated before MongoDB 3.2 has no {@code settings.replicaSetId}, and no
  * reconfig can add one, forced or not (source: repl_set_config_checks.cpp, "New and old
- * configurations differ in replica set ID"). The record could not distinguish it from another set
- * with the same name, or a new member with its data from a member of another set. So such a set is
- * not managed.
+ * configurations differ in replica set ID"). The persisted state could not distinguish it from
+ * another set with the same name, or a new member with its data from a member of another set. So
+ * such a set is not managed.
  */
 final class PersistedStateMaintenance {
   private static final String RULE = "record-first";

@@ -219,7 +219,7 @@ public final class Recovery {
   }
 
   /**
-   * The advice to delete the claims of the members that are given up. Their volumes have the old
+   * The advice to delete the PVCs of the members that are given up. Their volumes have the old
    * config: see {@link Fencing}.
    */
   private static String claimsOf(

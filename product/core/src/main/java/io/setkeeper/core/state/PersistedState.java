@@ -7,9 +7,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The set's durable record: a ConfigMap next to the StatefulSet. It outlives the StatefulSet, as
- * the volumes do. It fences the initiation: only the sidecar that created the record may initiate
- * the set.
+ * The set's persisted state: a ConfigMap next to the StatefulSet. It outlives the StatefulSet, as
+ * the volumes do. It fences the initiation: only the sidecar that created the persisted state may
+ * initiate the set.
  */
 public sealed interface PersistedState {
   /**
@@ -26,7 +26,7 @@ public sealed interface PersistedState {
     };
   }
 
-  /** The record could not be read. */
+  /** The persisted state could not be read. */
   record Unknown(String why) implements PersistedState {}
 
   /** The API server reports that there is no record. */
@@ -38,7 +38,7 @@ public sealed interface PersistedState {
    * @param resourceVersion for the compare-and-set; empty in a record that is to be created
    * @param pod the pod that initiates the set
    * @param podUid the UID of that pod
-   * @param claimUids the UIDs of the set's claims when all volumes were found to be empty
+   * @param claimUids the UIDs of the set's PVCs when all volumes were found to be empty
    */
   record Initiating(String resourceVersion, String pod, String podUid, List<String> claimUids)
       implements PersistedState {
@@ -58,7 +58,7 @@ public sealed interface PersistedState {
    *     them. An order is recorded before it is carried out.
    * @param oldestVersion the version of a config that a majority had. Every config with a lower
    *     version has been replaced, whatever its term. It is 0 if none was recorded, as in the
-   *     record's first format.
+   *     persisted state's first format.
    * @param departures the pods whose mongods may end, or have ended, and are not back yet
    * @param join the migration by which the pods have joined the set; empty if they initiated it
    */
@@ -77,7 +77,7 @@ public sealed interface PersistedState {
       departures = Set.copyOf(departures);
     }
 
-    /** The record of a set that was not migrated. */
+    /** The persisted state of a set that was not migrated. */
     public Initiated(
         String resourceVersion,
         String replicaSetId,
@@ -243,9 +243,9 @@ public sealed interface PersistedState {
 
   /**
    * The {@code _id}s that are reserved for reconfigs of one config: from the first one up to the
-   * record's highest. For a reconfig of any other config they count as used. So a primary that was
-   * cut off or suspended, and does not know that it has a successor, can't assign an {@code _id}
-   * that the successor has assigned.
+   * persisted state's highest. For a reconfig of any other config they count as used. So a primary
+   * that was cut off or suspended, and does not know that it has a successor, can't assign an
+   * {@code _id} that the successor has assigned.
    *
    * @param base the config's version, and the term in which the primary that reserves the {@code
    *     _id}s was elected. No two primaries have the same term.

@@ -3,8 +3,8 @@ package io.setkeeper.core.state;
 /**
  * A PersistentVolumeClaim of the StatefulSet. Its volume may hold a replica-set config.
  *
- * @param ordinal the ordinal of the claim's pod, whether that pod exists or not
- * @param uid the UID that Kubernetes gives the claim; a recreated claim has another one
+ * @param ordinal the ordinal of the PVC's pod, whether that pod exists or not
+ * @param uid the UID that Kubernetes gives the PVC; a recreated PVC has another one
  */
 public record Pvc(String name, int ordinal, String uid) {
   private static final int NO_ORDINAL = -1;

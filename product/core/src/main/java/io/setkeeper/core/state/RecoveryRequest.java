@@ -6,10 +6,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The order to continue with one survivor after the majority was lost for good, for example {@code
- * mongo-2@3/17 without mongo-0,mongo-1}. It names everything that the person must have checked, so
- * it applies to one moment only. It can't be carried out twice, because a forced reconfig changes
- * the config's version.
+ * The request to continue with one survivor after the majority was lost for good, for example
+ * {@code mongo-2@3/17 without mongo-0,mongo-1}. It names everything that the person must have
+ * checked, so it applies to one moment only. It can't be carried out twice, because a forced
+ * reconfig changes the config's version.
  *
  * @param survivor the pod whose mongod gets the forced config
  * @param version the version of the survivor's config. The term is -1 if that config was forced and
@@ -18,8 +18,8 @@ import java.util.stream.Stream;
  */
 public record RecoveryRequest(String survivor, ConfigVersion version, List<String> givenUp) {
   /**
-   * The word for an order that gives up no member. All members of the survivor's config answer, but
-   * the set has had a newer config, which nobody has any more.
+   * The word for a request that gives up no member. All members of the survivor's config answer,
+   * but the set has had a newer config, which nobody has any more.
    */
   public static final String NOBODY = "nobody";
 
@@ -32,9 +32,9 @@ public record RecoveryRequest(String survivor, ConfigVersion version, List<Strin
   }
 
   /**
-   * Reads an order.
+   * Reads a request.
    *
-   * @throws IllegalArgumentException if the text is not an order; the message has the correct form
+   * @throws IllegalArgumentException if the text is not a request; the message has the correct form
    */
   public static RecoveryRequest parse(String text) {
     Matcher matcher = FORM.matcher(text);
@@ -57,7 +57,7 @@ public record RecoveryRequest(String survivor, ConfigVersion version, List<Strin
     return new RecoveryRequest(matcher.group(1), version, givenUp);
   }
 
-  /** Whether the order gives up no member. */
+  /** Whether the request gives up no member. */
   public boolean givesUpNobody() {
     return givenUp.equals(List.of(NOBODY));
   }

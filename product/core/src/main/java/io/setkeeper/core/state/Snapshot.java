@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  *
  * @param self the name of the pod whose sidecar took the snapshot
  * @param pods the set's pods by ordinal, including those that are terminating
- * @param claims the set's claims, whether their pods exist or not
+ * @param claims the set's PVCs, whether their pods exist or not
  * @param mongods what each pod's mongod answered, by pod name
  * @param memory what the sidecar remembers from earlier snapshots
  * @param protections how the mongods protect themselves, by pod name. They are asked only while

@@ -12,7 +12,7 @@ import java.util.Optional;
  * The node's mounts.
  *
  * @param host runs programs in the host's namespaces
- * @param process the folder in {@code /proc} of a process in these namespaces
+ * @param process the directory in {@code /proc} of a process in these namespaces
  */
 record Node(CommandRunner host, Path process, MountProbe probe) {
   /** The device name of a cover. */
@@ -39,7 +39,7 @@ record Node(CommandRunner host, Path process, MountProbe probe) {
     };
   }
 
-  /** Mounts a volume on a folder, which is created if nothing is mounted there. */
+  /** Mounts a volume on a directory, which is created if nothing is mounted there. */
   void mount(PublishRequest wanted) throws IOException {
     if (mounts().at(wanted.target()).isEmpty()) {
       Files.createDirectories(onHost(wanted.target()));
@@ -50,16 +50,17 @@ record Node(CommandRunner host, Path process, MountProbe probe) {
   /**
    * Covers a dead mount with an empty file system that nobody can write to.
    *
-   * <p>Unmounting it first would show the node's own folder for a moment. A container that starts
-   * in that moment would keep this folder: its mongod would find no data there, and would write to
-   * the node's disk. So the dead mount stays below the cover until the volume is unpublished.
+   * <p>Unmounting it first would show the node's own directory for a moment. A container that
+   * starts in that moment would keep this directory: its mongod would find no data there, and would
+   * write to the node's disk. So the dead mount stays below the cover until the volume is
+   * unpublished.
    */
   void cover(String target) throws IOException {
     run(List.of("mount", "-c", "-t", "tmpfs", "-o", "ro,size=4k,mode=0555", COVER, target));
   }
 
   /**
-   * Unmounts everything at a path, and removes the folder. A folder with files in it is not
+   * Unmounts everything at a path, and removes the directory. A directory with files in it is not
    * removed: they are not the volume's.
    */
   void unmount(String target) throws IOException {

@@ -56,7 +56,7 @@ public final class NodeDriver implements AutoCloseable {
    * Starts the driver in a pod with {@code hostPID}.
    *
    * @param node the name of the node in Kubernetes
-   * @param kubelet the kubelet's folder, which the pod has under the same path
+   * @param kubelet the kubelet's directory, which the pod has under the same path
    */
   public static NodeDriver start(String node, Path kubelet, String version) throws IOException {
     CommandRunner host = new HostCommands(new Processes(MOUNT), 1);

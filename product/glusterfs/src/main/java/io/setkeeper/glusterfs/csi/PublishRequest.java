@@ -31,7 +31,7 @@ record PublishRequest(
 
   /**
    * With this option, a mount disappears when its client dies. A container that starts then would
-   * find an empty folder of the node's disk, and a mongod would use it.
+   * find an empty directory of the node's disk, and a mongod would use it.
    */
   private static final String AUTO_UNMOUNT = "auto_unmount";
 
@@ -108,7 +108,7 @@ record PublishRequest(
   }
 
   /**
-   * The command that mounts the volume. The dot makes {@code mount.glusterfs} accept a folder on
+   * The command that mounts the volume. The dot makes {@code mount.glusterfs} accept a directory on
    * which a dead client's mount is still below a cover.
    */
   List<String> mountCommand() {

@@ -1,11 +1,11 @@
 package io.setkeeper.glusterfs.gluster;
 
 /**
- * A folder that holds one copy of a volume.
+ * A directory that holds one copy of a volume.
  *
  * @param peer the UUID of its machine
  * @param host the machine's name or address
- * @param path the folder
+ * @param path the directory
  */
 public record Brick(String peer, String host, String path) {
   /** {@code HOST:PATH}, as gluster writes it. */

@@ -13,16 +13,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The deletion of a folder's content.
+ * The deletion of a directory's content.
  *
- * <p>It never leaves the folder, even if somebody replaces a subfolder by a link meanwhile: each
- * step is relative to an open folder and refuses links (openat with O_NOFOLLOW). A link is deleted,
- * and what it leads to stays.
+ * <p>It never leaves the directory, even if somebody replaces a subdirectory by a link meanwhile:
+ * each step is relative to an open directory and refuses links (openat with O_NOFOLLOW). A link is
+ * deleted, and what it leads to stays.
  */
 public final class DirectoryTree {
   private DirectoryTree() {}
 
-  /** Deletes a folder with its content, if it exists. */
+  /** Deletes a directory with its content, if it exists. */
   public static void delete(Path folder) throws IOException {
     if (Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS)) {
       empty(folder);
@@ -30,7 +30,7 @@ public final class DirectoryTree {
     }
   }
 
-  /** Deletes everything in a folder. */
+  /** Deletes everything in a directory. */
   public static void empty(Path folder) throws IOException {
     try (DirectoryStream<Path> stream = Files.newDirectoryStream(folder)) {
       if (!(stream instanceof SecureDirectoryStream<Path> secure)) {

@@ -37,10 +37,10 @@ public final class Gluster {
   }
 
   /**
-   * Creates a volume without starting it. {@code force} is needed for folders on a machine's root
-   * partition.
+   * Creates a volume without starting it. {@code force} is needed for directories on a machine's
+   * root partition.
    *
-   * @param bricks one for each copy; Gluster creates the folder, but not the one above it
+   * @param bricks one for each copy; Gluster creates the directory, but not the one above it
    */
   public void create(String volume, List<Brick> bricks)
       throws GlusterFailure, InterruptedException {

@@ -71,7 +71,7 @@ public record MountTable(List<Mount> mounts) {
     return mounts.stream().filter(mount -> mount.path().equals(path)).reduce((_, last) -> last);
   }
 
-  /** The folders below this one on which volumes of GlusterFS are mounted. */
+  /** The directories below this one on which volumes of GlusterFS are mounted. */
   List<Path> volumesBelow(Path folder) {
     return mounts.stream()
         .filter(Mount::isGlusterfs)

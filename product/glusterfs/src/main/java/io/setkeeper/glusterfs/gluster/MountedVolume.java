@@ -27,7 +27,7 @@ public final class MountedVolume implements AutoCloseable {
    * Mounts a volume, and waits until its bricks answer.
    *
    * @param server the address of a machine of the pool
-   * @param mounts the folder in which this creates a mount point
+   * @param mounts the directory in which this creates a mount point
    * @throws GlusterFailure if the volume can't be mounted, or if something else is mounted there
    */
   public static MountedVolume mount(String server, String volume, Path mounts)
@@ -36,7 +36,7 @@ public final class MountedVolume implements AutoCloseable {
   }
 
   /**
-   * Mounts a volume on a folder, and waits until its bricks answer.
+   * Mounts a volume on a directory, and waits until its bricks answer.
    *
    * @throws GlusterFailure if the volume can't be mounted, or if something else is mounted there
    */
@@ -73,14 +73,14 @@ public final class MountedVolume implements AutoCloseable {
     }
   }
 
-  /** The volume's root folder. */
+  /** The volume's root directory. */
   public Path root() {
     return folder;
   }
 
   /**
-   * Checks that this volume is mounted on the folder. The content of the folder is deleted later,
-   * so nothing else may be there.
+   * Checks that this volume is mounted on the directory. The content of the directory is deleted
+   * later, so nothing else may be there.
    */
   private void check(String volume) throws GlusterFailure, IOException {
     Optional<MountTable.Mount> found = MountTable.read().at(folder.toString());
@@ -133,7 +133,9 @@ public final class MountedVolume implements AutoCloseable {
     }
   }
 
-  /** Unmounts what a killed service has left mounted below a folder, and removes mount points. */
+  /**
+   * Unmounts what a killed service has left mounted below a directory, and removes mount points.
+   */
   public static void unmountAll(Path mounts)
       throws GlusterFailure, IOException, InterruptedException {
     if (!Files.isDirectory(mounts)) {
@@ -149,7 +151,7 @@ public final class MountedVolume implements AutoCloseable {
     }
   }
 
-  /** The kernel names a mount by its path without links. The folder itself may not exist yet. */
+  /** The kernel names a mount by its path without links. The directory itself may not exist yet. */
   private static Path real(Path folder) throws IOException {
     Path absolute = folder.toAbsolutePath().normalize();
     Path parent = absolute.getParent();
@@ -158,7 +160,7 @@ public final class MountedVolume implements AutoCloseable {
         : parent.toRealPath().resolve(absolute.getFileName());
   }
 
-  /** Unmounts every volume of GlusterFS below a folder. */
+  /** Unmounts every volume of GlusterFS below a directory. */
   public static void unmountBelow(Path folder)
       throws GlusterFailure, IOException, InterruptedException {
     for (Path mounted : MountTable.read().volumesBelow(real(folder))) {
@@ -166,7 +168,7 @@ public final class MountedVolume implements AutoCloseable {
     }
   }
 
-  /** Unmounts what is mounted on a folder, and removes the folder if it is empty then. */
+  /** Unmounts what is mounted on a directory, and removes the directory if it is empty then. */
   public static void unmount(Path from) throws GlusterFailure, IOException, InterruptedException {
     Path folder = real(from);
     if (MountTable.read().at(folder.toString()).isPresent()) {
@@ -175,6 +177,6 @@ public final class MountedVolume implements AutoCloseable {
         throw new GlusterFailure(Program.reason(result));
       }
     }
-    Files.deleteIfExists(folder); // only an empty folder: a mounted one is busy
+    Files.deleteIfExists(folder); // only an empty directory: a mounted one is busy
   }
 }

@@ -50,7 +50,7 @@ public final class GlusterProcesses {
         .start();
   }
 
-  /** Ends the processes that belong to a folder, those of a killed sandbox, too. */
+  /** Ends the processes that belong to a directory, those of a killed sandbox, too. */
   static void end(Path folder) throws IOException {
     if (!Files.isDirectory(folder)) {
       return;
@@ -77,7 +77,7 @@ public final class GlusterProcesses {
 
   /**
    * The process that a file names. Its number may belong to another program by now, such as a brick
-   * of the system's own GlusterFS. So the process must have the folder among its arguments.
+   * of the system's own GlusterFS. So the process must have the directory among its arguments.
    */
   private static Optional<ProcessHandle> process(Path file, Path folder) {
     try {

@@ -19,7 +19,7 @@ import java.util.function.Function;
 
 /**
  * A glusterd of this machine's own, whose volumes are mounted here. All its files are in one
- * folder. It does not touch the system's glusterd.
+ * directory. It does not touch the system's glusterd.
  */
 public final class PrivateGluster implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
@@ -35,7 +35,7 @@ public final class PrivateGluster implements AutoCloseable {
     this.gluster = new Gluster("gluster", Optional.of(folder.resolve("glusterd.sock")));
   }
 
-  /** Starts it, with the volumes that the folder already has. */
+  /** Starts it, with the volumes that the directory already has. */
   public static PrivateGluster start(Path folder, InetAddress address)
       throws GlusterFailure, IOException, InterruptedException {
     Files.createDirectories(folder);
@@ -57,8 +57,8 @@ public final class PrivateGluster implements AutoCloseable {
   }
 
   /**
-   * Refuses a copy. glusterd's files have absolute paths, so the glusterd of a copied folder would
-   * work on the original's data.
+   * Refuses a copy. glusterd's files have absolute paths, so the glusterd of a copied directory
+   * would work on the original's data.
    */
   private static void checkPlace(Path folder) throws GlusterFailure, IOException {
     Path file = folder.resolve("place");
@@ -90,7 +90,7 @@ public final class PrivateGluster implements AutoCloseable {
     return folder.resolve("bricks");
   }
 
-  /** Mounts every volume on the folder that is its own. */
+  /** Mounts every volume on the directory that is its own. */
   public void mountAll(Function<String, Path> folderOf)
       throws GlusterFailure, IOException, InterruptedException {
     for (VolumeInfo volume : gluster.volumes()) {
@@ -98,7 +98,7 @@ public final class PrivateGluster implements AutoCloseable {
     }
   }
 
-  /** Mounts a volume on a folder, and creates it first where it is missing. */
+  /** Mounts a volume on a directory, and creates it first where it is missing. */
   public void mount(String volume, Path on)
       throws GlusterFailure, IOException, InterruptedException {
     mount(volume, find(volume), on);
@@ -118,7 +118,7 @@ public final class PrivateGluster implements AutoCloseable {
     var _ = MountedVolume.mountAt(address, volume, on);
   }
 
-  /** Unmounts a volume from a folder, and deletes it with its files. */
+  /** Unmounts a volume from a directory, and deletes it with its files. */
   public void delete(String volume, Path from)
       throws GlusterFailure, IOException, InterruptedException {
     MountedVolume.unmount(from);

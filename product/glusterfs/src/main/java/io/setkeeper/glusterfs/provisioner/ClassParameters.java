@@ -179,8 +179,8 @@ record ClassParameters(
     }
 
     /**
-     * Chooses the group for a claim. The search begins at a place that the claim's UID determines.
-     * So a provisioner that was restarted asks for the same group again, without having noted it.
+     * Chooses the group for a PVC. The search begins at a place that the PVC's UID determines. So a
+     * provisioner that was restarted asks for the same group again, without having noted it.
      *
      * @throws VolumeFailure if all are taken
      */

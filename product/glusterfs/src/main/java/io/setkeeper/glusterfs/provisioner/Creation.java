@@ -18,7 +18,7 @@ final class Creation {
       List.of("ReadWriteOnce", "ReadOnlyMany", "ReadWriteMany");
   private static final String IN_TREE = "kubernetes.io/";
 
-  /** How Kubernetes hands a claim to a provisioner outside of it. */
+  /** How Kubernetes hands a PVC to a provisioner outside of it. */
   private static final List<String> HANDED_OVER =
       List.of(
           "volume.kubernetes.io/storage-provisioner",
@@ -62,7 +62,7 @@ final class Creation {
   }
 
   /**
-   * Whether Kubernetes has found no existing volume for a claim. It says so to provisioners outside
+   * Whether Kubernetes has found no existing volume for a PVC. It says so to provisioners outside
    * of it, and not for a name of its own.
    */
   private static boolean isHandedOver(PersistentVolumeClaim claim, String provisioner) {
@@ -110,7 +110,7 @@ final class Creation {
     }
   }
 
-  /** Checks what the claim asks for, and returns the size. */
+  /** Checks what the PVC asks for, and returns the size. */
   private static int check(PersistentVolumeClaim claim) throws VolumeFailure {
     if (claim.getSpec().getSelector() != null) {
       throw new VolumeFailure("a new volume has no labels to select: remove the PVC's selector");

@@ -53,13 +53,13 @@ record Observed(
         && volume.getSpec().getCsi() != null;
   }
 
-  /** Whether a volume is reserved for a claim. */
+  /** Whether a volume is reserved for a PVC. */
   static boolean isFor(PersistentVolume volume, String uid) {
     return volume.getSpec().getClaimRef() != null
         && uid.equals(volume.getSpec().getClaimRef().getUid());
   }
 
-  /** The name of a claim's class. The annotation is older than the field, and wins. */
+  /** The name of a PVC's class. The annotation is older than the field, and wins. */
   static String className(PersistentVolumeClaim claim) {
     String annotated = annotation(claim, CLASS);
     return annotated.isEmpty()

@@ -13,7 +13,7 @@ import java.util.Map;
 final class PersistentVolumes {
   private PersistentVolumes() {}
 
-  /** The PersistentVolume for a new volume. Kubernetes binds it to the claim that it names. */
+  /** The PersistentVolume for a new volume. Kubernetes binds it to the PVC that it names. */
   static PersistentVolume of(
       String name, Task.Create task, VolumeServiceClient.Provisioned made, List<String> servers) {
     int gid = made.gid().orElse(task.request().gid());

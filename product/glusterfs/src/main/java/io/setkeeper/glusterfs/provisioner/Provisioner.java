@@ -82,7 +82,7 @@ public final class Provisioner implements AutoCloseable {
     List.of(claims, volumes, classes).forEach(SharedIndexInformer::start);
     while (true) {
       Duration pause = RESYNC;
-      // Before the first lists have arrived, a claim that is not there may still exist.
+      // Before the first lists have arrived, a PVC that is not there may still exist.
       if (claims.hasSynced() && volumes.hasSynced() && classes.hasSynced()) {
         pause = pass(Instant.now());
       }

@@ -1,6 +1,6 @@
 package io.setkeeper.glusterfs.provisioner;
 
-/** The identity of a PersistentVolumeClaim. Another claim with its name has another UID. */
+/** The identity of a PersistentVolumeClaim. Another PVC with its name has another UID. */
 record PvcId(String namespace, String name, String uid) {
   @Override
   public String toString() {

@@ -31,7 +31,7 @@ sealed interface Task {
   /** Deletes a volume, and then its PersistentVolume. */
   record Delete(String volume, ServiceAccess service, String handle) implements Task {}
 
-  /** Says why a claim gets no volume. */
+  /** Says why a PVC gets no volume. */
   record Refuse(PvcId claim, String reason) implements Task {}
 
   /** Says why a released volume is not deleted. */
@@ -40,7 +40,7 @@ sealed interface Task {
   /** Where the volume service of a StorageClass is, and how to log in. */
   record ServiceAccess(java.net.URI address, Credentials credentials) {}
 
-  /** What a PersistentVolume takes from the claim and its StorageClass. */
+  /** What a PersistentVolume takes from the PVC and its StorageClass. */
   record VolumePlan(
       String storageClass,
       String reclaimPolicy,

@@ -132,7 +132,7 @@ record TaskRunner(KubernetesClient client, HttpClient http, Duration timeout) {
     return Optional.ofNullable(client.persistentVolumes().withName(name).get());
   }
 
-  /** The claim as it is now; empty if it is gone, or another one has its name. */
+  /** The PVC as it is now; empty if it is gone, or another one has its name. */
   private Optional<PersistentVolumeClaim> claim(PvcId id) {
     return Optional.ofNullable(
             client.persistentVolumeClaims().inNamespace(id.namespace()).withName(id.name()).get())

@@ -11,9 +11,9 @@ import java.util.Optional;
  * Decides what happens to existing volumes: which are deleted, and which grow.
  *
  * <p>Deletion destroys data. A volume is deleted only if all of this holds: this provisioner made
- * it; its reclaim policy is Delete; Kubernetes has released it, which it does after the claim is
- * gone; and no claim with the UID in its {@code claimRef} exists. Kubernetes keeps a claim for as
- * long as a pod uses it.
+ * it; its reclaim policy is Delete; Kubernetes has released it, which it does after the PVC is
+ * gone; and no PVC with the UID in its {@code claimRef} exists. Kubernetes keeps a PVC for as long
+ * as a pod uses it.
  */
 final class Upkeep {
   private Upkeep() {}
@@ -70,7 +70,7 @@ final class Upkeep {
             .storageClass(Observed.className(claim))
             .map(StorageClass::getAllowVolumeExpansion)
             .orElse(false);
-    // A claim without a capacity is just being bound.
+    // A PVC without a capacity is just being bound.
     if (!allowed || reported == 0 || wanted <= Math.min(size, reported)) {
       return Optional.empty();
     }

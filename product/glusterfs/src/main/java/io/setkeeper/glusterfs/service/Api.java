@@ -63,7 +63,7 @@ record Api(
 
   /**
    * A repeated request gets the volume that exists. Without a name, nothing tells a repetition from
-   * another claim's request.
+   * another PVC's request.
    */
   private Reply create(VolumeRequest request)
       throws RefusedRequest, GlusterFailure, InterruptedException {

@@ -43,10 +43,10 @@ record Creation(
    */
   private static final Map<String, String> PING_TIMEOUT = Map.of("network.ping-timeout", "10");
 
-  /** The owner and the group may write, and new files get the folder's group. */
+  /** The owner and the group may write, and new files get the directory's group. */
   private static final int ROOT_MODE = 02775;
 
-  /** Gluster's reason if the folder above a brick does not exist. */
+  /** Gluster's reason if the directory above a brick does not exist. */
   private static final String MISSING = "No such file or directory";
 
   private static final long GIB = 1L << 30;
@@ -154,7 +154,7 @@ record Creation(
   private void undo(String id, Path folder) throws InterruptedException {
     try {
       removal.delete(id);
-      DirectoryTree.delete(folder); // Gluster makes the folder before it asks the other machines
+      DirectoryTree.delete(folder); // Gluster makes the directory before it asks the other machines
     } catch (GlusterFailure | IOException e) {
       LOG.warn("The unfinished volume {} stays until the next creation: {}", id, e.getMessage());
     }

@@ -6,11 +6,11 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The script that removes a deleted volume's empty folders from the pool's other machines. glusterd
- * runs it there.
+ * The script that removes a deleted volume's empty directories from the pool's other machines.
+ * glusterd runs it there.
  */
 public final class DeleteHook {
-  /** Its place in glusterd's working folder, which is {@code /var/lib/glusterd} by default. */
+  /** Its place in glusterd's working directory, which is {@code /var/lib/glusterd} by default. */
   public static final String PLACE = "hooks/1/delete/pre/S90setkeeper.sh";
 
   private DeleteHook() {}

@@ -23,8 +23,8 @@ import org.slf4j.LoggerFactory;
  * The deletion of volumes with their files.
  *
  * <p>Gluster leaves the files on the machines. So the volume is emptied through a mount first,
- * which reaches every machine. Then only Gluster's own empty folders are left. They are removed on
- * this machine here, and on the others by the {@link DeleteHook}.
+ * which reaches every machine. Then only Gluster's own empty directories are left. They are removed
+ * on this machine here, and on the others by the {@link DeleteHook}.
  *
  * <p>Each step may be repeated. A deletion that was cut short is finished at the next start,
  * because the volume is marked first.
@@ -102,7 +102,7 @@ record Removal(Gluster gluster, PoolReader reader, ServiceSettings settings) {
     return pool.peers().stream().anyMatch(peer -> peer.local() && peer.id().equals(brick.peer()));
   }
 
-  /** The folder for the service's mount points. */
+  /** The directory for the service's mount points. */
   static Path mounts(ServiceSettings settings) {
     return settings.bricks().resolve(".mounts");
   }

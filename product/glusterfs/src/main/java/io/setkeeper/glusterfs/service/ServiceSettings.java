@@ -11,7 +11,7 @@ import java.util.Set;
  *
  * @param listen the address of its HTTP server
  * @param address this machine's address in the pool
- * @param bricks the folder for the volumes, the same on every machine of the pool
+ * @param bricks the directory for the volumes, the same on every machine of the pool
  * @param copies the number of copies of a volume whose StorageClass has no wish
  * @param key the {@code restuserkey} of the StorageClass; without it, everybody who reaches the
  *     service may use it

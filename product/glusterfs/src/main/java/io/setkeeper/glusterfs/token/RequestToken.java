@@ -20,7 +20,7 @@ import java.util.HexFormat;
  * StorageClass's {@code restuserkey}. It is valid for one method and path, and for a few minutes.
  */
 public final class RequestToken {
-  /** The claim that binds a token to a request. */
+  /** The PVC that binds a token to a request. */
   static final String REQUEST = "qsh";
 
   /** The scheme of the header {@code Authorization}, with the space after it. */
@@ -58,7 +58,7 @@ public final class RequestToken {
     return Arrays.copyOf(bytes, Math.max(bytes.length, SHORTEST_KEY));
   }
 
-  /** The value of the claim {@link #REQUEST}. */
+  /** The value of the PVC {@link #REQUEST}. */
   static String hash(String method, String path) {
     try {
       MessageDigest sha = MessageDigest.getInstance("SHA-256");

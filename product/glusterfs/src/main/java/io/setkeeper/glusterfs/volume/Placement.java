@@ -13,7 +13,7 @@ import java.util.function.Predicate;
  * The choice of the machines for a new volume.
  *
  * <p>The members of a replica set must not share a machine, or its loss takes their majority. With
- * the claim's name, the set is known: {@code {A: mongo-0, B: mongo-1, C: } + mongo-2 → C}. Without
+ * the PVC's name, the set is known: {@code {A: mongo-0, B: mongo-1, C: } + mongo-2 → C}. Without
  * it, machines take turns, so that volumes that are created one after another are apart.
  *
  * <p>A volume never moves. So if a machine is away when only it would keep the members apart, the

@@ -23,10 +23,10 @@ public sealed interface PoolVolume {
   /** A volume of somebody else. */
   record Foreign(String name) implements PoolVolume {}
 
-  /** The name of the folder of a volume's brick: {@code vol_} and the volume's id. */
+  /** The name of the directory of a volume's brick: {@code vol_} and the volume's id. */
   Pattern BRICK = Pattern.compile("vol_([0-9a-f]{32})");
 
-  /** The folder for a volume's brick. */
+  /** The directory for a volume's brick. */
   static Path brick(Path bricks, String id) {
     return bricks.resolve("vol_" + id);
   }
@@ -36,7 +36,7 @@ public sealed interface PoolVolume {
    *
    * <p>Only a volume that cannot have data may be deleted without a request. So an option says that
    * a volume is in the making. If it was killed before that option, it has never been started, and
-   * its bricks are in the service's own folder. A started volume without options is somebody's:
+   * its bricks are in the service's own directory. A started volume without options is somebody's:
    * {@code gluster volume reset} removes them from a volume in use.
    *
    * <p>A clone of a volume ({@code gluster snapshot clone}) has the same options and another name.
@@ -72,7 +72,7 @@ public sealed interface PoolVolume {
         && !info.options().containsKey(VolumeLabels.STATE);
   }
 
-  /** The id in the names of the bricks' folders, if they all have the same. */
+  /** The id in the names of the bricks' directories, if they all have the same. */
   private static Optional<String> idOfBricks(VolumeInfo info) {
     Set<String> ids =
         info.bricks().stream().map(PoolVolume::idOfBrick).collect(Collectors.toUnmodifiableSet());

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 /**
  * The PersistentVolumeClaim that a volume is for. Kubernetes names a volume {@code
  * PREFIX_NAMESPACE_CLAIM_UID} if the StorageClass has a {@code volumenameprefix}, and tells nothing
- * about the claim otherwise.
+ * about the PVC otherwise.
  */
 public record PvcName(String namespace, String claim) {
   private static final Pattern VOLUME =
@@ -15,7 +15,7 @@ public record PvcName(String namespace, String claim) {
 
   private static final Pattern ORDINAL = Pattern.compile("-[0-9]+$");
 
-  /** The claim in a volume's name; empty if the name has another form. */
+  /** The PVC in a volume's name; empty if the name has another form. */
   public static Optional<PvcName> parse(String volume) {
     Matcher parts = VOLUME.matcher(volume);
     return parts.matches()
@@ -24,8 +24,8 @@ public record PvcName(String namespace, String claim) {
   }
 
   /**
-   * The set that the claim belongs to. A StatefulSet's claims differ only in the ordinal at their
-   * end: {@code data-mongo-0} and {@code data-mongo-1} are of one set.
+   * The set that the PVC belongs to. A StatefulSet's PVCs differ only in the ordinal at their end:
+   * {@code data-mongo-0} and {@code data-mongo-1} are of one set.
    */
   public String set() {
     return namespace + "/" + ORDINAL.matcher(claim).replaceFirst("");

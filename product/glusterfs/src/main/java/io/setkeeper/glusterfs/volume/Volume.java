@@ -49,7 +49,7 @@ public record Volume(
     }
   }
 
-  /** The claim that the volume was created for, if its name shows it. */
+  /** The PVC that the volume was created for, if its name shows it. */
   public Optional<PvcName> claim() {
     return PvcName.parse(name);
   }

@@ -40,12 +40,12 @@ public record VolumeRequest(
     }
   }
 
-  /** The claim that the volume is for, if its name shows it. */
+  /** The PVC that the volume is for, if its name shows it. */
   Optional<PvcName> claim() {
     return name.flatMap(PvcName::parse);
   }
 
-  /** The set that the claim belongs to, if the volume's name shows it. */
+  /** The set that the PVC belongs to, if the volume's name shows it. */
   Optional<String> set() {
     return claim().map(PvcName::set);
   }

@@ -12,7 +12,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 /**
  * A host whose mount programs only write its table of mounts.
  *
- * @param process the host's folder in {@code /proc}
+ * @param process the host's directory in {@code /proc}
  */
 record FakeHost(Path process, List<List<String>> commands, List<Result> failures)
     implements CommandRunner {

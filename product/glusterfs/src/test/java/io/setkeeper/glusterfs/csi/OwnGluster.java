@@ -11,7 +11,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A GlusterFS server of the test's own, on a loopback address, with all its files in a folder. */
+/**
+ * A GlusterFS server of the test's own, on a loopback address, with all its files in a directory.
+ */
 record OwnGluster(Path folder, Process glusterd) implements AutoCloseable {
   static final String ADDRESS = "127.0.20.1";
 

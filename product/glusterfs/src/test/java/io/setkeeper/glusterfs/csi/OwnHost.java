@@ -49,7 +49,7 @@ record OwnHost(Process process) implements AutoCloseable {
     return new HostCommands(new Processes(java.time.Duration.ofMinutes(5)), process.pid());
   }
 
-  /** The host's folder in {@code /proc}. */
+  /** The host's directory in {@code /proc}. */
   Path folder() {
     return Path.of("/proc", Long.toString(process.pid()));
   }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a sandbox's GlusterFS does with a folder that an earlier run has left. */
+/** What a sandbox's GlusterFS does with a directory that an earlier run has left. */
 class PrivateGlusterTest {
   private final List<Process> processes = new ArrayList<>();
   @TempDir private Path root = Path.of("");
@@ -74,7 +74,7 @@ class PrivateGlusterTest {
     assertThat(copy.resolve("run")).doesNotExist();
   }
 
-  /** A process that runs until it is ended, with a file of the folder among its arguments. */
+  /** A process that runs until it is ended, with a file of the directory among its arguments. */
   private Process processOf(Path folder) throws IOException {
     Process process =
         new ProcessBuilder("sh", "-c", "echo; read line", folder.resolve("log").toString()).start();

@@ -54,7 +54,7 @@ final class Recipe {
     return claim("data-mongo-0", UID);
   }
 
-  /** The claim after Kubernetes has bound it. */
+  /** The PVC after Kubernetes has bound it. */
   static PersistentVolumeClaim bound(int told, int wanted) {
     return new PersistentVolumeClaimBuilder(claim())
         .editSpec()
@@ -70,7 +70,7 @@ final class Recipe {
         .build();
   }
 
-  /** The volume of the claim. */
+  /** The volume of the PVC. */
   static PersistentVolume volume(String phase) {
     return new PersistentVolumeBuilder()
         .withNewMetadata()

@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** A program that stands in for {@code gluster}, and its state in a folder. */
+/** A program that stands in for {@code gluster}, and its state in a directory. */
 final class FakeGluster {
   private final Path folder;
 

@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * A trusted storage pool on this machine: real glusterds, each with its own folders and its own
+ * A trusted storage pool on this machine: real glusterds, each with its own directories and its own
  * loopback address. The system's glusterd is not touched.
  */
 final class GlusterPool implements AutoCloseable {
@@ -71,12 +71,12 @@ final class GlusterPool implements AutoCloseable {
     return InetAddress.getByName(host(machine));
   }
 
-  /** The folder for the volumes: the same path on every machine, and a different folder. */
+  /** The directory for the volumes: the same path on every machine, and a different directory. */
   Path bricks() {
     return folder.resolve("bricks");
   }
 
-  /** The folder that a machine sees at the path {@link #bricks}. */
+  /** The directory that a machine sees at the path {@link #bricks}. */
   Path bricks(int machine) {
     return machine == 0 ? bricks() : folder.resolve("bricks-" + machine);
   }
@@ -85,7 +85,7 @@ final class GlusterPool implements AutoCloseable {
     return folder.resolve("glusterd-" + machine + ".sock");
   }
 
-  /** The working folder of a machine's glusterd. */
+  /** The working directory of a machine's glusterd. */
   Path work(int machine) {
     return folder.resolve("work-" + machine);
   }

@@ -214,7 +214,7 @@ class VolumeServiceIT {
     return MountedVolume.mount(GlusterPool.host(1), volume, folder.resolve("mounts"));
   }
 
-  /** Every file that is not a folder. */
+  /** Every file that is not a directory. */
   private static List<Path> files(Path folder) throws IOException {
     try (Stream<Path> all = Files.walk(folder)) {
       return all.filter(file -> !Files.isDirectory(file)).toList();

@@ -8,7 +8,7 @@ import java.util.Map;
 /**
  * The settings of a program that needs only the API server.
  *
- * @param serviceAccount the folder with {@code token}, {@code ca.crt} and {@code namespace}
+ * @param serviceAccount the directory with {@code token}, {@code ca.crt} and {@code namespace}
  */
 public record ApiSettings(Path serviceAccount, String host, int port) {
   /** Reads them from the environment. */

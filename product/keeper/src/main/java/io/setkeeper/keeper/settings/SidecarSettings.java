@@ -24,7 +24,7 @@ import java.util.Optional;
  * @param longestWait the longest wait between two passes; events end it earlier
  * @param configServer whether a set is initiated with {@code configsvr: true}
  * @param api the address of the API server
- * @param serviceAccount the folder with {@code token}, {@code ca.crt} and {@code namespace}
+ * @param serviceAccount the directory with {@code token}, {@code ca.crt} and {@code namespace}
  * @param http the address for health, metrics and the preStop hook; empty to serve none of them
  * @param stuckAfter the time without a pass after which the sidecar counts as stuck
  * @param notes what a person should know about how the settings were understood

@@ -32,7 +32,7 @@ public final class UserWorker {
   /** Nothing announces a change that a person makes in MongoDB. It is found within this time. */
   private static final Duration LONGEST = Duration.ofSeconds(15);
 
-  /** How long a pass waits for a change. A hand-over may be due. */
+  /** How long a pass waits for a change. A step-down may be due. */
   private static final Duration PATIENCE = Duration.ofSeconds(2);
 
   private final Function<Snapshot, Optional<UserTask>> taskOf;

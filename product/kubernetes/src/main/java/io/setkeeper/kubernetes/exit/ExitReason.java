@@ -18,7 +18,7 @@ public record ExitReason(Kind kind, String how, String remedy) {
     CERTIFICATE,
     /** Another process has the port, or the address is not the pod's. */
     PORT,
-    /** The folder is missing, in use, or belongs to another user. */
+    /** The directory is missing, in use, or belongs to another user. */
     DATA_FOLDER,
     /** Data that another version of MongoDB has written. */
     DATA_VERSION,

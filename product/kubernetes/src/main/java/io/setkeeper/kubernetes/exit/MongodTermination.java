@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The last end of a pod's mongod that was a failure.
+ * The last failed termination of a pod's mongod.
  *
  * @param container the container that runs mongod, as the pod's spec has it
  * @param id the container's id, which every run has again

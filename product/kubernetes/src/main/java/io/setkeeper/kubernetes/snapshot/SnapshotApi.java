@@ -11,8 +11,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The requests to the API server for snapshots, their claims and their pods. They name paths,
- * because the cluster may not know the kind VolumeSnapshot. Each can throw {@link
+ * The requests to the API server for snapshots, their PVCs and their pods. They name paths, because
+ * the cluster may not know the kind VolumeSnapshot. Each can throw {@link
  * KubernetesClientException}.
  */
 record SnapshotApi(KubernetesClient client, String namespace) {
@@ -43,7 +43,7 @@ record SnapshotApi(KubernetesClient client, String namespace) {
     return read(path(resource) + "/" + name).map(Json::parse);
   }
 
-  /** Finds a member's claim. The sidecar may list claims, and may not get them. */
+  /** Finds a member's PVC. The sidecar may list claims, and may not get them. */
   Optional<ObjectNode> findClaim(String name) {
     return read(path(Resource.CLAIM) + "?fieldSelector=metadata.name%3D" + name).stream()
         .flatMap(list -> Fields.objects(Json.parse(list), "items").stream())

@@ -101,7 +101,7 @@ public final class VolumeSnapshots {
           Resource.CLAIM.named(objects.name()) + " is being replaced by a smaller one");
     }
     ensure(Resource.CLAIM, claim);
-    // The pod changes the files of its claim, so it must not get any other one.
+    // The pod changes the files of its PVC, so it must not get any other one.
     return with(
         Resource.CLAIM,
         objects,
@@ -111,7 +111,7 @@ public final class VolumeSnapshots {
         });
   }
 
-  /** Whether a claim has no volume, and requests more than is now wanted. */
+  /** Whether a PVC has no volume, and requests more than is now wanted. */
   private static boolean isOversized(JsonNode claim, JsonNode wanted) {
     return !Json.text(claim, "status", "phase").equals("Bound")
         && requested(claim) > requested(wanted);

@@ -21,7 +21,7 @@ public final class BackupDisk {
   /** The variable with the limit, in bytes. */
   public static final String LIMIT = "SETKEEPER_BACKUP_DISK_LIMIT";
 
-  /** The variable with the {@code sizeLimit} of the work folder, in bytes. */
+  /** The variable with the {@code sizeLimit} of the work directory, in bytes. */
   public static final String VOLUME_LIMIT = "SETKEEPER_BACKUP_VOLUME_LIMIT";
 
   /** The annotation that names the volumes for which the cluster autoscaler keeps no node. */

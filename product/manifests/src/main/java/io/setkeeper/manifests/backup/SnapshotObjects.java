@@ -13,8 +13,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The VolumeSnapshot of a member's volume, the claim that is made from it, and the pod that saves
- * and proves it. Pure.
+ * The VolumeSnapshot of a member's volume, the PVC that is made from it, and the pod that saves and
+ * proves it. Pure.
  *
  * <p>All three have one name for each StatefulSet. So a Role can allow deleting these and nothing
  * else, and a set never has more than one of each. The member's pod owns them, so Kubernetes
@@ -24,7 +24,9 @@ import tools.jackson.databind.node.ObjectNode;
  * @param attempt the word of the attempt that creates them
  */
 public record SnapshotObjects(JsonNode member, String attempt) {
-  /** The label of these objects and of the rights for them, with the name of the StatefulSet. */
+  /**
+   * The label of these objects and of the permissions for them, with the name of the StatefulSet.
+   */
   public static final String LABEL = "setkeeper.io/snapshot-of";
 
   /** The variable of the backup container that names the VolumeSnapshotClass. */
@@ -84,7 +86,7 @@ public record SnapshotObjects(JsonNode member, String attempt) {
         && !Json.terminating(object);
   }
 
-  /** The name of the claim with the member's data; empty if the data is not in a claim. */
+  /** The name of the PVC with the member's data; empty if the data is not in a PVC. */
   public Optional<String> source() {
     return SnapshotPod.of(member.path("spec")).flatMap(SnapshotPod::claim);
   }
@@ -100,9 +102,9 @@ public record SnapshotObjects(JsonNode member, String attempt) {
   }
 
   /**
-   * The claim. It is as large as the member's volume, or larger if the proof needs that.
+   * The PVC. It is as large as the member's volume, or larger if the proof needs that.
    *
-   * @param source the member's claim
+   * @param source the member's PVC
    * @param leastBytes what the proof needs
    */
   public ObjectNode claim(JsonNode source, JsonNode snapshot, long leastBytes) {

@@ -56,7 +56,7 @@ record SnapshotPod(JsonNode member, ObjectNode backup, String data) {
     return PodTemplate.ofSpec(pod).mount(container, path).map(it -> name(it.mount()));
   }
 
-  /** The name of the claim with the member's data; empty if the volume is of another kind. */
+  /** The name of the PVC with the member's data; empty if the volume is of another kind. */
   Optional<String> claim() {
     return PodTemplate.ofSpec(member)
         .volume(data)
@@ -119,7 +119,7 @@ record SnapshotPod(JsonNode member, ObjectNode backup, String data) {
         .toList();
   }
 
-  /** The work folder only has restic's cache here, so it needs no claim. */
+  /** The work directory only has restic's cache here, so it needs no PVC. */
   private ObjectNode volume(ObjectNode volume, String claim) {
     ObjectNode other = Json.object().put("name", name(volume));
     if (name(volume).equals(data)) {

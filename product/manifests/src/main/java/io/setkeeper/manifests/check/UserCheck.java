@@ -24,8 +24,8 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * The check of declared users and roles: their Secrets, the connection Secrets, and the sidecar's
- * rights. People keep passwords apart from their manifests, so the files need not have the Secret
- * of a user.
+ * permissions. People keep passwords apart from their manifests, so the files need not have the
+ * Secret of a user.
  */
 final class UserCheck implements Check {
   private static final String NAME = "users";

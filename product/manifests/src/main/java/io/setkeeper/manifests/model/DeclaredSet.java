@@ -159,7 +159,7 @@ public record DeclaredSet(
     return is(ClusterRole.ROUTER) ? 0 : SidecarContract.httpPort(keeper);
   }
 
-  /** The templates of the claims. */
+  /** The templates of the PVCs. */
   public List<? extends JsonNode> claims() {
     return new StatefulSetObject(item.tree()).claimTemplates();
   }

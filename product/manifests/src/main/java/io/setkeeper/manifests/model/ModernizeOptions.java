@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param imageGiven whether the user named the image; it then also replaces that of an existing
  *     Setkeeper sidecar
  * @param kubernetes the target version; if empty, the result works on every version from 1.21 on
- * @param storageClass the StorageClass for the claims
+ * @param storageClass the StorageClass for the PVCs
  * @param namespace the namespace for objects that name none
  * @param backup the backups to add
  * @param snapshotClass the VolumeSnapshotClass from whose snapshots the backups are to be taken

@@ -72,7 +72,7 @@ public record PodObject(JsonNode tree) {
     return new PodTemplate(tree.path("spec"), configMaps);
   }
 
-  /** The names of the claims that the pod's volumes use. */
+  /** The names of the PVCs that the pod's volumes use. */
   public List<String> claims() {
     return Fields.objects(tree, "spec", "volumes").stream()
         .flatMap(volume -> Fields.optional(volume, "persistentVolumeClaim", "claimName").stream())

@@ -21,7 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The rule that has the backups taken from VolumeSnapshots, if the user asks for it. It names the
- * class in the backup container, and gives the pods' account the rights.
+ * class in the backup container, and gives the pods' account the permissions.
  */
 final class BackupSnapshots implements Rule.OfSet {
   private static final String WHY =

@@ -19,7 +19,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.StringNode;
 
 /**
- * The rule that gives the claims the StorageClass that the user asks for. Without such a wish they
+ * The rule that gives the PVCs the StorageClass that the user asks for. Without that option they
  * stay as they are, also if an annotation names the class: Kubernetes still honours it, and a
  * changed claim template would mean to create a running StatefulSet again.
  */
@@ -38,7 +38,7 @@ public final class PvcStorageClasses implements Rule.OfSet {
   }
 
   /**
-   * The StorageClass that a claim names; empty for the cluster's default. The annotation wins over
+   * The StorageClass that a PVC names; empty for the cluster's default. The annotation wins over
    * the field. An empty name means a volume without a class.
    */
   public static Optional<String> of(JsonNode claim) {

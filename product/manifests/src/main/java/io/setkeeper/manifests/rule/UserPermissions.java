@@ -20,7 +20,8 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The rule that gives declared users their connection Secrets, and the sidecar its rights for them.
+ * The rule that gives declared users their connection Secrets, and the sidecar its permissions for
+ * them.
  */
 final class UserPermissions implements Rule.OfSet {
   private static final String WHY =

@@ -87,7 +87,7 @@ record MemberPod(ClusterParts parts, ClusterRole role) {
   }
 
   /**
-   * Port and folder are pinned, because a role changes their defaults. These options win over a
+   * Port and directory are pinned, because a role changes their defaults. These options win over a
    * config file.
    */
   private void setOptions(PodEditor editor, Mongod mongod, String name, boolean isSmall) {

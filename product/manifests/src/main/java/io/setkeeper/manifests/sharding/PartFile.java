@@ -23,7 +23,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A StatefulSet of {@link ClusterParts} with the objects that {@code modernize} would put around
- * it: Service, rights, budget and NetworkPolicy. It has no password and no key.
+ * it: Service, permissions, budget and NetworkPolicy. It has no password and no key.
  *
  * @param name the file's name, such as {@code shop-config.yaml}
  * @param text the objects in the order of their creation; the StatefulSet is the last

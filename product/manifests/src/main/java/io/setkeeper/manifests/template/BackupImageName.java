@@ -3,7 +3,7 @@ package io.setkeeper.manifests.template;
 import java.util.Optional;
 
 /**
- * The name of the backup process's image. The build puts that image into the same folder of a
+ * The name of the backup process's image. The build puts that image into the same directory of a
  * registry as the sidecar's.
  *
  * <p>There is no default for any other name. A name without a registry means Docker Hub, and a

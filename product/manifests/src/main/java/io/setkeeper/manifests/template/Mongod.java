@@ -158,7 +158,7 @@ public record Mongod(Container container, List<MongodOption> options, List<Strin
             || container.arguments().getFirst().text().endsWith("docker-entrypoint.sh"));
   }
 
-  /** The folder of its data. */
+  /** The directory of its data. */
   public String dataFolder() {
     return value("--dbpath").orElse(DATA);
   }
@@ -214,7 +214,7 @@ public record Mongod(Container container, List<MongodOption> options, List<Strin
    * A mounted volume.
    *
    * @param mount its entry in the container's volumeMounts
-   * @param volume its entry in the pod's volumes; a missing node for a claim of the StatefulSet
+   * @param volume its entry in the pod's volumes; a missing node for a PVC of the StatefulSet
    */
   public record Mount(JsonNode mount, JsonNode volume) {
     /** The path in the volume of a path in the container. */

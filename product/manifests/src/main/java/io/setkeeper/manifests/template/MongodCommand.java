@@ -118,7 +118,7 @@ record MongodCommand(List<Argument> arguments, List<String> gaps) {
       if (OTHER_TOOLS.contains(name(words.getFirst().text()))) {
         return Optional.empty();
       }
-      // Beside a flag that only mongod has, the word mongos is a value, such as a folder.
+      // Beside a flag that only mongod has, the word mongos is a value, such as a directory.
       int mongod =
           indexOf(
               words, name -> name.equals(MONGOD) || (name.equals(MONGOS) && !hasMongodFlag(words)));

@@ -115,7 +115,8 @@ public record SecretEntry(String secret, String key) {
   }
 
   /**
-   * The entries whose files an init container's text names. It may name a folder, or use a pattern.
+   * The entries whose files an init container's text names. It may name a directory, or use a
+   * pattern.
    */
   private static Stream<SecretEntry> read(JsonNode pod, Container init, String text, String name) {
     MountedFiles files = new MountedFiles(pod, init, ConfigMaps.NONE);

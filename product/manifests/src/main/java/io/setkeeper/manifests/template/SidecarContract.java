@@ -13,7 +13,7 @@ public final class SidecarContract {
    */
   public static final String CAPABILITIES = "setkeeper.io/capabilities";
 
-  /** The capability to drain the writes before a hand-over between two login modes. */
+  /** The capability to drain the writes before a step-down between two login modes. */
   public static final String DRAINS_WRITES = "drain-writes";
 
   /** The capability to keep a drained shard until the user allows its removal. */

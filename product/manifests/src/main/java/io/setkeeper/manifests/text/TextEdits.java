@@ -45,7 +45,7 @@ record TextEdits(Lines lines, SourceNode object, BlockStyle block, FlowStyle flo
   /**
    * Other ways to make a rewrite, for a scalar that is not written as it reads: YAML folds its
    * lines, or it has escapes. The first way keeps the other lines, the second writes the scalar
-   * anew.
+   * again.
    *
    * @param value the scalar's value after the rewrite
    */

@@ -15,7 +15,9 @@ import tools.jackson.databind.node.ObjectNode;
  * @param namespace empty if the objects name none
  */
 public record UserObjects(String namespace, String statefulSet) {
-  /** The label of the connection Secrets and of the rights, with the name of the StatefulSet. */
+  /**
+   * The label of the connection Secrets and of the permissions, with the name of the StatefulSet.
+   */
   public static final String LABEL = "setkeeper.io/users-of";
 
   /** The type of a connection Secret. The sidecar writes no Secret of another type. */

@@ -9,14 +9,14 @@ import org.bson.BsonInt64;
 import org.bson.BsonString;
 
 /**
- * The part of a {@link BackupReport} that says how far the present copy has come.
+ * The part of a {@link BackupReport} that says how far the present base backup has come.
  *
- * @param step what the process is doing for it; empty if no copy is in progress
+ * @param step what the process is doing for it; empty if no base backup is in progress
  * @param lock the present lock of the member, or else the last one of this process
- * @param failure the last failure of a copy that a {@link BackupRequest} has asked for
+ * @param failure the last failure of a base backup that a {@link BackupRequest} has asked for
  */
 public record BaseBackupProgress(String step, Optional<Lock> lock, Optional<Failure> failure) {
-  /** No copy is in progress, and nothing is known of an earlier one. */
+  /** No base backup is in progress, and nothing is known of an earlier one. */
   public static final BaseBackupProgress NONE =
       new BaseBackupProgress("", Optional.empty(), Optional.empty());
 

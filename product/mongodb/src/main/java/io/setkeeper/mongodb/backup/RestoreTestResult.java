@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * The result of a proof.
+ * The result of a restore test.
  *
  * @param ended when it ended
  * @param fault what is wrong, such as the collections that differ; empty if the data was identical

@@ -47,7 +47,7 @@ public record Values<T>(String words, boolean secret, Function<String, Optional<
           false,
           text -> Optional.of(Path.of(text)).filter(Files::isReadable));
 
-  /** A folder, which is checked later. */
+  /** A directory, which is checked later. */
   public static final Values<Path> FOLDER =
       new Values<>("a directory", false, t -> Optional.of(Path.of(t)));
 

@@ -25,7 +25,7 @@ record BackupOutcome(Instant order, ReportText text) {
   /**
    * Judges a report.
    *
-   * @param idle for how long the reports have shown no copy under way
+   * @param idle for how long the reports have shown no copy in progress
    */
   StepResult of(BackupReport report, Duration idle) {
     BaseBackupProgress progress = report.progress();

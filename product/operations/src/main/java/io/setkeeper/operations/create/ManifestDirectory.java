@@ -25,7 +25,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * The folder that {@code create} writes.
+ * The directory that {@code create} writes.
  *
  * <p>The Secrets are one level down, where {@code kubectl apply -f FOLDER} does not look. Applied
  * again after a rotation, they would lock the sidecars and each restarted member out.
@@ -40,7 +40,7 @@ public record ManifestDirectory(Path path) {
     return path.resolve("private");
   }
 
-  /** The files with Secrets that the named folders have, and that are not among those read. */
+  /** The files with Secrets that the named directories have, and that are not among those read. */
   public static List<String> unreadSecrets(List<String> names, List<SourceFile> read) {
     List<Path> known =
         read.stream()
@@ -118,7 +118,7 @@ public record ManifestDirectory(Path path) {
   }
 
   /**
-   * Overwrites manifests, and moves their new Secrets into the private folder.
+   * Overwrites manifests, and moves their new Secrets into the private directory.
    *
    * @return what the user must do with those
    * @throws CommandException if a file can't be written; then no file with Secrets is left
@@ -148,7 +148,7 @@ public record ManifestDirectory(Path path) {
 
   /**
    * Keeps the Secrets that {@code modernize --backup} has added out of the files to commit. A file
-   * in any other folder keeps them.
+   * in any other directory keeps them.
    *
    * @param made receives the file that has them now
    * @return the text without them

@@ -12,14 +12,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A folder with a kustomization. {@code kubectl kustomize} renders it, or {@code kustomize build},
- * so that it means here what it means on a cluster.
+ * A directory with a kustomization. {@code kubectl kustomize} renders it, or {@code kustomize
+ * build}, so that it means here what it means on a cluster.
  */
 public final class Kustomization {
   private static final List<String> FILES =
       List.of("kustomization.yaml", "kustomization.yml", "Kustomization");
 
-  /** The programs that render a folder, in the order of preference. */
+  /** The programs that render a directory, in the order of preference. */
   private static final List<String> RENDERERS = List.of("kubectl", "kustomize");
 
   private Kustomization() {}
@@ -59,7 +59,7 @@ public final class Kustomization {
   }
 
   /**
-   * Renders a folder.
+   * Renders a directory.
    *
    * @throws CommandException if this fails, or if no program for it is installed
    */

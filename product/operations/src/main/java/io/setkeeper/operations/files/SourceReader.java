@@ -35,7 +35,7 @@ public final class SourceReader {
   private SourceReader() {}
 
   /**
-   * Reads files, the YAML and JSON files in folders, and standard input.
+   * Reads files, the YAML and JSON files in directories, and standard input.
    *
    * @param names paths, and - for standard input
    * @throws CommandException if something can't be read, or if it is too much
@@ -104,7 +104,7 @@ public final class SourceReader {
     }
   }
 
-  /** The file itself, or the YAML and JSON files in a folder. */
+  /** The file itself, or the YAML and JSON files in a directory. */
   private static List<Path> files(Path path) {
     if (!Files.exists(path)) {
       throw new CommandException("There is no file or directory " + path, "Check the path");

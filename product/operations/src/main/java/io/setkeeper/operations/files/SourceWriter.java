@@ -17,7 +17,7 @@ public final class SourceWriter {
   private SourceWriter() {}
 
   /**
-   * Writes the texts into a folder, under the names of their sources.
+   * Writes the texts into a directory, under the names of their sources.
    *
    * @throws CommandException if a file exists already or can't be written; then none is written
    */

@@ -1,4 +1,4 @@
-/** Which operations are under way on a set, as its state shows. Nothing here changes the set. */
+/** Which operations are in progress on a set, as its state shows. Nothing here changes the set. */
 @NullMarked
 package io.setkeeper.operations.progress;
 

@@ -157,8 +157,8 @@ public record ObjectCopies(JsonNode original, String namespace, Optional<String>
   }
 
   /**
-   * Nobody else gets rights in the user's namespace. The binding for another account has another
-   * name, because that of the original may be there.
+   * Nobody else gets permissions in the user's namespace. The binding for another account has
+   * another name, because that of the original may be there.
    */
   private void bindOnlyThePods(ObjectNode binding) {
     String own = PodTemplate.of(original).serviceAccount();

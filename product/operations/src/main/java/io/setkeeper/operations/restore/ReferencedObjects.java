@@ -21,7 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The reader of the objects that a replica set's pods need: what they mount, the names of the
- * members, the sidecars' rights, and who can connect.
+ * members, the sidecars' permissions, and who can connect.
  *
  * @param namespace the replica set's
  */

@@ -195,7 +195,7 @@ public record RestoringPod(JsonNode pod) {
                     Json.text(waiting, "message"))));
   }
 
-  /** Why no node has the pod, such as a claim that is pending; empty if one has it. */
+  /** Why no node has the pod, such as a PVC that is pending; empty if one has it. */
   Optional<StepReason> unscheduled() {
     return Fields.objects(pod, "status", "conditions").stream()
         .filter(condition -> Json.text(condition, "type").equals("PodScheduled"))

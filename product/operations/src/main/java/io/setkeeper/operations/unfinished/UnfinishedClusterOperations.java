@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** The upgrade and the rotations that are under way on a sharded cluster. It reads no Secret. */
+/** The upgrade and the rotations that are in progress on a sharded cluster. It reads no Secret. */
 public final class UnfinishedClusterOperations {
   private UnfinishedClusterOperations() {}
 

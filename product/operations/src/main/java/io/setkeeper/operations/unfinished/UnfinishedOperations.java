@@ -28,14 +28,14 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The reader of the operations that are under way. It needs the rights of {@code status}, and reads
- * no Secret.
+ * The reader of the operations that are in progress. It needs the permissions of {@code status},
+ * and reads no Secret.
  */
 public final class UnfinishedOperations {
   private UnfinishedOperations() {}
 
   /**
-   * Reads the StatefulSet, the pods and the claims. It asks no mongod. Most sets have no operation.
+   * Reads the StatefulSet, the pods and the PVCs. It asks no mongod. Most sets have no operation.
    *
    * @param snapshot and {@code status} are what a {@code StatusReader} has just read
    */
@@ -50,7 +50,7 @@ public final class UnfinishedOperations {
         .orElse(List.of());
   }
 
-  /** The operations that a set and the claims of its namespace show. Pure. */
+  /** The operations that a set and the PVCs of its namespace show. Pure. */
   public static List<OperationProgress> of(ObservedSet set, List<JsonNode> claims) {
     return of(set, claims, _ -> true);
   }

@@ -27,7 +27,7 @@ import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /**
- * The reads and writes that the upgrade of a cluster and its way back share. Used by one thread.
+ * The reads and writes that the upgrade of a cluster and its rollback share. Used by one thread.
  */
 final class ClusterUpgradeClient implements AutoCloseable {
   /** The note on the config servers' StatefulSet that the balancer is to be started again. */

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** The progress of a cluster's upgrade, or of the way back. Its hold has the command. Pure. */
+/** The progress of a cluster's upgrade, or of its rollback. Its hold has the command. Pure. */
 public final class ClusterUpgradeProgress {
   private ClusterUpgradeProgress() {}
 

@@ -27,7 +27,7 @@ public record Kernels(List<String> versions) {
     versions = List.copyOf(versions);
   }
 
-  /** Reads them with the caller's rights, which may end at the namespace. */
+  /** Reads them with the caller's permissions, which may end at the namespace. */
   static Kernels of(Kube kube, ObservedSet set) {
     return new Kernels(
         set.podObjects().stream()

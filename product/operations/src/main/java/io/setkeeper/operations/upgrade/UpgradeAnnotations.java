@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The notes on a StatefulSet for the way back from an upgrade. They are not among the sidecar's
- * annotations, so that older sidecars do not object to them.
+ * The annotations of a StatefulSet that the rollback of an upgrade needs. They are not among the
+ * sidecar's annotations, so that older sidecars do not object to them.
  */
 final class UpgradeAnnotations {
   static final String IMAGE = "upgrade.setkeeper.io/former-image";

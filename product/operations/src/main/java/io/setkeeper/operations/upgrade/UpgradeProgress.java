@@ -10,7 +10,7 @@ import io.setkeeper.operations.progress.TemplateChange;
 import java.util.List;
 import java.util.Optional;
 
-/** The progress of an upgrade, or of the way back. Pure. */
+/** The progress of an upgrade, or of its rollback. Pure. */
 public final class UpgradeProgress {
   private UpgradeProgress() {}
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A folder with a kustomization, and programs that print how they are called. */
+/** A directory with a kustomization, and programs that print how they are called. */
 class KustomizationTest {
   @TempDir private Path folder = Path.of("");
   private Path shop = Path.of("");

@@ -14,10 +14,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The logins that a set has in its Secrets.
+ * The credentials that a set has in its Secrets.
  *
  * @param user the sidecar's user
- * @param key the members' own login, with the key of their key file
+ * @param key the members' own credentials, with the key of their key file
  */
 public record SetCredentials(Optional<Credentials> user, Optional<Credentials> key) {
   private static final SetCredentials NONE = new SetCredentials(Optional.empty(), Optional.empty());

@@ -92,7 +92,7 @@ final class ClientConfig {
     return Base64.getEncoder().encodeToString(pem.getBytes(StandardCharsets.US_ASCII));
   }
 
-  /** Sets the user and groups whose rights the requests have, instead of the own ones. */
+  /** Sets the user and groups whose permissions the requests have, instead of the own ones. */
   private static void impersonate(Config config, KubeconfigContext context) {
     Section user = context.user();
     List<String> groups = user.texts("as-groups");

@@ -35,7 +35,7 @@ public final class Contents {
     this.of = of;
   }
 
-  /** The tag for the files in a folder. */
+  /** The tag for the files in a directory. */
   static String tag(Path folder) {
     try (Stream<Path> files = Files.walk(folder)) {
       return BYTES + files.filter(Files::isRegularFile).mapToLong(it -> it.toFile().length()).sum();
@@ -107,7 +107,7 @@ public final class Contents {
     return files;
   }
 
-  /** Writes some files of a stretch into a folder, which is created. */
+  /** Writes some files of a stretch into a directory, which is created. */
   public void restore(String id, List<Item> files, Path to) throws InterruptedException {
     List<String> arguments =
         new ArrayList<>(List.of("restore", id, "--json", "--target", to.toString()));

@@ -56,7 +56,7 @@ public record Inventory(Repository repository) {
             Topology.read(BsonDocument.parse(dump(stored.topologies().getLast(), TOPOLOGY_FILE))));
   }
 
-  /** Saves a topology. The folder must be empty. */
+  /** Saves a topology. The directory must be empty. */
   public void saveTopology(Path folder, String set, Topology topology) throws InterruptedException {
     write(folder, TOPOLOGY_FILE, topology.document().toJson());
     var _ = repository.save(folder, set, TOPOLOGY + Instant.now().toEpochMilli());
@@ -71,7 +71,7 @@ public record Inventory(Repository repository) {
   /**
    * Saves a description.
    *
-   * @param folder an empty folder
+   * @param folder an empty directory
    * @param unsaved the description without a name
    */
   public Description save(Path folder, Description unsaved, String content)

@@ -27,7 +27,7 @@ import org.bson.BsonDocument;
  * stretch of the oplog, and the result of each proof is a snapshot of restic's.
  */
 public final class Repository {
-  /** The words in a failure if the repository, or the folder that is restored into, is full. */
+  /** The words in a failure if the repository, or the directory that is restored into, is full. */
   public static final String FULL = "no space left on device";
 
   /** With {@code true} in this variable, a read takes no lock, and so writes nothing. */
@@ -61,7 +61,7 @@ public final class Repository {
    *
    * @param environment the environment for restic, with the repository's address and password
    * @param of the StatefulSet, as {@code namespace/name}
-   * @param folder a folder for restic's cache and temporary files, which is created
+   * @param folder a directory for restic's cache and temporary files, which is created
    */
   public Repository(Map<String, String> environment, String of, Path folder) {
     Map<String, String> all = new HashMap<>(environment);
@@ -160,7 +160,7 @@ public final class Repository {
     Path files = folder.resolve("proof");
     try {
       Files.createDirectories(files);
-      // The tags have everything, but restic saves no empty folder.
+      // The tags have everything, but restic saves no empty directory.
       Files.writeString(files.resolve("result"), result.fault());
     } catch (IOException e) {
       throw new BackupFailure("the directory %s can't be used: %s".formatted(files, e), e);
@@ -202,7 +202,7 @@ public final class Repository {
     return new Contents(restic, home(), of);
   }
 
-  /** Writes the files of a copy or a stretch into a folder, which is created. */
+  /** Writes the files of a copy or a stretch into a directory, which is created. */
   public void restore(String id, Path to) throws InterruptedException {
     var _ = restic.read(home(), List.of("restore", id, "--json", "--target", to.toString()));
   }
@@ -271,7 +271,7 @@ public final class Repository {
     static final List<String> OF_PROCESS =
         beside(Path.of(System.getProperty("java.home")).resolveSibling("restic"));
 
-    /** The command of the restic in a folder, or that on the PATH if there is none. */
+    /** The command of the restic in a directory, or that on the PATH if there is none. */
     static List<String> beside(Path folder) {
       Path program = folder.resolve("restic");
       Path libraries = folder.resolve("lib");

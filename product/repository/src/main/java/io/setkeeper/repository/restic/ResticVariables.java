@@ -68,7 +68,9 @@ record ResticVariables(Map<String, String> all) {
     }
   }
 
-  /** The options that stand for variables. Paths are absolute, as restic runs in another folder. */
+  /**
+   * The options that stand for variables. Paths are absolute, as restic runs in another directory.
+   */
   List<String> options() {
     return OPTIONS.keySet().stream()
         .filter(this::isSet)

@@ -17,7 +17,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * The folder with the backups of a sandbox. It is a repository of restic, with its password in a
+ * The directory with the backups of a sandbox. It is a repository of restic, with its password in a
  * file of its own. So it can be used as long as it exists, also after the sandbox was deleted.
  *
  * @param path an absolute path
@@ -32,7 +32,7 @@ public record BackupDirectory(Path path) {
     return Map.of(ADDRESS, path.toString(), PASSWORD_FILE, password().toString());
   }
 
-  /** The variables of a backup container that copies the data into this folder so often. */
+  /** The variables of a backup container that copies the data into this directory so often. */
   public Map<String, String> variables(Duration every) {
     Map<String, String> all = new HashMap<>(variables());
     all.put(BackupSettings.EVERY, every.toString());

@@ -62,7 +62,9 @@ public final class NamedRepository {
     return password;
   }
 
-  /** In the order in which restic looks for it, and then in the folder of a sandbox's backups. */
+  /**
+   * In the order in which restic looks for it, and then in the directory of a sandbox's backups.
+   */
   private String findPassword() throws InterruptedException {
     Optional<String> command = environment.get(PASSWORD_COMMAND);
     if (command.isPresent()) {

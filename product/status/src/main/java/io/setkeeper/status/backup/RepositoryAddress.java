@@ -28,7 +28,7 @@ public record RepositoryAddress(String text) {
   private static final String OF_THIS_MACHINE =
       "(?i)(https?|no)_proxy|AWS_(PROFILE|SHARED_CREDENTIALS_FILE)";
 
-  /** The address that a user has typed. That of a folder is made absolute. */
+  /** The address that a user has typed. That of a directory is made absolute. */
   public static RepositoryAddress of(String typed) {
     RepositoryAddress address = new RepositoryAddress(typed);
     return address
@@ -41,7 +41,7 @@ public record RepositoryAddress(String text) {
     return text.substring(0, Math.max(0, text.indexOf(':')));
   }
 
-  /** The folder; empty if the repository is in a storage. */
+  /** The directory; empty if the repository is in a storage. */
   public Optional<Path> folder() {
     return VARIABLES.containsKey(kind())
         ? Optional.empty()

@@ -39,8 +39,8 @@ public final class SetBackups {
   }
 
   /**
-   * The folder with the backups of a sandbox's StatefulSet; empty if it has none. On a cluster, the
-   * same variable can name a bucket, or a folder in the container. There the container has a
+   * The directory with the backups of a sandbox's StatefulSet; empty if it has none. On a cluster,
+   * the same variable can name a bucket, or a directory in the container. There the container has a
    * command, because mongod's image does not have the program.
    */
   public static Optional<BackupDirectory> folder(JsonNode statefulSet) {

@@ -1,4 +1,4 @@
-/** The settings and the state of a set's backups, and the folder with a sandbox's repository. */
+/** The settings and the state of a set's backups, and the directory with a sandbox's repository. */
 @NullMarked
 package io.setkeeper.status.backup;
 

@@ -22,7 +22,7 @@ import java.util.Optional;
 /**
  * The explanation of a replica set's state and of its next step.
  *
- * @param place where the set runs: a sandbox's folder, or a context and its API server
+ * @param place where the set runs: a sandbox's directory, or a context and its API server
  * @param at the time of the explanation
  * @param namespace the StatefulSet's namespace
  * @param statefulSet the StatefulSet's name

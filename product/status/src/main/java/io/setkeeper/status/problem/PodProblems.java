@@ -30,7 +30,7 @@ final class PodProblems {
   }
 
   /**
-   * The problem of a pod that no node takes. It also waits for the volumes of its claims, and these
+   * The problem of a pod that no node takes. It also waits for the volumes of its PVCs, and these
    * have problems of their own.
    */
   static Optional<Problem> unscheduled(SetObjects set, JsonNode pod, Commands commands) {

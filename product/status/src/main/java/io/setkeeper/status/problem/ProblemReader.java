@@ -88,7 +88,7 @@ public final class ProblemReader {
         .orElseGet(List::of);
   }
 
-  /** The reason why the volume of a StatefulSet's claim does not grow; empty if none is known. */
+  /** The reason why the volume of a StatefulSet's PVC does not grow; empty if none is known. */
   public Optional<Problem> ofGrowth(String statefulSet, JsonNode claim) {
     return SetObjects.read(kube, namespace, statefulSet)
         .flatMap(set -> PvcProblems.ofGrowth(set, claim));

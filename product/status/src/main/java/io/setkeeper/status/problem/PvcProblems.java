@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** The problems of claims that get no volume. Pure. */
+/** The problems of PVCs that get no volume. Pure. */
 final class PvcProblems {
   private PvcProblems() {}
 
@@ -21,7 +21,7 @@ final class PvcProblems {
     return Json.text(claim, "status", "phase").equals("Bound");
   }
 
-  /** Without an Event, the claim is new, and its volume may come at any moment. */
+  /** Without an Event, the PVC is new, and its volume may come at any moment. */
   private static Optional<Problem> problem(SetObjects set, JsonNode claim) {
     return ObjectEvent.latest(
             set.events(), claim, event -> event.warning() || event.reason().equals("FailedBinding"))
@@ -34,8 +34,8 @@ final class PvcProblems {
   }
 
   /**
-   * Why the volume of a claim does not grow: what the driver or the kubelet says. Empty if nothing
-   * is said against it.
+   * Why the volume of a PVC does not grow: what the driver or the kubelet says. Empty if nothing is
+   * said against it.
    */
   static Optional<Problem> ofGrowth(SetObjects set, JsonNode claim) {
     Optional<String> condition =

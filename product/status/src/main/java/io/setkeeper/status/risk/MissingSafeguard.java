@@ -8,7 +8,8 @@ import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A protection that a set lacks, or of which that is not known. It does not count for its health.
+ * A safeguard that a set lacks, or may lack: authentication, TLS or backups. It does not count for
+ * its health.
  *
  * @param text the lack in a few words
  * @param remedy the command or setting that adds the protection; empty if it is not known to be

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The search for the protections that a set lacks. The weakest pod counts. Pure.
+ * The search for the safeguards that a set lacks. The weakest pod counts. Pure.
  *
  * @param templates the StatefulSet's template, and then its pods
  * @param arguments the words that name the set in a command

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** A place that commands name by a folder, as they name a sandbox. */
+/** A place that commands name by a directory, as they name a sandbox. */
 public record FolderPlace(boolean isLocal) implements Place {
   public FolderPlace() {
     this(true);

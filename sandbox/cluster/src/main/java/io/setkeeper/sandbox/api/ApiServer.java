@@ -47,7 +47,7 @@ public final class ApiServer implements AutoCloseable {
    * Starts the server.
    *
    * @param store the objects to serve; the caller closes it
-   * @throws IOException the port is in use, or the state folder can't be written; the message is
+   * @throws IOException the port is in use, or the state directory can't be written; the message is
    *     for the user
    */
   public static ApiServer start(ApiServerSettings settings, ObjectStore store) throws IOException {

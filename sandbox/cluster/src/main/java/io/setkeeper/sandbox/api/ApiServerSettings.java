@@ -7,8 +7,8 @@ import java.time.Clock;
 /**
  * The settings of an API server.
  *
- * @param state the sandbox's folder; keys are in its folder {@code pki}, container logs in {@code
- *     pods}
+ * @param state the sandbox's directory; keys are in its directory {@code pki}, container logs in
+ *     {@code pods}
  * @param address the loopback address to listen on
  * @param port the port to listen on; 0 for any free port
  * @param clock the clock for ages and certificates

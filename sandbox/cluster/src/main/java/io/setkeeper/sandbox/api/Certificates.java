@@ -49,7 +49,7 @@ final class Certificates {
     this.keys = keys;
   }
 
-  /** Reads the key and certificate from the folder, or creates them. */
+  /** Reads the key and certificate from the directory, or creates them. */
   static Certificates in(Path folder, InetAddress address, Clock clock)
       throws IOException, GeneralSecurityException {
     Path file = folder.resolve("server.p12");

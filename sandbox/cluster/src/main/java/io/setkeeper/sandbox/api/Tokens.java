@@ -27,7 +27,7 @@ final class Tokens {
     this.key = new SecretKeySpec(key, ALGORITHM);
   }
 
-  /** Reads the key from the folder, or creates it. */
+  /** Reads the key from the directory, or creates it. */
   static Tokens in(Path folder) throws IOException {
     Path file = folder.resolve("token.key");
     if (!Files.exists(file)) {

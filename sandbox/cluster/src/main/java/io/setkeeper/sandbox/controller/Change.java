@@ -22,10 +22,10 @@ public sealed interface Change {
   /** Deletes the object if it still has the same uid, and then writes the Events. */
   record Delete(ObjectNode object, List<Note> notes) implements Change {}
 
-  /** Creates the folder of a volume if it is missing, in the storage of its provisioner. */
+  /** Creates the directory of a volume if it is missing, in the storage of its provisioner. */
   record MakeFolder(Path folder, String provisioner) implements Change {}
 
-  /** Deletes the folder of a volume with all its contents. */
+  /** Deletes the directory of a volume with all its contents. */
   record DeleteFolder(Path folder, String provisioner) implements Change {}
 
   /** Changes nothing, and requests another pass at this time. */

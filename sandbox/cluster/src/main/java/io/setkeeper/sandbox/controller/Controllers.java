@@ -30,7 +30,7 @@ public final class Controllers implements AutoCloseable {
   /**
    * Starts the controllers.
    *
-   * @param volumes the folder that contains the volumes' folders
+   * @param volumes the directory that contains the volumes' directories
    * @param storage the storage for the volumes of one provisioner
    * @param certificate the cluster's CA certificate in PEM
    */

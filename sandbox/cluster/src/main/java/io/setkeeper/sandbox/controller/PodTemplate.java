@@ -61,7 +61,7 @@ final class PodTemplate {
   }
 
   /**
-   * The claim of an ordinal, made from one of the set's claim templates. It gets the labels of the
+   * The PVC of an ordinal, made from one of the set's claim templates. It gets the labels of the
    * set's selector.
    */
   static ObjectNode claim(SetView view, ObjectNode template, int ordinal) {

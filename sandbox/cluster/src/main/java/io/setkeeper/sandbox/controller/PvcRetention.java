@@ -12,14 +12,14 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The {@code persistentVolumeClaimRetentionPolicy} of a StatefulSet. With {@code whenDeleted:
- * Delete} the set owns the claim. With {@code whenScaled: Delete} a scaled-down pod owns its claim.
- * The garbage collector then deletes the claim with its owner. Both policies default to Retain,
- * which gives the claim no owner.
+ * Delete} the set owns the PVC. With {@code whenScaled: Delete} a scaled-down pod owns its PVC. The
+ * garbage collector then deletes the PVC with its owner. Both policies default to Retain, which
+ * gives the PVC no owner.
  */
 final class PvcRetention {
   private PvcRetention() {}
 
-  /** Updates for the claims whose owners do not match the policy. */
+  /** Updates for the PVCs whose owners do not match the policy. */
   static List<Change> changes(SetView view) {
     List<Change> changes = new ArrayList<>();
     for (ObjectNode claim : view.claims().values()) {

@@ -18,7 +18,7 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param set the StatefulSet
  * @param pods all pods of its namespace
- * @param claims the claims of its namespace by name
+ * @param claims the PVCs of its namespace by name
  * @param revisions all ControllerRevisions of its namespace
  * @param services the names of the services in its namespace
  * @param now the time of the snapshot
@@ -83,7 +83,7 @@ record SetView(
   }
 
   /**
-   * The name of a pod's claim, made from the template's name, the set's name and the ordinal, as in
+   * The name of a pod's PVC, made from the template's name, the set's name and the ordinal, as in
    * Kubernetes.
    */
   String claimName(ObjectNode template, int ordinal) {

@@ -132,8 +132,7 @@ final class StatefulSets {
   }
 
   /**
-   * Creates the pod of an ordinal and its claims. Returns false, because a new pod is not ready
-   * yet.
+   * Creates the pod of an ordinal and its PVCs. Returns false, because a new pod is not ready yet.
    */
   private boolean create(int ordinal) {
     if (view.pods().stream().anyMatch(p -> Json.name(p).equals(view.podName(ordinal)))) {

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 
 /**
  * The storage behind the StorageClasses of one provisioner. The volumes of all others are plain
- * folders.
+ * directories.
  */
 public interface VolumeStorage extends AutoCloseable {
   /** The start of the storage, with the volumes that it had before. */
@@ -15,7 +15,7 @@ public interface VolumeStorage extends AutoCloseable {
     /**
      * Starts it.
      *
-     * @param volumes the folder that contains the volumes' folders
+     * @param volumes the directory that contains the volumes' directories
      * @param address an address that only this sandbox uses
      */
     VolumeStorage start(Path volumes, InetAddress address) throws IOException;
@@ -24,10 +24,10 @@ public interface VolumeStorage extends AutoCloseable {
   /** The provisioner that the classes name. */
   String provisioner();
 
-  /** Creates the volume of a folder if it is missing, and makes the folder show its files. */
+  /** Creates the volume of a directory if it is missing, and makes the directory show its files. */
   void make(Path folder) throws IOException;
 
-  /** Deletes the volume of a folder with its files. */
+  /** Deletes the volume of a directory with its files. */
   void delete(Path folder) throws IOException;
 
   /** Ends it. The volumes stay. */

@@ -7,11 +7,11 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * A snapshot of the cluster's volumes.
  *
- * @param claims all claims
+ * @param claims all PVCs
  * @param volumes all PersistentVolumes
  * @param classes all StorageClasses
  * @param pods all pods
- * @param root the folder that contains the volumes' folders
+ * @param root the directory that contains the volumes' directories
  * @param stored the provisioner that has a storage of its own here; empty if none has
  */
 record VolumeView(

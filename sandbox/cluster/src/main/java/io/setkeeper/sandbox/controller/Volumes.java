@@ -14,11 +14,12 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The provisioner and volume controller. It creates a PersistentVolume for each claim whose
- * StorageClass exists. The volume is a folder, whatever provisioner the class names. The folder is
- * deleted after the claim, once no pod uses it, unless the class's reclaim policy is Retain.
+ * The provisioner and volume controller. It creates a PersistentVolume for each PVC whose
+ * StorageClass exists. The volume is a directory, whatever provisioner the class names. The
+ * directory is deleted after the PVC, once no pod uses it, unless the class's reclaim policy is
+ * Retain.
  *
- * <p>Binding takes three passes: one creates the volume, one sets the claim's volumeName, one sets
+ * <p>Binding takes three passes: one creates the volume, one sets the PVC's volumeName, one sets
  * its status.
  */
 final class Volumes {
@@ -63,8 +64,8 @@ final class Volumes {
   }
 
   /**
-   * Gives a volume the storage that its claim asks for by now. A folder has as much as the disk, so
-   * only the figures grow: those of the volume first, and then those of the claim.
+   * Gives a volume the storage that its PVC asks for by now. A directory has as much as the disk,
+   * so only the figures grow: those of the volume first, and then those of the PVC.
    */
   private void grow(ObjectNode claim, ObjectNode volume) {
     Quantity wanted = quantity(claim, "spec", "resources", "requests", "storage");
@@ -91,7 +92,7 @@ final class Volumes {
   }
 
   /**
-   * Whether a pod still uses the claim, which then keeps its folder. A pod that has ended does not
+   * Whether a pod still uses the PVC, which then keeps its directory. A pod that has ended does not
    * count.
    */
   private boolean used(ObjectNode claim) {
@@ -108,7 +109,7 @@ final class Volumes {
         .findFirst();
   }
 
-  /** A claim gets the volume that is reserved for its name. */
+  /** A PVC gets the volume that is reserved for its name. */
   private void bindOrProvision(ObjectNode claim) {
     String wanted = Json.text(claim, "spec", "volumeName");
     Optional<ObjectNode> reserved =
@@ -176,7 +177,7 @@ final class Volumes {
   }
 
   /**
-   * The name of the claim's StorageClass: from its field, from the old annotation, or the cluster's
+   * The name of the PVC's StorageClass: from its field, from the old annotation, or the cluster's
    * default class.
    */
   private Optional<String> className(ObjectNode claim) {
@@ -215,8 +216,8 @@ final class Volumes {
   }
 
   /**
-   * The folder for a new volume. It has the claim's name, so that users can find it. If a retained
-   * volume of an earlier claim has that folder, the name gets a suffix.
+   * The directory for a new volume. It has the PVC's name, so that users can find it. If a retained
+   * volume of an earlier claim has that directory, the name gets a suffix.
    */
   private Path folder(ObjectNode claim) {
     Path folder = view.root().resolve(Json.namespace(claim)).resolve(Json.name(claim));
@@ -289,7 +290,7 @@ final class Volumes {
     }
     String uid = Json.text(volume, "spec", "claimRef", "uid");
     if (uid.isEmpty()) {
-      // A user reserved the volume for a claim that does not exist yet.
+      // A user reserved the volume for a PVC that does not exist yet.
       phase(volume, "Available");
       return;
     }
@@ -304,8 +305,8 @@ final class Volumes {
   }
 
   /**
-   * Deletes the volume and its folder. Only folders below the sandbox's own root are deleted: any
-   * other folder was named by a user and stays.
+   * Deletes the volume and its directory. Only directories below the sandbox's own root are
+   * deleted: any other directory was named by a user and stays.
    */
   private void reclaim(ObjectNode volume) {
     Path root = view.root().normalize();

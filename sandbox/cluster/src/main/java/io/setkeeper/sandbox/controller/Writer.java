@@ -41,7 +41,7 @@ public final class Writer {
    * Applies the changes.
    *
    * @throws io.setkeeper.sandbox.store.StatusException a change was refused
-   * @throws UncheckedIOException a folder can't be created or deleted
+   * @throws UncheckedIOException a directory can't be created or deleted
    */
   public void apply(List<Change> changes) {
     changes.forEach(this::apply);

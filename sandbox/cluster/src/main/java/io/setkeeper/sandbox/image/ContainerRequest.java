@@ -18,8 +18,8 @@ import java.util.Optional;
  * @param command replaces the image's entry point; empty to use the image's own
  * @param args the arguments
  * @param environment the complete environment, as a kubelet sets it
- * @param mounts the folder or file on this machine for each mountPath
- * @param folder the container's own folder, to which nothing else writes
+ * @param mounts the directory or file on this machine for each mountPath
+ * @param folder the container's own directory, to which nothing else writes
  */
 public record ContainerRequest(
     String namespace,
@@ -41,7 +41,7 @@ public record ContainerRequest(
     mounts = Map.copyOf(mounts);
   }
 
-  /** The file or folder on this machine for a path in a mounted volume. */
+  /** The file or directory on this machine for a path in a mounted volume. */
   public Optional<Path> mounted(String path) {
     return mounts.entrySet().stream()
         .filter(m -> path.equals(m.getKey()) || path.startsWith(m.getKey() + "/"))

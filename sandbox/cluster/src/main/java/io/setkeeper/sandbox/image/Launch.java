@@ -10,7 +10,7 @@ import java.util.Map;
  * @param kind how the program resolves host names
  * @param command the program and its arguments
  * @param environment the environment, without the variables that name lookup adds
- * @param folders the folders to create before the start
+ * @param folders the directories to create before the start
  * @param warnings the container's settings that were not applied; written as Events
  */
 public record Launch(

@@ -21,7 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
  * machine with others. The entries of its config file become arguments, too.
  *
  * @param arguments the arguments, without the program
- * @param dataFolder the folder for {@code --dbpath}; empty for a mongos
+ * @param dataFolder the directory for {@code --dbpath}; empty for a mongos
  * @param warnings messages about options that were left out
  */
 public record MongodArguments(
@@ -177,7 +177,8 @@ public record MongodArguments(
   }
 
   /**
-   * The data folder: the volume that is mounted at this path, or a folder of the container's own.
+   * The data directory: the volume that is mounted at this path, or a directory of the container's
+   * own.
    */
   private static Path dataFolder(ContainerRequest request, String path) {
     return request.mounted(path).orElseGet(() -> request.folder().resolve("data"));

@@ -63,7 +63,9 @@ public record MongodImage(List<String> command, boolean jvm, List<String> parame
         arguments.warnings());
   }
 
-  /** The mongos in the folder of a mongod. For a link, the folder of its target comes first. */
+  /**
+   * The mongos in the directory of a mongod. For a link, the directory of its target comes first.
+   */
   public static Optional<Path> mongosBeside(Path mongod) {
     try {
       return Stream.of(mongod.toRealPath(), mongod)

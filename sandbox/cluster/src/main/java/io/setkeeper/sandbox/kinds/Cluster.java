@@ -23,10 +23,10 @@ public final class Cluster implements AutoCloseable {
   /**
    * Opens the objects of a sandbox, and creates those that every cluster has from the start.
    *
-   * @param state the sandbox's folder; the objects are in its folder {@code objects}
+   * @param state the sandbox's directory; the objects are in its directory {@code objects}
    * @param block the first three numbers of the sandbox's addresses, such as {@code 127.3.4};
    *     services get the last 55 addresses
-   * @throws java.io.UncheckedIOException the folder can't be read or written
+   * @throws java.io.UncheckedIOException the directory can't be read or written
    */
   public static Cluster open(Path state, String block, Clock clock) {
     ObjectStore store =

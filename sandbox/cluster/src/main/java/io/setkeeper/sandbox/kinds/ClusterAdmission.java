@@ -39,7 +39,7 @@ public record ClusterAdmission(String serviceAddresses) implements Admission {
     }
   }
 
-  /** Lets a claim grow only if its StorageClass allows that. */
+  /** Lets a PVC grow only if its StorageClass allows that. */
   @Override
   public void admitUpdate(ObjectStore store, ResourceType type, ObjectNode now, ObjectNode before) {
     boolean grows =

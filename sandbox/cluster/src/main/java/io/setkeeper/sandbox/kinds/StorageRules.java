@@ -28,7 +28,7 @@ final class StorageRules {
     }
   }
 
-  /** The storage that a claim asks for. */
+  /** The storage that a PVC asks for. */
   static Quantity requested(JsonNode claim) {
     return Quantity.parse(Json.text(claim, "spec", "resources", "requests", "storage"))
         .orElse(Quantity.NONE);
@@ -62,7 +62,7 @@ final class StorageRules {
     public void validateUpdate(ObjectNode now, ObjectNode before, Causes causes) {
       ObjectNode fixed = Json.with(now.deepCopy(), "spec").remove(CHANGEABLE);
       ObjectNode was = Json.with(before.deepCopy(), "spec").remove(CHANGEABLE);
-      // The volume and the default StorageClass of a claim may be set once.
+      // The volume and the default StorageClass of a PVC may be set once.
       for (String once : List.of("volumeName", "storageClassName")) {
         if (Json.text(was, once).isEmpty()) {
           fixed.remove(once);

@@ -27,10 +27,10 @@ public sealed interface NameLookup {
   /** No mechanism: the machine has neither of the others. */
   record Missing() implements NameLookup {}
 
-  /** The logger for folders that can't be read. */
+  /** The logger for directories that can't be read. */
   Logger LOG = LoggerFactory.getLogger(NameLookup.class);
 
-  /** The folders in which distributions install libraries. */
+  /** The directories in which distributions install libraries. */
   List<Path> LIBRARIES =
       List.of(
           Path.of("/usr/lib"), Path.of("/usr/lib64"), Path.of("/usr/local/lib"), Path.of("/lib64"));

@@ -27,7 +27,7 @@ final class LogFile implements Closeable {
   private long size;
 
   /**
-   * The log in this folder.
+   * The log in this directory.
    *
    * @param limit the size in bytes at which a new file is started
    */
@@ -36,7 +36,7 @@ final class LogFile implements Closeable {
     this.limit = limit;
   }
 
-  /** Whether a file in a container's folder is its log, or the previous one. */
+  /** Whether a file in a container's directory is its log, or the previous one. */
   static boolean is(Path file) {
     return file.endsWith(NAME) || file.endsWith(PREVIOUS);
   }

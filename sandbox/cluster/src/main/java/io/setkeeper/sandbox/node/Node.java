@@ -67,7 +67,7 @@ public final class Node implements AutoCloseable {
   /**
    * Ends the processes that a crashed server left behind.
    *
-   * @throws IOException the state folder can't be read or written
+   * @throws IOException the state directory can't be read or written
    */
   public static void endLeftovers(Path state) throws IOException {
     new ProcessTable(state.resolve("processes")).endLeftovers(LEFTOVER_GRACE);
@@ -77,7 +77,7 @@ public final class Node implements AutoCloseable {
    * Kills the processes that a killed server left behind, for a sandbox whose data nobody needs any
    * more.
    *
-   * @throws IOException the state folder can't be read or written
+   * @throws IOException the state directory can't be read or written
    */
   public static void killLeftovers(Path state) throws IOException {
     new ProcessTable(state.resolve("processes")).endLeftovers(Duration.ZERO);
@@ -88,7 +88,7 @@ public final class Node implements AutoCloseable {
    * create again. As after a restart of a machine, the pods keep their data, except for those that
    * a user has deleted. Call this before any controller starts.
    *
-   * @throws IOException the state folder can't be read or written
+   * @throws IOException the state directory can't be read or written
    */
   public static void cleanUp(ObjectStore store, Path state) throws IOException {
     endLeftovers(state);
@@ -103,7 +103,7 @@ public final class Node implements AutoCloseable {
   /**
    * Starts the node.
    *
-   * @throws IOException the state folder can't be read or written
+   * @throws IOException the state directory can't be read or written
    */
   public static Node start(NodeSettings settings, ObjectStore store, Recorder recorder, Clock clock)
       throws IOException {

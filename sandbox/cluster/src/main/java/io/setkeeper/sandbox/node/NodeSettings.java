@@ -9,7 +9,7 @@ import java.util.List;
  * The settings of the node.
  *
  * @param name the name of the Node object, which also resolves as the machine's host name
- * @param state the sandbox's folder
+ * @param state the sandbox's directory
  * @param block the first three numbers of the addresses, such as {@code 127.79.3}
  * @param apiServer the URL at which pods reach the API server
  * @param images the images that the node can run; the first match is used

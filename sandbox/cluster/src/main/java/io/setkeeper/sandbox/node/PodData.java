@@ -14,13 +14,13 @@ import tools.jackson.databind.node.ObjectNode;
  * The data that a pod has outside of claims: its emptyDirs, and what its containers write beside
  * their volumes. It outlives a restart of a container and of the server, and not the pod.
  *
- * @param folder the pod's own folder
+ * @param folder the pod's own directory
  */
 record PodData(Path folder) {
-  /** The folder with the volumes that belong to the pod alone. */
+  /** The directory with the volumes that belong to the pod alone. */
   static final String VOLUMES = "volumes";
 
-  /** The data of a pod in the sandbox with this state folder. */
+  /** The data of a pod in the sandbox with this state directory. */
   static PodData of(Path state, ObjectNode pod) {
     return new PodData(state.resolve("pods").resolve(Json.namespace(pod)).resolve(Json.name(pod)));
   }

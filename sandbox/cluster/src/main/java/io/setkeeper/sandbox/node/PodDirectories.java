@@ -22,15 +22,15 @@ import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The volumes of a pod, as folders on this machine. Claims and empty directories are folders.
+ * The volumes of a pod, as directories on this machine. PVCs and emptyDir volumes are directories.
  * ConfigMaps, Secrets and the downward API become files, written when a container starts. Those of
  * a Secret are written again when it changes.
  *
- * @param folder the pod's own folder
+ * @param folder the pod's own directory
  */
 record PodDirectories(Path folder) {
   /**
-   * The folder or file for each mountPath of a container.
+   * The directory or file for each mountPath of a container.
    *
    * @throws ConfigMissingException a referenced object or key does not exist
    */

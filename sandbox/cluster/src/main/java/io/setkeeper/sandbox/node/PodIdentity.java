@@ -25,7 +25,7 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param pod the pod as it was when it was assigned to the node, with its address in the status
  * @param address the pod's address
- * @param folder the pod's own folder
+ * @param folder the pod's own directory
  * @param context the node's context
  */
 record PodIdentity(ObjectNode pod, String address, Path folder, NodeContext context) {

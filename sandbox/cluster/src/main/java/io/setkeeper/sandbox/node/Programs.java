@@ -9,7 +9,7 @@ import java.nio.file.Path;
 final class Programs {
   private Programs() {}
 
-  /** The folders that have them. */
+  /** The directories that have them. */
   static String path() {
     return System.getenv().getOrDefault("PATH", "/usr/bin:/bin");
   }

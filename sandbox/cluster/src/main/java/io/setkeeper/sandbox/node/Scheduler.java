@@ -12,7 +12,7 @@ import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The scheduler. It assigns pods to the node as soon as their claims are bound, unless the node is
+ * The scheduler. It assigns pods to the node as soon as their PVCs are bound, unless the node is
  * cordoned. There is only one node, so node selectors, affinity and resource requests are ignored.
  * Otherwise a set that spreads its pods over several nodes would never start.
  */
@@ -26,7 +26,7 @@ final class Scheduler {
    * The changes that are due now.
    *
    * @param pods all pods
-   * @param claims all claims by namespace/name
+   * @param claims all PVCs by namespace/name
    * @param node the node's name
    * @param cordoned whether the node takes no new pods
    */
@@ -76,8 +76,8 @@ final class Scheduler {
     PodStatus.condition(status, "PodScheduled", false, "Unschedulable", why, now);
     Change say = new Change.Say(Note.warning(pod, COMPONENT, "FailedScheduling", why));
     boolean known = Json.same(changed.path("status"), pod.path("status"));
-    // Every new claim is unbound for a moment. So the first pass only updates the status, and the
-    // Event follows if the next pass finds the claim still unbound.
+    // Every new PVC is unbound for a moment. So the first pass only updates the status, and the
+    // Event follows if the next pass finds the PVC still unbound.
     return known ? List.of(say) : List.of(new Change.UpdateStatus(changed));
   }
 }

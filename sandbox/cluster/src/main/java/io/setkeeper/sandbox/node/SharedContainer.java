@@ -54,7 +54,7 @@ final class SharedContainer implements RunningContainer {
   /**
    * Starts the container.
    *
-   * @param folder the container's folder, which has the log
+   * @param folder the container's directory, which has the log
    */
   static SharedContainer start(
       SharedProgram program, Map<String, String> environment, Path folder, LogFile log)

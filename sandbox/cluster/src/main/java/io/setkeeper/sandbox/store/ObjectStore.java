@@ -40,10 +40,10 @@ public final class ObjectStore implements AutoCloseable {
   /**
    * Opens the store.
    *
-   * @param folder the folder for the objects; created if missing
+   * @param folder the directory for the objects; created if missing
    * @param types the kinds to store
    * @param admission the check before each write
-   * @throws java.io.UncheckedIOException the folder can't be read or written
+   * @throws java.io.UncheckedIOException the directory can't be read or written
    */
   public static ObjectStore open(
       Path folder, List<ResourceType> types, Admission admission, Clock clock) {
@@ -200,7 +200,7 @@ public final class ObjectStore implements AutoCloseable {
       ResourceType type, String namespace, Selector selector, OptionalLong since) {
     Watch watch = new Watch(this::forget);
     if (since.isPresent() && since.getAsLong() > version) {
-      // The client got this version from another sandbox, such as one whose state folder was
+      // The client got this version from another sandbox, such as one whose state directory was
       // deleted.
       throw StatusException.expired(since.getAsLong(), version);
     }

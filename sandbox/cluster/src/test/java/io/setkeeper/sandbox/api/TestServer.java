@@ -26,7 +26,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import tools.jackson.databind.JsonNode;
 
-/** An API server on a temporary folder, with two clients: fabric8's and plain HTTP. */
+/** An API server on a temporary directory, with two clients: fabric8's and plain HTTP. */
 final class TestServer implements AutoCloseable {
   private final Cluster cluster;
   private final ApiServer server;

@@ -15,7 +15,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The StorageClasses that the files name and do not define, as most files do: on a cluster they are
- * there already. The sandbox makes a folder for each claim, whatever the class, so it can provide
+ * there already. The sandbox makes a directory for each PVC, whatever the class, so it can provide
  * them all.
  *
  * @param manifests the classes

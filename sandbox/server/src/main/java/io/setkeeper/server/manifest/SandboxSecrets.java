@@ -31,7 +31,7 @@ public final class SandboxSecrets {
   private SandboxSecrets() {}
 
   /**
-   * Adds the Secrets of each such folder, unless the user has named their file.
+   * Adds the Secrets of each such directory, unless the user has named their file.
    *
    * @param files what was read for the names
    * @param out receives a line for each added file

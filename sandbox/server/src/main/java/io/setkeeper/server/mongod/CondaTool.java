@@ -60,7 +60,7 @@ record CondaTool(Kind kind, Path program) {
     return named.filter(SearchPath::isProgram);
   }
 
-  /** Prepares an empty folder, and returns the commands that install MongoDB in it. */
+  /** Prepares an empty directory, and returns the commands that install MongoDB in it. */
   List<List<String>> prepare(Path folder, WantedVersion wanted) throws IOException {
     String tool = program.toString();
     String spec = wanted.isSeries() ? "mongodb=" + wanted + ".*" : "mongodb==" + wanted;

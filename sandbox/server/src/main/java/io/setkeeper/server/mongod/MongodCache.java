@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * The folder with the downloaded releases.
+ * The directory with the downloaded releases.
  *
  * <pre>
  * 8.0.17/mongod               from MongoDB's archive
@@ -31,7 +31,7 @@ record MongodCache(Path folder) {
     return new MongodCache(environment.cacheHome().resolve("mongodb").toAbsolutePath().normalize());
   }
 
-  /** The folder of a release from MongoDB's archive. It need not exist. */
+  /** The directory of a release from MongoDB's archive. It need not exist. */
   Path home(String version) {
     return folder.resolve(version);
   }

@@ -103,7 +103,7 @@ final class ToolRun {
     return line.substring(0, Math.min(line.length(), LONGEST_QUOTE));
   }
 
-  /** Ends the command and its children, so that nothing writes to their folder any more. */
+  /** Ends the command and its children, so that nothing writes to their directory any more. */
   synchronized void end() {
     ended = true;
     current.filter(Process::isAlive).ifPresent(ToolRun::kill);

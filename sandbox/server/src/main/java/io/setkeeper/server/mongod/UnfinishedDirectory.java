@@ -14,7 +14,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * A folder that gets its final name when it is complete. So nobody uses half a download, and
+ * A directory that gets its final name when it is complete. So nobody uses half a download, and
  * several processes can download the same release.
  */
 record UnfinishedDirectory(Path path, Path home, ShutdownSignal.Action onSignal)
@@ -23,7 +23,7 @@ record UnfinishedDirectory(Path path, Path home, ShutdownSignal.Action onSignal)
   private static final Duration ABANDONED = Duration.ofDays(1);
 
   /**
-   * Creates the folder beside its later place. Deletes old ones that killed processes have left.
+   * Creates the directory beside its later place. Deletes old ones that killed processes have left.
    */
   static UnfinishedDirectory of(Path home) throws IOException {
     Path parent = Files.createDirectories(home.toAbsolutePath().getParent());
@@ -43,7 +43,7 @@ record UnfinishedDirectory(Path path, Path home, ShutdownSignal.Action onSignal)
         path, home, ShutdownSignal.then("unfinished download", () -> forget(path)));
   }
 
-  /** Deletes a folder to which another thread may still write. */
+  /** Deletes a directory to which another thread may still write. */
   private static void forget(Path folder) {
     try {
       FileTree.delete(folder);
@@ -56,13 +56,13 @@ record UnfinishedDirectory(Path path, Path home, ShutdownSignal.Action onSignal)
     return folder.toString().endsWith(SUFFIX);
   }
 
-  /** Whether a file is in an unfinished folder. */
+  /** Whether a file is in an unfinished directory. */
   static boolean holds(Path file) {
     Path folder = file.getParent();
     return folder != null && is(folder);
   }
 
-  /** Gives the folder its final name. If another process was faster, its folder stays. */
+  /** Gives the directory its final name. If another process was faster, its directory stays. */
   void finish() throws IOException {
     try {
       Files.move(path, home, StandardCopyOption.ATOMIC_MOVE);
@@ -73,7 +73,7 @@ record UnfinishedDirectory(Path path, Path home, ShutdownSignal.Action onSignal)
     }
   }
 
-  /** Deletes the folder, unless it was finished. */
+  /** Deletes the directory, unless it was finished. */
   @Override
   public void close() throws IOException {
     onSignal.close();

@@ -16,7 +16,7 @@ import org.bson.BsonDocument;
 import org.bson.BsonString;
 
 /**
- * A collection in a folder of mongodump: {@code NAME.bson}, {@code NAME.metadata.json}, or both.
+ * A collection in a directory of mongodump: {@code NAME.bson}, {@code NAME.metadata.json}, or both.
  *
  * @param files at least one
  */

@@ -17,12 +17,12 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * The files of {@code up --seed}, in the order in which they are loaded. In a folder, the dumps
- * come first, then the exports, and then the scripts by name. Scripts in its subfolders are left to
- * the others to load.
+ * The files of {@code up --seed}, in the order in which they are loaded. In a directory, the dumps
+ * come first, then the exports, and then the scripts by name. Scripts in its subdirectories are
+ * left to the others to load.
  */
 public final class SeedData {
-  /** A seed folder may have mongodump's folder, which has one for each database. */
+  /** A seed directory may have mongodump's directory, which has one for each database. */
   private static final int DEPTH = 2;
 
   private static final String FORMATS =
@@ -46,7 +46,8 @@ public final class SeedData {
    * Finds the files.
    *
    * @param database the database for collections that are directly in one of the paths. Otherwise,
-   *     a collection's folder has the name of its database, except for an export directly in a path
+   *     a collection's directory has the name of its database, except for an export directly in a
+   *     path
    * @throws CommandException if a path has none, if an export is invalid, or if a script can't be
    *     run
    */

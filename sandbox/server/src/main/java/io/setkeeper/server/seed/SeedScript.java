@@ -15,8 +15,8 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
- * A script for mongosh or for the shell. It runs in its own folder, and gets the connection string
- * in its environment, because other users can read a process's arguments.
+ * A script for mongosh or for the shell. It runs in its own directory, and gets the connection
+ * string in its environment, because other users can read a process's arguments.
  *
  * @param program what runs it
  * @param mayReadFiles whether it can import the files beside it by itself

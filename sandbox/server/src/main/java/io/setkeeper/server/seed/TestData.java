@@ -55,8 +55,8 @@ public final class TestData implements AutoCloseable {
   }
 
   /**
-   * Saves the present data in a folder, to return to it later. Seed scripts can't simply run again:
-   * they take seconds, create other ids, and fail on the users that they have created.
+   * Saves the present data in a directory, to return to it later. Seed scripts can't simply run
+   * again: they take seconds, create other ids, and fail on the users that they have created.
    */
   public void save(Path folder) throws IOException {
     saved.clear();

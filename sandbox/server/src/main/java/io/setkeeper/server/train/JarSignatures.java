@@ -23,7 +23,7 @@ final class JarSignatures {
 
   private JarSignatures() {}
 
-  /** Rewrites the signed jars of a folder. The others keep their time, and so their caches. */
+  /** Rewrites the signed jars of a directory. The others keep their time, and so their caches. */
   static void remove(Path folder) throws IOException {
     try (Stream<Path> files = Files.list(folder)) {
       for (Path file : files.toList()) {

@@ -13,7 +13,7 @@ import java.util.List;
 /**
  * The commands of a training run. A cache holds the classes that they load.
  *
- * @param folder the folder of the training
+ * @param folder the directory of the training
  */
 public record Rehearsal(Path folder) {
 

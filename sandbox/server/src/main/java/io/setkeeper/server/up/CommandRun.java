@@ -22,7 +22,7 @@ public final class CommandRun {
    * Prepares the run.
    *
    * @param workflow brings the set up
-   * @param temporary whether the sandbox has a folder that only this run uses
+   * @param temporary whether the sandbox has a directory that only this run uses
    */
   public CommandRun(UpWorkflow workflow, List<String> command, boolean temporary) {
     this.workflow = workflow;

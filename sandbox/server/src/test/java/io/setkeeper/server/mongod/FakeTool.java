@@ -40,7 +40,7 @@ record FakeTool(Path program) {
   /**
    * Writes the script.
    *
-   * @param script what it does; {@code $prefix} is the folder of the environment
+   * @param script what it does; {@code $prefix} is the directory of the environment
    */
   static FakeTool at(Path program, String script) throws IOException {
     Files.createDirectories(program.getParent());

@@ -18,11 +18,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The data folder of one member. It holds a lock file, the id of its data, the last config and the
- * Raft log. A file is written to disk under another name first and then renamed.
+ * The data directory of one member. It holds a lock file, the id of its data, the last config and
+ * the Raft log. A file is written to disk under another name first and then renamed.
  */
 public final class Dbpath implements AutoCloseable {
-  /** Thrown if another process uses the folder. */
+  /** Thrown if another process uses the directory. */
   public static final class InUse extends Exception {
     InUse(Path folder) {
       super("DBPathInUse: Unable to lock the lock file: " + folder.resolve("mongod.lock"));
@@ -64,7 +64,7 @@ public final class Dbpath implements AutoCloseable {
   }
 
   /**
-   * Opens and locks the folder.
+   * Opens and locks the directory.
    *
    * @throws InUse if another process uses it
    * @throws IOException if it does not exist or is not writable
@@ -109,13 +109,13 @@ public final class Dbpath implements AutoCloseable {
     }
   }
 
-  /** The id of this copy of the data. A folder that was emptied gets a new id. */
+  /** The id of this copy of the data. A directory that was emptied gets a new id. */
   String node() {
     return node;
   }
 
   /**
-   * The folder of the group's log. The log of a former group stays beside it, like mongod keeps
+   * The directory of the group's log. The log of a former group stays beside it, like mongod keeps
    * rolled-back data.
    */
   Path log(Saved saved) {

@@ -43,7 +43,7 @@ record Group(UUID id, List<Peer> founders) {
     return founder ? this : new Group(id, List.of());
   }
 
-  /** The name of the folder that holds the group's log. */
+  /** The name of the directory that holds the group's log. */
   String folder(ReplicaSetConfig config) {
     return id.equals(first(config, List.of()).id()) ? "raft" : "raft-" + id;
   }

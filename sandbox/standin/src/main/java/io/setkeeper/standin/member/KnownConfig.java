@@ -32,7 +32,7 @@ final class KnownConfig {
   private volatile Instant searched = Instant.EPOCH;
 
   /**
-   * Loads the config from the data folder.
+   * Loads the config from the data directory.
    *
    * @param isSelf whether a "name:port" leads to this process
    * @param others receives the members to send heartbeats to, whenever they may have changed

@@ -85,7 +85,7 @@ public final class Member implements AutoCloseable {
     this.thread = Thread.ofPlatform().name("member").daemon().unstarted(this::run);
   }
 
-  /** Starts a member with the state that its data folder holds. */
+  /** Starts a member with the state that its data directory holds. */
   public static Member start(Setup setup, Dbpath dbpath) throws IOException {
     var member = new Member(setup, dbpath);
     member.known.search(Instant.now());

@@ -15,9 +15,9 @@ public final class NewGroup {
   private NewGroup() {}
 
   /**
-   * Writes the folder of a new group, so that {@link RaftNode#start} can start it.
+   * Writes the directory of a new group, so that {@link RaftNode#start} can start it.
    *
-   * @param settings the settings of the new group; its folder must be new
+   * @param settings the settings of the new group; its directory must be new
    * @param store the data that the group starts with
    * @param term the last term of the former group. Elections use later terms, so terms increase as
    *     in MongoDB.

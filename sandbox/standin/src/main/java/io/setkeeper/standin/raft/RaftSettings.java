@@ -8,7 +8,7 @@ import java.util.UUID;
 /**
  * The settings that a member needs to start its Raft node.
  *
- * @param folder the folder for the log and the snapshots
+ * @param folder the directory for the log and the snapshots
  * @param address the address to listen on
  * @param port the port to listen on
  * @param self this member's id in the group

@@ -5,7 +5,7 @@ import java.io.IOException;
 /** The stand-ins of a replay, one for each member of the recording. */
 interface Lab extends AutoCloseable {
 
-  /** Starts a member. If it ran before, it gets the same folder. */
+  /** Starts a member. If it ran before, it gets the same directory. */
   void start(String node) throws IOException;
 
   /** Sends SIGTERM to a member. It goes on with its shutdown until it is killed. */
@@ -14,7 +14,7 @@ interface Lab extends AutoCloseable {
   /** Kills a member. It can't send or save anything. */
   void kill(String node);
 
-  /** Empties the folder of a member that is not running. */
+  /** Empties the directory of a member that is not running. */
   void wipe(String node) throws IOException;
 
   /** A client for a member. */

@@ -61,7 +61,7 @@ record FreshStarts(SimulatedCluster cluster) {
   }
 
   /**
-   * Deletes the claims of pods that are not wanted, if no volume at all holds any data. Such claims
+   * Deletes the PVCs of pods that are not wanted, if no volume at all holds any data. Such claims
    * block an initiation, because no sidecar can know what their volumes hold. The operator can
    * check that.
    */

@@ -117,7 +117,7 @@ final class Operator implements SidecarObserver {
    * Scales the StatefulSet up again if that brings back voters that were scaled down before they
    * were removed, and whose volumes still exist. The sidecars remove them in order later. The same
    * applies to a volume that is fresher than the volume of every pod: the sidecars of empty pods
-   * report that its claim may hold the set.
+   * report that its PVC may hold the set.
    */
   private boolean bringBackVoters() {
     int replicas = cluster.statefulSet().replicas();

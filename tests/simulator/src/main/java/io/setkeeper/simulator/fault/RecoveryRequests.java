@@ -18,9 +18,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The recovery orders of the simulated operator. The operator takes the members to give up from the
- * command that the sidecars print, makes sure that they are lost for good, and names the freshest
- * survivor.
+ * The recovery requests of the simulated operator. The operator takes the members to give up from
+ * the command that the sidecars print, makes sure that they are lost for good, and names the
+ * freshest survivor.
  *
  * @param lostForGood whether the pod of an ordinal is lost for good, with its volume
  */
@@ -29,7 +29,7 @@ record RecoveryRequests(SimulatedCluster cluster, IntPredicate lostForGood) {
       Pattern.compile(Pattern.quote(Annotations.RECOVER_FROM) + "='([^']+)'");
 
   /**
-   * Orders the recovery that the sidecars' reasons ask for. An order that is still there was
+   * Orders the recovery that the sidecars' reasons ask for. A request that is still there was
    * refused, so it is removed first.
    */
   void order(Map<String, String> reasons) {

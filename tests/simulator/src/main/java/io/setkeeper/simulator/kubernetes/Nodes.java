@@ -124,7 +124,7 @@ public final class Nodes {
     return Optional.ofNullable(volumes.get(ordinal));
   }
 
-  /** Creates a claim and its volume before their pod. */
+  /** Creates a PVC and its volume before their pod. */
   public Volume claim(int ordinal) {
     Volume volume = new Volume(Names.claim(ordinal));
     volumes.put(ordinal, volume);
@@ -134,7 +134,7 @@ public final class Nodes {
     return volume;
   }
 
-  /** Deletes a claim that no pod uses, and its volume, as a user does. */
+  /** Deletes a PVC that no pod uses, and its volume, as a user does. */
   public void deleteClaim(int ordinal) {
     volumes.remove(ordinal);
     api.change(

@@ -83,9 +83,7 @@ public final class ExpectedMarks {
   /** A member has lost its vote, and then its volume. */
   public static final String VOLUME_RENEWED = "a member moves onto a new volume";
 
-  /**
-   * A member whose machine is off has lost its vote and its claim, and its pod is force-deleted.
-   */
+  /** A member whose machine is off has lost its vote and its PVC, and its pod is force-deleted. */
   public static final String DEAD_MEMBER_REPLACED = "a member on a dead node is replaced";
 
   /** The set has horizons, and mongod takes the reconfig that adds a member. */

@@ -79,7 +79,7 @@ final class MemberReplacement implements Task<ReplaceStep> {
     moves.returnVotes();
   }
 
-  /** A simulated pod always has its claim. */
+  /** A simulated pod always has its PVC. */
   private ReplaceState state() {
     int ordinal = chosen.orElseThrow();
     return new ReplaceState(

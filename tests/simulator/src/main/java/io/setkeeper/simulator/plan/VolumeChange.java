@@ -48,7 +48,7 @@ final class VolumeChange implements Task<ResizeStep> {
         new ResizeState(members, cluster.nodes().pods().stream().map(this::replica).toList()));
   }
 
-  /** A simulated pod always has its claim, and a file system of the claim's size. */
+  /** A simulated pod always has its PVC, and a file system of the PVC's size. */
   private ResizeState.Replica replica(PodRun pod) {
     int ordinal = pod.ordinal();
     return new ResizeState.Replica(

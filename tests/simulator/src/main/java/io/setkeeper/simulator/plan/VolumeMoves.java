@@ -57,7 +57,7 @@ final class VolumeMoves implements PodEvents {
             former.tags()));
   }
 
-  /** Deletes a claim and its pod. */
+  /** Deletes a PVC and its pod. */
   void delete(int ordinal) {
     cluster.deletesVolumeOf(Names.pod(ordinal));
     deleted.add(ordinal);

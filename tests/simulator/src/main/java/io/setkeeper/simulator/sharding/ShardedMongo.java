@@ -32,7 +32,7 @@ final class ShardedMongo {
   private final Set<String> movedOnce = new HashSet<>();
   private final ShardingRun run;
 
-  /** A move that is under way, since this second. */
+  /** A move that is in progress, since this second. */
   record Move(String what, int since) {}
 
   ShardedMongo(ShardingRun run, MongoVersion features) {

@@ -29,7 +29,7 @@ final class Browser implements AutoCloseable {
   static final int WIDE = 1280;
   static final int NARROW = 400;
 
-  /** The folder for screenshots. Without it, none are taken. */
+  /** The directory for screenshots. Without it, none are taken. */
   private static final Optional<Path> SHOTS =
       Optional.ofNullable(System.getProperty("page.shots")).map(Path::of);
 

@@ -9,10 +9,10 @@ package io.setkeeper.core.plan.storage;
  * StatefulSet exists.
  *
  * <p>Why the volumes stay: with {@code persistentVolumeClaimRetentionPolicy: {whenDeleted: Delete}}
- * the StatefulSet owns the claims. An orphaning deletion takes this owner from them, but a
- * controller that sees the deletion too late could add it again. Kubernetes would then delete the
- * claims, because their owner is gone. So the policy is changed first, and the deletion waits until
- * no claim has this owner.
+ * the StatefulSet owns the PVCs. An orphaning deletion takes this owner from them, but a controller
+ * that sees the deletion too late could add it again. Kubernetes would then delete the PVCs,
+ * because their owner is gone. So the policy is changed first, and the deletion waits until no PVC
+ * has this owner.
  */
 public final class Recreation {
   private Recreation() {}
@@ -42,7 +42,7 @@ public final class Recreation {
   public enum Step {
     /** Save the new StatefulSet. */
     SAVE,
-    /** Change the retention policy, and wait until no claim is owned. */
+    /** Change the retention policy, and wait until no PVC is owned. */
     RELEASE_CLAIMS,
     /** Delete the old StatefulSet without its pods. */
     DELETE,

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  * @param held the wanted ordinals whose members a plan keeps from voting
  * @param isKubeletSilent whether the pod's node has stopped reporting, or the pod is still there
  *     long after its grace period
- * @param withoutClaim the age of the pod if it is pending and has no claim; else zero
+ * @param withoutClaim the age of the pod if it is pending and has no PVC; else zero
  */
 public record ReplaceState(
     Snapshot snapshot,
@@ -43,7 +43,7 @@ public record ReplaceState(
     NOT_BEGUN,
     /** The sidecars have the order to take the vote. */
     BEGUN,
-    /** The old claims and their pod are deleted, but not gone. */
+    /** The old PVCs and their pod are deleted, but not gone. */
     DELETED,
     /** They are gone. */
     RENEWED

@@ -4,9 +4,9 @@ package io.setkeeper.core.plan.storage;
 public enum ReplaceStep {
   /** Records which claims and which pod are to go, and orders the sidecars to take the vote. */
   TAKE_VOTE,
-  /** Deletes the claims and the pod of the member without a vote. */
+  /** Deletes the PVCs and the pod of the member without a vote. */
   DELETE_VOLUME,
-  /** Removes the deleted pod without its kubelet, so that Kubernetes lets the claims go. */
+  /** Removes the deleted pod without its kubelet, so that Kubernetes lets the PVCs go. */
   FORCE_DELETE_POD,
   /** Lets the member vote again, as soon as it is caught up. */
   RETURN_VOTE,

@@ -36,7 +36,7 @@ public final class Resize {
   /** How long the kubelet may take to grow a file system that is in use. */
   private static final Duration ONLINE_GROWTH = Duration.ofMinutes(1);
 
-  /** How long the StatefulSet may take to make a claim. */
+  /** How long the StatefulSet may take to make a PVC. */
   static final Duration NEW_CLAIM = Duration.ofSeconds(30);
 
   /** The primary comes last. Taking its vote makes it hand over. */
@@ -80,7 +80,7 @@ public final class Resize {
 
   /**
    * The steps that are left where the members move onto new volumes. The StatefulSet comes first:
-   * it makes the new claims. A member that was begun with comes before all others.
+   * it makes the new PVCs. A member that was begun with comes before all others.
    *
    * @param templateFits whether the StatefulSet has the wanted claim template
    */
@@ -149,9 +149,9 @@ public final class Resize {
   }
 
   /**
-   * Deletes a pod that waits for a claim that nobody makes. Kubernetes may have created the pod
-   * while the old claim was still there, and some versions make no other claim for a pod that
-   * exists. Such a pod runs no member, so the set loses nothing.
+   * Deletes a pod that waits for a PVC that nobody makes. Kubernetes may have created the pod while
+   * the old PVC was still there, and some versions make no other claim for a pod that exists. Such
+   * a pod runs no member, so the set loses nothing.
    */
   private static Optional<Next<ResizeStep>> revive(ResizeState state) {
     return state.replicas().stream()

@@ -19,7 +19,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The Secrets and ConfigMaps of the pods: those from the user's files, and those that are made
- * anew. An object from the files is taken as it is, and nothing is added to it.
+ * again. An object from the files is taken as it is, and nothing is added to it.
  */
 final class Contents {
   private final List<? extends JsonNode> given;

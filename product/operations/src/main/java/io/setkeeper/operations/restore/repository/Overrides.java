@@ -65,7 +65,7 @@ public record Overrides(
     }
   }
 
-  /** The templates of all claims that the pods get. */
+  /** The templates of all PVCs that the pods get. */
   static List<ObjectNode> claims(JsonNode statefulSet) {
     List<ObjectNode> claims = new ArrayList<>(new StatefulSetObject(statefulSet).claimTemplates());
     for (ObjectNode volume : PodTemplate.of(statefulSet).volumes()) {

@@ -44,7 +44,7 @@ public record RebuiltSet(
     return CredentialsGenerator.first(login, CredentialsGenerator.USER);
   }
 
-  /** Login and TLS as the restored sidecars have them. The folder gets their files. */
+  /** Login and TLS as the restored sidecars have them. The directory gets their files. */
   public MongodAccess access(PrivateDirectory folder) {
     Map<String, String> all = new HashMap<>(login);
     files.forEach((name, content) -> all.put(name, folder.write(name, content).toString()));

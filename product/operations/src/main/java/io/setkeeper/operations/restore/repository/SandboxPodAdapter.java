@@ -18,7 +18,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The changes that make a cluster's pod run in a sandbox. A sandbox runs only mongod, the sidecar
- * and the backup process, and has only folders as volumes.
+ * and the backup process, and has only directories as volumes.
  *
  * @param name the StatefulSet's, or that of its sharded cluster
  */
@@ -40,7 +40,7 @@ record SandboxPodAdapter(String name, PodEntries pod, Contents contents) {
 
   /**
    * Does the same for the files for login and TLS. A file of which the manifest does not show the
-   * source is made anew, and would not fit those that the user has given. So they are new, too.
+   * source is made again, and would not fit those that the user has given. So they are new, too.
    */
   void mountAsVolume(List<AccessFile> files) {
     for (boolean isForTls : List.of(false, true)) {

@@ -27,8 +27,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The client of members that change their login mode. It logs in only while a pod, or the template,
- * requires that. All members have the key then. Used by one thread.
+ * The client of members that change their authentication mode. It authenticates only while a pod,
+ * or the template, requires that. All members have the key then. Used by one thread.
  */
 final class AuthClient implements AuthMembers {
   private final OperationTarget target;

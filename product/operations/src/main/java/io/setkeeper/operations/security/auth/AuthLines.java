@@ -7,7 +7,7 @@ import io.setkeeper.manifests.template.PodTemplate;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What a person reads about a login mode. Pure. */
+/** The messages about an authentication mode. Pure. */
 final class AuthLines {
   private AuthLines() {}
 

@@ -27,7 +27,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** The change of a set to another login mode, as {@link AuthTransition} decides it. */
+/** The change of a set to another authentication mode, as {@link AuthTransition} decides it. */
 final class AuthProcedure implements SetProcedure {
   private final AuthMembers members;
   private final StatefulSetPatches patches;

@@ -8,7 +8,7 @@ import java.util.Optional;
  *
  * @param secret the Secret with the key and the sidecars' user; empty for the usual one
  * @param shutOut whether clients that would lose their access do not count
- * @param acceptsDoubles whether a hand-over may apply a retried write twice
+ * @param acceptsDoubles whether a step-down may apply a retried write twice
  */
 public record AuthRequest(
     Change change, Optional<String> secret, boolean shutOut, boolean acceptsDoubles) {

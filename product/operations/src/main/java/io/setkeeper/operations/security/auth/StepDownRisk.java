@@ -19,7 +19,8 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * The reasons why no sidecar can drain the primary's writes ({@link
- * io.setkeeper.mongodb.WriteDrain}) before a member of another login mode takes over. Pure.
+ * io.setkeeper.mongodb.WriteDrain}) before a member of another authentication mode takes over.
+ * Pure.
  */
 final class StepDownRisk {
   private StepDownRisk() {}

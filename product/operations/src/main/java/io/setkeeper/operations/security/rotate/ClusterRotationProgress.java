@@ -23,7 +23,7 @@ import tools.jackson.databind.JsonNode;
 public final class ClusterRotationProgress {
   private ClusterRotationProgress() {}
 
-  /** The rotations that are under way. */
+  /** The rotations that are in progress. */
   public static List<OperationProgress> of(ClusterChange change) {
     return Stream.of(key(change), password(change), certificates(change))
         .flatMap(Optional::stream)

@@ -25,7 +25,7 @@ record RollingRestart(StatefulSetPatches patches, String annotation) {
     return new StatefulSetObject(set.statefulSet()).podAnnotation(annotation);
   }
 
-  /** Whether a replacement is under way: some pods have another mark than new ones get. */
+  /** Whether a replacement is in progress: some pods have another mark than new ones get. */
   boolean isUnderWay(ObservedSet set) {
     String mark = mark(set);
     return !mark.isEmpty()

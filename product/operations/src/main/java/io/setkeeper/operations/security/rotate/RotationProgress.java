@@ -16,7 +16,7 @@ import java.util.Set;
 public final class RotationProgress {
   private RotationProgress() {}
 
-  /** The rotations that are under way. */
+  /** The rotations that are in progress. */
   public static List<OperationProgress> of(TemplateChange change) {
     List<OperationProgress> all = new ArrayList<>();
     StepReason pods = ProgressReason.REPLACE_PODS.with();

@@ -130,7 +130,7 @@ final class TlsProcedure implements SetProcedure {
         () -> summary(template));
   }
 
-  /** A step that is under way was checked when it began, and its way back needs no check. */
+  /** A step that is in progress was checked when it began, and its way back needs no check. */
   private StepResult replacePods(ObservedSet set, PodTemplate template, TlsUse use) {
     Optional<ObjectNode> patch = goal.patch(template, use);
     // TLS is off already, so no pod is replaced and nothing needs a check. A set without a sidecar

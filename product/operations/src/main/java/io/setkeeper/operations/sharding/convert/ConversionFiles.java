@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/** The folder for the manifests of a converted cluster. No file in it is overwritten. */
+/** The directory for the manifests of a converted cluster. No file in it is overwritten. */
 record ConversionFiles(Path path, List<PartFile> files) {
   /** Why the files can't be written; empty if they can. */
   Optional<StepReason> obstacle() {

@@ -24,17 +24,17 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The pod and the claims of the member that is replaced, at one moment. Their successors have the
+ * The pod and the PVCs of the member that is replaced, at one moment. Their successors have the
  * same names, so an annotation of the StatefulSet records the UIDs of the old ones. Pure.
  *
- * @param claims those of the member's claims that exist
+ * @param claims those of the member's PVCs that exist
  * @param isNodeSilent whether the pod's node is known to be gone, or to have stopped reporting
  */
 record MemberObjects(ObservedSet set, int ordinal, List<JsonNode> claims, boolean isNodeSilent) {
   /** A kubelet that works has removed a pod this long after its grace period. */
   private static final Duration OVERDUE = Duration.ofSeconds(30);
 
-  /** Finds the member's claims among those of the namespace. Its node counts as working. */
+  /** Finds the member's PVCs among those of the namespace. Its node counts as working. */
   static MemberObjects among(ObservedSet set, int ordinal, List<JsonNode> all) {
     List<String> names =
         set.view().claimTemplates().stream()
@@ -44,7 +44,7 @@ record MemberObjects(ObservedSet set, int ordinal, List<JsonNode> claims, boolea
         set, ordinal, all.stream().filter(it -> names.contains(Json.name(it))).toList(), false);
   }
 
-  /** Whether none of the old claims was deleted yet. */
+  /** Whether none of the old PVCs was deleted yet. */
   boolean hasOldData() {
     return stage() != Stage.RENEWED
         && claims.size() == set.view().claimTemplates().size()
@@ -121,7 +121,7 @@ record MemberObjects(ObservedSet set, int ordinal, List<JsonNode> claims, boolea
     if (!VoteHold.isInForce(set, ordinal)) {
       return Stage.NOT_BEGUN;
     }
-    // A pod that was created since uses the old claims, too.
+    // A pod that was created since uses the old PVCs, too.
     return Stream.concat(left.stream(), pod().stream()).allMatch(Json::terminating)
         ? Stage.DELETED
         : Stage.BEGUN;

@@ -18,9 +18,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The reader of a member's claims, node and volumes. Many accounts may not read the last two,
- * because they belong to no namespace. Then the pod's own status tells about its node, and the
- * volumes are unknown.
+ * The reader of a member's PVCs, node and volumes. Many accounts may not read the last two, because
+ * they belong to no namespace. Then the pod's own status tells about its node, and the volumes are
+ * unknown.
  */
 record MemberReader(Kube kube, String namespace) {
   MemberObjects read(ObservedSet set, int ordinal) {

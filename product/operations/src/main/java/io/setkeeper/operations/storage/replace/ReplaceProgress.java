@@ -13,7 +13,7 @@ import tools.jackson.databind.JsonNode;
 public final class ReplaceProgress {
   private ReplaceProgress() {}
 
-  /** The replacements that have begun, given the claims of the namespace. */
+  /** The replacements that have begun, given the PVCs of the namespace. */
   public static List<OperationProgress> of(
       ObservedSet set, List<JsonNode> claims, IntPredicate ordinals) {
     int first = set.view().firstOrdinal();

@@ -27,7 +27,7 @@ public record InitialSync(StoredData data) {
   /** The data grows while it is copied, and mongod needs some space to work. */
   private static final double NEEDED = 1.2;
 
-  /** The time of a sync that is under way is reported in such steps. */
+  /** The time of a sync that is in progress is reported in such steps. */
   private static final int REPORTED_MINUTES = 5;
 
   /** The time for one member. */

@@ -21,7 +21,7 @@ import tools.jackson.databind.JsonNode;
 /**
  * The volumes of a set's members at one moment. Pure.
  *
- * @param claims the namespace's claims, by name
+ * @param claims the namespace's PVCs, by name
  */
 record MemberVolumes(ObservedSet set, WantedVolume wanted, Map<String, JsonNode> claims) {
   MemberVolumes {
@@ -34,7 +34,7 @@ record MemberVolumes(ObservedSet set, WantedVolume wanted, Map<String, JsonNode>
   }
 
   /**
-   * The volumes as the plan sees them, where the members move onto new ones. A claim that is being
+   * The volumes as the plan sees them, where the members move onto new ones. A PVC that is being
    * deleted is still the old one.
    */
   List<Resize.Volume> renewing() {
@@ -55,8 +55,8 @@ record MemberVolumes(ObservedSet set, WantedVolume wanted, Map<String, JsonNode>
   }
 
   /**
-   * Without a claim, the StatefulSet makes one as it is wanted now. A member that is not known
-   * counts as a voter: its volume stays.
+   * Without a PVC, the StatefulSet makes one as it is wanted now. A member that is not known counts
+   * as a voter: its volume stays.
    */
   private Resize.Volume volume(int ordinal, Predicate<JsonNode> fits) {
     Optional<Member> member = member(ordinal);
@@ -119,7 +119,7 @@ record MemberVolumes(ObservedSet set, WantedVolume wanted, Map<String, JsonNode>
         .flatMap(host -> set.primary().flatMap(in -> in.config().member(host)));
   }
 
-  /** The claims of the pods that the StatefulSet wants. */
+  /** The PVCs of the pods that the StatefulSet wants. */
   List<JsonNode> ofPods() {
     return ordinals().boxed().flatMap(ordinal -> claim(ordinal).stream()).toList();
   }

@@ -82,7 +82,7 @@ final class NewStatefulSet {
     return copy;
   }
 
-  /** The patch with which the deletion of a StatefulSet deletes no claims. */
+  /** The patch with which the deletion of a StatefulSet deletes no PVCs. */
   static ObjectNode releasing(JsonNode live) {
     ObjectNode patch = Kube.patchOf(live);
     Json.with(patch, "metadata", "annotations")
@@ -91,7 +91,7 @@ final class NewStatefulSet {
     return patch;
   }
 
-  /** Whether the deletion of a StatefulSet deletes its claims. */
+  /** Whether the deletion of a StatefulSet deletes its PVCs. */
   static boolean deletesClaims(JsonNode live) {
     return Json.text(live, "spec", POLICY, "whenDeleted").equals("Delete");
   }

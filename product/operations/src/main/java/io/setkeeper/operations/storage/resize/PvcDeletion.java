@@ -12,9 +12,9 @@ import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The deletion of a member's claims and pod, so that the StatefulSet makes them anew. */
+/** The deletion of a member's PVCs and pod, so that the StatefulSet makes them again. */
 public record PvcDeletion(Kube kube, String namespace) {
-  /** Asks whether the API server would create a pod's new claims, before the old ones go. */
+  /** Asks whether the API server would create a pod's new PVCs, before the old ones go. */
   public void askForSuccessors(JsonNode statefulSet, String pod) {
     for (ObjectNode template : new StatefulSetObject(statefulSet).claimTemplates()) {
       ObjectNode claim = template.deepCopy();
@@ -29,7 +29,7 @@ public record PvcDeletion(Kube kube, String namespace) {
     }
   }
 
-  /** Deletes the claims and then their pod. Kubernetes keeps a claim until the pod is gone. */
+  /** Deletes the PVCs and then their pod. Kubernetes keeps a PVC until the pod is gone. */
   public void delete(List<JsonNode> claims, String pod) {
     Optional<ObjectNode> user = kube.find(pod(pod));
     claims.forEach(old -> unlessGone(() -> kube.delete(claim(Json.name(old)), old)));

@@ -47,7 +47,7 @@ record Requirements(
     return List.copyOf(found);
   }
 
-  /** The refusal of a claim whose StorageClass does not let it grow. */
+  /** The refusal of a PVC whose StorageClass does not let it grow. */
   static StepReason cantGrow(JsonNode claim, StepReason request) {
     Optional<String> name = classOf(claim);
     return VolumeReason.CANT_GROW.with(

@@ -20,13 +20,13 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The progress of a resize. Between two members, the claims do not show whether the volumes grow or
+ * The progress of a resize. Between two members, the PVCs do not show whether the volumes grow or
  * are replaced. No command is given then, because the wrong one would delete volumes. Pure.
  */
 public final class ResizeProgress {
   private ResizeProgress() {}
 
-  /** The resize that has begun, given the claims of the namespace. */
+  /** The resize that has begun, given the PVCs of the namespace. */
   public static Optional<OperationProgress> of(ObservedSet set, List<JsonNode> claims) {
     Map<String, JsonNode> byName = claims.stream().collect(Collectors.toMap(Json::name, it -> it));
     List<MemberVolumes> all =

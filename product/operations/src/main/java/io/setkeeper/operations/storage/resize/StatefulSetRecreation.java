@@ -60,7 +60,7 @@ final class StatefulSetRecreation {
     return waiting();
   }
 
-  /** Makes one step; empty if no replacement is under way. */
+  /** Makes one step; empty if no replacement is in progress. */
   Optional<StepResult> step() {
     if (phase == Phase.IDLE) {
       return Optional.empty();
@@ -177,7 +177,7 @@ final class StatefulSetRecreation {
             .anyMatch(new StatefulSetObject(live)::owns);
   }
 
-  /** The controller then takes the StatefulSet from the claims' owners. */
+  /** The controller then takes the StatefulSet from the PVCs' owners. */
   private void release(JsonNode live) {
     if (NewStatefulSet.deletesClaims(live)) {
       kube.patch(statefulSet, NewStatefulSet.releasing(live));

@@ -8,9 +8,9 @@ import io.setkeeper.status.problem.ProblemReader;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The growth of a volume under its running member. The claim asks for more storage, the driver
- * grows the volume, and the kubelet grows the file system on it. This takes nothing from the set,
- * so it also helps a member that has stopped because its volume is full.
+ * The growth of a volume under its running member. The PVC asks for more storage, the driver grows
+ * the volume, and the kubelet grows the file system on it. This takes nothing from the set, so it
+ * also helps a member that has stopped because its volume is full.
  */
 record VolumeGrowth(OperationTarget target, MemberVolumes volumes, ResizeRequest request) {
   /** Asks for the storage, or returns what the volume waits for. */

@@ -27,7 +27,7 @@ record VolumeReplacement(StatefulSetPatches patches, MemberVolumes volumes) {
   }
 
   /**
-   * Deletes the claim and then its pod, so that the StatefulSet makes both anew. Kubernetes keeps
+   * Deletes the PVC and then its pod, so that the StatefulSet makes both again. Kubernetes keeps
    * the volume until the pod has ended.
    */
   StepResult renew(int ordinal) {

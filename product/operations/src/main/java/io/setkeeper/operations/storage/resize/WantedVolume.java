@@ -18,18 +18,18 @@ import tools.jackson.databind.node.ObjectNode;
 record WantedVolume(String template, Quantity size, Optional<String> storageClass) {
   private static final String CLASS_ANNOTATION = "volume.beta.kubernetes.io/storage-class";
 
-  /** The storage that a claim or a claim template asks for. */
+  /** The storage that a PVC or a claim template asks for. */
   static Quantity requested(JsonNode claim) {
     return Quantity.parse(Json.text(claim, "spec", "resources", "requests", "storage"))
         .orElse(Quantity.NONE);
   }
 
-  /** The storage that a claim has. */
+  /** The storage that a PVC has. */
   static Quantity capacity(JsonNode claim) {
     return Quantity.parse(Json.text(claim, "status", "capacity", "storage")).orElse(Quantity.NONE);
   }
 
-  /** The name of the claim of a pod. */
+  /** The name of the PVC of a pod. */
   String claimOf(String pod) {
     return template + "-" + pod;
   }
@@ -39,13 +39,13 @@ record WantedVolume(String template, Quantity size, Optional<String> storageClas
     return in(statefulSet).filter(this::isAskedFor).isPresent();
   }
 
-  /** Whether a claim, or a claim template, asks for exactly such a volume. */
+  /** Whether a PVC, or a claim template, asks for exactly such a volume. */
   boolean isAskedFor(JsonNode claim) {
     return requested(claim).bytes() == size.bytes()
         && (storageClass.isEmpty() || storageClass.equals(PvcStorageClasses.of(claim)));
   }
 
-  /** Whether a claim has got as much storage. */
+  /** Whether a PVC has got as much storage. */
   boolean isReachedBy(JsonNode claim) {
     return capacity(claim).compareTo(size) >= 0 && requested(claim).compareTo(size) >= 0;
   }
