@@ -442,6 +442,21 @@ class ModuleRulesTest {
     assertThat(files.entrySet()).filteredOn(it -> it.getValue() > 40).isEmpty();
   }
 
+  /**
+   * The glossary has the terms: authentication, permissions, restore test, PVC, directory and so
+   * on.
+   */
+  @Test
+  void noTypeIsNamedWithASubstituteForAnEstablishedTerm() {
+    noClasses()
+        .that()
+        .areTopLevelClasses()
+        .should()
+        .haveNameMatching(
+            ".*(Login|Rights|Proof|Claim|Folder|HandOver|UnderWay|Stretch|Story|Order)s?([A-Z]\\w*)?")
+        .check(OURS);
+  }
+
   /** The table above keeps the drivers out of the CLI, and picocli out of every other module. */
   @Test
   void theCliDoesNotWriteToKubernetes() {
