@@ -19,7 +19,7 @@ import io.setkeeper.remote.connect.ClientCredentials;
 import io.setkeeper.remote.connect.ClientUri;
 import io.setkeeper.remote.connect.Connect;
 import io.setkeeper.remote.connect.ConnectReporter;
-import io.setkeeper.remote.connect.Ports;
+import io.setkeeper.remote.connect.ProxyPorts;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
@@ -106,7 +106,7 @@ public final class ConnectCommand implements Callable<Integer>, CommandAfterDash
               it.ref(), servers.name());
     }
     MongoDeployment.ReplicaSet opened = deployment.open(deployment.users());
-    Ports ports = new Ports(port);
+    ProxyPorts ports = new ProxyPorts(port);
     MongodAccess access = deployment.open(opened.set().withoutLogin()).access();
     if (opened.set().demandsTls() && access.tls().isEmpty()) {
       throw new CommandException(

@@ -48,7 +48,7 @@ final class BackupImage {
   }
 
   /** Creates the root file system. */
-  static Root layOut(Order order, Path restic) throws IOException {
+  static Root layOut(ImageOptions order, Path restic) throws IOException {
     Path root = order.root(Program.BACKUP);
     FileTree.delete(root);
     Path from = order.work().resolve("jars");
@@ -67,7 +67,7 @@ final class BackupImage {
     return new Root(Program.BACKUP, root, jars, libraries);
   }
 
-  private static String arguments(Order order) throws IOException {
+  private static String arguments(ImageOptions order) throws IOException {
     return """
         %s%s
         -classpath %s/*

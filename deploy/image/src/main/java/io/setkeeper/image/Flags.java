@@ -20,7 +20,7 @@ final class Flags {
   private Flags() {}
 
   /** Returns the flags as separate arguments. */
-  static List<String> of(Order order, Program program) throws IOException {
+  static List<String> of(ImageOptions order, Program program) throws IOException {
     return of(Files.readString(order.flags().resolve(program.label())));
   }
 

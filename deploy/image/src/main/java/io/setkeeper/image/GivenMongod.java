@@ -29,7 +29,7 @@ final class GivenMongod {
   private GivenMongod() {}
 
   /** Creates the root file system, for a mongod that {@link #release} has accepted. */
-  static Root layOut(Order order, Path binary) throws IOException {
+  static Root layOut(ImageOptions order, Path binary) throws IOException {
     Path root = order.root(Program.MONGOD);
     FileTree.delete(root);
     Map<String, Path> programs = new TreeMap<>(Map.of("mongod", binary, "install", INSTALL));

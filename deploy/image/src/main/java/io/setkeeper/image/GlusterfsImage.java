@@ -40,7 +40,7 @@ final class GlusterfsImage {
    *
    * @throws Unbuildable this machine has no nsenter
    */
-  static Root layOut(Order order) throws IOException {
+  static Root layOut(ImageOptions order) throws IOException {
     Path root = order.root(Program.GLUSTERFS);
     FileTree.delete(root);
     Path from = order.work().resolve("jars");

@@ -16,7 +16,7 @@ import java.util.concurrent.Executors;
 public final class Main {
   private Main() {}
 
-  /** Takes {@code key=value} arguments: see {@link Order}. */
+  /** Takes {@code key=value} arguments: see {@link ImageOptions}. */
   public static void main(String[] arguments) throws IOException {
     try {
       run(arguments);
@@ -29,14 +29,14 @@ public final class Main {
 
   private static void run(String... arguments) throws IOException {
     Arguments given = Arguments.of("image", arguments);
-    Order common = Order.of(arguments);
-    List<Order> orders =
+    ImageOptions common = ImageOptions.of(arguments);
+    List<ImageOptions> orders =
         Machines.of(given, System.getProperty("os.name")).stream().map(common::on).toList();
     Optional<Push> push = given.yes("push") ? Optional.of(push(given, orders)) : Optional.empty();
     if (push.isPresent()) {
       push.get().check();
     }
-    for (Order order : orders) {
+    for (ImageOptions order : orders) {
       Optional<Path> restic = restic(given, order);
       if (restic.isEmpty() && given.yes("complete")) {
         throw new Unbuildable(
@@ -53,7 +53,7 @@ public final class Main {
     }
   }
 
-  private static Optional<Path> restic(Arguments given, Order order) throws IOException {
+  private static Optional<Path> restic(Arguments given, ImageOptions order) throws IOException {
     Machine machine = order.machine();
     return switch (given.optional("restic").orElse("pinned")) {
       case "pinned" ->
@@ -69,7 +69,7 @@ public final class Main {
     };
   }
 
-  private static Push push(Arguments given, List<Order> orders) {
+  private static Push push(Arguments given, List<ImageOptions> orders) {
     Registry registry =
         Registry.of(
             orders.getFirst().prefix(),
@@ -80,7 +80,7 @@ public final class Main {
   }
 
   /** Builds the images that a cluster needs. A class cache would take a run of their programs. */
-  private static void buildForeign(Order order, Optional<Path> restic) throws IOException {
+  private static void buildForeign(ImageOptions order, Optional<Path> restic) throws IOException {
     packWithParts(order, Root.layOut(order, Program.KEEPER));
     packWithParts(order, GlusterfsImage.layOut(order));
 
@@ -95,7 +95,7 @@ public final class Main {
   }
 
   /** Compressing a mongod keeps one core busy for long, so the other images are built meanwhile. */
-  private static void build(Order order, Optional<Path> restic) throws IOException {
+  private static void build(ImageOptions order, Optional<Path> restic) throws IOException {
     try (var threads = Executors.newCachedThreadPool()) {
       var releases = CompletableFuture.runAsync(() -> buildReleases(order), threads);
       buildPrograms(order, restic);
@@ -105,7 +105,7 @@ public final class Main {
     }
   }
 
-  private static void buildPrograms(Order order, Optional<Path> restic) throws IOException {
+  private static void buildPrograms(ImageOptions order, Optional<Path> restic) throws IOException {
     Root sidecar = Root.layOut(order, Program.KEEPER);
     Root standin = Root.layOut(order, Program.STANDIN);
     if (order.aot()) {
@@ -132,10 +132,10 @@ public final class Main {
     }
   }
 
-  private static void buildReleases(Order order) {
+  private static void buildReleases(ImageOptions order) {
     try {
       for (Path mongod : order.releases()) {
-        Order release = order.forRelease(GivenMongod.release(mongod, "image.releases"));
+        ImageOptions release = order.forRelease(GivenMongod.release(mongod, "image.releases"));
         pack(release, GivenMongod.layOut(release, mongod));
       }
     } catch (IOException e) {
@@ -143,12 +143,12 @@ public final class Main {
     }
   }
 
-  private static void packWithParts(Order order, Root root) throws IOException {
+  private static void packWithParts(ImageOptions order, Root root) throws IOException {
     Sbom.write(order, root);
     pack(order, root);
   }
 
-  private static void pack(Order order, Root root) throws IOException {
+  private static void pack(ImageOptions order, Root root) throws IOException {
     Packing.Packed packed = Packing.pack(order, root);
     Path tarball = order.tarball(root.program());
     System.out.printf(

@@ -19,7 +19,7 @@ final class MaintenanceProgram {
   private MaintenanceProgram() {}
 
   /** Writes the arguments, and returns the file names of the jars that they need. */
-  static List<String> layOut(Order order, Path root) throws IOException {
+  static List<String> layOut(ImageOptions order, Path root) throws IOException {
     String jar = "setkeeper-maintenance-%s.jar".formatted(order.version());
     // It runs the CLI's code, with a heap that fits the pod's memory limit.
     List<String> arguments =

@@ -43,7 +43,7 @@ final class Packing {
    *
    * @throws Unbuildable the base image is not available, or a name is invalid
    */
-  static Packed pack(Order order, Root root) throws IOException {
+  static Packed pack(ImageOptions order, Root root) throws IOException {
     // Jib's cache identifies files by their modification time, which is the same for all of ours.
     // So its cache is useless for later builds.
     Path scratch = order.work().resolve("jib");
@@ -62,7 +62,8 @@ final class Packing {
     return new Packed(digest, withoutCache);
   }
 
-  private static String write(Order order, Root root, List<FileEntriesLayer> layers, Path tarball)
+  private static String write(
+      ImageOptions order, Root root, List<FileEntriesLayer> layers, Path tarball)
       throws IOException {
     try {
       JibContainerBuilder image =
@@ -126,7 +127,7 @@ final class Packing {
     return environment;
   }
 
-  private static Map<String, String> labels(Order order, Program program) {
+  private static Map<String, String> labels(ImageOptions order, Program program) {
     Map<String, String> labels = new LinkedHashMap<>();
     String prefix = "org.opencontainers.image.";
     labels.put(prefix + "title", program.title());

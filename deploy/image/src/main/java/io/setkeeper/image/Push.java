@@ -21,7 +21,7 @@ import tools.jackson.databind.JsonNode;
  * @param orders the builds, one for each platform
  * @param join whether a tag keeps its images for other platforms
  */
-record Push(Registry registry, List<Order> orders, boolean join) {
+record Push(Registry registry, List<ImageOptions> orders, boolean join) {
   private static final List<Program> PROGRAMS =
       List.of(Program.KEEPER, Program.BACKUP, Program.GLUSTERFS);
 
@@ -67,7 +67,7 @@ record Push(Registry registry, List<Order> orders, boolean join) {
   private SortedMap<String, JsonNode> upload(Program program, Repository repository)
       throws IOException, RegistryException {
     List<JsonNode> images = new ArrayList<>(kept(repository));
-    for (Order order : orders) {
+    for (ImageOptions order : orders) {
       Path tarball = order.tarball(program);
       try (Unpacked image = Unpacked.of(tarball)) {
         registry

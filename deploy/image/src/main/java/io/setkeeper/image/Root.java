@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  */
 record Root(Program program, Path folder, List<String> jars, Set<String> libraries) {
   /** Creates the file system, except for the cache and the list of its contents. */
-  static Root layOut(Order order, Program program) throws IOException {
+  static Root layOut(ImageOptions order, Program program) throws IOException {
     Path root = order.root(program);
     FileTree.delete(root);
     List<String> jars = Jars.of(order.work().resolve("jars"), program.jar(order.version()));
@@ -70,7 +70,7 @@ record Root(Program program, Path folder, List<String> jars, Set<String> librari
    * the libraries later. An image with a base gets none: the kubelet ignores a probe whose program
    * is missing, but restarts the container if the program lacks a library.
    */
-  static void addBash(Order order, Path root) throws IOException {
+  static void addBash(ImageOptions order, Path root) throws IOException {
     Path bash = order.machine().file("/bin/bash");
     if (order.base().isEmpty() && Files.isRegularFile(bash)) {
       Directories.copy(bash, Layout.in(root, Layout.MONGOD + "/bin/bash"));
@@ -78,7 +78,7 @@ record Root(Program program, Path folder, List<String> jars, Set<String> librari
   }
 
   /** Copies the jars of a program and its licence into a file system. */
-  static void addProgram(Order order, List<String> jars, Path root) throws IOException {
+  static void addProgram(ImageOptions order, List<String> jars, Path root) throws IOException {
     Path from = order.work().resolve("jars");
     for (String jar : jars) {
       Directories.copy(from.resolve(jar), Layout.in(root, Layout.LIB).resolve(jar));

@@ -21,7 +21,7 @@ final class Sbom {
   private Sbom() {}
 
   /** Writes the list into the image's root. */
-  static void write(Order order, Root root) throws IOException {
+  static void write(ImageOptions order, Root root) throws IOException {
     ObjectNode bom = read(order);
     Set<String> missing = new TreeSet<>(root.jars());
     Set<String> refs = new TreeSet<>();
@@ -48,7 +48,7 @@ final class Sbom {
   }
 
   /** Reads the build's own list, which has the jars of all images. */
-  static ObjectNode read(Order order) {
+  static ObjectNode read(ImageOptions order) {
     Path file = order.work().resolve("bom.json");
     if (!Files.exists(file)) {
       throw new Unbuildable(
@@ -64,7 +64,7 @@ final class Sbom {
         .formatted(component.path("name").asString(""), component.path("version").asString(""));
   }
 
-  private static void subject(Order order, Root root, ObjectNode bom) {
+  private static void subject(ImageOptions order, Root root, ObjectNode bom) {
     ObjectNode subject = JSON.createObjectNode();
     subject.put("type", "container");
     subject.put("name", order.prefix() + "/" + root.program().label());

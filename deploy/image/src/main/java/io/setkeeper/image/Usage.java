@@ -55,7 +55,7 @@ final class Usage {
     int tag = name.lastIndexOf(':', digest);
     return "  - {name: %s/%s, newName: \"%s\", digest: \"%s\"}"
         .formatted(
-            Order.DEFAULT_PREFIX,
+            ImageOptions.DEFAULT_PREFIX,
             program.label(),
             name.substring(0, tag),
             name.substring(digest + 1));

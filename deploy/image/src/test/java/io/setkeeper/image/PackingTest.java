@@ -80,7 +80,7 @@ class PackingTest {
   @Test
   void aBaseThatIsNotAvailableIsNamed() throws IOException {
     Path root = root("here", "cache");
-    Order order = order("here", "base=tar://" + folder.resolve("none.tar"));
+    ImageOptions order = order("here", "base=tar://" + folder.resolve("none.tar"));
 
     assertThatThrownBy(
             () -> Packing.pack(order, new Root(Program.KEEPER, root, List.of("a.jar"), Set.of())))
@@ -102,7 +102,7 @@ class PackingTest {
   }
 
   private Packed packed(String work, String cache) throws IOException {
-    Order order = order(work, "base=");
+    ImageOptions order = order(work, "base=");
     Packing.Packed packed =
         Packing.pack(
             order, new Root(Program.KEEPER, root(work, cache), List.of("a.jar"), Set.of()));
@@ -116,8 +116,8 @@ class PackingTest {
     return new Packed(packed.digest(), packed.withoutCache(), documents);
   }
 
-  private Order order(String work, String base) {
-    return Order.of(
+  private ImageOptions order(String work, String base) {
+    return ImageOptions.of(
         "work=" + folder.resolve(work),
         "flags=/",
         "licence=/",

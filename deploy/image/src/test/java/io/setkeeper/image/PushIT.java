@@ -141,8 +141,8 @@ class PushIT {
   }
 
   private Push push(String host, boolean join, String... architectures) throws IOException {
-    Order common =
-        Order.of(
+    ImageOptions common =
+        ImageOptions.of(
             "work=" + folder.resolve("work"),
             "flags=/",
             "licence=/",
@@ -151,9 +151,9 @@ class PushIT {
             "prefix=" + host + "/db",
             "tag=1.2",
             "aot=no");
-    List<Order> orders = new ArrayList<>();
+    List<ImageOptions> orders = new ArrayList<>();
     for (String architecture : architectures) {
-      Order order = common.on(new ForeignMachine(folder, architecture, "a vendor", "25"));
+      ImageOptions order = common.on(new ForeignMachine(folder, architecture, "a vendor", "25"));
       for (Program program : List.of(Program.KEEPER, Program.BACKUP, Program.GLUSTERFS)) {
         var _ = pack(order, program);
       }
@@ -163,7 +163,7 @@ class PushIT {
     return new Push(Registry.of(common.prefix(), false, login, _ -> {}), orders, join);
   }
 
-  private static Packing.Packed pack(Order order, Program program) throws IOException {
+  private static Packing.Packed pack(ImageOptions order, Program program) throws IOException {
     Path root = order.root(program);
     Directories.write(
         Layout.in(root, Layout.JAVA + "/lib/modules"), order.machine().architecture());

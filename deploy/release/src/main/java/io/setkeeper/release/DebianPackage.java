@@ -22,18 +22,19 @@ final class DebianPackage {
   private DebianPackage() {}
 
   /** Returns the package's file name. A published one has no tilde, which GitHub would replace. */
-  static String name(Order order, Platform platform) {
+  static String name(ReleaseOptions order, Platform platform) {
     String version = order.registry().isPresent() ? order.version() : version(order);
     return "setkeeper_%s_%s.deb".formatted(version, platform.arch());
   }
 
   /** Debian sorts a version with a tilde before the release. */
-  private static String version(Order order) {
+  private static String version(ReleaseOptions order) {
     return order.version().replace('-', '~');
   }
 
   /** Writes the package of an unpacked release that has a Java runtime. */
-  static void write(Order order, Platform platform, Path release, Path file) throws IOException {
+  static void write(ReleaseOptions order, Platform platform, Path release, Path file)
+      throws IOException {
     Path data = file.resolveSibling("data.tar.gz");
     try (OutputStream out = Files.newOutputStream(data);
         Tar tar = Tar.to(out, order.time())) {
@@ -63,14 +64,15 @@ final class DebianPackage {
     Files.delete(data);
   }
 
-  private static void add(ArArchiveOutputStream ar, Order order, String name, byte[] content)
+  private static void add(
+      ArArchiveOutputStream ar, ReleaseOptions order, String name, byte[] content)
       throws IOException {
     ar.putArchiveEntry(entry(order, name, content.length));
     ar.write(content);
     ar.closeArchiveEntry();
   }
 
-  private static ArArchiveEntry entry(Order order, String name, long size) {
+  private static ArArchiveEntry entry(ReleaseOptions order, String name, long size) {
     return new ArArchiveEntry(name, size, 0, 0, FILE, order.time().getEpochSecond());
   }
 
@@ -82,7 +84,7 @@ final class DebianPackage {
     return bytes / KIB;
   }
 
-  private static String description(Order order, Platform platform, Path release)
+  private static String description(ReleaseOptions order, Platform platform, Path release)
       throws IOException {
     return """
         Package: setkeeper

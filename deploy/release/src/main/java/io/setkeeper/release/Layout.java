@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** The unpacked release, in a directory. */
-record Layout(Order order, Path root) {
+record Layout(ReleaseOptions order, Path root) {
   /** The directory in the working directory. {@code .build/build.sh} knows it too. */
   static final String FOLDER = "setkeeper";
 
@@ -32,7 +32,7 @@ record Layout(Order order, Path root) {
           "deploy/overlays");
 
   /** Lays out the release without a Java runtime. */
-  static Layout of(Order order) throws IOException {
+  static Layout of(ReleaseOptions order) throws IOException {
     Layout layout = new Layout(order, order.work().resolve(FOLDER));
     layout.program();
     return layout;

@@ -27,17 +27,17 @@ public final class Main {
 
   private Main() {}
 
-  /** Takes {@code key=value} arguments: see {@link Order}. */
+  /** Takes {@code key=value} arguments: see {@link ReleaseOptions}. */
   public static void main(String[] arguments) throws IOException {
     try {
-      build(Order.of(arguments), Platform.ofThisMachine());
+      build(ReleaseOptions.of(arguments), Platform.ofThisMachine());
     } catch (Unbuildable e) {
       System.err.println(e.text());
       System.exit(Unbuildable.EXIT_CODE);
     }
   }
 
-  private static void build(Order order, Platform own) throws IOException {
+  private static void build(ReleaseOptions order, Platform own) throws IOException {
     Map<Platform, ForeignJdk> others = otherPlatforms(order, own);
     Layout layout = Layout.of(order);
     Set<String> modules = layout.modules();
@@ -66,7 +66,7 @@ public final class Main {
     list(order, files);
   }
 
-  private static Map<Platform, ForeignJdk> otherPlatforms(Order order, Platform own)
+  private static Map<Platform, ForeignJdk> otherPlatforms(ReleaseOptions order, Platform own)
       throws IOException {
     Map<Platform, ForeignJdk> jdks = new LinkedHashMap<>();
     for (Path home : order.jdks()) {
@@ -82,7 +82,7 @@ public final class Main {
     return jdks;
   }
 
-  private static List<Path> packWithRuntime(Order order, Layout layout, Platform platform)
+  private static List<Path> packWithRuntime(ReleaseOptions order, Layout layout, Platform platform)
       throws IOException {
     Path archive = archive(order, platform);
     pack(order, layout.root(), order.name(), archive);
@@ -94,18 +94,19 @@ public final class Main {
     return List.of(archive, debian);
   }
 
-  private static Path archive(Order order, Platform platform) {
+  private static Path archive(ReleaseOptions order, Platform platform) {
     return order.output().resolve("%s-%s.tar.gz".formatted(order.name(), platform));
   }
 
-  private static void pack(Order order, Path directory, String name, Path file) throws IOException {
+  private static void pack(ReleaseOptions order, Path directory, String name, Path file)
+      throws IOException {
     try (OutputStream out = Files.newOutputStream(file);
         Tar tar = Tar.to(out, order.time())) {
       tar.addAll(directory, name);
     }
   }
 
-  private static List<Path> describe(Order order, List<Platform> platforms, Path plain)
+  private static List<Path> describe(ReleaseOptions order, List<Platform> platforms, Path plain)
       throws IOException {
     StringBuilder entries = new StringBuilder();
     for (Platform platform : platforms) {
@@ -132,7 +133,7 @@ public final class Main {
         Templates.write("setkeeper.rb", values, order.output()));
   }
 
-  private static void list(Order order, List<Path> files) throws IOException {
+  private static void list(ReleaseOptions order, List<Path> files) throws IOException {
     StringBuilder sums = new StringBuilder();
     for (Path file : files) {
       sums.append("%s  %s%n".formatted(Checksum.of(file), file.getFileName()));

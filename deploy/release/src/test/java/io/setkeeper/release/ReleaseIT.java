@@ -99,8 +99,8 @@ class ReleaseIT {
     assertThat(system.resolve("usr")).doesNotExist();
   }
 
-  private static Order order() {
-    return Order.of(
+  private static ReleaseOptions order() {
+    return ReleaseOptions.of(
         "checkout=" + CHECKOUT,
         "work=" + BUILT,
         "output=" + BUILT,

@@ -49,7 +49,7 @@ final class CatalogProbe {
     Optional<List<String>> moves = anyDrains ? ofShards(this::moves) : Optional.empty();
     int limit = detail == Router.Detail.FULL ? Integer.MAX_VALUE : Queries.PAGE;
     ShardDatabases databases = ShardDatabases.read(queries, limit);
-    Placement placement = new Placement(queries, limit);
+    ChunkPlacement placement = new ChunkPlacement(queries, limit);
     Map<String, Long> chunks = placement.chunks(Filters.empty());
     List<Shard> shards = new ArrayList<>();
     for (BsonDocument shard : listed) {
@@ -134,7 +134,7 @@ final class CatalogProbe {
    * databases enter that page as the first ones move away.
    */
   private Shard.Remaining remaining(
-      String shard, NameList databases, Placement placement, MongoVersion features) {
+      String shard, NameList databases, ChunkPlacement placement, MongoVersion features) {
     NameList collections =
         features.isSince(8, 0)
             ? placement.movable(
@@ -161,7 +161,7 @@ final class CatalogProbe {
          {$group: {_id: '$ns'}}]
         """)
         .stream()
-        .map(Placement::namespace)
+        .map(ChunkPlacement::namespace)
         .toList();
   }
 
@@ -184,13 +184,13 @@ final class CatalogProbe {
   }
 
   /** The homes of the collection and the database that each draining shard moves next. */
-  private static Map<String, Catalog.Home> nextHomes(List<Shard> shards, Placement placement) {
+  private static Map<String, Catalog.Home> nextHomes(List<Shard> shards, ChunkPlacement placement) {
     Map<String, Catalog.Home> homes = new HashMap<>();
     for (Shard shard : shards) {
       shard.remaining().stream()
           .flatMap(left -> Stream.of(left.collections(), shard.databases()))
           .flatMap(names -> names.first().stream().limit(1))
-          .forEach(name -> homes.putAll(placement.homes(Placement.databaseOf(name))));
+          .forEach(name -> homes.putAll(placement.homes(ChunkPlacement.databaseOf(name))));
     }
     return homes;
   }

@@ -81,7 +81,7 @@ public final class Router {
   public Optional<NameList> immovableIn(List<String> databases) {
     return CatalogProbe.ofShards(
         () ->
-            new Placement(new Queries(mongos), Queries.PAGE)
+            new ChunkPlacement(new Queries(mongos), Queries.PAGE)
                 .immovable(databases, new CatalogProbe(mongos).version()));
   }
 
@@ -281,7 +281,7 @@ public final class Router {
 
     private Set<String> namespaces(String collection, String pipeline) {
       return router.config(collection, pipeline).stream()
-          .map(Placement::namespace)
+          .map(ChunkPlacement::namespace)
           .collect(Collectors.toSet());
     }
 

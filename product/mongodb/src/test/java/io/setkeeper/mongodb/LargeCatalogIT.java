@@ -46,7 +46,7 @@ class LargeCatalogIT {
   private final Background mongod;
   private final MongoClient client;
   private final Queries queries = new Queries(new RouterOfShardA());
-  private final Placement placement = new Placement(queries, 2);
+  private final ChunkPlacement placement = new ChunkPlacement(queries, 2);
 
   /** Adds the sizes by shard as a router does, and rejects a reply of more than a page. */
   private final class RouterOfShardA implements Commands {

@@ -25,9 +25,9 @@ import io.setkeeper.remote.cluster.ShardedCluster;
 import io.setkeeper.status.backup.SetBackups;
 import io.setkeeper.status.diagnosis.DiagnosisReader;
 import io.setkeeper.status.diagnosis.Target;
-import io.setkeeper.status.problem.Commands;
 import io.setkeeper.status.problem.Problem;
 import io.setkeeper.status.problem.ProblemReader;
+import io.setkeeper.status.problem.RemedyCommands;
 import io.setkeeper.status.problem.SetObjects;
 import io.setkeeper.status.problem.StalledRouters;
 import io.setkeeper.status.vitals.SetVitals;
@@ -135,7 +135,7 @@ public final class ClusterStatusReader implements DeploymentReader {
             .stream()
             .flatMap(Optional::stream)
             .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
-    Commands commands = new Commands(place, status.cluster().namespace());
+    RemedyCommands commands = new RemedyCommands(place, status.cluster().namespace());
     return StalledRouters.problem(status.cluster().toString(), layout, answers, commands);
   }
 

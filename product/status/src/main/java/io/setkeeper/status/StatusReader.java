@@ -34,10 +34,10 @@ import io.setkeeper.status.diagnosis.DiagnosisReader;
 import io.setkeeper.status.diagnosis.Target;
 import io.setkeeper.status.external.ExternalWarnings;
 import io.setkeeper.status.migration.MigrationStatus;
-import io.setkeeper.status.problem.Commands;
 import io.setkeeper.status.problem.CredentialsProblem;
 import io.setkeeper.status.problem.Problem;
 import io.setkeeper.status.problem.ProblemReader;
+import io.setkeeper.status.problem.RemedyCommands;
 import io.setkeeper.status.problem.RootCauses;
 import io.setkeeper.status.risk.MissingSafeguard;
 import io.setkeeper.status.risk.MissingSafeguards;
@@ -148,7 +148,9 @@ public final class StatusReader implements DeploymentReader {
             .with(risks(status, snapshot, own).withExternal(outside))
             .withMigration(
                 MigrationStatus.of(
-                    snapshot, status.mongodb().versions(), new Commands(place, set.namespace()))),
+                    snapshot,
+                    status.mongodb().versions(),
+                    new RemedyCommands(place, set.namespace()))),
         place.connection(set, pods.stream().map(PodInfo::name).toList()));
   }
 
@@ -206,7 +208,8 @@ public final class StatusReader implements DeploymentReader {
             new ReportText(clock.instant(), ZoneId.systemDefault()))
         .withWarnings(
             new BackupFaults(report, BackupFaults.podsOf(snapshot), clock.instant())
-                .warnings(new Commands(place, set.namespace()).setkeeper("backup now", target)))
+                .warnings(
+                    new RemedyCommands(place, set.namespace()).setkeeper("backup now", target)))
         .withIdentity(identity.isUsed(statefulSet, own, clock.instant()));
   }
 

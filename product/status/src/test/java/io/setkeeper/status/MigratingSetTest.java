@@ -23,8 +23,8 @@ import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.PodInfo;
 import io.setkeeper.status.explain.Snapshots;
 import io.setkeeper.status.migration.MigrationStatus;
-import io.setkeeper.status.problem.Commands;
 import io.setkeeper.status.problem.FolderPlace;
+import io.setkeeper.status.problem.RemedyCommands;
 import io.setkeeper.status.view.Colours;
 import io.setkeeper.status.view.SetTable;
 import java.time.Instant;
@@ -197,7 +197,7 @@ class MigratingSetTest {
     return Assessment.of(SET, snapshot, pods(), NOW, _ -> -1)
         .withMigration(
             MigrationStatus.of(
-                snapshot, List.of(version), new Commands(new FolderPlace(), "shop")));
+                snapshot, List.of(version), new RemedyCommands(new FolderPlace(), "shop")));
   }
 
   private String text(SetStatus status) {

@@ -101,7 +101,7 @@ final class Feeds<K, V> implements AutoCloseable {
         if (threads.isShutdown()) {
           return latest;
         }
-        return new Latest<>(latest.value(), Optional.of(Failures.explained(e)));
+        return new Latest<>(latest.value(), Optional.of(FailureJson.explained(e)));
       }
     }
   }

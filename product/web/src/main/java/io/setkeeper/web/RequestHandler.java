@@ -81,7 +81,7 @@ final class RequestHandler extends Handler.Abstract {
           e instanceof CommandException
               ? HttpStatus.BAD_REQUEST_400
               : HttpStatus.INTERNAL_SERVER_ERROR_500,
-          Failures.json(Failures.explained(e)));
+          FailureJson.json(FailureJson.explained(e)));
     }
   }
 

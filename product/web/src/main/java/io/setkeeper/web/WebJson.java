@@ -56,7 +56,7 @@ public record WebJson(Instant now, boolean isSandbox) {
 
   private static ObjectNode place(SetList.Known known) {
     ObjectNode json = Json.object().put("name", known.place()).put("isReading", known.isReading());
-    known.failure().ifPresent(it -> json.set("failure", Failures.json(it)));
+    known.failure().ifPresent(it -> json.set("failure", FailureJson.json(it)));
     return json.set("note", RemedyStep.json(RemedyStep.of(known.note())));
   }
 
@@ -123,7 +123,7 @@ public record WebJson(Instant now, boolean isSandbox) {
   public ObjectNode set(Optional<ObjectNode> detail, Optional<CommandException> failure) {
     ObjectNode json = answer();
     detail.ifPresent(it -> json.set("detail", it));
-    failure.ifPresent(it -> json.set("failure", Failures.json(it)));
+    failure.ifPresent(it -> json.set("failure", FailureJson.json(it)));
     return json;
   }
 

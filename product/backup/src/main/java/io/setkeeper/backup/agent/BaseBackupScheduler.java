@@ -3,7 +3,7 @@ package io.setkeeper.backup.agent;
 import com.mongodb.MongoException;
 import com.mongodb.client.MongoClient;
 import io.setkeeper.backup.disk.DiskSpace;
-import io.setkeeper.backup.mongod.MongodOptions;
+import io.setkeeper.backup.mongod.StorageOptions;
 import io.setkeeper.backup.mongod.Versions;
 import io.setkeeper.backup.task.FailureReason;
 import io.setkeeper.backup.task.Interruption;
@@ -97,7 +97,7 @@ final class BaseBackupScheduler {
             repository,
             catalog,
             retries::isUnfinished,
-            () -> MongodOptions.role(mongod).isPresent());
+            () -> StorageOptions.role(mongod).isPresent());
   }
 
   /**
@@ -202,7 +202,7 @@ final class BaseBackupScheduler {
 
   /** The manifests may have any option: not every container comes from {@code modernize}. */
   private void checkOptions() {
-    MongodOptions.obstacle(MongodOptions.of(mongod))
+    StorageOptions.obstacle(StorageOptions.of(mongod))
         .ifPresent(
             why -> {
               throw new BackupFailure("this set can't be backed up: " + why);

@@ -3,7 +3,7 @@ package io.setkeeper.backup.agent;
 import com.mongodb.MongoException;
 import com.mongodb.client.MongoClient;
 import io.setkeeper.backup.disk.DataFiles;
-import io.setkeeper.backup.mongod.MongodOptions;
+import io.setkeeper.backup.mongod.StorageOptions;
 import io.setkeeper.backup.oplog.OplogTail;
 import io.setkeeper.backup.oplog.Spool;
 import io.setkeeper.backup.task.FailureReason;
@@ -107,7 +107,7 @@ record FinalArchive(
   /** The freeze guarantees that nothing is written until the end of this second. */
   private long completeThrough(OpTime last, Instant stopped) {
     long idle =
-        MongodOptions.role(mongod).isEmpty()
+        StorageOptions.role(mongod).isEmpty()
             ? 0
             : Math.clamp(
                 Duration.between(stopped, Instant.now()).toSeconds(),

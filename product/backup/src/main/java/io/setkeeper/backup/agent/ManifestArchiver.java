@@ -3,7 +3,7 @@ package io.setkeeper.backup.agent;
 import com.mongodb.MongoException;
 import com.mongodb.client.MongoClient;
 import io.setkeeper.backup.disk.DataFiles;
-import io.setkeeper.backup.mongod.MongodOptions;
+import io.setkeeper.backup.mongod.StorageOptions;
 import io.setkeeper.backup.mongod.Versions;
 import io.setkeeper.backup.task.FailureReason;
 import io.setkeeper.backup.task.Interruption;
@@ -114,7 +114,7 @@ final class ManifestArchiver {
   private void describe(String set) throws IOException, InterruptedException {
     String content =
         DescriptionText.of(
-            statefulSet(settings), related(), settings.environment(), MongodOptions.of(mongod));
+            statefulSet(settings), related(), settings.environment(), StorageOptions.of(mongod));
     release = release.or(() -> Versions.release(settings.program()));
     String digest = DescriptionText.digest(content, release);
     long copied = backups.get().newest(set).map(copy -> copy.at().seconds()).orElse(0L);

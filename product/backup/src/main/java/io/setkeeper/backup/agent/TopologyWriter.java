@@ -4,7 +4,7 @@ import com.mongodb.MongoException;
 import com.mongodb.ReadConcern;
 import com.mongodb.client.MongoClient;
 import io.setkeeper.backup.disk.DataFiles;
-import io.setkeeper.backup.mongod.MongodOptions;
+import io.setkeeper.backup.mongod.StorageOptions;
 import io.setkeeper.backup.oplog.OplogTail;
 import io.setkeeper.backup.task.FailureReason;
 import io.setkeeper.backup.task.Interruption;
@@ -84,7 +84,7 @@ final class TopologyWriter {
         if (set.isEmpty()) {
           known = Optional.empty();
         } else if (known.isPresent()
-            || MongodOptions.role(mongod).equals(Optional.of("configsvr"))) {
+            || StorageOptions.role(mongod).equals(Optional.of("configsvr"))) {
           look(set.get());
         } else {
           Thread.sleep(HOUR);

@@ -87,7 +87,7 @@ public record MemberRecovery(
               .run(primary, this::tell);
         }
         if (set.use() != RestoredSet.Use.INTERNAL) {
-          new SidecarUser(primary).admit(sidecar).ifPresent(this::tell);
+          new RestoredSidecarUser(primary).admit(sidecar).ifPresent(this::tell);
         }
         // A prepared transaction blocks index builds and validation. The member itself then
         // finishes the builds, and a standalone mongod, which prepares nothing, validates.

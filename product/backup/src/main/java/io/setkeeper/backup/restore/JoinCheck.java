@@ -30,7 +30,7 @@ import org.bson.types.ObjectId;
  * member a vote, and the first member may still be restoring. With a pinned target, no answer is
  * needed then.
  */
-record JoinCheck(Membership members) {
+record JoinCheck(RestoredMembers members) {
   private static final Duration BRIEFLY = Duration.ofSeconds(3);
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 

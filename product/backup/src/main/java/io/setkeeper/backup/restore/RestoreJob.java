@@ -36,7 +36,7 @@ public record RestoreJob(BackupSettings settings, Path work, Consumer<String> ou
    * @throws BackupFailure if the data can't be restored
    */
   public void run() throws InterruptedException {
-    Membership members = Membership.of(settings);
+    RestoredMembers members = RestoredMembers.of(settings);
     RestoredVolume volume = new RestoredVolume(settings);
     try {
       volume.take();
@@ -53,10 +53,10 @@ public record RestoreJob(BackupSettings settings, Path work, Consumer<String> ou
 
   /** Restores into the empty data directory, as the only member of a new replica set. */
   public void restoreAs(HostPort host) throws IOException, InterruptedException {
-    new VolumeRestore(settings, Membership.only(settings, host), work, out).run();
+    new VolumeRestore(settings, RestoredMembers.only(settings, host), work, out).run();
   }
 
-  private void restoreFirst(Membership members, RestoredVolume volume)
+  private void restoreFirst(RestoredMembers members, RestoredVolume volume)
       throws IOException, InterruptedException {
     if (settings.isRestored()) {
       if (volume.isUnfinished() && ClusterAddresses.in(settings.environment()).isPresent()) {
@@ -78,7 +78,7 @@ public record RestoreJob(BackupSettings settings, Path work, Consumer<String> ou
     volume.finish();
   }
 
-  private void restoreFurther(Membership members, RestoredVolume volume)
+  private void restoreFurther(RestoredMembers members, RestoredVolume volume)
       throws IOException, InterruptedException {
     String initialSync = RestoreProtocol.INITIAL_SYNC + members.hosts().getFirst();
     if (volume.hasData()) {
@@ -103,7 +103,7 @@ public record RestoreJob(BackupSettings settings, Path work, Consumer<String> ou
   }
 
   /** Leaves no files after a failure. They are incomplete, or have another cluster's addresses. */
-  private void fill(Membership members, RestoredVolume volume)
+  private void fill(RestoredMembers members, RestoredVolume volume)
       throws IOException, InterruptedException {
     volume.begin();
     try {

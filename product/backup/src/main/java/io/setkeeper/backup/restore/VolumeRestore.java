@@ -35,7 +35,8 @@ import java.util.function.Consumer;
  * The restore of one member's files from the repository. If a base backup is damaged, it uses an
  * older one.
  */
-record VolumeRestore(BackupSettings settings, Membership members, Path work, Consumer<String> out) {
+record VolumeRestore(
+    BackupSettings settings, RestoredMembers members, Path work, Consumer<String> out) {
   /**
    * Fills the empty data directory.
    *

@@ -27,7 +27,7 @@ class SidecarUserIT {
         CloneMongod.start(Need.MONGOD.program(), files, host.port(), List.of("--replSet=rs0"))) {
       run(mongod, BareMongod.initiation("rs0", host.port()));
       mongod.awaitPrimary();
-      SidecarUser user = new SidecarUser(mongod);
+      RestoredSidecarUser user = new RestoredSidecarUser(mongod);
 
       assertThat(user.admit(Optional.empty())).isEmpty();
       assertThat(admit(user, Credentials.of("keeper", "first")))
@@ -50,7 +50,7 @@ class SidecarUserIT {
     }
   }
 
-  private static String admit(SidecarUser user, Credentials login) {
+  private static String admit(RestoredSidecarUser user, Credentials login) {
     return user.admit(Optional.of(login)).orElseThrow();
   }
 

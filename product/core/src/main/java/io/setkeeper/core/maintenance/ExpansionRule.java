@@ -4,7 +4,7 @@ import io.setkeeper.core.maintenance.MaintenanceState.Health;
 import io.setkeeper.core.maintenance.MaintenanceState.Replica;
 import io.setkeeper.core.maintenance.MaintenanceState.ReplicaSet;
 import io.setkeeper.core.maintenance.MaintenanceState.Volume;
-import io.setkeeper.core.maintenance.Task.Level;
+import io.setkeeper.core.maintenance.MaintenanceTask.Level;
 import io.setkeeper.core.plan.StepReason;
 import java.time.Duration;
 import java.time.Instant;
@@ -41,14 +41,14 @@ record ExpansionRule(ReplicaSet set, Instant now) {
 
   private static final Duration STALLED = Duration.ofHours(1);
 
-  List<Task> decide(boolean mayRestart) {
+  List<MaintenanceTask> decide(boolean mayRestart) {
     if (set.policy().maxStorage().isEmpty()) {
       return List.of(report(Level.INFO, MaintenanceReason.EXPANSION_DISABLED.with(set.name())));
     }
     double demand = set.replicas().stream().mapToDouble(this::demand).max().orElse(0);
-    List<Task> tasks = new ArrayList<>();
+    List<MaintenanceTask> tasks = new ArrayList<>();
     for (Replica replica : set.replicas()) {
-      boolean isFirst = tasks.stream().noneMatch(Task.Restart.class::isInstance);
+      boolean isFirst = tasks.stream().noneMatch(MaintenanceTask.Restart.class::isInstance);
       replica
           .volume()
           .flatMap(
@@ -92,7 +92,7 @@ record ExpansionRule(ReplicaSet set, Instant now) {
     return volume.use().filter(it -> it.isShared(volume.size())).isPresent();
   }
 
-  private Optional<Task> expansion(Volume volume, double demand) {
+  private Optional<MaintenanceTask> expansion(Volume volume, double demand) {
     if (isShared(volume)) {
       return Optional.of(report(Level.INFO, MaintenanceReason.SHARED_DISK.with(volume.claim())));
     }
@@ -120,7 +120,7 @@ record ExpansionRule(ReplicaSet set, Instant now) {
             ? MaintenanceReason.EXPAND
             : MaintenanceReason.EXPAND_EARLY;
     return Optional.of(
-        new Task.Expand(
+        new MaintenanceTask.Expand(
             set.name(),
             volume.claim(),
             size,
@@ -166,10 +166,10 @@ record ExpansionRule(ReplicaSet set, Instant now) {
    * Some drivers expand a file system only when a pod starts. A crashed member can restart at any
    * time.
    */
-  private Task pending(Replica replica, Volume volume, boolean mayRestart) {
+  private MaintenanceTask pending(Replica replica, Volume volume, boolean mayRestart) {
     if ((mayRestart || replica.health() == Health.DISK_FULL)
         && volume.fileSystemPendingSince().filter(now.minus(KUBELET_TIME)::isAfter).isPresent()) {
-      return new Task.Restart(
+      return new MaintenanceTask.Restart(
           set.name(), replica.pod(), MaintenanceReason.RESTART_TO_EXPAND.with(replica.pod()));
     }
     StorageSize size = new StorageSize(volume.requested());
@@ -190,7 +190,7 @@ record ExpansionRule(ReplicaSet set, Instant now) {
     return Math.round(100 * demand / size);
   }
 
-  private Task report(Level level, StepReason why) {
-    return new Task.Report(set.name(), level, why);
+  private MaintenanceTask report(Level level, StepReason why) {
+    return new MaintenanceTask.Report(set.name(), level, why);
   }
 }

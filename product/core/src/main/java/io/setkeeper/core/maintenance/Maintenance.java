@@ -20,8 +20,8 @@ public final class Maintenance {
   private Maintenance() {}
 
   /** The tasks, in the order in which they are carried out. */
-  public static List<Task> decide(MaintenanceState state, Instant now) {
-    List<Task> tasks = new ArrayList<>();
+  public static List<MaintenanceTask> decide(MaintenanceState state, Instant now) {
+    List<MaintenanceTask> tasks = new ArrayList<>();
     state
         .certificate()
         .ifPresent(
@@ -30,23 +30,24 @@ public final class Maintenance {
                     unlessPaused(it.isPaused(), RenewalRule.decide(it, state.isSteady(), now))));
     for (ReplicaSet set : state.sets()) {
       boolean mayRestart =
-          state.isSteady() && tasks.stream().noneMatch(Task.Restart.class::isInstance);
+          state.isSteady() && tasks.stream().noneMatch(MaintenanceTask.Restart.class::isInstance);
       tasks.addAll(unlessPaused(set.isPaused(), new ExpansionRule(set, now).decide(mayRestart)));
       tasks.addAll(unlessPaused(set.isPaused(), new RebuildRule(set, now).decide()));
     }
     return List.copyOf(tasks);
   }
 
-  private static List<Task> unlessPaused(boolean isPaused, List<Task> tasks) {
+  private static List<MaintenanceTask> unlessPaused(boolean isPaused, List<MaintenanceTask> tasks) {
     return isPaused ? tasks.stream().map(Maintenance::postponed).toList() : tasks;
   }
 
-  private static Task postponed(Task task) {
-    return task instanceof Task.Report report && report.level() != Task.Level.WAITING
+  private static MaintenanceTask postponed(MaintenanceTask task) {
+    return task instanceof MaintenanceTask.Report report
+            && report.level() != MaintenanceTask.Level.WAITING
         ? task
-        : new Task.Report(
+        : new MaintenanceTask.Report(
             task.statefulSet(),
-            Task.Level.WARNING,
+            MaintenanceTask.Level.WARNING,
             MaintenanceReason.PAUSED.with(task.statefulSet(), task.why()));
   }
 }

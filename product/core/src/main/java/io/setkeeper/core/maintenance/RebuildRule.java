@@ -4,7 +4,7 @@ import io.setkeeper.core.maintenance.MaintenanceState.Health;
 import io.setkeeper.core.maintenance.MaintenanceState.RebuildStage;
 import io.setkeeper.core.maintenance.MaintenanceState.Replica;
 import io.setkeeper.core.maintenance.MaintenanceState.ReplicaSet;
-import io.setkeeper.core.maintenance.Task.Level;
+import io.setkeeper.core.maintenance.MaintenanceTask.Level;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.storage.Replace;
 import java.time.Duration;
@@ -39,23 +39,23 @@ record RebuildRule(ReplicaSet set, Instant now) {
   private static final Duration TIME_TO_FETCH = Duration.ofDays(1);
   private static final Duration STALLED = Duration.ofHours(1);
 
-  List<Task> decide() {
-    List<Task> tasks = new ArrayList<>();
+  List<MaintenanceTask> decide() {
+    List<MaintenanceTask> tasks = new ArrayList<>();
     set.replicas().stream()
         .filter(it -> it.rebuild() != RebuildStage.NONE)
         .forEach(it -> tasks.addAll(resume(it)));
     boolean isBusy = !tasks.isEmpty();
     for (Replica replica : set.replicas()) {
       if (replica.rebuild() == RebuildStage.NONE && replica.fault().isPresent()) {
-        Task task = begin(replica, replica.fault().get().evidence(), isBusy);
-        isBusy |= task instanceof Task.Rebuild;
+        MaintenanceTask task = begin(replica, replica.fault().get().evidence(), isBusy);
+        isBusy |= task instanceof MaintenanceTask.Rebuild;
         tasks.add(task);
       }
     }
     return tasks;
   }
 
-  private Task begin(Replica replica, String evidence, boolean isBusy) {
+  private MaintenanceTask begin(Replica replica, String evidence, boolean isBusy) {
     String pod = replica.pod();
     if (!set.policy().rebuild()) {
       return report(Level.WARNING, MaintenanceReason.REBUILD_DISABLED.with(pod, evidence));
@@ -79,28 +79,30 @@ record RebuildRule(ReplicaSet set, Instant now) {
         isBusy ? Optional.of(MaintenanceReason.OTHER_REBUILD.with()) : set.operation();
     return other.isPresent()
         ? report(Level.WARNING, MaintenanceReason.OTHER_OPERATION.with(other.get(), why))
-        : new Task.Rebuild(set.name(), replica.ordinal(), why);
+        : new MaintenanceTask.Rebuild(set.name(), replica.ordinal(), why);
   }
 
-  private List<Task> resume(Replica replica) {
+  private List<MaintenanceTask> resume(Replica replica) {
     String pod = replica.pod();
     boolean hasData = replica.rebuild() == RebuildStage.BEGUN;
     if (hasData && (replica.health() == Health.SERVING || !set.policy().rebuild())) {
       MaintenanceReason why =
           set.policy().rebuild() ? MaintenanceReason.RECOVERED : MaintenanceReason.OPTED_OUT;
-      return List.of(new Task.CancelRebuild(set.name(), replica.ordinal(), why.with(pod)));
+      return List.of(
+          new MaintenanceTask.CancelRebuild(set.name(), replica.ordinal(), why.with(pod)));
     }
     if (hasData && set.operation().isPresent()) {
       return List.of(
-          new Task.CancelRebuild(
+          new MaintenanceTask.CancelRebuild(
               set.name(),
               replica.ordinal(),
               MaintenanceReason.INTERRUPTED.with(pod, set.operation().get())));
     }
-    Task next =
+    MaintenanceTask next =
         hasData && replica.fault().isEmpty()
             ? report(Level.WAITING, MaintenanceReason.NO_EVIDENCE.with(pod))
-            : new Task.Rebuild(set.name(), replica.ordinal(), MaintenanceReason.RESUME.with(pod));
+            : new MaintenanceTask.Rebuild(
+                set.name(), replica.ordinal(), MaintenanceReason.RESUME.with(pod));
     boolean makesProgress =
         !hasData
             && replica.fault().isEmpty()
@@ -114,7 +116,7 @@ record RebuildRule(ReplicaSet set, Instant now) {
     return replica.rebuiltAt().filter(now.minus(time)::isBefore).isPresent();
   }
 
-  private Task report(Level level, StepReason why) {
-    return new Task.Report(set.name(), level, why);
+  private MaintenanceTask report(Level level, StepReason why) {
+    return new MaintenanceTask.Report(set.name(), level, why);
   }
 }

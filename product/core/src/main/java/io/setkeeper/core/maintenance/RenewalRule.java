@@ -2,7 +2,7 @@ package io.setkeeper.core.maintenance;
 
 import io.setkeeper.core.maintenance.MaintenanceState.Certificate;
 import io.setkeeper.core.maintenance.MaintenanceState.Server;
-import io.setkeeper.core.maintenance.Task.Level;
+import io.setkeeper.core.maintenance.MaintenanceTask.Level;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -32,28 +32,28 @@ final class RenewalRule {
 
   private RenewalRule() {}
 
-  static List<Task> decide(Certificate certificate, boolean mayRestart, Instant now) {
+  static List<MaintenanceTask> decide(Certificate certificate, boolean mayRestart, Instant now) {
     String set = certificate.statefulSet();
-    List<Task> tasks = new ArrayList<>();
+    List<MaintenanceTask> tasks = new ArrayList<>();
     certificate
         .caUntil()
         .filter(now.plus(CA_NOTICE)::isAfter)
         .ifPresent(
             until ->
                 tasks.add(
-                    new Task.Report(
+                    new MaintenanceTask.Report(
                         set,
                         now.plus(CA_LAST_NOTICE).isAfter(until) ? Level.FAILURE : Level.WARNING,
                         MaintenanceReason.CA_EXPIRES.with(until))));
     if (now.isBefore(certificate.renewalTime())) {
       tasks.add(
-          new Task.Report(
+          new MaintenanceTask.Report(
               set,
               Level.INFO,
               MaintenanceReason.CERTIFICATE_VALID.with(
                   certificate.until(), certificate.renewalTime())));
     } else if (canBeExtended(certificate, now)) {
-      tasks.add(new Task.Renew(set, MaintenanceReason.RENEW.with(certificate.until())));
+      tasks.add(new MaintenanceTask.Renew(set, MaintenanceReason.RENEW.with(certificate.until())));
       return tasks;
     }
     if (now.isBefore(certificate.until())) {
@@ -70,31 +70,33 @@ final class RenewalRule {
         .orElse(true);
   }
 
-  private static List<Task> load(Certificate certificate, boolean mayRestart, Instant now) {
+  private static List<MaintenanceTask> load(
+      Certificate certificate, boolean mayRestart, Instant now) {
     String set = certificate.statefulSet();
-    List<Task> expired =
+    List<MaintenanceTask> expired =
         certificate.outdated().stream()
             .filter(it -> now.isAfter(it.until()))
             .map(it -> restart(set, it))
             .toList();
     if (!expired.isEmpty()) {
       return now.isBefore(certificate.issued().plus(LOAD_TIME))
-          ? List.of(new Task.Report(set, Level.WAITING, MaintenanceReason.LOADING.with()))
+          ? List.of(
+              new MaintenanceTask.Report(set, Level.WAITING, MaintenanceReason.LOADING.with()))
           : expired;
     }
     if (certificate.outdated().isEmpty() || now.isBefore(certificate.issued().plus(RETRY_TIME))) {
       return List.of();
     }
-    Task restart = restart(set, certificate.outdated().getLast());
+    MaintenanceTask restart = restart(set, certificate.outdated().getLast());
     return List.of(
         mayRestart
             ? restart
-            : new Task.Report(
+            : new MaintenanceTask.Report(
                 set, Level.WARNING, MaintenanceReason.NOT_STEADY.with(restart.why())));
   }
 
-  private static Task restart(String set, Server server) {
-    return new Task.Restart(
+  private static MaintenanceTask restart(String set, Server server) {
+    return new MaintenanceTask.Restart(
         set, server.pod(), MaintenanceReason.RESTART_TO_LOAD.with(server.pod(), server.until()));
   }
 }

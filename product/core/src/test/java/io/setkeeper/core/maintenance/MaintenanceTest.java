@@ -247,8 +247,11 @@ class MaintenanceTest {
 
   private static List<StepReason> decide(MaintenanceState state) {
     return Maintenance.decide(state, NOW).stream()
-        .filter(it -> !(it instanceof Task.Report report && report.level() == Task.Level.INFO))
-        .map(Task::why)
+        .filter(
+            it ->
+                !(it instanceof MaintenanceTask.Report report
+                    && report.level() == MaintenanceTask.Level.INFO))
+        .map(MaintenanceTask::why)
         .toList();
   }
 }

@@ -112,7 +112,7 @@ public final class Provisioner implements AutoCloseable {
             volumes.getStore().list(),
             classes.getStore().list(),
             FormerPlugin.without(plugin, names));
-    List<Task> tasks = new ArrayList<>(Creation.decide(observed));
+    List<Task> tasks = new ArrayList<>(ProvisioningRule.decide(observed));
     tasks.addAll(Upkeep.decide(observed));
     for (Task task : backoff.due(tasks, now)) {
       backoff.started(task);

@@ -100,7 +100,7 @@ final class Upkeep {
                     new VolumeFailure(
                         "StorageClass %s, which names the volume service, is gone: create it again"
                             .formatted(name)));
-    ClassParameters parameters = Creation.parameters(storageClass);
+    ClassParameters parameters = ProvisioningRule.parameters(storageClass);
     return new Task.ServiceAccess(parameters.service(), parameters.credentials());
   }
 }

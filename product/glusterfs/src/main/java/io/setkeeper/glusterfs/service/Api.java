@@ -16,13 +16,13 @@ import java.util.UUID;
 
 /**
  * The requests of heketi's API that Kubernetes makes. Questions are answered at once. Changes
- * become an {@link Operation}.
+ * become a {@link QueuedOperation}.
  */
 record Api(
     Gluster gluster,
     PoolReader reader,
     Operations operations,
-    Creation creation,
+    VolumeCreation creation,
     Removal removal,
     int copies) {
   /**
@@ -73,7 +73,7 @@ record Api(
       Optional<Volume> existing = pool.named(name);
       if (existing.isPresent()) {
         if (existing.get().fulfils(request)) {
-          return Reply.accepted(new Operation.Create(existing.get().id()));
+          return Reply.accepted(new QueuedOperation.Create(existing.get().id()));
         }
         throw RefusedRequest.conflict(request, existing.get().size(), existing.get().gid());
       }
@@ -85,7 +85,8 @@ record Api(
     }
     String id = UUID.randomUUID().toString().replace("-", "");
     return Reply.accepted(
-        operations.create(new Operation.Create(id), request, () -> creation.create(id, request)));
+        operations.create(
+            new QueuedOperation.Create(id), request, () -> creation.create(id, request)));
   }
 
   private Reply volume(String id) throws RefusedRequest, GlusterFailure, InterruptedException {
@@ -98,7 +99,7 @@ record Api(
     if (!reader.read().has(id)) {
       throw RefusedRequest.idNotFound();
     }
-    Operation deletion = new Operation.Delete(id);
+    QueuedOperation deletion = new QueuedOperation.Delete(id);
     operations.start(deletion, () -> removal.delete(id));
     return Reply.accepted(deletion);
   }
@@ -113,7 +114,7 @@ record Api(
     } catch (ArithmeticException e) {
       throw RefusedRequest.badRequest("No volume can grow by %d GiB".formatted(growth));
     }
-    Operation expansion = new Operation.Expand(id, size);
+    QueuedOperation expansion = new QueuedOperation.Expand(id, size);
     operations.start(expansion, () -> gluster.set(volume.name(), VolumeLabels.size(size)));
     return Reply.accepted(expansion);
   }
@@ -124,8 +125,8 @@ record Api(
    * its request again. It must not be "not found", which counts as done for a deletion.
    */
   private Reply queue(String id) throws RefusedRequest, InterruptedException {
-    Operation operation =
-        Operation.parse(id)
+    QueuedOperation operation =
+        QueuedOperation.parse(id)
             .orElseThrow(
                 () -> new RefusedRequest(HttpURLConnection.HTTP_NOT_FOUND, "No operation " + id));
     return switch (operations.progress(operation)) {
@@ -136,7 +137,7 @@ record Api(
     };
   }
 
-  private Reply outcome(Operation operation) throws RefusedRequest, InterruptedException {
+  private Reply outcome(QueuedOperation operation) throws RefusedRequest, InterruptedException {
     Pool pool;
     try {
       pool = reader.read();
@@ -146,16 +147,17 @@ record Api(
     Optional<Volume> volume = pool.volume(operation.volume());
     boolean done =
         switch (operation) {
-          case Operation.Create _ -> volume.isPresent();
-          case Operation.Delete(String id) -> !pool.has(id);
-          case Operation.Expand(_, int size) -> volume.filter(v -> v.size() >= size).isPresent();
+          case QueuedOperation.Create _ -> volume.isPresent();
+          case QueuedOperation.Delete(String id) -> !pool.has(id);
+          case QueuedOperation.Expand(_, int size) ->
+              volume.filter(v -> v.size() >= size).isPresent();
         };
     if (!done) {
       throw new RefusedRequest(
           HttpURLConnection.HTTP_INTERNAL_ERROR,
           operation + " was interrupted by a restart of the service: repeat the request");
     }
-    return operation instanceof Operation.Delete
+    return operation instanceof QueuedOperation.Delete
         ? Reply.noContent()
         : Reply.seeVolume(operation.volume());
   }

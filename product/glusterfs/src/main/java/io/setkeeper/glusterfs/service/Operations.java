@@ -23,8 +23,8 @@ final class Operations implements AutoCloseable {
 
   private final ExecutorService worker =
       Executors.newSingleThreadExecutor(Thread.ofVirtual().name("volumes").factory());
-  private final Map<Operation, Optional<VolumeRequest>> running = new HashMap<>();
-  private final SequencedMap<Operation, String> failures = new LinkedHashMap<>();
+  private final Map<QueuedOperation, Optional<VolumeRequest>> running = new HashMap<>();
+  private final SequencedMap<QueuedOperation, String> failures = new LinkedHashMap<>();
 
   /** The work of an operation. */
   @FunctionalInterface
@@ -45,7 +45,7 @@ final class Operations implements AutoCloseable {
   }
 
   /** Starts an operation, unless the same one is running. */
-  synchronized void start(Operation operation, Work work) {
+  synchronized void start(QueuedOperation operation, Work work) {
     start(operation, Optional.empty(), work);
   }
 
@@ -55,9 +55,9 @@ final class Operations implements AutoCloseable {
    * @return the creation that runs now
    * @throws RefusedRequest if the running one is for another volume
    */
-  synchronized Operation create(Operation.Create creation, VolumeRequest request, Work work)
-      throws RefusedRequest {
-    for (Map.Entry<Operation, Optional<VolumeRequest>> other : running.entrySet()) {
+  synchronized QueuedOperation create(
+      QueuedOperation.Create creation, VolumeRequest request, Work work) throws RefusedRequest {
+    for (Map.Entry<QueuedOperation, Optional<VolumeRequest>> other : running.entrySet()) {
       Optional<VolumeRequest> earlier =
           other.getValue().filter(r -> r.name().isPresent() && r.name().equals(request.name()));
       if (earlier.isPresent()) {
@@ -71,14 +71,14 @@ final class Operations implements AutoCloseable {
     return creation;
   }
 
-  private void start(Operation operation, Optional<VolumeRequest> request, Work work) {
+  private void start(QueuedOperation operation, Optional<VolumeRequest> request, Work work) {
     if (running.putIfAbsent(operation, request) == null) {
       failures.remove(operation);
       worker.execute(() -> run(operation, work));
     }
   }
 
-  synchronized Progress progress(Operation operation) {
+  synchronized Progress progress(QueuedOperation operation) {
     if (running.containsKey(operation)) {
       return new Progress.Pending();
     }
@@ -94,7 +94,7 @@ final class Operations implements AutoCloseable {
                 .ifPresent(reason -> LOG.warn("Unfinished volumes are removed later: {}", reason)));
   }
 
-  private void run(Operation operation, Work work) {
+  private void run(QueuedOperation operation, Work work) {
     Optional<String> failure = Optional.of("unexpected error in the service");
     try {
       failure = failure(work);
@@ -120,7 +120,7 @@ final class Operations implements AutoCloseable {
     }
   }
 
-  private synchronized void end(Operation operation, Optional<String> failure) {
+  private synchronized void end(QueuedOperation operation, Optional<String> failure) {
     running.remove(operation);
     if (failure.isPresent()) {
       LOG.warn("{} failed: {}", operation, failure.get());

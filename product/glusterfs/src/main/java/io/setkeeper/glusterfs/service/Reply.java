@@ -22,7 +22,7 @@ record Reply(int status, Map<String, String> headers, String body) {
   }
 
   /** The answer to a request that takes a while: the client asks again at this place. */
-  static Reply accepted(Operation operation) {
+  static Reply accepted(QueuedOperation operation) {
     return new Reply(
         HttpURLConnection.HTTP_ACCEPTED, Map.of("Location", "/queue/" + operation), "");
   }

@@ -64,7 +64,7 @@ public final class VolumeService implements AutoCloseable {
     Gluster gluster = new Gluster(settings.gluster(), settings.socket());
     PoolReader reader = new PoolReader(gluster, settings.address(), settings.bricks());
     Removal removal = new Removal(gluster, reader, settings);
-    Creation creation = new Creation(gluster, reader, removal, settings, clock);
+    VolumeCreation creation = new VolumeCreation(gluster, reader, removal, settings, clock);
     Operations operations = new Operations();
     operations.tidy(() -> tidy(settings, removal));
     Api api = new Api(gluster, reader, operations, creation, removal, settings.copies());

@@ -118,7 +118,7 @@ class ProvisionerTest {
   void aProvisionerThatWasRestartedMakesNoSecondVolume() throws VolumeFailure {
     PersistentVolumeClaim claim = create(Recipe.claim());
     Task task =
-        Creation.decide(
+        ProvisioningRule.decide(
                 Recipe.observed(List.of(claim), List.of(), Recipe.storageClass(service.address())))
             .getFirst();
     TaskRunner runner =

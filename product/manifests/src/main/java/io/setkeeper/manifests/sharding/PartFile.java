@@ -5,8 +5,8 @@ import io.setkeeper.manifests.model.KubernetesVersion;
 import io.setkeeper.manifests.model.ModernizeOptions;
 import io.setkeeper.manifests.model.NetworkSettings;
 import io.setkeeper.manifests.model.StatefulSetObject;
-import io.setkeeper.manifests.modernize.Comments;
 import io.setkeeper.manifests.modernize.Companions;
+import io.setkeeper.manifests.modernize.ExplanatoryComments;
 import io.setkeeper.manifests.modernize.Modernizer;
 import io.setkeeper.manifests.modernize.Result;
 import io.setkeeper.manifests.modernize.Source;
@@ -57,10 +57,12 @@ public record PartFile(String name, String text) {
                 purpose(pod.role().orElseThrow()),
                 Yaml.block(statefulSet));
     Result result = Modernizer.applyOnly(Rule.AROUND_A_PART, new Source(name, base), options);
-    Comments comments =
-        new Comments(
+    ExplanatoryComments comments =
+        new ExplanatoryComments(
             result.changes(),
-            pod.router().isPresent() ? Comments.OF_ROUTERS : Comments.OF_CLUSTER_SETS);
+            pod.router().isPresent()
+                ? ExplanatoryComments.OF_ROUTERS
+                : ExplanatoryComments.OF_CLUSTER_SETS);
     boolean hasAccount = pod.spec().has("serviceAccountName");
     return new PartFile(
         name,

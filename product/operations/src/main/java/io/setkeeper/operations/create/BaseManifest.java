@@ -90,7 +90,7 @@ record BaseManifest(NewSet set) {
   String text() {
     Map<String, String> values = new HashMap<>();
     values.put("name", set.name());
-    values.put("setName", set.join().map(Joining::setName).orElse(set.name()));
+    values.put("setName", set.join().map(JoinSettings::setName).orElse(set.name()));
     values.put("namespace", set.namespace());
     values.put("domain", set.domain());
     values.put("labels", "app.kubernetes.io/name=mongodb,app.kubernetes.io/instance=" + set.name());
@@ -126,7 +126,7 @@ record BaseManifest(NewSet set) {
     new PodTls(
             TlsUse.of(set.tlsMode()),
             Optional.of(secret),
-            set.join().map(Joining::anyClient).orElse(true))
+            set.join().map(JoinSettings::anyClient).orElse(true))
         .applyTo(editor);
     if (set.certificates() instanceof CertificateSource.Issuer) {
       PodTls.mountActiveSecret(editor);

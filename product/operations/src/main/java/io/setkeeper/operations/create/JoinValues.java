@@ -24,7 +24,7 @@ import tools.jackson.databind.node.ObjectNode;
  * The files with which the Helm chart joins a running replica set: its values, and the Secrets that
  * they name.
  */
-public record JoinValues(NewSet set, Joining join) {
+public record JoinValues(NewSet set, JoinSettings join) {
   private static final String FILE = "values.yaml";
 
   /** The options of {@code create} that reach the values, besides those for the source. */
@@ -85,7 +85,8 @@ public record JoinValues(NewSet set, Joining join) {
     Source values =
         new Source(FILE, "# Values for Setkeeper's chart.\n" + Yaml.block(values()) + "\n");
     return new SetFiles(
-        Stream.concat(Joining.file(join.sourcePolicies()).stream(), Stream.of(values)).toList(),
+        Stream.concat(JoinSettings.file(join.sourcePolicies()).stream(), Stream.of(values))
+            .toList(),
         SetFiles.ofObjects(Map.of(set.name(), secrets)).secrets(),
         List.of());
   }
@@ -221,7 +222,7 @@ public record JoinValues(NewSet set, Joining join) {
         ? List.of(helm)
         : List.of(
             "kubectl apply -f "
-                + ShellWord.of(directory.resolve(Joining.FILE).toString())
+                + ShellWord.of(directory.resolve(JoinSettings.FILE).toString())
                 + cluster,
             helm);
   }

@@ -34,7 +34,7 @@ public record NewSet(
     List<String> pullSecrets,
     ModernizeOptions options,
     Optional<Sharding> sharding,
-    Optional<Joining> join) {
+    Optional<JoinSettings> join) {
 
   public static final String DEFAULT_DOMAIN = "cluster.local";
 
@@ -97,12 +97,12 @@ public record NewSet(
 
   AuthMode loginMode() {
     return join.map(
-            it -> it.authentication().map(Joining.Authentication::mode).orElse(AuthMode.OFF))
+            it -> it.authentication().map(JoinSettings.Authentication::mode).orElse(AuthMode.OFF))
         .orElse(AuthMode.REQUIRED);
   }
 
   TlsMode tlsMode() {
-    return join.map(Joining::tlsMode).orElse(TlsMode.REQUIRE);
+    return join.map(JoinSettings::tlsMode).orElse(TlsMode.REQUIRE);
   }
 
   boolean hasTls() {
@@ -112,8 +112,8 @@ public record NewSet(
   /** Whether a Secret declares the application's user. */
   boolean declaresUser() {
     return join.isEmpty()
-        || join.flatMap(Joining::authentication)
-            .filter(Joining.Authentication::declaresUser)
+        || join.flatMap(JoinSettings::authentication)
+            .filter(JoinSettings.Authentication::declaresUser)
             .isPresent();
   }
 
@@ -154,7 +154,7 @@ public record NewSet(
   public SetNames names() {
     int exposed = sharding.map(Sharding::routers).orElse(members.replicas());
     List<String> external =
-        join.filter(it -> Joining.isLocal(it.annotations())).isPresent()
+        join.filter(it -> JoinSettings.isLocal(it.annotations())).isPresent()
             ? List.of("127.0.0.1")
             : options.network().certificateNames(exposed);
     return sharding.isPresent()

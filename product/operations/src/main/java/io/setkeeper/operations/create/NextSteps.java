@@ -41,7 +41,7 @@ public record NextSteps(NewSet set, ManifestDirectory folder, String cluster) {
   }
 
   private String joining(SetFiles files, List<String> install, List<String> notes) {
-    Joining join = set.join().orElseThrow();
+    JoinSettings join = set.join().orElseThrow();
     List<String> commands = new ArrayList<>();
     if (!set.namespace().equals("default")
         && !join.annotations()

@@ -9,7 +9,7 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.MaintenanceAnnotations;
 import io.setkeeper.manifests.model.ModernizeOptions;
-import io.setkeeper.manifests.modernize.Comments;
+import io.setkeeper.manifests.modernize.ExplanatoryComments;
 import io.setkeeper.manifests.modernize.Modernizer;
 import io.setkeeper.manifests.modernize.Result;
 import io.setkeeper.manifests.modernize.Source;
@@ -117,7 +117,7 @@ public record SetFiles(List<Source> manifests, String secrets, List<Finding> fin
       credentials.add(user(set));
     }
     set.join()
-        .map(Joining::declaredSecrets)
+        .map(JoinSettings::declaredSecrets)
         .orElseGet(List::of)
         .forEach(
             it -> credentials.add("# A user or role of the source.\n" + Yaml.block(it) + "\n"));
@@ -129,7 +129,8 @@ public record SetFiles(List<Source> manifests, String secrets, List<Finding> fin
             set.sharding().isEmpty()
                 ? options
                 : options.withNetwork(options.network().withoutExternal()));
-    Comments comments = new Comments(result.changes(), Comments.OF_SETS);
+    ExplanatoryComments comments =
+        new ExplanatoryComments(result.changes(), ExplanatoryComments.OF_SETS);
     Map<String, String> texts = new TreeMap<>(Map.of(logins.name(), SECRETS_HEAD + logins.text()));
     BiConsumer<JsonNode, String> add =
         (object, text) ->
@@ -184,10 +185,10 @@ public record SetFiles(List<Source> manifests, String secrets, List<Finding> fin
   }
 
   static ObjectNode authSecret(NewSet set) {
-    Optional<Joining.Authentication> given = set.join().flatMap(Joining::authentication);
+    Optional<JoinSettings.Authentication> given = set.join().flatMap(JoinSettings::authentication);
     Credentials user =
         given
-            .map(Joining.Authentication::sidecar)
+            .map(JoinSettings.Authentication::sidecar)
             .orElseGet(() -> Credentials.of(ADMINISTRATOR, NewPassword.random()));
     return PodAuthentication.newSecret(
         set.namespace(),

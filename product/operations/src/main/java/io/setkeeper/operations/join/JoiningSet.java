@@ -9,7 +9,7 @@ import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.template.KnownImages;
 import io.setkeeper.mongodb.connection.Credentials;
 import io.setkeeper.mongodb.survey.ServerSurvey;
-import io.setkeeper.operations.create.Joining;
+import io.setkeeper.operations.create.JoinSettings;
 import io.setkeeper.operations.create.NewSet;
 import io.setkeeper.operations.security.certificate.CertificateSource;
 import io.setkeeper.operations.security.rotate.NewPassword;
@@ -104,15 +104,15 @@ public final class JoiningSet {
         .workload()
         .flatMap(SetkeeperSource::of)
         .ifPresent(it -> notes.addAll(it.notes(request.context().isPresent())));
-    Joining join =
-        new Joining(
+    JoinSettings join =
+        new JoinSettings(
             config.setName(),
             annotations(),
             server
                 .keys()
                 .map(
                     it ->
-                        new Joining.Authentication(
+                        new JoinSettings.Authentication(
                             survey.options().loginMode(), it, sidecarUser(), declaresUser())),
             survey.options().tlsMode(),
             !survey.options().requiresClientCertificates(),
@@ -228,7 +228,7 @@ public final class JoiningSet {
     if (!network.sourcePolicies().isEmpty()) {
       notes.add(
           "The source's NetworkPolicies may block the new members, so %s adds policies for its pods."
-              .formatted(Joining.FILE));
+              .formatted(JoinSettings.FILE));
     }
     notes.add(
         "Clients must reach the new members. Allow each other namespace that has clients:\n  kubectl label namespace %s setkeeper.io/client=true%s"

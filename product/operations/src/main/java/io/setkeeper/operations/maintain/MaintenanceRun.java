@@ -1,8 +1,8 @@
 package io.setkeeper.operations.maintain;
 
 import io.setkeeper.core.maintenance.Maintenance;
+import io.setkeeper.core.maintenance.MaintenanceTask;
 import io.setkeeper.core.maintenance.StorageSize;
-import io.setkeeper.core.maintenance.Task;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.kubernetes.Events;
 import io.setkeeper.manifests.model.Kind;
@@ -72,7 +72,7 @@ public final class MaintenanceRun implements AutoCloseable {
 
   private final List<Failure> failedTasks = new ArrayList<>();
   private final List<Failure> failuresOfPass = new ArrayList<>();
-  private List<Task.Report> reports = List.of();
+  private List<MaintenanceTask.Report> reports = List.of();
 
   /**
    * Something that a run could not do.
@@ -103,11 +103,14 @@ public final class MaintenanceRun implements AutoCloseable {
   public Optional<Duration> pass() {
     failuresOfPass.clear();
     ObservedDeployment seen = read();
-    List<Task> tasks = Maintenance.decide(seen.state(), clock.instant());
+    List<MaintenanceTask> tasks = Maintenance.decide(seen.state(), clock.instant());
     reports =
-        tasks.stream().filter(Task.Report.class::isInstance).map(Task.Report.class::cast).toList();
+        tasks.stream()
+            .filter(MaintenanceTask.Report.class::isInstance)
+            .map(MaintenanceTask.Report.class::cast)
+            .toList();
     List<Duration> delays = new ArrayList<>();
-    for (Task task : tasks) {
+    for (MaintenanceTask task : tasks) {
       if (!closed.contains(subject(task))) {
         attempt(task, seen).ifPresent(delays::add);
       }
@@ -119,7 +122,7 @@ public final class MaintenanceRun implements AutoCloseable {
   public List<Failure> finish() {
     List<Failure> failures = new ArrayList<>(failedTasks);
     failures.addAll(failuresOfPass);
-    for (Task.Report report : reports) {
+    for (MaintenanceTask.Report report : reports) {
       String text = text(report.statefulSet(), report.why());
       switch (report.level()) {
         case INFO -> out.accept(text);
@@ -136,7 +139,7 @@ public final class MaintenanceRun implements AutoCloseable {
     }
     if (announced.isEmpty()
         && failures.isEmpty()
-        && reports.stream().allMatch(it -> it.level() == Task.Level.INFO)) {
+        && reports.stream().allMatch(it -> it.level() == MaintenanceTask.Level.INFO)) {
       out.accept("Nothing is due");
     }
     for (MongoSet set : isDryRun ? List.<MongoSet>of() : deployment.replicaSets()) {
@@ -205,8 +208,9 @@ public final class MaintenanceRun implements AutoCloseable {
     }
   }
 
-  private Optional<Duration> attempt(Task task, ObservedDeployment seen) {
-    if (task instanceof Task.Report report && report.level() != Task.Level.WAITING) {
+  private Optional<Duration> attempt(MaintenanceTask task, ObservedDeployment seen) {
+    if (task instanceof MaintenanceTask.Report report
+        && report.level() != MaintenanceTask.Level.WAITING) {
       return Optional.empty();
     }
     if (announced.add(subject(task))) {
@@ -229,10 +233,10 @@ public final class MaintenanceRun implements AutoCloseable {
   }
 
   /** Finds what would block a task, as far as reading shows it. */
-  private void check(Task task, ObservedDeployment seen) {
-    if (task instanceof Task.Renew) {
+  private void check(MaintenanceTask task, ObservedDeployment seen) {
+    if (task instanceof MaintenanceTask.Renew) {
       seen.certificate().orElseThrow().checkRenewal();
-    } else if (task instanceof Task.Rebuild rebuild) {
+    } else if (task instanceof MaintenanceTask.Rebuild rebuild) {
       Plan plan = operation(rebuild).plan();
       plan.steps().forEach(it -> printStep(task, it.what()));
       rollbackFiles(plan.notes()).forEach(it -> printStep(task, it));
@@ -245,11 +249,11 @@ public final class MaintenanceRun implements AutoCloseable {
     }
   }
 
-  private Duration carryOut(Task task, ObservedDeployment seen) {
+  private Duration carryOut(MaintenanceTask task, ObservedDeployment seen) {
     Kube kube = deployment.kube();
     switch (task) {
-      case Task.Report _ -> {}
-      case Task.Renew _ -> {
+      case MaintenanceTask.Report _ -> {}
+      case MaintenanceTask.Renew _ -> {
         Duration lifetime = MaintenanceAnnotations.policy(seen.first()).certificateLifetime();
         StepReason renewed =
             RunReason.RENEWED.with(
@@ -257,32 +261,32 @@ public final class MaintenanceRun implements AutoCloseable {
         printStep(task, renewed);
         done(task, "Certificate renewed", renewed);
       }
-      case Task.Restart(_, String pod, StepReason why) -> {
+      case MaintenanceTask.Restart(_, String pod, StepReason why) -> {
         kube.deleteIfSame(Ref.to(Kind.POD, deployment.namespace(), pod).path(), seen.pod(pod));
         done(task, "Pod restarted", why);
       }
-      case Task.Expand(String set, String claim, StorageSize size, StepReason why) -> {
+      case MaintenanceTask.Expand(String set, String claim, StorageSize size, StepReason why) -> {
         seen.set(set)
             .claim(claim)
             .orElseThrow()
             .request(kube, deployment.namespace(), MaintainedSet.quantity(size), clock.instant());
         done(task, "Volume expanded", why);
       }
-      case Task.CancelRebuild(String name, int ordinal, StepReason why) -> {
+      case MaintenanceTask.CancelRebuild(String name, int ordinal, StepReason why) -> {
         ObservedSet set = seen.set(name).set();
         target(set(name)).patches().annotate(set, new RebuildRecord(set, ordinal).cancelled());
         // If the fault returns, the next run begins a new operation.
-        closed.add(subject(new Task.Rebuild(name, ordinal, why)));
+        closed.add(subject(new MaintenanceTask.Rebuild(name, ordinal, why)));
         done(task, "Member rebuild cancelled", why);
       }
-      case Task.Rebuild rebuild -> {
+      case MaintenanceTask.Rebuild rebuild -> {
         return step(rebuild);
       }
     }
     return SOON;
   }
 
-  private Duration step(Task.Rebuild task) {
+  private Duration step(MaintenanceTask.Rebuild task) {
     switch (operation(task).step()) {
       case StepResult.Begun(List<StepReason> notes) -> {
         for (StepReason note : rollbackFiles(notes)) {
@@ -325,7 +329,7 @@ public final class MaintenanceRun implements AutoCloseable {
     return notes.stream().filter(it -> it.code() instanceof RollbackFilesReason).toList();
   }
 
-  private Operation operation(Task.Rebuild task) {
+  private Operation operation(MaintenanceTask.Rebuild task) {
     return rebuilds.computeIfAbsent(
         subject(task),
         _ ->
@@ -334,28 +338,30 @@ public final class MaintenanceRun implements AutoCloseable {
   }
 
   /** What makes a task the same as one of an earlier pass. */
-  private static String subject(Task task) {
+  private static String subject(MaintenanceTask task) {
     return switch (task) {
-      case Task.Renew renew -> renew.why().toString();
-      case Task.Report report -> report.why().toString();
-      case Task.Restart restart -> "restart " + restart.pod();
-      case Task.Expand expand -> "expand " + expand.claim() + " " + expand.size();
-      case Task.Rebuild rebuild -> "rebuild " + task.statefulSet() + " " + rebuild.ordinal();
-      case Task.CancelRebuild cancel -> "cancel " + task.statefulSet() + " " + cancel.ordinal();
+      case MaintenanceTask.Renew renew -> renew.why().toString();
+      case MaintenanceTask.Report report -> report.why().toString();
+      case MaintenanceTask.Restart restart -> "restart " + restart.pod();
+      case MaintenanceTask.Expand expand -> "expand " + expand.claim() + " " + expand.size();
+      case MaintenanceTask.Rebuild rebuild ->
+          "rebuild " + task.statefulSet() + " " + rebuild.ordinal();
+      case MaintenanceTask.CancelRebuild cancel ->
+          "cancel " + task.statefulSet() + " " + cancel.ordinal();
     };
   }
 
-  private void done(Task task, String what, StepReason message) {
+  private void done(MaintenanceTask task, String what, StepReason message) {
     closed.add(subject(task));
     record(task, what, message);
   }
 
-  private void record(Task task, String what, StepReason message) {
+  private void record(MaintenanceTask task, String what, StepReason message) {
     recorder.action(
         task.statefulSet(), Events.Type.NORMAL, what, text(task.statefulSet(), message));
   }
 
-  private void printStep(Task task, StepReason step) {
+  private void printStep(MaintenanceTask task, StepReason step) {
     String line = "  " + wording(task.statefulSet()).of(step);
     if (announced.add(line)) {
       out.accept(line);

@@ -55,7 +55,7 @@ public final class MigrateProcedure implements SetProcedure {
   private final String kubectlOptions;
   private final InstantSource clock;
   private final MigrateRequest request;
-  private final ClientCheck clients;
+  private final ConnectedClientCheck clients;
   private boolean hasRequestedBackup;
   private int stepsLeft = Integer.MAX_VALUE;
 
@@ -70,7 +70,7 @@ public final class MigrateProcedure implements SetProcedure {
     this.kubectlOptions = kubectlOptions;
     this.clock = clock;
     this.request = request;
-    this.clients = new ClientCheck(client, patches.kube());
+    this.clients = new ConnectedClientCheck(client, patches.kube());
   }
 
   /** The operation that takes a migration to the request's goal. */
@@ -114,7 +114,7 @@ public final class MigrateProcedure implements SetProcedure {
       }
     }
     for (MigrationStep step : left(set)) {
-      ClientCheck.Finding found = clients.before(step, set);
+      ConnectedClientCheck.Finding found = clients.before(step, set);
       found.obstacle().ifPresent((clientsBlock(step) ? obstacles : notes)::add);
       notes.addAll(found.notes());
       clients.reset();
@@ -280,7 +280,7 @@ public final class MigrateProcedure implements SetProcedure {
     if (hasNewerRequest(set)) {
       return new StepResult.Waiting(OperationReason.CONFLICT.with());
     }
-    ClientCheck.Finding found = clients.before(step, set);
+    ConnectedClientCheck.Finding found = clients.before(step, set);
     if (found.obstacle().isPresent() && clientsBlock(step)) {
       return clients.isOverdue(clock.instant())
           ? StepResult.Blocked.refused(found.obstacle().get())

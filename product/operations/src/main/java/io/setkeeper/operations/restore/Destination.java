@@ -10,9 +10,9 @@ import io.setkeeper.operations.restore.state.RestoreState;
 import io.setkeeper.operations.restore.state.RestoreStore;
 import io.setkeeper.operations.restore.state.ResumeReason;
 import io.setkeeper.remote.cluster.ApiException;
-import io.setkeeper.remote.cluster.Creation;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Manifest;
+import io.setkeeper.remote.cluster.ObjectCreation;
 import io.setkeeper.remote.cluster.Ref;
 import java.net.HttpURLConnection;
 import java.util.ArrayList;
@@ -143,7 +143,7 @@ final class Destination {
             new PreparedNamespace(kube(), own.namespace(), part.original().set())
                 .create(restored, own));
       } else {
-        new Creation(kube(), report::add)
+        new ObjectCreation(kube(), report::add)
             .create(
                 restored.manifests().stream()
                     .map(it -> new Manifest(it.file(), it.ref(), own.marked(it.object())))

@@ -16,7 +16,7 @@ import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.remote.cluster.ShardedCluster;
 import io.setkeeper.remote.connect.ClientUri;
 import io.setkeeper.remote.connect.Connect;
-import io.setkeeper.remote.connect.Ports;
+import io.setkeeper.remote.connect.ProxyPorts;
 import io.setkeeper.status.StatusReader;
 import io.setkeeper.status.StatusSnapshot;
 import java.util.ArrayList;
@@ -150,7 +150,7 @@ public final class RestoredDeployment {
 
   /** Opens the proxies of the members, or of the routers. */
   public Connect connect(MongoDeployment part) {
-    return Connect.open(part, access, new Ports(Optional.empty()));
+    return Connect.open(part, access, new ProxyPorts(Optional.empty()));
   }
 
   public MongoDeployment deployment() {

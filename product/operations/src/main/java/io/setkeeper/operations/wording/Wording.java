@@ -10,7 +10,7 @@ import io.setkeeper.remote.ShellWord;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.remote.cluster.ShardedCluster;
-import io.setkeeper.status.problem.Commands;
+import io.setkeeper.status.problem.RemedyCommands;
 import io.setkeeper.status.vitals.MemberRollbacks;
 import java.time.Duration;
 import java.util.HashMap;
@@ -117,7 +117,7 @@ public record Wording(Place place, MongoSet set, Optional<String> cluster, Strin
     return switch (fact) {
       case StepReason inner -> of(inner);
       case Duration time -> text(time);
-      case MemberRollbacks files -> files.fetch(new Commands(place, set.namespace()));
+      case MemberRollbacks files -> files.fetch(new RemedyCommands(place, set.namespace()));
       case List<?> list -> list.stream().map(this::text).collect(Collectors.joining(", "));
       default -> fact.toString();
     };

@@ -9,7 +9,7 @@ import io.setkeeper.core.users.Principal;
 import io.setkeeper.core.users.UserAnnotations;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.modernize.Source;
-import io.setkeeper.operations.create.Joining;
+import io.setkeeper.operations.create.JoinSettings;
 import io.setkeeper.operations.create.SetFiles;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -67,7 +67,7 @@ class SetkeeperSourceTest {
     source.acceptsRisks = true;
     source.members.replaceAll(it -> it.at(HostPort.parse("old-%d.example.org".formatted(it.id()))));
 
-    Joining join = source.join().join().orElseThrow();
+    JoinSettings join = source.join().join().orElseThrow();
 
     assertThat(join.annotations()).doesNotContainKey(Annotations.JOIN_SOURCE);
     assertThat(join.peers()).isEmpty();

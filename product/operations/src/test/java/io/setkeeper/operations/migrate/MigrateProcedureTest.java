@@ -30,7 +30,7 @@ class MigrateProcedureTest {
   private Instant now = Instant.EPOCH;
 
   private Instant tick() {
-    now = now.plus(ClientCheck.DISCOVERY.dividedBy(2));
+    now = now.plus(ConnectedClientCheck.DISCOVERY.dividedBy(2));
     return now;
   }
 

@@ -47,12 +47,12 @@ public final class Connect implements AutoCloseable {
   private final HelloListeners listening;
   private final MissingPods missingPods;
   private final ReplicaSetProxy proxies;
-  private final Ports ports;
+  private final ProxyPorts ports;
   private final Semaphore wakeup = new Semaphore(0);
   private ProxiesSnapshot view = ProxiesSnapshot.BLANK;
 
   private Connect(
-      Kube kube, Optional<String> cluster, MongoSet set, MongodAccess access, Ports ports) {
+      Kube kube, Optional<String> cluster, MongoSet set, MongodAccess access, ProxyPorts ports) {
     this.set = set;
     this.cluster = cluster;
     this.tls = access.tls().map(TlsSockets::new);
@@ -74,12 +74,12 @@ public final class Connect implements AutoCloseable {
    *     answer
    * @throws IllegalArgumentException if a file that {@code access} names is not valid
    */
-  public static Connect open(Kube kube, MongoSet set, MongodAccess access, Ports ports) {
+  public static Connect open(Kube kube, MongoSet set, MongodAccess access, ProxyPorts ports) {
     return new Connect(kube, Optional.empty(), set, access, ports);
   }
 
   /** Does the same for the members of a replica set, or the routers of a sharded cluster. */
-  public static Connect open(MongoDeployment deployment, MongodAccess access, Ports ports) {
+  public static Connect open(MongoDeployment deployment, MongodAccess access, ProxyPorts ports) {
     return new Connect(
         deployment.kube(), deployment.clusterName(), deployment.servers(), access, ports);
   }

@@ -5,8 +5,8 @@ import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.MaintenanceAnnotations;
 import io.setkeeper.manifests.template.ActiveTlsSecret;
 import io.setkeeper.mongodb.tls.Validity;
-import io.setkeeper.status.problem.Commands;
 import io.setkeeper.status.problem.ProblemText;
+import io.setkeeper.status.problem.RemedyCommands;
 import io.setkeeper.status.vitals.CertificateStatus;
 import io.setkeeper.system.DurationText;
 import java.time.Duration;
@@ -81,7 +81,7 @@ record CertificateExpiry(
     if (isRenewedInSecret(served)) {
       return "The Secret has a renewed one. If the members do not load it within minutes, see docs/security/rotation.md#if-the-certificate-is-not-loaded";
     }
-    Commands commands = subject.commands();
+    RemedyCommands commands = subject.commands();
     return managedCertificate()
         .map(
             name ->

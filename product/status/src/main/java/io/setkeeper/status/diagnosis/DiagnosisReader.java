@@ -9,8 +9,8 @@ import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.remote.cluster.Ref;
-import io.setkeeper.status.problem.Commands;
 import io.setkeeper.status.problem.Problem;
+import io.setkeeper.status.problem.RemedyCommands;
 import io.setkeeper.status.vitals.CertificateStatus;
 import io.setkeeper.system.Parallel;
 import java.time.Duration;
@@ -30,7 +30,7 @@ public final class DiagnosisReader {
   private record PodState(String uid, Optional<AccessFailure.Kind> failure) {}
 
   private final Kube kube;
-  private final Commands commands;
+  private final RemedyCommands commands;
   private List<PodState> checked = List.of();
   private List<Problem> problems = List.of();
   private CertificateStatus certificate = CertificateStatus.UNKNOWN;
@@ -39,7 +39,7 @@ public final class DiagnosisReader {
   /** A reader for one replica set or sharded cluster. It sends no request yet. */
   public DiagnosisReader(Kube kube, Place place, String namespace) {
     this.kube = kube;
-    this.commands = new Commands(place, namespace);
+    this.commands = new RemedyCommands(place, namespace);
   }
 
   /**

@@ -9,8 +9,8 @@ import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.SecretEntry;
 import io.setkeeper.mongodb.tls.CertificateText;
 import io.setkeeper.mongodb.tls.TlsFiles;
-import io.setkeeper.status.problem.Commands;
 import io.setkeeper.status.problem.ProblemText;
+import io.setkeeper.status.problem.RemedyCommands;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** The warning about a CA change that is in progress, or that a set would not survive. Pure. */
-record IssuerWarning(Commands commands, ObjectLookup objects, PodTemplate template) {
+record IssuerWarning(RemedyCommands commands, ObjectLookup objects, PodTemplate template) {
   private static final Duration FIRST_COPY = Duration.ofMinutes(15);
 
   Optional<ProblemText> at(Instant now) {

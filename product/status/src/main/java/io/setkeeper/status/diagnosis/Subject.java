@@ -2,7 +2,7 @@ package io.setkeeper.status.diagnosis;
 
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.StatefulSetObject;
-import io.setkeeper.status.problem.Commands;
+import io.setkeeper.status.problem.RemedyCommands;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -10,11 +10,11 @@ import tools.jackson.databind.JsonNode;
  *
  * @param kind {@code statefulset} or {@code cluster}
  */
-record Subject(String kind, String name, Commands commands) {
+record Subject(String kind, String name, RemedyCommands commands) {
   /**
    * The parts of a sharded cluster share their Secrets, so these are rotated for the whole cluster.
    */
-  static Subject of(JsonNode statefulSet, Commands commands) {
+  static Subject of(JsonNode statefulSet, RemedyCommands commands) {
     return new StatefulSetObject(statefulSet)
         .cluster()
         .map(it -> new Subject("cluster", it, commands))

@@ -23,11 +23,11 @@ import io.setkeeper.status.ClusterStatusReader;
 import io.setkeeper.status.diagnosis.DiagnosisReader;
 import io.setkeeper.status.diagnosis.Target;
 import io.setkeeper.status.migration.MigrationStatus;
-import io.setkeeper.status.problem.Commands;
 import io.setkeeper.status.problem.CredentialsProblem;
 import io.setkeeper.status.problem.Problem;
 import io.setkeeper.status.problem.ProblemReader;
 import io.setkeeper.status.problem.ProblemText;
+import io.setkeeper.status.problem.RemedyCommands;
 import io.setkeeper.status.problem.RootCauses;
 import io.setkeeper.status.view.ClusterTable;
 import io.setkeeper.status.vitals.MemberRollbacks;
@@ -81,7 +81,7 @@ public record DeploymentExplanation(ObjectNode json, List<String> lines) {
         deployment.replicaSets().stream()
             .flatMap(it -> it.pods(deployment.kube()).stream())
             .toList(),
-        new Commands(deployment.place(), deployment.namespace()),
+        new RemedyCommands(deployment.place(), deployment.namespace()),
         Instant.now());
   }
 
@@ -124,7 +124,8 @@ public record DeploymentExplanation(ObjectNode json, List<String> lines) {
     ObjectNode json = ExplainJson.of(explanation);
     List<String> lines = new ArrayList<>(ExplainText.lines(explanation));
     Optional<MigrationStatus> migration =
-        MigrationStatus.of(snapshot, List.of(), new Commands(opened.place(), set.namespace()));
+        MigrationStatus.of(
+            snapshot, List.of(), new RemedyCommands(opened.place(), set.namespace()));
     migration.ifPresent(it -> json.set("migration", it.json()));
     migration.map(MigrationStatus::lines).ifPresent(lines::addAll);
     return of(opened, json, lines, RootCauses.of(problems.stream()));

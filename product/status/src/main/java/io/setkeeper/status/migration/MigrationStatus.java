@@ -11,7 +11,7 @@ import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.template.ImageVersion;
 import io.setkeeper.manifests.template.KnownImages;
-import io.setkeeper.status.problem.Commands;
+import io.setkeeper.status.problem.RemedyCommands;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -55,7 +55,7 @@ public record MigrationStatus(
    * @param versions those of the pods' mongods
    */
   public static Optional<MigrationStatus> of(
-      Snapshot snapshot, List<String> versions, Commands commands) {
+      Snapshot snapshot, List<String> versions, RemedyCommands commands) {
     if (!(snapshot.statefulSet() instanceof StatefulSetView.Known set)) {
       return Optional.empty();
     }

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The problems that the sidecars report of their own members. Pure. */
-record ConditionProblems(SetObjects set, Commands commands) {
+record ConditionProblems(SetObjects set, RemedyCommands commands) {
   Optional<Problem> of(PodObject pod) {
     return OwnPod.condition(pod)
         .map(

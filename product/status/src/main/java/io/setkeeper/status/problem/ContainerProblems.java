@@ -26,7 +26,7 @@ import tools.jackson.databind.JsonNode;
  * @param logs returns the log of a run
  * @param commands the commands that the remedies name
  */
-record ContainerProblems(SetObjects set, Function<Run, String> logs, Commands commands) {
+record ContainerProblems(SetObjects set, Function<Run, String> logs, RemedyCommands commands) {
   /** The number of restarts after which waiting is of no use. */
   private static final int TRIES = 3;
 

@@ -34,7 +34,7 @@ public final class InPlaceSwitch {
   }
 
   /** The problem; empty if no switch is in progress, or if the user may not read its state. */
-  static Optional<Problem> read(Kube kube, StatefulSetObject set, Commands commands) {
+  static Optional<Problem> read(Kube kube, StatefulSetObject set, RemedyCommands commands) {
     String object = restored(set);
     try {
       return kube.find(state(commands.namespace(), object))
@@ -46,7 +46,7 @@ public final class InPlaceSwitch {
     }
   }
 
-  private static Problem problem(String object, boolean isBack, Commands commands) {
+  private static Problem problem(String object, boolean isBack, RemedyCommands commands) {
     return Problem.of(
             object,
             "it is stopped while an in-place restore switches its volumes. All volumes are retained, even if their PVCs are Terminating or Lost",

@@ -12,10 +12,10 @@ import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
 /** The remedies for a failed mongod, with complete commands for its replica set. Pure. */
-record MongodRemedies(SetObjects set, Commands commands) {
+record MongodRemedies(SetObjects set, RemedyCommands commands) {
   private static final long GIB = 1L << 30;
 
-  static String replace(String pod, Commands commands) {
+  static String replace(String pod, RemedyCommands commands) {
     return "Give it a new volume, which it fills by initial sync: "
         + commands.setkeeper("replace", "pod/" + pod);
   }

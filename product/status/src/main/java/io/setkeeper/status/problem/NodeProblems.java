@@ -19,7 +19,7 @@ import tools.jackson.databind.JsonNode;
  * @param heard the pods on whose nodes a mongod still answers
  */
 record NodeProblems(
-    SetObjects set, Cluster cluster, Set<String> heard, Commands commands, Instant now) {
+    SetObjects set, Cluster cluster, Set<String> heard, RemedyCommands commands, Instant now) {
   /** The objects that belong to no namespace. */
   interface Cluster {
     /** An object; empty if it does not exist, or may not be read. */

@@ -33,7 +33,7 @@ final class PodProblems {
    * The problem of a pod that no node takes. It also waits for the volumes of its PVCs, and these
    * have problems of their own.
    */
-  static Optional<Problem> unscheduled(SetObjects set, JsonNode pod, Commands commands) {
+  static Optional<Problem> unscheduled(SetObjects set, JsonNode pod, RemedyCommands commands) {
     return Fields.objects(pod, "status", "conditions").stream()
         .filter(condition -> Json.text(condition, "reason").equals("Unschedulable"))
         .map(condition -> Json.text(condition, "message"))
@@ -47,7 +47,7 @@ final class PodProblems {
                     remedy(set, why, commands)));
   }
 
-  private static String remedy(SetObjects set, String why, Commands commands) {
+  private static String remedy(SetObjects set, String why, RemedyCommands commands) {
     return ALL_CORDONED.matcher(why).lookingAt()
         ? "Uncordon a node: " + commands.uncordon()
         : ("Change the resource requests or scheduling constraints of %s, or add a node that"

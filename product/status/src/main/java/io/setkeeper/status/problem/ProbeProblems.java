@@ -21,7 +21,7 @@ import tools.jackson.databind.JsonNode;
  * @param commands the commands that the remedies name
  * @param now the time from which a container's age is judged
  */
-record ProbeProblems(SetObjects set, Commands commands, Instant now) {
+record ProbeProblems(SetObjects set, RemedyCommands commands, Instant now) {
   /** The number of failures that are no accident. */
   private static final int TRIES = 3;
 

@@ -73,7 +73,7 @@ public final class ProblemReader {
         StaleMembers.of(
             snapshot,
             pod -> members.send(pod, Mongods::isTooStale).orElse(false),
-            new Commands(place, namespace));
+            new RemedyCommands(place, namespace));
     return SetObjects.read(kube, namespace, mongo.name())
         .map(
             set ->
@@ -95,7 +95,7 @@ public final class ProblemReader {
   }
 
   private List<Problem> stopped(SetObjects set, List<Pvc> claims) {
-    Commands commands = new Commands(place, namespace);
+    RemedyCommands commands = new RemedyCommands(place, namespace);
     return List.of(
         InPlaceSwitch.read(kube, new StatefulSetObject(set.statefulSet()), commands)
             .orElseGet(() -> StoppedSets.of(set.statefulSet(), history(set), claims, commands)));
@@ -129,7 +129,8 @@ public final class ProblemReader {
             .map(Pod::name)
             .collect(Collectors.toSet());
     NodeProblems nodes =
-        new NodeProblems(set, kube::findIfAllowed, heard, new Commands(place, namespace), now);
+        new NodeProblems(
+            set, kube::findIfAllowed, heard, new RemedyCommands(place, namespace), now);
     return set.pods().stream().flatMap(pod -> nodes.of(pod).stream()).toList();
   }
 
@@ -140,7 +141,7 @@ public final class ProblemReader {
             .filter(
                 pod -> ofNodes.stream().noneMatch(it -> it.object().equals(SetObjects.name(pod))))
             .toList();
-    Commands commands = new Commands(place, namespace);
+    RemedyCommands commands = new RemedyCommands(place, namespace);
     ContainerProblems containers = new ContainerProblems(set, this::log, commands);
     ConditionProblems conditions = new ConditionProblems(set, commands);
     ProbeProblems probes = new ProbeProblems(set, commands, now);

@@ -18,7 +18,8 @@ final class StaleMembers {
    *
    * @param reportsTooStale asks a pod's mongod; false without an answer
    */
-  static Stream<Problem> of(Snapshot snapshot, Predicate<Pod> reportsTooStale, Commands commands) {
+  static Stream<Problem> of(
+      Snapshot snapshot, Predicate<Pod> reportsTooStale, RemedyCommands commands) {
     return snapshot.pods().stream()
         .filter(
             pod ->
@@ -30,7 +31,7 @@ final class StaleMembers {
         .map(pod -> problem(pod, commands));
   }
 
-  private static Problem problem(Pod pod, Commands commands) {
+  private static Problem problem(Pod pod, RemedyCommands commands) {
     String cause =
         "it is too stale to catch up: the other members' oplogs no longer have the writes that it missed";
     return Problem.of("pod/" + pod.name(), cause, MongodRemedies.replace(pod.name(), commands))

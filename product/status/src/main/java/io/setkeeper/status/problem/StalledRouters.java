@@ -24,7 +24,10 @@ public final class StalledRouters {
    * @param answers by the name of the router's pod
    */
   public static Optional<Problem> problem(
-      String cluster, ClusterLayout layout, Map<String, RouterPools> answers, Commands commands) {
+      String cluster,
+      ClusterLayout layout,
+      Map<String, RouterPools> answers,
+      RemedyCommands commands) {
     SortedMap<String, List<HostPort>> stuck = new TreeMap<>();
     answers.forEach(
         (router, pools) ->

@@ -27,7 +27,8 @@ public final class StoppedSets {
    * The history knows the last members. The manifest may be older than the last scaling, and PVCs
    * outlive their members, so these come after it.
    */
-  static Problem of(JsonNode statefulSet, History history, List<Pvc> claims, Commands commands) {
+  static Problem of(
+      JsonNode statefulSet, History history, List<Pvc> claims, RemedyCommands commands) {
     StatefulSetObject set = new StatefulSetObject(statefulSet);
     IntStream members =
         history.lanes().keySet().stream()

@@ -16,7 +16,7 @@ import io.setkeeper.status.DeploymentReader;
 import io.setkeeper.status.DeploymentStatus;
 import io.setkeeper.status.StatusReader;
 import io.setkeeper.status.StatusSnapshot;
-import io.setkeeper.status.problem.Commands;
+import io.setkeeper.status.problem.RemedyCommands;
 import io.setkeeper.system.Poll;
 import io.setkeeper.system.ShutdownSignal;
 import java.io.PrintWriter;
@@ -37,7 +37,7 @@ public record StatusWatch(
     MongoSet set,
     StatusReader observer,
     StatusOutput display,
-    Commands commands,
+    RemedyCommands commands,
     StateConfigMapWatch record,
     boolean verbose,
     boolean showsConnection)
@@ -59,7 +59,7 @@ public record StatusWatch(
         verbose
             ? new WatchDisplay(set.setName(), environment, out)
             : new StartDisplay(set.setName(), environment, out),
-        new Commands(place, set.namespace()),
+        new RemedyCommands(place, set.namespace()),
         new StateConfigMapWatch(kube, set),
         verbose,
         true);

@@ -8,8 +8,8 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.remote.ShellWord;
-import io.setkeeper.status.problem.Commands;
 import io.setkeeper.status.problem.ProblemText;
+import io.setkeeper.status.problem.RemedyCommands;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -33,11 +33,12 @@ public record MemberRollbacks(String pod, Optional<String> container, VolumeRoll
   }
 
   /** A warning for each pod with a recent rollback. */
-  public static List<ProblemText> warnings(List<JsonNode> pods, Commands commands, Instant now) {
+  public static List<ProblemText> warnings(
+      List<JsonNode> pods, RemedyCommands commands, Instant now) {
     return pods.stream().flatMap(it -> of(it).warning(commands, now).stream()).toList();
   }
 
-  private Optional<ProblemText> warning(Commands commands, Instant now) {
+  private Optional<ProblemText> warning(RemedyCommands commands, Instant now) {
     List<RolledBackWrites> recent = rollbacks.since(now.minus(RECENT));
     if (recent.isEmpty()) {
       return Optional.empty();
@@ -64,7 +65,7 @@ public record MemberRollbacks(String pod, Optional<String> container, VolumeRoll
   }
 
   /** The command that copies the rollback files into the working directory. */
-  public String fetch(Commands commands) {
+  public String fetch(RemedyCommands commands) {
     if (commands.place().isLocal()) {
       return "cp -R %s %s".formatted(ShellWord.of(rollbacks.directory() + "/."), copy());
     }

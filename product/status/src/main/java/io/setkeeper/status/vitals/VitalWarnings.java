@@ -9,8 +9,8 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.MaintenanceAnnotations;
 import io.setkeeper.manifests.model.StatefulSetObject;
-import io.setkeeper.status.problem.Commands;
 import io.setkeeper.status.problem.ProblemText;
+import io.setkeeper.status.problem.RemedyCommands;
 import io.setkeeper.system.DurationText;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,7 +24,7 @@ import tools.jackson.databind.JsonNode;
  * The warnings about a set's volumes, oplog and scheduled maintenance. The members have the same
  * data, so each warning names only the one that is worst off. Pure.
  */
-record VitalWarnings(JsonNode statefulSet, List<MemberVitals> members, Commands commands) {
+record VitalWarnings(JsonNode statefulSet, List<MemberVitals> members, RemedyCommands commands) {
   private static final long MIB = 1L << 20;
   private static final long GIB = 1L << 30;
   private static final double NEARLY_FULL = 0.85;

@@ -18,8 +18,8 @@ import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.remote.cluster.SetReader;
-import io.setkeeper.status.problem.Commands;
 import io.setkeeper.status.problem.ProblemText;
+import io.setkeeper.status.problem.RemedyCommands;
 import io.setkeeper.system.Parallel;
 import java.time.Duration;
 import java.time.Instant;
@@ -42,7 +42,7 @@ public final class VitalsReader {
   private final Kube kube;
   private final MongoSet set;
   private final SetReader reader;
-  private final Commands commands;
+  private final RemedyCommands commands;
   private List<Member> queried = List.of();
   private List<MemberVitals> members = List.of();
   private List<ProblemText> warnings = List.of();
@@ -54,7 +54,7 @@ public final class VitalsReader {
     this.kube = kube;
     this.set = set;
     this.reader = reader;
-    this.commands = new Commands(place, set.namespace());
+    this.commands = new RemedyCommands(place, set.namespace());
   }
 
   /** Reads the members that have answered for the snapshot. */

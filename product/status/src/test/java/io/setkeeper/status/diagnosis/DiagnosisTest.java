@@ -13,9 +13,9 @@ import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.tls.CertificateText;
 import io.setkeeper.mongodb.tls.Validity;
 import io.setkeeper.remote.cluster.ApiException;
-import io.setkeeper.status.problem.Commands;
 import io.setkeeper.status.problem.FolderPlace;
 import io.setkeeper.status.problem.ProblemText;
+import io.setkeeper.status.problem.RemedyCommands;
 import io.setkeeper.testkit.Authority;
 import java.time.Duration;
 import java.time.Instant;
@@ -101,7 +101,8 @@ class DiagnosisTest {
   }
 
   private String issuerWarning(PodTemplate pod) {
-    return new IssuerWarning(new Commands(new FolderPlace(), "shop"), new ObjectLookup(api), pod)
+    return new IssuerWarning(
+            new RemedyCommands(new FolderPlace(), "shop"), new ObjectLookup(api), pod)
         .at(Instant.now())
         .map(it -> String.join(" ", it.lines()))
         .orElse("");
@@ -240,7 +241,8 @@ class DiagnosisTest {
             Optional.of(new CertificateText("served", pem)),
             false,
             false);
-    Subject subject = new Subject("statefulset", "db", new Commands(new FolderPlace(), "shop"));
+    Subject subject =
+        new Subject("statefulset", "db", new RemedyCommands(new FolderPlace(), "shop"));
     return new Diagnosis(subject, new ObjectLookup(api), List.of(POD), List.of(server))
         .certificate(statefulSet, end.minus(Duration.ofDays(days))).warnings().stream()
             .flatMap(it -> it.lines().stream())
@@ -267,7 +269,8 @@ class DiagnosisTest {
   }
 
   private String text(List<Server> servers) {
-    Subject subject = new Subject("statefulset", "db", new Commands(new FolderPlace(), "shop"));
+    Subject subject =
+        new Subject("statefulset", "db", new RemedyCommands(new FolderPlace(), "shop"));
     return ProblemText.of(
             new Diagnosis(subject, new ObjectLookup(api), List.of(POD), servers)
                 .problems(Instant.now()))

@@ -42,6 +42,6 @@ class StalledRoutersTest {
         "cluster/db",
         ClusterLayout.of("db", List.of()),
         answers,
-        new Commands(new FolderPlace(), "shop"));
+        new RemedyCommands(new FolderPlace(), "shop"));
   }
 }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.kubernetes.history.RollbackAnnotation;
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.status.problem.Commands;
 import io.setkeeper.status.problem.FolderPlace;
+import io.setkeeper.status.problem.RemedyCommands;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -72,7 +72,8 @@ class MemberRollbacksTest {
             """);
     Json.with(pod, "metadata", "annotations").put(RollbackAnnotation.KEY, annotation);
     Instant now = Instant.parse("2027-01-10T12:00:00Z").plus(Duration.ofDays(daysLater));
-    return MemberRollbacks.warnings(List.of(pod), new Commands(new FolderPlace(false), "shop"), now)
+    return MemberRollbacks.warnings(
+            List.of(pod), new RemedyCommands(new FolderPlace(false), "shop"), now)
         .stream()
         .flatMap(it -> it.lines().stream())
         .collect(Collectors.joining("\n"));

@@ -20,7 +20,7 @@ import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.text.ParsedFile;
 import io.setkeeper.mongodb.tls.CertificateText;
-import io.setkeeper.operations.create.Joining;
+import io.setkeeper.operations.create.JoinSettings;
 import io.setkeeper.operations.files.SourceFile;
 import io.setkeeper.operations.security.certificate.CertificateAuthority;
 import io.setkeeper.operations.security.certificate.CertificateSecrets;
@@ -168,7 +168,7 @@ public final class Manifests {
       Json.with(object, "metadata", "annotations").remove(Annotations.MEMBER_NAMES);
       out.accept("%s runs without its routable names".formatted(item));
     }
-    if (annotations.containsKey(Annotations.JOIN_SEEDS) && !Joining.isLocal(annotations)) {
+    if (annotations.containsKey(Annotations.JOIN_SEEDS) && !JoinSettings.isLocal(annotations)) {
       Json.with(object, "metadata", "annotations")
           .remove(List.of(Annotations.JOIN_SEEDS, Annotations.JOIN_ID));
       out.accept(

@@ -7,7 +7,7 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.text.ParsedFile;
 import io.setkeeper.manifests.text.Yaml;
-import io.setkeeper.operations.create.Joining;
+import io.setkeeper.operations.create.JoinSettings;
 import io.setkeeper.operations.create.ManifestDirectory;
 import io.setkeeper.operations.files.SourceFile;
 import io.setkeeper.operations.files.SourceReader;
@@ -62,7 +62,7 @@ public final class SandboxSecrets {
   /** Such a set needs the key and the CA of its source. */
   private static boolean joinsLocalSource(SourceFile file) {
     return ParsedFile.of(file.source().name(), file.source().text()).trees().stream()
-        .anyMatch(it -> Joining.isLocal(Fields.strings(it, "metadata", "annotations")));
+        .anyMatch(it -> JoinSettings.isLocal(Fields.strings(it, "metadata", "annotations")));
   }
 
   private static List<ObjectNode> withoutBackups(List<JsonNode> production) {

@@ -11,7 +11,7 @@ import io.setkeeper.manifests.model.ModernizeOptions;
 import io.setkeeper.manifests.modernize.Source;
 import io.setkeeper.manifests.template.ImageVersion;
 import io.setkeeper.manifests.template.KnownImages;
-import io.setkeeper.operations.create.Joining;
+import io.setkeeper.operations.create.JoinSettings;
 import io.setkeeper.operations.create.NewSet;
 import io.setkeeper.operations.create.Platform;
 import io.setkeeper.operations.create.SetFiles;
@@ -71,7 +71,7 @@ public final class SandboxJoin {
                 Manifests.DEFAULT_NAMESPACE),
             Optional.empty());
     NewSet set = JoiningSet.read(request, asked, Optional.empty(), "", Instant.now());
-    if (!Joining.isLocal(set.join().orElseThrow().annotations())) {
+    if (!JoinSettings.isLocal(set.join().orElseThrow().annotations())) {
       throw notLocal("The members of %s have no loopback addresses".formatted(uri));
     }
     SetFiles files = SetFiles.of(set, Instant.now());
@@ -94,7 +94,7 @@ public final class SandboxJoin {
   }
 
   private static boolean joins(SetManifest set) {
-    return Joining.isLocal(Fields.strings(set.manifest().object(), "metadata", "annotations"));
+    return JoinSettings.isLocal(Fields.strings(set.manifest().object(), "metadata", "annotations"));
   }
 
   /**

@@ -8,11 +8,11 @@ import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.Access;
 import io.setkeeper.remote.cluster.ApiException;
-import io.setkeeper.remote.cluster.Creation;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.remote.cluster.ObjectCreation;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.remote.cluster.ShardedCluster;
 import io.setkeeper.server.SandboxPlace;
@@ -158,7 +158,7 @@ public record UpWorkflow(
       objects.setup().beforeCreation(manifests, kube, place());
       objects.backup().updateExisting(manifests, kube, out::println);
       ProvidedClasses classes = ProvidedClasses.of(manifests, ref -> kube.find(ref).isPresent());
-      new Creation(
+      new ObjectCreation(
               kube,
               line -> out.println(withStorage(classes.inWords(line), manifests, server.state())))
           .create(Stream.of(classes.manifests(), manifests).flatMap(List::stream).toList());

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.setkeeper.operations.files.SourceFile;
-import io.setkeeper.remote.cluster.Creation;
 import io.setkeeper.remote.cluster.Manifest;
+import io.setkeeper.remote.cluster.ObjectCreation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -207,7 +207,7 @@ class ManifestsTest {
   @Test
   void aServiceThatExistsNowhereIsNamed() {
     List<Manifest> manifests = read(MONGO);
-    assertThatThrownBy(() -> Creation.checkServices(manifests, ref -> false))
+    assertThatThrownBy(() -> ObjectCreation.checkServices(manifests, ref -> false))
         .hasMessageContaining("service 'db'")
         .hasMessageContaining("f.yaml");
   }
@@ -215,7 +215,7 @@ class ManifestsTest {
   @Test
   void aServiceInTheClusterIsEnough() {
     List<Manifest> manifests = read(MONGO);
-    Creation.checkServices(manifests, ref -> ref.toString().equals("service/db"));
+    ObjectCreation.checkServices(manifests, ref -> ref.toString().equals("service/db"));
     assertThat(manifests).hasSize(1);
   }
 

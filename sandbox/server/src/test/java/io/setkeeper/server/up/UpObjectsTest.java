@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.operations.files.SourceFile;
-import io.setkeeper.remote.cluster.Creation;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Manifest;
+import io.setkeeper.remote.cluster.ObjectCreation;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.sandbox.Sandbox;
 import io.setkeeper.sandbox.SandboxSettings;
@@ -84,7 +84,7 @@ class UpObjectsTest {
                     new MongodOverrides(List.of(), List.of())),
                 SandboxBackups.NONE)
             .in(kube, said::add);
-    new Creation(kube, said::add).create(objects);
+    new ObjectCreation(kube, said::add).create(objects);
     return SetManifest.withRouters(objects).stream().map(it -> it.manifest().ref().name()).toList();
   }
 

@@ -7,8 +7,8 @@ import io.setkeeper.simulator.trace.Trace;
 final class ClusterOwner {
   private static final int MOST_SETS = 5;
 
-  final Order hold = new Order();
-  final Order paused = new Order();
+  final RequestAnnotation hold = new RequestAnnotation();
+  final RequestAnnotation paused = new RequestAnnotation();
   private final ShardingRun run;
 
   ClusterOwner(ShardingRun run) {
@@ -70,14 +70,16 @@ final class ClusterOwner {
    */
   private void order(ShardSet set, boolean drain) {
     boolean settled =
-        set.phase == Phase.NEW ? run.now() < set.votesFrom : run.now() - set.addedAt >= Order.GRACE;
+        set.phase == Phase.NEW
+            ? run.now() < set.votesFrom
+            : run.now() - set.addedAt >= RequestAnnotation.GRACE;
     if (drain != set.drain.isOn() && (settled || !drain)) {
       set.drain.set(drain, run.now());
       edit(set, drain ? "its drain is ordered" : "the order to drain it is removed");
     }
   }
 
-  private void forAWhile(Order order, String text) {
+  private void forAWhile(RequestAnnotation order, String text) {
     int seconds = run.between(5, 40);
     run.note(Trace.Kind.ORDER, text + " for " + seconds + " s");
     order.set(true, run.now());

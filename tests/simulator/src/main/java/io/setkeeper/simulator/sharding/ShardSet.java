@@ -11,8 +11,8 @@ final class ShardSet {
   }
 
   final String name;
-  final Order drain = new Order();
-  final Order paused = new Order();
+  final RequestAnnotation drain = new RequestAnnotation();
+  final RequestAnnotation paused = new RequestAnnotation();
   final int votesFrom;
   final int userFrom;
   Phase phase = Phase.NEW;

@@ -6,8 +6,8 @@ import io.setkeeper.core.maintenance.MaintenanceState;
 import io.setkeeper.core.maintenance.MaintenanceState.Health;
 import io.setkeeper.core.maintenance.MaintenanceState.Replica;
 import io.setkeeper.core.maintenance.MaintenanceState.ReplicaSet;
+import io.setkeeper.core.maintenance.MaintenanceTask;
 import io.setkeeper.core.maintenance.StorageSize;
-import io.setkeeper.core.maintenance.Task;
 import io.setkeeper.core.plan.Next;
 import io.setkeeper.core.plan.SetState;
 import io.setkeeper.core.plan.storage.Replace;
@@ -39,7 +39,7 @@ enum Maintainer {
   IGNORES_PAUSE,
   SKIPS_CHECKS_OF_REPLACE;
 
-  List<Task> decide(MaintenanceState state, Instant now) {
+  List<MaintenanceTask> decide(MaintenanceState state, Instant now) {
     if (this == PRODUCTION) {
       return Maintenance.decide(state, now);
     }
@@ -53,8 +53,8 @@ enum Maintainer {
         .filter(it -> !drops(it, state))
         .map(
             it ->
-                this == EXPANDS_TO_MAXIMUM && it instanceof Task.Expand expand
-                    ? new Task.Expand(
+                this == EXPANDS_TO_MAXIMUM && it instanceof MaintenanceTask.Expand expand
+                    ? new MaintenanceTask.Expand(
                         it.statefulSet(),
                         expand.claim(),
                         new StorageSize(ModelSet.MAXIMUM),
@@ -73,14 +73,14 @@ enum Maintainer {
     return Replace.next(set, Replace.left(state), state);
   }
 
-  private boolean drops(Task task, MaintenanceState state) {
+  private boolean drops(MaintenanceTask task, MaintenanceState state) {
     return switch (this) {
-      case RENEWS_ONLY_WHEN_HEALTHY -> task instanceof Task.Renew && !state.isSteady();
+      case RENEWS_ONLY_WHEN_HEALTHY -> task instanceof MaintenanceTask.Renew && !state.isSteady();
       case EXPANDS_ONLY_WHEN_HEALTHY ->
-          task instanceof Task.Expand
+          task instanceof MaintenanceTask.Expand
               && state.sets().getFirst().replicas().stream()
                   .anyMatch(it -> it.health() == Health.SILENT);
-      case NEVER_CANCELS -> task instanceof Task.CancelRebuild;
+      case NEVER_CANCELS -> task instanceof MaintenanceTask.CancelRebuild;
       default -> false;
     };
   }

@@ -7,7 +7,7 @@ import io.setkeeper.core.maintenance.MaintenanceState.Certificate;
 import io.setkeeper.core.maintenance.MaintenanceState.RebuildStage;
 import io.setkeeper.core.maintenance.MaintenanceState.ReplicaSet;
 import io.setkeeper.core.maintenance.MaintenanceState.Server;
-import io.setkeeper.core.maintenance.Task;
+import io.setkeeper.core.maintenance.MaintenanceTask;
 import io.setkeeper.core.plan.Next;
 import io.setkeeper.core.plan.RollOutReason;
 import io.setkeeper.core.plan.SetState;
@@ -115,9 +115,9 @@ final class ModelSet {
 
   /** One pass of a run. Returns whether it had work to do. */
   boolean maintain() {
-    List<Task> tasks = maintainer.decide(observed(), now);
+    List<MaintenanceTask> tasks = maintainer.decide(observed(), now);
     tasks.forEach(this::carryOut);
-    return !tasks.stream().allMatch(Task.Report.class::isInstance);
+    return !tasks.stream().allMatch(MaintenanceTask.Report.class::isInstance);
   }
 
   private MaintenanceState observed() {
@@ -145,16 +145,16 @@ final class ModelSet {
         Optional.of(certificate), List.of(set), isHealthy() && !isPaused && !isUpgrading);
   }
 
-  private void carryOut(Task task) {
+  private void carryOut(MaintenanceTask task) {
     reached.add(task.why().code());
-    Invariant.PAUSED_UNCHANGED.require(!isPaused || task instanceof Task.Report, now);
+    Invariant.PAUSED_UNCHANGED.require(!isPaused || task instanceof MaintenanceTask.Report, now);
     switch (task) {
-      case Task.Report _ -> {}
-      case Task.Renew _ -> issued = now;
-      case Task.Restart restart -> member(restart.pod()).certificateUntil = until();
-      case Task.Expand expand -> expand(member(expand.claim()), expand.size().bytes());
-      case Task.Rebuild rebuild -> replace(members.get(rebuild.ordinal()));
-      case Task.CancelRebuild cancel -> {
+      case MaintenanceTask.Report _ -> {}
+      case MaintenanceTask.Renew _ -> issued = now;
+      case MaintenanceTask.Restart restart -> member(restart.pod()).certificateUntil = until();
+      case MaintenanceTask.Expand expand -> expand(member(expand.claim()), expand.size().bytes());
+      case MaintenanceTask.Rebuild rebuild -> replace(members.get(rebuild.ordinal()));
+      case MaintenanceTask.CancelRebuild cancel -> {
         ModelMember member = members.get(cancel.ordinal());
         member.isVoteHeld = false;
         member.rebuild = RebuildStage.NONE;

@@ -93,7 +93,7 @@ final class InPlaceClient {
    * Reads the recorded PVs, then the PVCs, then the pods. So a PV that was bound meanwhile refuses
    * its patch, and no pod that started before the fence is missed.
    */
-  Observed observe(List<Volume> recorded) {
+  ObservedRestore observe(List<Volume> recorded) {
     String namespace = deployment.namespace();
     List<MongoSet> sets = deployment.replicaSets();
     Map<String, JsonNode> volumes = new HashMap<>();
@@ -118,11 +118,11 @@ final class InPlaceClient {
                 .ifPresent(it -> maps.put(set.name(), it)));
     List<MongoSet> routers =
         deployment.statefulSets().stream().filter(it -> !sets.contains(it)).toList();
-    return new Observed(sets, routers, volumes, claims, statefulSets, pods, maps);
+    return new ObservedRestore(sets, routers, volumes, claims, statefulSets, pods, maps);
   }
 
   /** Carries a step out. After a write that finds its object changed, the next step reads again. */
-  StepResult perform(Step step) {
+  StepResult perform(InPlaceStep step) {
     for (Write write : step.writes()) {
       try {
         send(write);

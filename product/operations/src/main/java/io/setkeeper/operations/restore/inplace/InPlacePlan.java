@@ -114,7 +114,7 @@ final class InPlacePlan {
   }
 
   /** Refuses a sharded cluster that has gained or lost a StatefulSet since the restore began. */
-  static void checkParts(InPlaceState state, Observed seen) {
+  static void checkParts(InPlaceState state, ObservedRestore seen) {
     List<String> then = state.partsOf(Side.RESTORED).stream().map(Part::name).sorted().toList();
     List<String> now = seen.parts().map(MongoSet::name).sorted().toList();
     if (!then.equals(now)) {
@@ -123,7 +123,7 @@ final class InPlacePlan {
   }
 
   /** A warning for each replica set whose pods have changed since they last had a side's data. */
-  static List<StepReason> changedTemplates(Side side, InPlaceState state, Observed seen) {
+  static List<StepReason> changedTemplates(Side side, InPlaceState state, ObservedRestore seen) {
     return seen.sets().stream()
         .filter(
             set ->

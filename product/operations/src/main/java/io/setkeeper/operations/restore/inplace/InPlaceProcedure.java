@@ -269,8 +269,8 @@ public final class InPlaceProcedure implements Procedure<InPlaceProcedure.Readin
     };
   }
 
-  private Observed observe(InPlaceState state) {
-    Observed seen = client.observe(state.volumes());
+  private ObservedRestore observe(InPlaceState state) {
+    ObservedRestore seen = client.observe(state.volumes());
     InPlacePlan.checkParts(state, seen);
     return seen;
   }
@@ -295,15 +295,15 @@ public final class InPlaceProcedure implements Procedure<InPlaceProcedure.Readin
     servers.close();
     id = Optional.of(state.id());
     return perform(
-        Step.saving(state, InPlaceReason.STAGING.with(words(point.get()))),
+        InPlaceStep.saving(state, InPlaceReason.STAGING.with(words(point.get()))),
         staging.laterShards(point.get()));
   }
 
-  private StepResult beginSwitch(InPlaceState state, Observed seen) {
+  private StepResult beginSwitch(InPlaceState state, ObservedRestore seen) {
     if (hasSwitched) {
       throw unhealthy(InPlaceReason.OTHER_COMMAND.with());
     }
-    Optional<Step> cleanup = new SpareVolumes(state, seen).removeStaging();
+    Optional<InPlaceStep> cleanup = new SpareVolumes(state, seen).removeStaging();
     if (cleanup.isPresent()) {
       return client.perform(cleanup.get());
     }
@@ -327,16 +327,16 @@ public final class InPlaceProcedure implements Procedure<InPlaceProcedure.Readin
     return perform(new VolumeSwitch(state, seen).begin(goal(), required), warnings);
   }
 
-  private StepResult perform(Step step, List<StepReason> notes) {
+  private StepResult perform(InPlaceStep step, List<StepReason> notes) {
     StepResult result = client.perform(step);
     return result instanceof StepResult.Applied
         ? new StepResult.Applied(step.what(), notes)
         : result;
   }
 
-  private StepResult moveVolumes(InPlaceState state, Observed seen) {
+  private StepResult moveVolumes(InPlaceState state, ObservedRestore seen) {
     servers.close();
-    Step step = new VolumeSwitch(state, seen).next();
+    InPlaceStep step = new VolumeSwitch(state, seen).next();
     Optional<JsonNode> stuck =
         seen.podsOf(deployment.statefulSets()).filter(this::isOverdue).findFirst();
     if (step.what().code() == InPlaceReason.PODS_TERMINATING && stuck.isPresent()) {
@@ -364,7 +364,8 @@ public final class InPlaceProcedure implements Procedure<InPlaceProcedure.Readin
       return new StepResult.Waiting(InPlaceReason.RAISING_EPOCH.with());
     }
     requestBaseBackup(state);
-    return client.perform(Step.saving(state.in(Phase.SWITCHED), InPlaceReason.HEALTHY.with()));
+    return client.perform(
+        InPlaceStep.saving(state.in(Phase.SWITCHED), InPlaceReason.HEALTHY.with()));
   }
 
   /**
@@ -383,7 +384,7 @@ public final class InPlaceProcedure implements Procedure<InPlaceProcedure.Readin
   }
 
   private StepResult discard(InPlaceState state) {
-    Step step = spare(state).discard();
+    InPlaceStep step = spare(state).discard();
     StepResult result = client.perform(step);
     return step.writes().contains(new Write.Forget())
         ? new StepResult.Done(List.of(step.what()))

@@ -28,10 +28,10 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * <p>Only objects with the restore's label are deleted, and a member's PVC never has it.
  */
-record SpareVolumes(InPlaceState state, Observed seen) {
+record SpareVolumes(InPlaceState state, ObservedRestore seen) {
 
   /** Records the volumes that the staging pods have filled. */
-  Step recordStaged() {
+  InPlaceStep recordStaged() {
     List<Volume> volumes = new ArrayList<>();
     for (MongoSet set : seen.sets()) {
       StatefulSetObject members = seen.statefulSet(set);
@@ -40,7 +40,7 @@ record SpareVolumes(InPlaceState state, Observed seen) {
           String name = Json.name(template) + "-" + pod;
           Optional<JsonNode> volume = seen.liveClaim(name).flatMap(seen::volumeOf);
           if (volume.isEmpty()) {
-            return new Step(InPlaceReason.CLAIMS_PENDING.with(name), List.of());
+            return new InPlaceStep(InPlaceReason.CLAIMS_PENDING.with(name), List.of());
           }
           ObjectNode claim = seen.claim(name).orElseThrow().deepCopy().asObject();
           ObjectNode metadata =
@@ -55,17 +55,18 @@ record SpareVolumes(InPlaceState state, Observed seen) {
         }
       }
     }
-    return Step.saving(state.withVolumes(volumes).in(Phase.READY), InPlaceReason.VERIFIED.with());
+    return InPlaceStep.saving(
+        state.withVolumes(volumes).in(Phase.READY), InPlaceReason.VERIFIED.with());
   }
 
   /** Deletes the staging StatefulSets. Their PVCs stay. */
-  Optional<Step> removeStaging() {
-    return Step.of(
+  Optional<InPlaceStep> removeStaging() {
+    return InPlaceStep.of(
             InPlaceReason.STAGING_REMOVED.with(),
             own(seen.statefulSets()).map(it -> new Write.Delete(Kind.STATEFUL_SET, it)))
         .or(
             () ->
-                Step.awaiting(
+                InPlaceStep.awaiting(
                     InPlaceReason.PODS_TERMINATING,
                     seen.pods().stream().filter(state::owns).map(Json::name)));
   }
@@ -103,21 +104,21 @@ record SpareVolumes(InPlaceState state, Observed seen) {
   }
 
   /** The next step that removes the restore. */
-  Step discard() {
+  InPlaceStep discard() {
     if (state.phase().isMovingVolumes()) {
       throw new BlockedException(InPlaceReason.SWITCH_UNFINISHED.with());
     }
     if (state.phase() != Phase.DISCARDING) {
-      return Step.saving(state.in(Phase.DISCARDING), InPlaceReason.DISCARDING.with());
+      return InPlaceStep.saving(state.in(Phase.DISCARDING), InPlaceReason.DISCARDING.with());
     }
     return removeStaging()
         .or(
             () ->
-                Step.of(
+                InPlaceStep.of(
                     InPlaceReason.CLAIMS_DELETED.with(claims()),
                     own(seen.claims()).map(SwitchObjects::delete)))
         .orElse(
-            new Step(
+            new InPlaceStep(
                 InPlaceReason.FINISHED.with(state.active().word()), List.of(new Write.Forget())));
   }
 

@@ -96,7 +96,7 @@ final class Staging {
   }
 
   /** The state of a new restore. */
-  InPlaceState newState(RestorePoint point, Epoch epoch, Observed seen) {
+  InPlaceState newState(RestorePoint point, Epoch epoch, ObservedRestore seen) {
     Map<MongoSet, Integer> replicas = new LinkedHashMap<>();
     jobs(point, epoch).forEach(it -> replicas.put(it.set(), it.members()));
     seen.routers()
@@ -136,10 +136,13 @@ final class Staging {
   }
 
   /** Creates the staging StatefulSets, follows their pods, and records their volumes. */
-  StepResult step(InPlaceState state, Observed seen) {
+  StepResult step(InPlaceState state, ObservedRestore seen) {
     List<MongoSet> missing =
         seen.sets().stream()
-            .filter(it -> Observed.named(seen.statefulSets(), StagingSet.name(it, state)).isEmpty())
+            .filter(
+                it ->
+                    ObservedRestore.named(seen.statefulSets(), StagingSet.name(it, state))
+                        .isEmpty())
             .toList();
     if (!missing.isEmpty()) {
       return client.perform(create(state, missing));
@@ -148,12 +151,12 @@ final class Staging {
     List<StepResult> results = new ArrayList<>();
     for (MongoSet set : seen.sets()) {
       JsonNode staging =
-          Observed.named(seen.statefulSets(), StagingSet.name(set, state)).orElseThrow();
+          ObservedRestore.named(seen.statefulSets(), StagingSet.name(set, state)).orElseThrow();
       if (PodTemplate.of(staging).initContainers().stream().noneMatch(Container::isBackup)) {
         continue;
       }
       for (String name : StagingSet.pods(set, state)) {
-        JsonNode pod = Observed.named(seen.pods(), name).orElseGet(Json::object);
+        JsonNode pod = ObservedRestore.named(seen.pods(), name).orElseGet(Json::object);
         String member = set.name() + name.substring(name.lastIndexOf('-'));
         var _ = logs.follow(new RestoringPod(pod), member + ": ", log::add);
         StepResult result = StagingJobs.result(pod);
@@ -197,7 +200,7 @@ final class Staging {
                     .map(_ -> new StepResult.Running(List.of(), POLL_INTERVAL)));
   }
 
-  private Step create(InPlaceState state, List<MongoSet> missing) {
+  private InPlaceStep create(InPlaceState state, List<MongoSet> missing) {
     List<JsonNode> policies = deployment.kube().list(Kind.NETWORK_POLICY, deployment.namespace());
     List<Write> writes = new ArrayList<>();
     for (StagingJobs.Job job : jobs(state.target().point(), state.staged())) {
@@ -205,12 +208,12 @@ final class Staging {
         StagingSet staging = new StagingSet(job.set(), job.statefulSet(), state);
         policies.stream()
             .flatMap(it -> staging.egressPolicy(it).stream())
-            .filter(it -> Observed.named(policies, Json.name(it)).isEmpty())
+            .filter(it -> ObservedRestore.named(policies, Json.name(it)).isEmpty())
             .forEach(it -> writes.add(new Write.Create(Kind.NETWORK_POLICY, client.owned(it))));
         writes.add(new Write.Create(Kind.STATEFUL_SET, staging.statefulSet(job.restore())));
       }
     }
-    return new Step(
+    return new InPlaceStep(
         InPlaceReason.STAGING_CREATED.with(
             missing.stream().map(it -> StagingSet.name(it, state)).toList()),
         writes);

@@ -51,10 +51,10 @@ import tools.jackson.databind.node.ObjectNode;
  * <p>The StatefulSets are scaled to 0 only while their PVCs are terminating, so a {@code
  * persistentVolumeClaimRetentionPolicy} finds nothing to delete.
  */
-record VolumeSwitch(InPlaceState state, Observed seen) {
+record VolumeSwitch(InPlaceState state, ObservedRestore seen) {
 
   /** Begins a switch, or reverses the one that is in progress. */
-  Step begin(Side goal, Epoch required) {
+  InPlaceStep begin(Side goal, Epoch required) {
     InPlaceState next = state.towards(goal, required);
     StepReason what = InPlaceReason.SWITCHING.with(goal.word());
     checkVolumes(goal);
@@ -62,10 +62,10 @@ record VolumeSwitch(InPlaceState state, Observed seen) {
       throw new BlockedException(InPlaceReason.NO_PREVIOUS_VOLUMES.with());
     }
     if (state.phase() == Phase.RESERVING) {
-      return Step.saving(next.withGoalActive(), what);
+      return InPlaceStep.saving(next.withGoalActive(), what);
     }
     if (state.phase().isMovingVolumes()) {
-      return Step.saving(next.in(Phase.STOPPING), what);
+      return InPlaceStep.saving(next.in(Phase.STOPPING), what);
     }
     // Members may have been added, replaced or resized since the last switch.
     InPlaceState current =
@@ -85,8 +85,8 @@ record VolumeSwitch(InPlaceState state, Observed seen) {
                                 it.replicas(),
                                 it.updateRevision(),
                                 Map.of())));
-    return Step.awaiting(InPlaceReason.VOLUMES_MOUNTED, otherPodsOnClaims())
-        .orElse(Step.saving(current.in(Phase.STOPPING), what));
+    return InPlaceStep.awaiting(InPlaceReason.VOLUMES_MOUNTED, otherPodsOnClaims())
+        .orElse(InPlaceStep.saving(current.in(Phase.STOPPING), what));
   }
 
   /** A switch that has lost a restored volume can only end by going back. */
@@ -144,7 +144,7 @@ record VolumeSwitch(InPlaceState state, Observed seen) {
   }
 
   /** The next step of a switch that is moving volumes. */
-  Step next() {
+  InPlaceStep next() {
     checkVolumes(state.goal());
     return switch (state.phase()) {
       case STOPPING ->
@@ -157,7 +157,8 @@ record VolumeSwitch(InPlaceState state, Observed seen) {
       case RESERVING ->
           replaceStateMaps()
               .or(this::reserve)
-              .orElseGet(() -> Step.saving(state.in(Phase.BINDING), InPlaceReason.RESERVED.with()));
+              .orElseGet(
+                  () -> InPlaceStep.saving(state.in(Phase.BINDING), InPlaceReason.RESERVED.with()));
       case BINDING ->
           stopAgainOnWrongVolume()
               .or(this::reserve)
@@ -167,7 +168,7 @@ record VolumeSwitch(InPlaceState state, Observed seen) {
               .or(this::start)
               .orElseGet(
                   () ->
-                      Step.saving(
+                      InPlaceStep.saving(
                           state.in(Phase.STARTING),
                           InPlaceReason.STARTED.with(state.active().word())));
       case STAGING, READY, STARTING, SWITCHED, DISCARDING ->
@@ -175,7 +176,7 @@ record VolumeSwitch(InPlaceState state, Observed seen) {
     };
   }
 
-  private Optional<Step> recordVolumes() {
+  private Optional<InPlaceStep> recordVolumes() {
     List<Volume> all = new ArrayList<>(state.volumes());
     for (JsonNode claim : seen.memberClaims().toList()) {
       Optional<JsonNode> volume = seen.volumeOf(claim);
@@ -198,7 +199,7 @@ record VolumeSwitch(InPlaceState state, Observed seen) {
               : SwitchObjects.describe(
                   state.active(), state.id(), withRollbacks(claim), volume.get()));
     }
-    return Optional.of(Step.saving(state.withVolumes(all), InPlaceReason.RECORDED.with()))
+    return Optional.of(InPlaceStep.saving(state.withVolumes(all), InPlaceReason.RECORDED.with()))
         .filter(_ -> all.size() > state.volumes().size());
   }
 
@@ -212,8 +213,8 @@ record VolumeSwitch(InPlaceState state, Observed seen) {
     return copy;
   }
 
-  private Optional<Step> retain() {
-    return Step.of(
+  private Optional<InPlaceStep> retain() {
+    return InPlaceStep.of(
         InPlaceReason.RETAINED.with(),
         existing()
             .map(this::object)
@@ -221,7 +222,7 @@ record VolumeSwitch(InPlaceState state, Observed seen) {
             .map(it -> SwitchObjects.setReclaimPolicy(it, SwitchObjects.RETAIN)));
   }
 
-  private Optional<Step> fence() {
+  private Optional<InPlaceStep> fence() {
     StepReason what = InPlaceReason.FENCING.with();
     List<JsonNode> live = seen.memberClaims().filter(it -> !Json.terminating(it)).toList();
     Map<String, Write> placeholders = new TreeMap<>();
@@ -231,48 +232,52 @@ record VolumeSwitch(InPlaceState state, Observed seen) {
             it ->
                 placeholders.put(
                     it.claim(), SwitchObjects.placeholder(seen.namespace(), it, object(it))));
-    return Step.of(what, placeholders.values().stream())
+    return InPlaceStep.of(what, placeholders.values().stream())
         .or(
             () ->
-                Step.of(
+                InPlaceStep.of(
                     what,
                     live.stream()
                         .filter(it -> !SwitchObjects.hasFence(it))
                         .map(SwitchObjects::addFence)))
-        .or(() -> Step.of(what, live.stream().map(SwitchObjects::delete)));
+        .or(() -> InPlaceStep.of(what, live.stream().map(SwitchObjects::delete)));
   }
 
   /** A StatefulSet would stop its pods one by one, and not at all while several are unready. */
-  private Optional<Step> stop(List<MongoSet> sets) {
+  private Optional<InPlaceStep> stop(List<MongoSet> sets) {
     StepReason what = InPlaceReason.STOPPING.with(sets.stream().map(MongoSet::name).toList());
-    return Step.of(
+    return InPlaceStep.of(
             what,
             sets.stream()
                 .filter(it -> seen.statefulSet(it).replicas() > 0)
                 .map(it -> new Write.Scale(it.name(), 0)))
         .or(
             () ->
-                Step.of(
+                InPlaceStep.of(
                     what,
                     seen.podsOf(sets)
                         .filter(it -> !Json.terminating(it))
                         .map(it -> new Write.Delete(Kind.POD, it))))
-        .or(() -> Step.awaiting(InPlaceReason.PODS_TERMINATING, seen.podsOf(sets).map(Json::name)));
+        .or(
+            () ->
+                InPlaceStep.awaiting(
+                    InPlaceReason.PODS_TERMINATING, seen.podsOf(sets).map(Json::name)));
   }
 
   /** A PVC that was terminating already can't get the finalizer. A placeholder follows it. */
-  private Step saveStateMaps() {
+  private InPlaceStep saveStateMaps() {
     InPlaceState saved =
         state.withActiveParts(
             state.partsOf(state.active()).stream()
                 .map(
                     it ->
                         new Part(it.side(), it.name(), it.replicas(), it.revision(), stateOf(it))));
-    return Step.awaiting(
+    return InPlaceStep.awaiting(
             InPlaceReason.CLAIMS_TERMINATING,
             seen.memberClaims().filter(it -> !SwitchObjects.hasFence(it)).map(Json::name))
         .orElse(
-            Step.saving(saved.withGoalActive().in(Phase.RESERVING), InPlaceReason.STOPPED.with()));
+            InPlaceStep.saving(
+                saved.withGoalActive().in(Phase.RESERVING), InPlaceReason.STOPPED.with()));
   }
 
   private Map<String, String> stateOf(Part part) {
@@ -280,8 +285,8 @@ record VolumeSwitch(InPlaceState state, Observed seen) {
   }
 
   /** Restored data has no state ConfigMap at first, so the sidecars adopt its replica set. */
-  private Optional<Step> replaceStateMaps() {
-    return Step.of(
+  private Optional<InPlaceStep> replaceStateMaps() {
+    return InPlaceStep.of(
         InPlaceReason.REPLACING_STATE.with(),
         state.partsOf(state.active()).stream()
             .filter(it -> !stateOf(it).equals(it.state()))
@@ -302,15 +307,15 @@ record VolumeSwitch(InPlaceState state, Observed seen) {
   }
 
   /** The phase {@code Available} shows that the volume controller has seen a reservation. */
-  private Optional<Step> reserve() {
+  private Optional<InPlaceStep> reserve() {
     StepReason what =
         state.phase() == Phase.BINDING
             ? InPlaceReason.BINDING.with()
             : InPlaceReason.RESERVING.with();
-    return Step.of(what, existing().flatMap(it -> reservation(it).stream()))
+    return InPlaceStep.of(what, existing().flatMap(it -> reservation(it).stream()))
         .or(
             () ->
-                Step.awaiting(
+                InPlaceStep.awaiting(
                     InPlaceReason.VOLUMES_PENDING,
                     existing()
                         .map(this::object)
@@ -339,7 +344,7 @@ record VolumeSwitch(InPlaceState state, Observed seen) {
   }
 
   /** The StatefulSet's own PVC gets a new PV if the reserved one is smaller than its template. */
-  private Optional<Step> stopAgainOnWrongVolume() {
+  private Optional<InPlaceStep> stopAgainOnWrongVolume() {
     return state.volumesOf(state.active()).stream()
         .filter(
             it ->
@@ -350,31 +355,32 @@ record VolumeSwitch(InPlaceState state, Observed seen) {
         .findFirst()
         .map(
             it ->
-                Step.saving(state.in(Phase.STOPPING), InPlaceReason.WRONG_VOLUME.with(it.claim())));
+                InPlaceStep.saving(
+                    state.in(Phase.STOPPING), InPlaceReason.WRONG_VOLUME.with(it.claim())));
   }
 
-  private Optional<Step> removeOldClaims() {
+  private Optional<InPlaceStep> removeOldClaims() {
     List<String> needed = existing().map(state::claimOf).toList();
     Stream<JsonNode> spare =
         seen.claims().stream()
             .filter(
                 it -> state.owns(it) && !Json.terminating(it) && !needed.contains(Json.name(it)));
-    return Step.of(
+    return InPlaceStep.of(
         InPlaceReason.BINDING.with(),
         Stream.concat(
             spare.map(SwitchObjects::delete),
             seen.memberClaims().filter(SwitchObjects::hasFence).map(SwitchObjects::removeFence)));
   }
 
-  private Optional<Step> bind() {
-    return Step.of(
+  private Optional<InPlaceStep> bind() {
+    return InPlaceStep.of(
             InPlaceReason.BINDING.with(),
             existing()
                 .filter(it -> seen.claim(state.claimOf(it)).isEmpty())
                 .map(it -> SwitchObjects.create(seen.namespace(), state, it, object(it))))
         .or(
             () ->
-                Step.awaiting(
+                InPlaceStep.awaiting(
                     InPlaceReason.CLAIMS_PENDING,
                     existing()
                         .map(state::claimOf)
@@ -386,21 +392,21 @@ record VolumeSwitch(InPlaceState state, Observed seen) {
                                     .isEmpty())));
   }
 
-  private Optional<Step> resetPolicies() {
-    return Step.of(
+  private Optional<InPlaceStep> resetPolicies() {
+    return InPlaceStep.of(
         InPlaceReason.POLICIES_RESET.with(),
         existing()
             .filter(it -> !SwitchObjects.reclaimPolicy(object(it)).equals(it.reclaimPolicy()))
             .map(it -> SwitchObjects.setReclaimPolicy(object(it), it.reclaimPolicy())));
   }
 
-  private Optional<Step> start() {
+  private Optional<InPlaceStep> start() {
     List<String> stopped =
         seen.parts()
             .filter(it -> seen.statefulSet(it).replicas() < state.replicas(it.name()))
             .map(MongoSet::name)
             .toList();
-    return Step.of(
+    return InPlaceStep.of(
         InPlaceReason.STARTING.with(stopped),
         stopped.stream().map(it -> new Write.Scale(it, state.replicas(it))));
   }

@@ -26,7 +26,8 @@ import tools.jackson.databind.node.ObjectNode;
  * @param container the backup container, which is edited in place
  * @param owner the name of the set or sharded cluster
  */
-record BackupAccess(ObjectNode container, String owner, PodEntries pod, Contents contents) {
+record BackupAccess(
+    ObjectNode container, String owner, PodEntries pod, SecretsAndConfigMaps contents) {
   private static final String ADDRESS = BackupDirectory.ADDRESS;
   private static final String PASSWORD = "RESTIC_PASSWORD";
 

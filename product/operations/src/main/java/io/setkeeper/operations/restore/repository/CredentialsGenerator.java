@@ -30,7 +30,7 @@ record CredentialsGenerator(Map<String, String> kept, Map<String, String> caller
    *
    * @return the entry with a password that the user does not know yet
    */
-  Optional<Entry> fill(Container sidecar, Contents contents) {
+  Optional<Entry> fill(Container sidecar, SecretsAndConfigMaps contents) {
     Map<String, String> known = new HashMap<>(kept);
     Optional<String> user =
         first(contents.variables(sidecar.tree()), USER)
@@ -57,7 +57,8 @@ record CredentialsGenerator(Map<String, String> kept, Map<String, String> caller
    * Where each variable comes from. One that the manifest does not name came from one of the
    * objects in {@code envFrom}.
    */
-  private Map<String, Entry> entries(Container sidecar, Set<String> known, Contents contents) {
+  private Map<String, Entry> entries(
+      Container sidecar, Set<String> known, SecretsAndConfigMaps contents) {
     Map<String, Entry> entries = new HashMap<>();
     Set<String> unplaced = new HashSet<>(known);
     contents.variables(sidecar.tree()).keySet().forEach(name -> unplaced.remove(usual(name)));

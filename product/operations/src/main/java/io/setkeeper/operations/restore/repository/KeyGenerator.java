@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * <p>New files would not fit old ones. So if the user's files have one of those for TLS, or one of
  * the key files, the others are not made.
  */
-record KeyGenerator(PodEntries pod, Contents contents, List<AccessFile> files) {
+record KeyGenerator(PodEntries pod, SecretsAndConfigMaps contents, List<AccessFile> files) {
 
   /** The entries of the files, as far as the manifest shows them. */
   List<Entry> entries() {

@@ -30,7 +30,7 @@ import tools.jackson.databind.node.ObjectNode;
  * The objects beside a rebuilt StatefulSet. Those that the user has given take precedence over the
  * ones that {@code create} would write.
  */
-record RebuiltObjects(LostSet lost, ObjectNode statefulSet, Contents contents) {
+record RebuiltObjects(LostSet lost, ObjectNode statefulSet, SecretsAndConfigMaps contents) {
   /**
    * What the pods need, in the order of creation.
    *

@@ -39,7 +39,11 @@ public record RepositorySecret(Map<String, String> variables, Map<String, String
    * @return the Secret's name
    */
   String giveTo(
-      ObjectNode container, Container sidecar, String name, PodEntries pod, Contents contents) {
+      ObjectNode container,
+      Container sidecar,
+      String name,
+      PodEntries pod,
+      SecretsAndConfigMaps contents) {
     // An earlier restore into the same namespace may have left one with other credentials.
     Entry secret = unusedSecret(name + "-restore-repository", contents);
     container.putArray("envFrom").addAll(Fields.objects(sidecar.tree(), "envFrom"));
@@ -77,7 +81,7 @@ public record RepositorySecret(Map<String, String> variables, Map<String, String
         .add(PodEditor.readOnlyMount(name, FOLDER));
   }
 
-  static Entry unusedSecret(String name, Contents contents) {
+  static Entry unusedSecret(String name, SecretsAndConfigMaps contents) {
     Entry secret = new Entry(Kind.SECRET, name, "");
     for (int n = 2; contents.isGiven(secret); n++) {
       secret = new Entry(Kind.SECRET, name + "-" + n, "");
@@ -86,7 +90,7 @@ public record RepositorySecret(Map<String, String> variables, Map<String, String
   }
 
   /** A variable that names a lost file with keys would hide that the container has none. */
-  static void dropLostFiles(ObjectNode container, PodEntries pod, Contents contents) {
+  static void dropLostFiles(ObjectNode container, PodEntries pod, SecretsAndConfigMaps contents) {
     Container backup = Container.of(container);
     Predicate<Entry> isLost = it -> it.kind() != Kind.PERSISTENT_VOLUME_CLAIM && !contents.has(it);
     List<ObjectNode> lost =

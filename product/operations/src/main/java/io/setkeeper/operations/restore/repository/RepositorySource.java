@@ -37,7 +37,7 @@ public record RepositorySource(
       Optional<ClusterBackups> cluster,
       List<LostSet> lost,
       SetRebuilder.Options options) {
-    Contents shared = new Contents(lost.getFirst().given());
+    SecretsAndConfigMaps shared = new SecretsAndConfigMaps(lost.getFirst().given());
     String owner =
         cluster.map(it -> it.topology().cluster()).orElse(Json.name(lost.getFirst().statefulSet()));
     List<RebuiltSet> sets =

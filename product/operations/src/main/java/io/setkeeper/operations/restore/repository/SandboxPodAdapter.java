@@ -22,7 +22,7 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param name the StatefulSet's, or that of its sharded cluster
  */
-record SandboxPodAdapter(String name, PodEntries pod, Contents contents) {
+record SandboxPodAdapter(String name, PodEntries pod, SecretsAndConfigMaps contents) {
   private static final int OWNER_READS = 256;
   private static final String FILE = "file";
 

@@ -40,7 +40,7 @@ public final class SetRebuilder {
   private final String name;
   private final String owner;
   private final PodEntries pod;
-  private final Contents contents;
+  private final SecretsAndConfigMaps contents;
   private final SandboxPodAdapter sandbox;
 
   /**
@@ -63,7 +63,7 @@ public final class SetRebuilder {
       RestoreRequest.BackupMode backups) {}
 
   /** The sets of a cluster share their contents, which are named after that owner. */
-  SetRebuilder(LostSet lost, Options options, Contents contents, String owner) {
+  SetRebuilder(LostSet lost, Options options, SecretsAndConfigMaps contents, String owner) {
     this.owner = owner;
     this.lost = lost;
     this.options = options;

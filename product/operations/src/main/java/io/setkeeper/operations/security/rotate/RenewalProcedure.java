@@ -6,7 +6,7 @@ import io.setkeeper.operations.ObservedSet;
 import io.setkeeper.operations.Plan;
 import io.setkeeper.operations.SetProcedure;
 import io.setkeeper.operations.StepResult;
-import io.setkeeper.status.problem.Commands;
+import io.setkeeper.status.problem.RemedyCommands;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -20,7 +20,7 @@ final class RenewalProcedure implements SetProcedure {
   private final CaSecret stored;
   private final CertificateEntries files;
   private final RotationProcedure<?, ?> rotation;
-  private final Commands commands;
+  private final RemedyCommands commands;
   private boolean mustStoreCa;
 
   RenewalProcedure(
@@ -28,7 +28,7 @@ final class RenewalProcedure implements SetProcedure {
       CaSecret stored,
       CertificateEntries files,
       RotationProcedure<?, ?> rotation,
-      Commands commands) {
+      RemedyCommands commands) {
     this.renewal = renewal;
     this.stored = stored;
     this.files = files;

@@ -12,7 +12,7 @@ import io.setkeeper.operations.SetProcedure;
 import io.setkeeper.operations.security.certificate.SetNames;
 import io.setkeeper.operations.sharding.cluster.ClusterTarget;
 import io.setkeeper.remote.cluster.Access;
-import io.setkeeper.status.problem.Commands;
+import io.setkeeper.status.problem.RemedyCommands;
 import java.util.Optional;
 
 /** The operation that replaces a secret of a running set. */
@@ -177,7 +177,7 @@ public final class Rotation {
         stored,
         files,
         certificates(scope, template, files, renewal.trusted(), renewal.certificate()),
-        new Commands(target.place(), namespace));
+        new RemedyCommands(target.place(), namespace));
   }
 
   private static Optional<KeyFileEntry> keyFileIf(

@@ -17,7 +17,7 @@ import io.setkeeper.operations.StepResult;
 import io.setkeeper.operations.sharding.cluster.ClusterClient;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.ShardedCluster;
-import io.setkeeper.status.problem.Commands;
+import io.setkeeper.status.problem.RemedyCommands;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -195,7 +195,7 @@ final class RotationProcedure<R, S> implements SetProcedure {
   }
 
   private List<StepReason> summary() {
-    Commands commands = new Commands(target.place(), target.set().namespace());
+    RemedyCommands commands = new RemedyCommands(target.place(), target.set().namespace());
     return Stream.concat(
             Stream.concat(Stream.of(rotator.reached()), members.afterwards().stream()),
             rotator.entries().stream()

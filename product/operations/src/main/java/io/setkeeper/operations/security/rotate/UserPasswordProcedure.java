@@ -23,7 +23,7 @@ import io.setkeeper.operations.SetProcedure;
 import io.setkeeper.operations.StepResult;
 import io.setkeeper.operations.sharding.cluster.ClusterClient;
 import io.setkeeper.operations.sharding.cluster.ClusterTarget;
-import io.setkeeper.status.problem.Commands;
+import io.setkeeper.status.problem.RemedyCommands;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -235,7 +235,7 @@ public final class UserPasswordProcedure implements SetProcedure {
         UserPasswordReason.UPDATE_MANIFEST.with(
             name,
             now.user().name(),
-            new Commands(target.place(), target.set().namespace()).secret(name, "password")),
+            new RemedyCommands(target.place(), target.set().namespace()).secret(name, "password")),
         UserPasswordReason.MOVE_CLIENTS.with(name));
   }
 

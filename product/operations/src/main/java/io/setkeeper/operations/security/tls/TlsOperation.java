@@ -18,7 +18,7 @@ import io.setkeeper.operations.security.certificate.SetNames;
 import io.setkeeper.operations.sharding.cluster.ClusterTarget;
 import io.setkeeper.operations.sharding.cluster.DeploymentTarget;
 import io.setkeeper.remote.cluster.ApiException;
-import io.setkeeper.status.problem.Commands;
+import io.setkeeper.status.problem.RemedyCommands;
 import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -76,7 +76,8 @@ public final class TlsOperation {
     List<StepReason> summary = new ArrayList<>();
     summary.add(
         IssuanceReason.GIVE_CA.with(
-            new Commands(target.place(), names.namespace()).secret(names.secret(), TlsSecret.CA)));
+            new RemedyCommands(target.place(), names.namespace())
+                .secret(names.secret(), TlsSecret.CA)));
     if (issuance.isOwn()) {
       summary.add(IssuanceReason.RENEW.with(CertificateAuthority.CERTIFICATE_LIFE.toDays() / 365));
     }

@@ -220,8 +220,8 @@ public final class ConversionProcedure implements SetProcedure {
     target.patches().annotate(now.set(), removed);
   }
 
-  private ClusterObjects objects(ObservedConversion now) {
-    return new ClusterObjects(target.kube(), target.set().namespace(), now.wanted());
+  private NewClusterClient objects(ObservedConversion now) {
+    return new NewClusterClient(target.kube(), target.set().namespace(), now.wanted());
   }
 
   private ConversionFiles folder(ObservedConversion now) {

@@ -64,7 +64,7 @@ public record PvcExpansion(JsonNode claim) {
       kube.patch(Ref.to(Kind.PERSISTENT_VOLUME_CLAIM, namespace, Json.name(claim)), patch);
     } catch (ApiException e) {
       if (isUnsupported(e)) {
-        throw new BlockedException(Requirements.cantGrow(claim, forRemedy.asFact()));
+        throw new BlockedException(ResizeChecks.cantGrow(claim, forRemedy.asFact()));
       }
       throw Quotas.refusal(e);
     }

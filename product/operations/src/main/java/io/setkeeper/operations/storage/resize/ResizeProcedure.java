@@ -130,7 +130,7 @@ public final class ResizeProcedure implements SetProcedure {
     if (!volumes.wanted().isIn(set.statefulSet())) {
       found.addAll(Ownership.obstacles(set.statefulSet(), request.suspended(), request.asFact()));
     }
-    Requirements requirements = new Requirements(volumes, this::storageClass);
+    ResizeChecks requirements = new ResizeChecks(volumes, this::storageClass);
     found.addAll(
         request.anew()
             ? requirements.obstaclesToRenewal(client.template(set), sync)

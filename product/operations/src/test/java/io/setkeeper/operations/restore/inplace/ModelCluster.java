@@ -151,13 +151,13 @@ final class ModelCluster {
     parts().forEach(it -> send(new Write.Scale(it.name(), it.replicas())));
   }
 
-  Observed observe() {
+  ObservedRestore observe() {
     Map<String, JsonNode> maps = new HashMap<>();
     for (MongoSet set : sets) {
       String path = path(Kind.CONFIG_MAP, DeclaredSet.recordName(set.name()));
       objects.find(path).ifPresent(_ -> maps.put(set.name(), objects.read(path)));
     }
-    return new Observed(
+    return new ObservedRestore(
         sets,
         routers,
         list(PV).stream().collect(Collectors.toMap(Json::name, it -> it)),

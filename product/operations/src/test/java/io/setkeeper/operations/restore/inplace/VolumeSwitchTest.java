@@ -170,7 +170,7 @@ class VolumeSwitchTest {
     cluster.get(Kind.POD, "dump").set("spec", Json.parse(spec));
 
     assertThat(next(FORWARD, cluster.state.orElseThrow(), cluster.observe()))
-        .contains(new Step(InPlaceReason.VOLUMES_MOUNTED.with(List.of("dump")), List.of()));
+        .contains(new InPlaceStep(InPlaceReason.VOLUMES_MOUNTED.with(List.of("dump")), List.of()));
   }
 
   @Test
@@ -265,7 +265,7 @@ class VolumeSwitchTest {
 
   private void assertSwitchesTo(Side side, List<String> data) {
     complete(side == Side.RESTORED ? FORWARD : BACK);
-    Observed seen = cluster.observe();
+    ObservedRestore seen = cluster.observe();
 
     assertThat(cluster.stored()).isEqualTo(data);
     assertThat(cluster.running()).hasSize(3 + seen.routers().size()).containsOnly(side.word());
@@ -307,7 +307,8 @@ class VolumeSwitchTest {
   private boolean run(InPlaceRequest request, int writes) {
     int left = writes;
     for (int steps = 0; steps < 2000; steps++) {
-      Optional<Step> step = cluster.state.flatMap(it -> next(request, it, cluster.observe()));
+      Optional<InPlaceStep> step =
+          cluster.state.flatMap(it -> next(request, it, cluster.observe()));
       if (step.isEmpty()) {
         return false;
       }
@@ -323,7 +324,8 @@ class VolumeSwitchTest {
     throw new AssertionError("no progress: " + cluster.state + " " + cluster.observe());
   }
 
-  private static Optional<Step> next(InPlaceRequest request, InPlaceState state, Observed seen) {
+  private static Optional<InPlaceStep> next(
+      InPlaceRequest request, InPlaceState state, ObservedRestore seen) {
     return switch (InPlacePlan.task(request, Optional.of(state))) {
       case STAGE -> Optional.of(new SpareVolumes(state, seen).recordStaged());
       case BEGIN_SWITCH ->

@@ -150,7 +150,8 @@ class SetRebuilderTest {
   }
 
   private static Map<String, String> values(RebuiltSet rebuilt, Kind kind, String name) {
-    return new Contents(rebuilt.original().around().stream().map(Manifest::object).toList())
+    return new SecretsAndConfigMaps(
+            rebuilt.original().around().stream().map(Manifest::object).toList())
         .values(new Entry(kind, name, ""));
   }
 

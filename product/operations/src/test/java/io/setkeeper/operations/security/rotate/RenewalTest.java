@@ -20,7 +20,7 @@ import io.setkeeper.operations.security.certificate.CertificateAuthority;
 import io.setkeeper.operations.security.certificate.CertificateSecrets;
 import io.setkeeper.operations.security.certificate.SetNames;
 import io.setkeeper.remote.cluster.Ref;
-import io.setkeeper.status.problem.Commands;
+import io.setkeeper.status.problem.RemedyCommands;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -86,7 +86,7 @@ class RenewalTest {
                 target.patches(),
                 target.clock()));
     return new RenewalProcedure(
-        renewal, stored(), files, rotation, new Commands(target.place(), "shop"));
+        renewal, stored(), files, rotation, new RemedyCommands(target.place(), "shop"));
   }
 
   private void run(RotatingMembers objects) {

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  *
  * @param fields the comment for each field or option that gets one
  */
-public record Comments(List<ObjectChange> changes, Map<String, String> fields) {
+public record ExplanatoryComments(List<ObjectChange> changes, Map<String, String> fields) {
   private static final Pattern FIELD =
       Pattern.compile(
           "(?m)^( +)(?:- )?(name: backup(?=\n +image)|livenessProbe:(?=\n +exec)|terminationGracePeriodSeconds: 1$|[\\w./]+(?=:)|\"--port|\"--setParameter=oplogNetwork)");

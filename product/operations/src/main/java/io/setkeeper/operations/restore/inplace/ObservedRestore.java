@@ -17,7 +17,7 @@ import tools.jackson.databind.JsonNode;
  * @param claims all of the namespace, as are {@code statefulSets} and {@code pods}
  * @param stateMaps the state ConfigMaps, by the name of their StatefulSet
  */
-record Observed(
+record ObservedRestore(
     List<MongoSet> sets,
     List<MongoSet> routers,
     Map<String, JsonNode> volumes,

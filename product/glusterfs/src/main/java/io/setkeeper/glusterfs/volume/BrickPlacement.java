@@ -19,15 +19,15 @@ import java.util.function.Predicate;
  * <p>A volume never moves. So if a machine is away when only it would keep the members apart, the
  * request is refused until the machine is back.
  */
-public sealed interface Placement {
+public sealed interface BrickPlacement {
   /** The members of a usual replica set. */
   int MEMBERS = 3;
 
   /** The machines for the copies, each a different one. */
-  record Chosen(List<Peer> peers) implements Placement {}
+  record Chosen(List<Peer> peers) implements BrickPlacement {}
 
   /** There are no machines for it. */
-  record Refused(String reason) implements Placement {}
+  record Refused(String reason) implements BrickPlacement {}
 
   /**
    * Chooses the machines.
@@ -35,7 +35,7 @@ public sealed interface Placement {
    * @param peers those that may get a volume
    * @param all all of the service's volumes in the pool
    */
-  static Placement of(VolumeRequest request, List<Peer> peers, List<Volume> all) {
+  static BrickPlacement of(VolumeRequest request, List<Peer> peers, List<Volume> all) {
     // Kubernetes has only one claim of a name, so another volume for it belongs to a deleted one.
     List<Volume> volumes =
         all.stream()

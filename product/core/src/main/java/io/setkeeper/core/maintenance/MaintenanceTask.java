@@ -3,7 +3,7 @@ package io.setkeeper.core.maintenance;
 import io.setkeeper.core.plan.StepReason;
 
 /** Something that a maintenance run does or reports. */
-public sealed interface Task {
+public sealed interface MaintenanceTask {
   /** The StatefulSet that gets the Event. */
   String statefulSet();
 
@@ -11,23 +11,24 @@ public sealed interface Task {
   StepReason why();
 
   /** Writes a new certificate from the same CA into the Secret. */
-  record Renew(String statefulSet, StepReason why) implements Task {}
+  record Renew(String statefulSet, StepReason why) implements MaintenanceTask {}
 
   /** Deletes a pod, which keeps its volume. */
-  record Restart(String statefulSet, String pod, StepReason why) implements Task {}
+  record Restart(String statefulSet, String pod, StepReason why) implements MaintenanceTask {}
 
   /** Requests more storage for a PVC. */
   record Expand(String statefulSet, String claim, StorageSize size, StepReason why)
-      implements Task {}
+      implements MaintenanceTask {}
 
   /** Takes the next step of a member's replacement. */
-  record Rebuild(String statefulSet, int ordinal, StepReason why) implements Task {}
+  record Rebuild(String statefulSet, int ordinal, StepReason why) implements MaintenanceTask {}
 
   /** Restores the vote of a member whose volume was not deleted yet. */
-  record CancelRebuild(String statefulSet, int ordinal, StepReason why) implements Task {}
+  record CancelRebuild(String statefulSet, int ordinal, StepReason why)
+      implements MaintenanceTask {}
 
   /** Changes nothing. */
-  record Report(String statefulSet, Level level, StepReason why) implements Task {}
+  record Report(String statefulSet, Level level, StepReason why) implements MaintenanceTask {}
 
   /** What a report means for the run. */
   enum Level {

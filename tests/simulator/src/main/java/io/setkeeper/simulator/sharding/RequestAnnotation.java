@@ -1,7 +1,7 @@
 package io.setkeeper.simulator.sharding;
 
 /** An annotation that a person sets and removes. */
-final class Order {
+final class RequestAnnotation {
   /** The seconds after a change in which a command that was decided before it may still arrive. */
   static final int GRACE = 15;
 

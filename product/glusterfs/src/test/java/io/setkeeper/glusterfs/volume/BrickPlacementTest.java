@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-class PlacementTest {
+class BrickPlacementTest {
   private static final String NO_NAME = "";
 
   /** Other people's volumes come between, in any order: each number is the set of one volume. */
@@ -79,9 +79,9 @@ class PlacementTest {
 
   @Test
   void aPoolWithTooFewMachinesIsRefused() {
-    assertThat(Placement.of(request(NO_NAME, 3), peers(2), List.of()))
+    assertThat(BrickPlacement.of(request(NO_NAME, 3), peers(2), List.of()))
         .isInstanceOfSatisfying(
-            Placement.Refused.class,
+            BrickPlacement.Refused.class,
             refused ->
                 assertThat(refused.reason())
                     .contains("3 replicas need 3 machines", "10.0.0.0, 10.0.0.1"));
@@ -93,9 +93,9 @@ class PlacementTest {
     volumes.add(placed(member(1, 0), 1, peers(3), volumes));
     volumes.add(placed(member(1, 1), 1, peers(3), volumes));
 
-    assertThat(Placement.of(request(member(1, 2), 1), without(2, 3), volumes))
+    assertThat(BrickPlacement.of(request(member(1, 2), 1), without(2, 3), volumes))
         .isInstanceOfSatisfying(
-            Placement.Refused.class,
+            BrickPlacement.Refused.class,
             refused -> assertThat(refused.reason()).contains("10.0.0.2", "--exclude 10.0.0.2"));
   }
 
@@ -107,8 +107,8 @@ class PlacementTest {
     }
     String anew = member(1, 1).replace("0d8f0f2e", "99999999");
 
-    assertThat(Placement.of(request(anew, 1), peers(3), volumes))
-        .isEqualTo(new Placement.Chosen(List.of(peers(3).get(1))));
+    assertThat(BrickPlacement.of(request(anew, 1), peers(3), volumes))
+        .isEqualTo(new BrickPlacement.Chosen(List.of(peers(3).get(1))));
   }
 
   @Test
@@ -116,8 +116,8 @@ class PlacementTest {
     List<Volume> volumes = new ArrayList<>();
     volumes.add(placed(member(1, 0), 1, peers(3), volumes));
 
-    assertThat(Placement.of(request(member(1, 1), 1), without(1, 3), volumes))
-        .isEqualTo(new Placement.Chosen(List.of(peers(3).get(2))));
+    assertThat(BrickPlacement.of(request(member(1, 1), 1), without(1, 3), volumes))
+        .isEqualTo(new BrickPlacement.Chosen(List.of(peers(3).get(2))));
   }
 
   @Test
@@ -125,22 +125,22 @@ class PlacementTest {
     List<Volume> volumes = new ArrayList<>();
     volumes.add(placed(NO_NAME, 1, peers(4), volumes));
 
-    assertThat(Placement.of(request(NO_NAME, 1), without(1, 4), volumes))
-        .isEqualTo(new Placement.Chosen(List.of(peers(4).get(2))));
-    assertThat(Placement.of(request(NO_NAME, 1), without(1, 3), volumes))
-        .isInstanceOf(Placement.Refused.class);
+    assertThat(BrickPlacement.of(request(NO_NAME, 1), without(1, 4), volumes))
+        .isEqualTo(new BrickPlacement.Chosen(List.of(peers(4).get(2))));
+    assertThat(BrickPlacement.of(request(NO_NAME, 1), without(1, 3), volumes))
+        .isInstanceOf(BrickPlacement.Refused.class);
   }
 
   private static Volume placed(String name, int copies, List<Peer> peers, List<Volume> before) {
-    Placement placement = Placement.of(request(name, copies), peers, before);
-    assertThat(placement).isInstanceOf(Placement.Chosen.class);
+    BrickPlacement placement = BrickPlacement.of(request(name, copies), peers, before);
+    assertThat(placement).isInstanceOf(BrickPlacement.Chosen.class);
     return new Volume(
         "id" + before.size(),
         name,
         1,
         0,
         Instant.ofEpochSecond(before.size()),
-        ((Placement.Chosen) placement)
+        ((BrickPlacement.Chosen) placement)
             .peers().stream().map(peer -> new Brick(peer.id(), peer.host(), "/b")).toList());
   }
 

@@ -27,7 +27,7 @@ import org.bson.BsonValue;
  *
  * @param recovered a primary that requires no login
  */
-public record SidecarUser(CloneMongod recovered) {
+public record RestoredSidecarUser(CloneMongod recovered) {
   private static final String EXTERNAL = "$external";
   private static final String AS_THEN =
       "Users and passwords were restored as they were at the target time";

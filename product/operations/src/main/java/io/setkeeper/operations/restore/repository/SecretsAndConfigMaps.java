@@ -21,13 +21,13 @@ import tools.jackson.databind.node.ObjectNode;
  * The Secrets and ConfigMaps of the pods: those from the user's files, and those that are made
  * again. An object from the files is taken as it is, and nothing is added to it.
  */
-final class Contents {
+final class SecretsAndConfigMaps {
   private final List<? extends JsonNode> given;
   private final Map<Entry, Map<String, String>> made = new LinkedHashMap<>();
 
   private final Map<Entry, ObjectNode> objects = new HashMap<>();
 
-  Contents(List<? extends JsonNode> given) {
+  SecretsAndConfigMaps(List<? extends JsonNode> given) {
     this.given = List.copyOf(given);
   }
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The creation of objects, with a fake API server. */
-class CreationTest {
+class ObjectCreationTest {
   private static final ObjectNode NAMESPACE = Meta.create("v1", "Namespace", "", "shop");
   private static final ObjectNode SETTINGS = Meta.create("v1", "ConfigMap", "shop", "settings");
 
@@ -27,12 +27,12 @@ class CreationTest {
   @AutoClose private final Kube kube;
   private final List<String> said = new ArrayList<>();
 
-  CreationTest(@TempDir Path folder) throws IOException {
+  ObjectCreationTest(@TempDir Path folder) throws IOException {
     kube = Kube.open(api.kubeconfig(folder));
   }
 
   private void create(ObjectNode... objects) {
-    new Creation(kube, said::add)
+    new ObjectCreation(kube, said::add)
         .create(
             Stream.of(objects)
                 .map(it -> new Manifest("f.yaml", Ref.of(it, "").orElseThrow(), it))

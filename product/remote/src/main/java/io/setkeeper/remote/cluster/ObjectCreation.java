@@ -22,7 +22,7 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param out receives a line for each object
  */
-public record Creation(Kube kube, Consumer<String> out) {
+public record ObjectCreation(Kube kube, Consumer<String> out) {
   private static final int CONFLICT = 409;
 
   /** A namespace that every cluster has, and in which nobody has objects. */

@@ -10,7 +10,7 @@ import java.util.Optional;
  * The ports for the proxies. A pod's port is the requested first port plus the pod's ordinal. If no
  * port is requested, free ports are used.
  */
-public final class Ports {
+public final class ProxyPorts {
   /** The first port in the search for free ones. The sandbox begins its search 100 below. */
   private static final int FIRST = 27_217;
 
@@ -24,7 +24,7 @@ public final class Ports {
    * @param first the port for ordinal 0; if empty, any free ports
    * @throws CommandException if the port is out of bounds
    */
-  public Ports(Optional<Integer> first) {
+  public ProxyPorts(Optional<Integer> first) {
     if (first.isPresent() && (first.get() < 1 || first.get() > LAST)) {
       throw new CommandException(
           "--port %d is not a valid port".formatted(first.get()), "Use 1 to " + LAST);

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Decides which claims get a new volume now, and which one. */
-final class Creation {
+final class ProvisioningRule {
   private static final List<String> ACCESS_MODES =
       List.of("ReadWriteOnce", "ReadOnlyMany", "ReadWriteMany");
   private static final String IN_TREE = "kubernetes.io/";
@@ -26,7 +26,7 @@ final class Creation {
 
   private static final String NODE = "volume.kubernetes.io/selected-node";
 
-  private Creation() {}
+  private ProvisioningRule() {}
 
   static List<Task> decide(Observed observed) {
     Set<String> taken = new HashSet<>();

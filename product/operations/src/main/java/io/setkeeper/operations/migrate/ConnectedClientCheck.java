@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The check that a step of a migration breaks no connected client. */
-final class ClientCheck {
+final class ConnectedClientCheck {
   /**
    * A driver that polls needs two heartbeats of 10 s to connect to a member that has become
    * visible.
@@ -42,7 +42,7 @@ final class ClientCheck {
 
   private Optional<Instant> since = Optional.empty();
 
-  ClientCheck(MigrateClient client, Kube kube) {
+  ConnectedClientCheck(MigrateClient client, Kube kube) {
     this.client = client;
     this.kube = kube;
   }

@@ -34,7 +34,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param declarations the Secrets of the users and roles that the source declares
  * @param notes what the user should know
  */
-public record Joining(
+public record JoinSettings(
     String setName,
     Map<String, String> annotations,
     Optional<Authentication> authentication,
@@ -55,7 +55,7 @@ public record Joining(
   public record Authentication(
       AuthMode mode, MemberKeys keys, Credentials sidecar, boolean declaresUser) {}
 
-  public Joining {
+  public JoinSettings {
     annotations = Collections.unmodifiableMap(new TreeMap<>(annotations));
     peers = List.copyOf(peers);
     sourcePolicies = List.copyOf(sourcePolicies);

@@ -8,7 +8,7 @@ import io.setkeeper.glusterfs.gluster.Gluster;
 import io.setkeeper.glusterfs.gluster.GlusterFailure;
 import io.setkeeper.glusterfs.gluster.MountedVolume;
 import io.setkeeper.glusterfs.gluster.Peer;
-import io.setkeeper.glusterfs.volume.Placement;
+import io.setkeeper.glusterfs.volume.BrickPlacement;
 import io.setkeeper.glusterfs.volume.Pool;
 import io.setkeeper.glusterfs.volume.PoolVolume;
 import io.setkeeper.glusterfs.volume.VolumeLabels;
@@ -30,9 +30,9 @@ import org.slf4j.LoggerFactory;
  * The creation of a volume. The option that says that it is complete is set last, and nobody gets
  * the volume's name before. So a volume without it can be removed.
  */
-record Creation(
+record VolumeCreation(
     Gluster gluster, PoolReader reader, Removal removal, ServiceSettings settings, Clock clock) {
-  private static final Logger LOG = LoggerFactory.getLogger(Creation.class);
+  private static final Logger LOG = LoggerFactory.getLogger(VolumeCreation.class);
 
   /** Gluster's own options for databases. They switch off caches in the client. */
   private static final Map<String, String> FOR_DATABASES = Map.of("group", "db-workload");
@@ -88,9 +88,9 @@ record Creation(
     }
     List<Peer> peers =
         pool.peers().stream().filter(peer -> !settings.excluded().contains(peer.host())).toList();
-    return switch (Placement.of(request, peers, pool.volumes())) {
-      case Placement.Chosen(List<Peer> chosen) -> chosen;
-      case Placement.Refused(String reason) ->
+    return switch (BrickPlacement.of(request, peers, pool.volumes())) {
+      case BrickPlacement.Chosen(List<Peer> chosen) -> chosen;
+      case BrickPlacement.Refused(String reason) ->
           throw new GlusterFailure("There is no machine for the volume: " + reason);
     };
   }

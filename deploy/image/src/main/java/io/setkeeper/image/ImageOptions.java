@@ -25,7 +25,7 @@ import java.util.Optional;
  * @param releases more mongods that get an image each, with their release as its tag
  * @param machine the system whose Java runtime and C library the images get
  */
-record Order(
+record ImageOptions(
     Path work,
     Path flags,
     Path licence,
@@ -47,9 +47,9 @@ record Order(
    *
    * @throws Unbuildable an argument is missing or invalid
    */
-  static Order of(String... arguments) {
+  static ImageOptions of(String... arguments) {
     Arguments given = Arguments.of("image", arguments);
-    return new Order(
+    return new ImageOptions(
         Path.of(given.required("work")),
         Path.of(given.required("flags")),
         Path.of(given.required("licence")),
@@ -69,16 +69,16 @@ record Order(
   }
 
   /** Returns the order for the image of one release of MongoDB. It has a directory of its own. */
-  Order forRelease(String release) {
+  ImageOptions forRelease(String release) {
     Path folder = work.resolve("releases").resolve(release);
-    return new Order(
+    return new ImageOptions(
         folder, flags, licence, version, time, prefix, release, base, revision, aot, mongod,
         releases, machine);
   }
 
   /** Returns the order for the images of a machine. */
-  Order on(Machine other) {
-    return new Order(
+  ImageOptions on(Machine other) {
+    return new ImageOptions(
         work, flags, licence, version, time, prefix, tag, base, revision, aot, mongod, releases,
         other);
   }

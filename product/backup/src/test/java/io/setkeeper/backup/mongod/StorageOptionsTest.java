@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class MongodOptionsTest {
+class StorageOptionsTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -17,13 +17,13 @@ class MongodOptionsTest {
       },
       quoteCharacter = '"')
   void filesThatAnotherMongodCantOpenAreNotCopied(String parsed, String why) {
-    assertThat(MongodOptions.obstacle(BsonDocument.parse(parsed)).orElse("")).contains(why);
+    assertThat(StorageOptions.obstacle(BsonDocument.parse(parsed)).orElse("")).contains(why);
   }
 
   @Test
   void anyOtherOptionIsAllowed() {
     assertThat(
-            MongodOptions.obstacle(
+            StorageOptions.obstacle(
                 BsonDocument.parse(
                     "{storage: {dbPath: '/data', directoryPerDB: false, wiredTiger: {}}}")))
         .isEmpty();

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-class CreationTest {
+class ProvisioningRuleTest {
   private static final StorageClass FAST = Recipe.storageClass("http://10.0.0.5:8080");
 
   @Test
@@ -40,7 +40,7 @@ class CreationTest {
   void claimsOfOneClassGetDifferentGroups() {
     StorageClass narrow = with(FAST, Map.of("gidMin", "3000", "gidMax", "3001"));
     List<Task> tasks =
-        Creation.decide(
+        ProvisioningRule.decide(
             Recipe.observed(
                 List.of(Recipe.claim("a", "1"), Recipe.claim("b", "2"), Recipe.claim("c", "3")),
                 List.of(),
@@ -60,7 +60,7 @@ class CreationTest {
   @Test
   void aClaimThatHasAVolumeGetsNoOther() {
     assertThat(
-            Creation.decide(
+            ProvisioningRule.decide(
                 Recipe.observed(
                     List.of(Recipe.claim()), List.of(Recipe.volume("Available")), FAST)))
         .isEmpty();
@@ -152,7 +152,7 @@ class CreationTest {
   }
 
   private static List<Task> decide(PersistentVolumeClaim claim, StorageClass storageClass) {
-    return Creation.decide(Recipe.observed(List.of(claim), List.of(), storageClass));
+    return ProvisioningRule.decide(Recipe.observed(List.of(claim), List.of(), storageClass));
   }
 
   private static void assertRefused(

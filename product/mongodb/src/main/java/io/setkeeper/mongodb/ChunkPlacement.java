@@ -30,7 +30,7 @@ import org.bson.conversions.Bson;
  *
  * @param limit the most names to keep in a list
  */
-record Placement(Queries router, int limit) {
+record ChunkPlacement(Queries router, int limit) {
   private static final String BUCKETS = ".system.buckets.";
   private static final Bson UNSHARDED = Filters.eq("unsplittable", true);
   private static final String COUNT = "[{$group: {_id: '$shard', count: {$sum: 1}}}]";
@@ -183,7 +183,7 @@ record Placement(Queries router, int limit) {
             .toList();
     Set<String> tracked =
         router.config("collections", Filters.in("_id", ids), "[{$project: {_id: 1}}]").stream()
-            .map(Placement::namespace)
+            .map(ChunkPlacement::namespace)
             .collect(Collectors.toSet());
     return names.stream()
         .map(it -> database + "." + it)

@@ -8,9 +8,9 @@ import java.util.regex.Pattern;
  * A change that takes a while. Its text is the id in {@code /queue/ID}. It says what was asked for,
  * so that a restarted service can check in Gluster whether it was done.
  */
-sealed interface Operation {
+sealed interface QueuedOperation {
   /** The creation of the volume with this id. */
-  record Create(String volume) implements Operation {
+  record Create(String volume) implements QueuedOperation {
     @Override
     public String toString() {
       return "create-" + volume;
@@ -18,7 +18,7 @@ sealed interface Operation {
   }
 
   /** The deletion of a volume. */
-  record Delete(String volume) implements Operation {
+  record Delete(String volume) implements QueuedOperation {
     @Override
     public String toString() {
       return "delete-" + volume;
@@ -26,7 +26,7 @@ sealed interface Operation {
   }
 
   /** The growth of a volume to a size in GiB. */
-  record Expand(String volume, int size) implements Operation {
+  record Expand(String volume, int size) implements QueuedOperation {
     @Override
     public String toString() {
       return "expand-" + volume + "-" + size;
@@ -40,7 +40,7 @@ sealed interface Operation {
   String volume();
 
   /** Parses the text; returns empty for anything else. */
-  static Optional<Operation> parse(String text) {
+  static Optional<QueuedOperation> parse(String text) {
     Matcher parts = TEXT.matcher(text);
     if (!parts.matches() || parts.group(1).equals("expand") != (parts.group(3) != null)) {
       return Optional.empty();

@@ -8,8 +8,8 @@ import java.io.IOException;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The failures that the web UI shows. */
-final class Failures {
-  private Failures() {}
+final class FailureJson {
+  private FailureJson() {}
 
   /** The refusal itself, or one that names the stack trace of a bug. */
   static CommandException explained(RuntimeException thrown) {

@@ -21,7 +21,7 @@ import java.util.Optional;
  * @param jdks JDKs for other platforms; the first one for each platform is used
  * @param output the directory for the archives and packages
  */
-record Order(
+record ReleaseOptions(
     Path checkout,
     Path work,
     String version,
@@ -33,9 +33,9 @@ record Order(
     List<Path> jdks,
     Path output) {
   /** Reads {@code key=value} arguments. */
-  static Order of(String... arguments) {
+  static ReleaseOptions of(String... arguments) {
     Arguments given = Arguments.of("release", arguments);
-    return new Order(
+    return new ReleaseOptions(
         Path.of(given.required("checkout")).normalize(),
         Path.of(given.required("work")),
         given.required("version"),

@@ -24,7 +24,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The requests to the API server for the objects of a {@link NewCluster}. */
-record ClusterObjects(Kube kube, String namespace, NewCluster cluster) {
+record NewClusterClient(Kube kube, String namespace, NewCluster cluster) {
   /** What is in their way, before any exists. The server checks each in a dry run. */
   List<StepReason> obstacles() {
     List<ObjectNode> objects = cluster.objects();

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * @param hosts the data-bearing members that are known, beginning with the first
  * @param self the member whose volume this pod has; empty if it is none of them
  */
-record Membership(
+record RestoredMembers(
     BackupSettings settings, List<HostPort> hosts, Optional<HostPort> self, RestoredSet.Use use) {
   /** The variable with the size of a base backup, in MB, from which every member restores it. */
   static final String ALL_MEMBERS_FROM = "SETKEEPER_RESTORE_ALL_MEMBERS_MB";
@@ -29,7 +29,7 @@ record Membership(
   /** Below this size, an initial sync is faster than three starts of mongod. */
   private static final String DEFAULT_MEGABYTES = "256";
 
-  static Membership of(BackupSettings settings) {
+  static RestoredMembers of(BackupSettings settings) {
     List<HostPort> all = hostsIn(settings, RestoreProtocol.HOSTS);
     List<HostPort> hosts =
         all.isEmpty()
@@ -49,16 +49,17 @@ record Membership(
     if (settings.isReadOnly()) {
       // A sharded cluster needs its primaries even for reads.
       boolean isSharded = ClusterAddresses.in(settings.environment()).isPresent();
-      return new Membership(
+      return new RestoredMembers(
           settings, hosts, self, isSharded ? RestoredSet.Use.OTHER : RestoredSet.Use.READ_ONLY);
     }
-    return new Membership(
+    return new RestoredMembers(
         settings, hosts, self, all.isEmpty() ? RestoredSet.Use.OTHER : RestoredSet.Use.SERVICE);
   }
 
   /** A temporary set of one electable member. */
-  static Membership only(BackupSettings settings, HostPort host) {
-    return new Membership(settings, List.of(host), Optional.of(host), RestoredSet.Use.INTERNAL);
+  static RestoredMembers only(BackupSettings settings, HostPort host) {
+    return new RestoredMembers(
+        settings, List.of(host), Optional.of(host), RestoredSet.Use.INTERNAL);
   }
 
   private static List<HostPort> hostsIn(BackupSettings settings, String variable) {

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-class RequirementsTest {
+class ResizeChecksTest {
   private static final PodTemplate WITH_SIDECAR =
       new PodTemplate(
           Json.parse(
@@ -27,11 +27,11 @@ class RequirementsTest {
               """),
           ConfigMaps.NONE);
 
-  private static Requirements requirements(
+  private static ResizeChecks requirements(
       ObservedSet set, String size, Optional<String> storageClass, boolean mayGrow) {
     WantedVolume wanted =
         new WantedVolume("data", Quantity.parse(size).orElseThrow(), storageClass);
-    return new Requirements(
+    return new ResizeChecks(
         AnySet.volumes(set, wanted),
         name ->
             Optional.of(Json.parse("{\"allowVolumeExpansion\": %s}".formatted(mayGrow)))

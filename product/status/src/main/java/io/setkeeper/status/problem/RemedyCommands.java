@@ -10,7 +10,7 @@ import java.util.List;
  * @param place where the set runs
  * @param namespace the set's namespace
  */
-public record Commands(Place place, String namespace) {
+public record RemedyCommands(Place place, String namespace) {
 
   /** Prints the log of a container. */
   public String logs(String pod, String container) {

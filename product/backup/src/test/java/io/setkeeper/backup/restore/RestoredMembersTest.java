@@ -16,8 +16,8 @@ import org.bson.BsonDocument;
 import org.bson.types.ObjectId;
 import org.junit.jupiter.api.Test;
 
-class MembershipTest {
-  private static Membership of(String pod, Map<String, String> more) {
+class RestoredMembersTest {
+  private static RestoredMembers of(String pod, Map<String, String> more) {
     Map<String, String> variables =
         new HashMap<>(
             Map.of(
@@ -28,7 +28,7 @@ class MembershipTest {
                 RestoreProtocol.HOSTS,
                 "m-0.m:1,m-1.m:1"));
     variables.putAll(more);
-    return Membership.of(new BackupSettings(variables));
+    return RestoredMembers.of(new BackupSettings(variables));
   }
 
   @Test
@@ -46,7 +46,7 @@ class MembershipTest {
 
   @Test
   void aStagingPodRestoresTheMemberWithItsOrdinalAtAnySizeIfTheTargetIsPinned() {
-    Membership staging = of("m-restore-0-1", Map.of(RestoreProtocol.STAGING, "1,1"));
+    RestoredMembers staging = of("m-restore-0-1", Map.of(RestoreProtocol.STAGING, "1,1"));
 
     assertThat(staging.self()).contains(new HostPort("m-1.m", 1));
     assertThat(staging.allRestore(1)).isTrue();
@@ -58,7 +58,7 @@ class MembershipTest {
 
   @Test
   void theMembersThatAnEarlierCliNamesAreListedButMakeAnInitialSync() {
-    Membership members =
+    RestoredMembers members =
         of(
             "m-1",
             Map.of(

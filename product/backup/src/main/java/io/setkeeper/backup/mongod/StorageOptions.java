@@ -13,8 +13,8 @@ import org.bson.BsonValue;
  * The options of a mongod whose files can't be copied. Another mongod opens the files only if it
  * has the same options.
  */
-public final class MongodOptions {
-  private MongodOptions() {}
+public final class StorageOptions {
+  private StorageOptions() {}
 
   /** Asks a mongod for its options. */
   public static BsonDocument of(MongoClient mongod) {

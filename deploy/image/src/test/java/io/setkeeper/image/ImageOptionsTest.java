@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class OrderTest {
+class ImageOptionsTest {
   private static final List<String> GIVEN =
       List.of(
           "work=/work",
@@ -22,14 +22,14 @@ class OrderTest {
           "revision=",
           "aot=yes");
 
-  private static Order with(String... changed) {
+  private static ImageOptions with(String... changed) {
     List<String> arguments = new ArrayList<>(GIVEN);
     arguments.removeIf(
         argument ->
             List.of(changed).stream()
                 .anyMatch(other -> other.split("=", 2)[0].equals(argument.split("=", 2)[0])));
     arguments.addAll(List.of(changed));
-    return Order.of(arguments.toArray(String[]::new));
+    return ImageOptions.of(arguments.toArray(String[]::new));
   }
 
   @Test
@@ -47,7 +47,7 @@ class OrderTest {
 
   @Test
   void eachReleaseOfMongoDbHasItsOwnTagAndTarball() {
-    Order order = with("releases=/7/mongod,/8/mongod");
+    ImageOptions order = with("releases=/7/mongod,/8/mongod");
 
     assertThat(order.releases()).containsExactly(Path.of("/7/mongod"), Path.of("/8/mongod"));
     assertThat(order.forRelease("8.0").name(Program.MONGOD)).isEqualTo("setkeeper/mongod:8.0");

@@ -21,7 +21,7 @@ import tools.jackson.databind.JsonNode;
  *
  * @param storageClass finds a StorageClass by its name
  */
-record Requirements(
+record ResizeChecks(
     MemberVolumes volumes, Function<String, Optional<? extends JsonNode>> storageClass) {
 
   /**
