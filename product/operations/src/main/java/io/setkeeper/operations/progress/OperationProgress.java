@@ -69,8 +69,8 @@ public record OperationProgress(
   }
 
   /** The same, with a note. */
-  public OperationProgress noting(ProgressReason text) {
-    return new OperationProgress(what, steps, waitsFor, command, Optional.of(text.with()));
+  public OperationProgress noting(ProgressReason text, Object... facts) {
+    return new OperationProgress(what, steps, waitsFor, command, Optional.of(text.with(facts)));
   }
 
   /** The same, with what it waits for, unless that is known already. */

@@ -20,7 +20,7 @@ public enum ProgressReason implements StepReason.Code {
   TLS_OFF(""),
   TLS_HALFWAY(""),
   PODS_WITH_TLS("mode"),
-  OR_TLS_OFF(""),
+  OR_TLS_OFF("target"),
   AUTH_ON(""),
   AUTH_OFF(""),
   AUTH_HALFWAY(""),

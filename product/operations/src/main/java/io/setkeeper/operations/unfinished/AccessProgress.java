@@ -5,6 +5,7 @@ import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.TlsMode;
 import io.setkeeper.core.plan.TlsTransition;
 import io.setkeeper.core.plan.TlsUse;
+import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.template.Mongod;
 import io.setkeeper.operations.progress.OperationProgress;
 import io.setkeeper.operations.progress.ProgressReason;
@@ -49,10 +50,10 @@ final class AccessProgress {
                 change
                     .former(Mongod::tlsMode)
                     .map(former -> tls(former, mode))
-                    .or(() -> tlsAtRest(mode)));
+                    .or(() -> tlsAtRest(mode, change.set().view())));
   }
 
-  private static Optional<OperationProgress> tlsAtRest(TlsMode mode) {
+  private static Optional<OperationProgress> tlsAtRest(TlsMode mode, StatefulSetObject set) {
     return mode == TlsMode.ALLOW
         ? Optional.of(
             OperationProgress.of(
@@ -61,7 +62,9 @@ final class AccessProgress {
                     1,
                     false)
                 .continuedBy("tls on")
-                .noting(ProgressReason.OR_TLS_OFF))
+                .noting(
+                    ProgressReason.OR_TLS_OFF,
+                    set.cluster().map("cluster/"::concat).orElse(set.name())))
         : Optional.empty();
   }
 

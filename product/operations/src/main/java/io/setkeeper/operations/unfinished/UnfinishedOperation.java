@@ -3,8 +3,10 @@ package io.setkeeper.operations.unfinished;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.operations.ObservedSet;
+import io.setkeeper.operations.progress.ConversionReason;
 import io.setkeeper.operations.progress.OperationProgress;
 import io.setkeeper.operations.progress.ProgressReason;
+import io.setkeeper.operations.sharding.drain.DrainReason;
 import io.setkeeper.operations.wording.Wording;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
@@ -40,7 +42,7 @@ public record UnfinishedOperation(List<MongoSet> sets, OperationProgress progres
           case ClusterStatus cluster ->
               ofCluster(deployment, (ClusterStatusReader) reader, cluster);
         };
-    return all.filter(it -> isOperation(it.progress)).toList();
+    return all.filter(it -> isOperation(it.progress) && !isMissingSafeguard(it.progress)).toList();
   }
 
   private static Stream<UnfinishedOperation> ofSet(
@@ -79,13 +81,30 @@ public record UnfinishedOperation(List<MongoSet> sets, OperationProgress progres
 
   /**
    * Whether an in-place restore has to wait for it, because that restarts all pods at once on other
-   * volumes. An operation that only waits for a person, such as an upgrade before its last step,
-   * may rest for years, and must not prevent a restore.
+   * volumes. An operation that has no pods left to replace, or that may rest for years until a
+   * person continues it, must not prevent a restore. Neither must a drain, which can take days and
+   * can't be cancelled.
    */
   public static boolean preventsRestore(OperationProgress progress) {
     StepReason.Code kind = progress.what().code();
-    return kind == ProgressReason.KEY_ROTATION
-        || (progress.isRunning() && kind != ProgressReason.GROWTH);
+    boolean isAtLastStep =
+        progress.steps().stream()
+            .filter(it -> it.state() != OperationProgress.State.DONE)
+            .findFirst()
+            .map(it -> it.what().code())
+            .filter(
+                it -> it == ProgressReason.RAISE_FEATURES || it == ConversionReason.PHASE_CLIENTS)
+            .isPresent();
+    return !isAtLastStep
+        && !isMissingSafeguard(progress)
+        && kind != ProgressReason.GROWTH
+        && kind != DrainReason.UNDER_WAY;
+  }
+
+  /** TLS or authentication that rests halfway. {@code status} has a warning for each. */
+  private static boolean isMissingSafeguard(OperationProgress progress) {
+    StepReason.Code kind = progress.what().code();
+    return kind == ProgressReason.TLS_HALFWAY || kind == ProgressReason.AUTH_HALFWAY;
   }
 
   /**
@@ -115,8 +134,7 @@ public record UnfinishedOperation(List<MongoSet> sets, OperationProgress progres
   public ObjectNode json() {
     ObjectNode json = Json.object().put("title", words.of(progress.what()));
     sets.stream().map(MongoSet::name).forEach(json.putArray("statefulSets")::add);
-    return json.put("running", progress.isRunning())
-        .put("resume", command().orElse(null))
+    return json.put("resume", command().orElse(null))
         .put("note", progress.note().map(words::of).orElse(null));
   }
 }

@@ -124,6 +124,35 @@ class UnfinishedOperationsTest {
   }
 
   @Test
+  void aConversionPreventsAnInPlaceRestoreUntilOnlyTheClientsAreLeft() {
+    ObjectNode annotations = set.withObject("/metadata/annotations").put(Conversion.MARK, "2");
+    assertThat(preventsRestore()).isTrue();
+
+    annotations.put(ClusterAnnotations.DIRECT_CLIENTS, "true").remove(Conversion.MARK);
+    assertThat(preventsRestore()).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void theLastStepOfAnUpgradeDoesNotPreventAnInPlaceRestore(boolean hasBegun) {
+    Compatibility versions =
+        new Compatibility(new MongoVersion(6, 0), new MongoVersion(5, 0), hasBegun);
+    snapshot =
+        snapshot.withMongods(Map.of("db-0", ((Mongod.InSet) snapshot.ownMongod()).with(versions)));
+
+    assertThat(underWay()).startsWith("UPGRADE");
+    assertThat(preventsRestore()).isFalse();
+  }
+
+  @Test
+  void aDrainDoesNotPreventAnInPlaceRestore() {
+    set.withObject("/metadata/annotations").put(ClusterAnnotations.DRAIN, "true");
+
+    assertThat(underWay()).endsWith("drain shard");
+    assertThat(preventsRestore()).isFalse();
+  }
+
+  @Test
   void aKeyRotationPreventsAnInPlaceRestoreBetweenItsRollouts() {
     rollOut("/metadata/annotations").put(UnfinishedPlans.KEY_FILE, "b-and-former");
     endRollout();

@@ -14,6 +14,7 @@ import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.vitals.DiskUse;
 import io.setkeeper.manifests.drift.ChartValues;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.PodObject;
@@ -75,15 +76,22 @@ public final class DrainProcedure implements SetProcedure {
   public static Operation of(OperationTarget target, ShardedCluster cluster, DrainRequest request) {
     return new Operation(
         () -> {
-          OperationGuard.of(target).requireNoInPlaceRestore("drain shard");
+          // The coordinator continues a drain that has begun, with or without this command.
+          if (target
+              .kube()
+              .find(target.set().ref())
+              .filter(DrainProcedure::isRequested)
+              .isEmpty()) {
+            OperationGuard.of(target).requireNoInPlaceRestore("drain shard");
+          }
           return new DrainProcedure(target, cluster, request);
         });
   }
 
   /** The drain that a set's StatefulSet orders. Only the routers know how far it has come. */
   public static Optional<OperationProgress> underWay(ObservedSet set) {
-    return set.annotation(ClusterAnnotations.DRAIN)
-        .filter("true"::equals)
+    return Optional.of(set.statefulSet())
+        .filter(DrainProcedure::isRequested)
         .map(
             _ ->
                 OperationProgress.of(
@@ -92,6 +100,10 @@ public final class DrainProcedure implements SetProcedure {
                         0,
                         false)
                     .continuedBy("drain shard"));
+  }
+
+  private static boolean isRequested(JsonNode statefulSet) {
+    return Meta.annotation(statefulSet, ClusterAnnotations.DRAIN).equals("true");
   }
 
   @Override
