@@ -160,8 +160,8 @@ final class SnapshotMethod implements BaseBackupMethod {
   }
 
   /**
-   * The reader of what a {@link SnapshotJob} has saved. It puts copy and restore test into the
-   * catalog.
+   * The reader of what a {@link SnapshotJob} has saved. It puts the backup and its restore test
+   * into the catalog.
    */
   private static final class SnapshotResults {
     private static final Duration EVERY = Duration.ofMinutes(1);

@@ -20,7 +20,7 @@ import java.util.HexFormat;
  * StorageClass's {@code restuserkey}. It is valid for one method and path, and for a few minutes.
  */
 public final class RequestToken {
-  /** The PVC that binds a token to a request. */
+  /** The claim that binds a token to a request. */
   static final String REQUEST = "qsh";
 
   /** The scheme of the header {@code Authorization}, with the space after it. */
