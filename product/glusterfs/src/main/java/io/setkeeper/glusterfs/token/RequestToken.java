@@ -58,7 +58,7 @@ public final class RequestToken {
     return Arrays.copyOf(bytes, Math.max(bytes.length, SHORTEST_KEY));
   }
 
-  /** The value of the PVC {@link #REQUEST}. */
+  /** The value of the claim {@link #REQUEST}. */
   static String hash(String method, String path) {
     try {
       MessageDigest sha = MessageDigest.getInstance("SHA-256");

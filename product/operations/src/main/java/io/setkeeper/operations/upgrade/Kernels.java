@@ -4,6 +4,7 @@ import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.operations.ObservedSet;
+import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.Kube;
 import java.util.List;
 import java.util.Optional;
@@ -40,12 +41,17 @@ public record Kernels(List<String> versions) {
 
   /** Reads those of all nodes, for a set that has no pods yet. */
   public static Kernels ofAllNodes(Kube kube) {
-    return new Kernels(
-        kube.listIfAllowed(Kind.NODE, "").orElse(List.of()).stream()
-            .filter(
-                node -> !Json.text(node, "status", "nodeInfo", "operatingSystem").equals("windows"))
-            .map(Kernels::version)
-            .toList());
+    try {
+      return new Kernels(
+          kube.list(Kind.NODE, "").stream()
+              .filter(
+                  node ->
+                      !Json.text(node, "status", "nodeInfo", "operatingSystem").equals("windows"))
+              .map(Kernels::version)
+              .toList());
+    } catch (ApiException forbidden) {
+      return new Kernels(List.of());
+    }
   }
 
   private static String version(JsonNode node) {
