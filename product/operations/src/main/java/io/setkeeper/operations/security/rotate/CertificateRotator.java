@@ -41,9 +41,6 @@ record CertificateRotator(
     StatefulSetPatches patches,
     InstantSource clock)
     implements Rotator<CertificateRotator.Read, CertificateStep> {
-  /** The annotation of the pods with the hashes of the CA's file and of the certificate. */
-  static final String MARK = "rotate.setkeeper.io/certificates";
-
   /**
    * The files and the mongods as they are now.
    *
@@ -233,7 +230,7 @@ record CertificateRotator(
   }
 
   private RollingRestart pods() {
-    return new RollingRestart(patches, MARK);
+    return new RollingRestart(patches, CertificateRotation.MARK);
   }
 
   @Override

@@ -82,7 +82,7 @@ public final class ClusterRotationProgress {
   }
 
   private static String cas(JsonNode pod) {
-    return CertificateRotation.caOf(Meta.annotation(pod, CertificateRotator.MARK));
+    return CertificateRotation.caOf(Meta.annotation(pod, CertificateRotation.MARK));
   }
 
   /** The last rollout gets no command: a moment later, that would begin the next rotation. */

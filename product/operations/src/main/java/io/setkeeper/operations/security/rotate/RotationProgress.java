@@ -1,5 +1,6 @@
 package io.setkeeper.operations.security.rotate;
 
+import io.setkeeper.core.plan.CertificateRotation;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.UnfinishedPlans;
 import io.setkeeper.operations.progress.OperationProgress;
@@ -41,7 +42,7 @@ public final class RotationProgress {
               1,
               true));
     }
-    if (change.changes(CertificateRotator.MARK)) {
+    if (change.changes(CertificateRotation.MARK)) {
       all.add(
           OperationProgress.of(
                   ProgressReason.CERTIFICATE_ROTATION.with(),

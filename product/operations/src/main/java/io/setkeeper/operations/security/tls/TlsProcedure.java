@@ -1,11 +1,13 @@
 package io.setkeeper.operations.security.tls;
 
+import io.setkeeper.core.plan.CertificateRotation;
 import io.setkeeper.core.plan.Next;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.TlsMode;
 import io.setkeeper.core.plan.TlsRollOut;
 import io.setkeeper.core.plan.TlsTransition;
 import io.setkeeper.core.plan.TlsUse;
+import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.pod.PodTls;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.PodTemplate;
@@ -149,6 +151,12 @@ final class TlsProcedure implements SetProcedure {
       return new StepResult.Done(summary(template));
     }
     List<StepReason> warnings = isMoving(set) ? List.of() : reader.warnings(set);
+    if (use.mode() == TlsMode.DISABLED
+        && !set.view().podAnnotation(CertificateRotation.MARK).isEmpty()) {
+      // It names the CA that the pods have read. If TLS returns with another one, the first renewal
+      // would replace the pods, although they have that already.
+      Json.with(patch.get(), "metadata", "annotations").putNull(CertificateRotation.MARK);
+    }
     patches.replacePods(set, patch.get(), Map.of());
     return new StepResult.Applied(TlsReason.REPLACING.with(use.mode()), warnings);
   }

@@ -2,6 +2,7 @@ package io.setkeeper.operations.security.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.plan.CertificateRotation;
 import io.setkeeper.core.plan.RollOutReason;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.TlsMode;
@@ -126,6 +127,18 @@ class TlsProcedureTest {
             TlsMode.ALLOW,
             TlsMode.DISABLED);
     assertThat(template).isEqualTo(Template.plain());
+  }
+
+  @Test
+  void disablingTlsRemovesTheMarkOfACertificateRotationInItsLastRollout() {
+    change(TlsMode.PREFER);
+    template.withObject("/metadata/annotations").put(CertificateRotation.MARK, "ca.certificate");
+    history.clear();
+
+    change(TlsMode.DISABLED);
+
+    assertThat(history).containsExactly(TlsMode.ALLOW, TlsMode.DISABLED);
+    assertThat(template.findValues(CertificateRotation.MARK)).isEmpty();
   }
 
   @Test
