@@ -3,6 +3,8 @@ package io.setkeeper.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.setkeeper.fixture.Seen;
 import io.setkeeper.fixture.Status;
 import io.setkeeper.fixture.TestSet;
@@ -242,14 +244,30 @@ class RecipeIT {
         set,
         "two secondaries deleted",
         () -> {
-          set.delete(away.getMetadata().getName());
-          TestSet.patiently("its mongod ends: it answers nobody any more")
-              .until(() -> set.mongods().ask(away).isEmpty());
-          set.delete(needed.getMetadata().getName());
+          // Otherwise its successor could answer again between two checks.
+          setFinalizers(away, "[\"test.setkeeper.io/hold\"]");
+          try {
+            set.delete(away.getMetadata().getName());
+            TestSet.patiently("its mongod no longer answers")
+                .until(() -> set.mongods().ask(away).isEmpty());
+            set.delete(needed.getMetadata().getName());
+          } finally {
+            setFinalizers(away, "null");
+          }
           goesOnUntilBack(needed, away);
           awaitAllAnew(uids);
         });
     assertThat(set.primary()).isEqualTo(before.self());
+  }
+
+  private static void setFinalizers(Pod pod, String json) {
+    set.client()
+        .pods()
+        .inNamespace(set.namespace())
+        .withName(pod.getMetadata().getName())
+        .patch(
+            PatchContext.of(PatchType.JSON_MERGE),
+            "{\"metadata\": {\"finalizers\": %s}}".formatted(json));
   }
 
   /**
