@@ -60,6 +60,8 @@ import java.util.stream.IntStream;
 public record Readiness(
     Optional<String> objection, Optional<Instant> primarySeen, Optional<Instant> unreadSince) {
   private static final String NO_MEMBER = "this pod's mongod is not a member of the set yet";
+  private static final String CUT_OFF =
+      "the set has a primary, but this pod's mongod does not reach it";
 
   /** How long a set may be between two primaries: an election, and the new primary's label. */
   static final Duration FAILOVER = Duration.ofSeconds(30);
@@ -180,7 +182,10 @@ public record Readiness(
     }
     boolean isArbiter = own.state() == MemberState.ARBITER; // it has no data that could lag
     if (own.state() != MemberState.SECONDARY && !isArbiter) {
-      return Optional.of("this member is " + own.state());
+      // mongod also reports RECOVERING if all other members reject its key.
+      boolean isCutOff =
+          own.state() == MemberState.RECOVERING && own.primary().isEmpty() && !own.seesMajority();
+      return Optional.of(isCutOff ? CUT_OFF : "this member is " + own.state());
     }
     if (own.peer(own.selfId()).filter(PeerView::stalled).isPresent()) {
       return Optional.of("this member makes no write durable");
@@ -189,7 +194,7 @@ public record Readiness(
     if (primary.isEmpty()) {
       return own.seesMajority()
           ? Optional.empty() // an election is in progress
-          : Optional.of("the set has a primary, but this pod's mongod does not reach it");
+          : Optional.of(CUT_OFF);
     }
     Optional<PeerView> seen = own.peer(primary.get().id());
     if (seen.filter(p -> !Quorum.sendsHeartbeats(p, own)).isPresent()) {

@@ -80,6 +80,13 @@ class ReadinessTest {
   }
 
   @Test
+  void aMemberThatRecoversOnlyBecauseItsKeyIsRejectedSaysThatItIsCutOff() {
+    Scene scene = replaced().sees(2, MemberState.RECOVERING, Scene.HEAD);
+    isNotReady(scene, "this member is RECOVERING");
+    isNotReady(scene.down(0).down(1), "does not reach it");
+  }
+
+  @Test
   void anArbiterIsReadyWithoutDataButNotWithoutAPrimary() {
     Scene scene = replaced().sees(2, MemberState.ARBITER, OpTime.NONE);
     isReady(scene);
