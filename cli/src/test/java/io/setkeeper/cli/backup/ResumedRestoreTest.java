@@ -323,7 +323,7 @@ class ResumedRestoreTest {
     String pods = "GET /api/v1/namespaces/mine/pods";
     String failed =
         """
-        {"items": [{"metadata": {"name": "mongo-0"}, "status": {"initContainerStatuses": [
+        {"items": [{"metadata": {"name": "mongo-0", "namespace": "mine"}, "status": {"initContainerStatuses": [
           {"name": "restore", "state": {"terminated": {"exitCode": 1, "message": "no space"}}}]}}]}""";
     var _ =
         api.with(pods + "/mongo-0/log", "Fetching\nno space\n")
