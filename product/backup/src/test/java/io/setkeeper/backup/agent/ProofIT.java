@@ -235,7 +235,8 @@ class ProofIT {
               .getCollection("orders")
               .withWriteConcern(WriteConcern.W1);
       OpTime before = set.insert("shop", "orders", "{_id: 'before'}");
-      holdCheckpoint(admin, new BsonTimestamp((int) before.seconds(), (int) before.increment()));
+      BsonTimestamp first = new BsonTimestamp((int) before.seconds(), (int) before.increment());
+      holdCheckpoint(admin, first);
       try (ClientSession session = set.client().startSession()) {
         session.startTransaction(
             TransactionOptions.builder().writeConcern(WriteConcern.W1).build());
@@ -261,8 +262,7 @@ class ProofIT {
       assertThat(BackedUpMongod.orders(files)).as("at the checkpoint").containsExactly("before");
       assertThat(BackedUpMongod.orders(volume))
           .containsExactlyInAnyOrder("before", "a", "b", "c", "after", "last");
-      long entries = BackedUpMongod.entries(files);
-      assertThat(entries < 8).as("%d entries", entries).isEqualTo(isTrimmed());
+      assertThat(BackedUpMongod.hasEntryBefore(files, first)).isNotEqualTo(isTrimmed());
     }
   }
 

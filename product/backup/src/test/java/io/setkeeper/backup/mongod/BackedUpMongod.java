@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.mongodb.MongoException;
 import com.mongodb.WriteConcern;
 import com.mongodb.client.MongoClient;
+import com.mongodb.client.model.Filters;
 import io.setkeeper.backup.oplog.OplogTail;
 import io.setkeeper.backup.oplog.SegmentFiles;
 import io.setkeeper.backup.restore.RestoreJob;
@@ -215,13 +216,18 @@ public final class BackedUpMongod implements AutoCloseable {
         .run();
   }
 
-  /** The number of entries in the oplog of files that no mongod has open. */
-  public static long entries(Path files) throws InterruptedException {
+  /** Whether the oplog of files that no mongod has open begins before a time. */
+  public static boolean hasEntryBefore(Path files, BsonTimestamp time) throws InterruptedException {
     try (CloneMongod alone =
         CloneMongod.alone(Need.MONGOD.program(), files, Supervision.logging())) {
-      long count = alone.client().getDatabase("local").getCollection("oplog.rs").countDocuments();
+      long count =
+          alone
+              .client()
+              .getDatabase("local")
+              .getCollection("oplog.rs")
+              .countDocuments(Filters.lt("ts", time));
       alone.stop();
-      return count;
+      return count > 0;
     }
   }
 
