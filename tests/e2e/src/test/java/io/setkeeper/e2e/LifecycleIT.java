@@ -225,6 +225,13 @@ class LifecycleIT {
             }
             application.awaitWrites();
             awaitReportsOfTheStalledDisk(pod);
+            // Writes can resume before the restart, and a member whose disk has returned needs
+            // none.
+            TestSet.patiently("the kubelet's kill of the mongod of " + pod)
+                .until(
+                    () ->
+                        shop.events("Killing").stream()
+                            .anyMatch(it -> it.contains("mongo failed liveness probe")));
           }
 
           TestSet.patiently("the restart of " + pod)
