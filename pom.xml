@@ -31,7 +31,10 @@
     <module>product/proxy</module>
     <module>product/remote</module>
     <module>product/status</module>
+    <module>product/engine</module>
+    <module>product/authoring</module>
     <module>product/operations</module>
+    <module>product/restore</module>
     <module>product/maintenance</module>
     <module>product/web</module>
     <module>product/glusterfs</module>
@@ -108,6 +111,8 @@
     <reports>${project.build.directory}/failsafe-reports</reports>
     <!-- The profile coverage sets this to the option that loads JaCoCo. -->
     <jacoco.agent />
+    <!-- A module sets this to false if the tests of other modules use its fixtures. -->
+    <testJar.skip>true</testJar.skip>
     <test.jvm>--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Djava.awt.headless=true</test.jvm>
   </properties>
 
@@ -205,7 +210,22 @@
       </dependency>
       <dependency>
         <groupId>io.setkeeper</groupId>
+        <artifactId>setkeeper-engine</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.setkeeper</groupId>
+        <artifactId>setkeeper-authoring</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.setkeeper</groupId>
         <artifactId>setkeeper-operations</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.setkeeper</groupId>
+        <artifactId>setkeeper-restore</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -812,6 +832,19 @@
               <addMavenDescriptor>false</addMavenDescriptor>
             </archive>
           </configuration>
+          <executions>
+            <execution>
+              <!-- Maven needs this jar even in a build that compiles no tests. -->
+              <id>fixtures</id>
+              <goals>
+                <goal>test-jar</goal>
+              </goals>
+              <configuration>
+                <skip>${testJar.skip}</skip>
+                <skipIfEmpty>false</skipIfEmpty>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>

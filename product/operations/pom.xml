@@ -11,7 +11,7 @@
   </parent>
   <artifactId>setkeeper-operations</artifactId>
   <name>Setkeeper: operations</name>
-  <description>The operations on a running replica set: upgrade, resize, TLS, rotation and restore.</description>
+  <description>The operations on a running deployment: upgrade, storage, security, sharding, migration and maintenance.</description>
 
   <properties>
     <!-- Many modules wait for this one, so its tests run in two JVMs. -->
@@ -21,11 +21,7 @@
   <dependencies>
     <dependency>
       <groupId>io.setkeeper</groupId>
-      <artifactId>setkeeper-status</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.bouncycastle</groupId>
-      <artifactId>bcpkix-jdk18on</artifactId>
+      <artifactId>setkeeper-authoring</artifactId>
     </dependency>
     <dependency>
       <groupId>com.google.code.findbugs</groupId>
@@ -39,6 +35,20 @@
     <dependency>
       <groupId>io.setkeeper</groupId>
       <artifactId>setkeeper-testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.setkeeper</groupId>
+      <artifactId>setkeeper-engine</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.setkeeper</groupId>
+      <artifactId>setkeeper-authoring</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -16,7 +16,7 @@
   <dependencies>
     <dependency>
       <groupId>io.setkeeper</groupId>
-      <artifactId>setkeeper-operations</artifactId>
+      <artifactId>setkeeper-restore</artifactId>
     </dependency>
     <dependency>
       <groupId>org.eclipse.jetty</groupId>

@@ -20,7 +20,7 @@
     </dependency>
     <dependency>
       <groupId>io.setkeeper</groupId>
-      <artifactId>setkeeper-operations</artifactId>
+      <artifactId>setkeeper-restore</artifactId>
     </dependency>
     <dependency>
       <groupId>io.setkeeper</groupId>

@@ -193,26 +193,17 @@ class ModuleRulesTest {
                       "io.setkeeper.repository.",
                       "io.setkeeper.remote.",
                       "tools.jackson.")),
-              Map.entry(
-                  "operations",
-                  List.of(
-                      "io.setkeeper.core.",
-                      "io.setkeeper.manifests.",
-                      "io.setkeeper.mongodb.",
-                      "io.setkeeper.kubernetes.",
-                      "io.setkeeper.observe.",
-                      "io.setkeeper.repository.",
-                      "io.setkeeper.remote.",
-                      "io.setkeeper.status.",
-                      "io.fabric8.",
-                      "org.bouncycastle.",
-                      "javax.security.",
-                      "tools.jackson.",
-                      "org.slf4j.")),
+              Map.entry("engine", operationsOn()),
+              Map.entry("authoring", operationsOn("engine")),
+              Map.entry("operations", operationsOn("engine", "authoring")),
+              Map.entry("restore", operationsOn("engine", "authoring", "operations")),
               Map.entry(
                   "maintenance",
                   List.of(
-                      "io.setkeeper.mongodb.", "io.setkeeper.remote.", "io.setkeeper.operations.")),
+                      "io.setkeeper.mongodb.",
+                      "io.setkeeper.remote.",
+                      "io.setkeeper.engine.",
+                      "io.setkeeper.operations.")),
               Map.entry(
                   "web",
                   List.of(
@@ -223,7 +214,9 @@ class ModuleRulesTest {
                       "io.setkeeper.repository.",
                       "io.setkeeper.remote.",
                       "io.setkeeper.status.",
+                      "io.setkeeper.engine.",
                       "io.setkeeper.operations.",
+                      "io.setkeeper.restore.",
                       "org.eclipse.jetty.",
                       "tools.jackson.")),
               Map.entry(
@@ -241,7 +234,10 @@ class ModuleRulesTest {
                       "io.setkeeper.glusterfs.",
                       "io.setkeeper.remote.",
                       "io.setkeeper.status.",
+                      "io.setkeeper.engine.",
                       "io.setkeeper.operations.",
+                      "io.setkeeper.restore.",
+                      "io.setkeeper.authoring.",
                       "io.setkeeper.sandbox.",
                       "io.setkeeper.standin.",
                       "tools.jackson.",
@@ -255,6 +251,27 @@ class ModuleRulesTest {
       new ClassFileImporter()
           .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
           .importPackages("io.setkeeper");
+
+  /** The dependencies that the four modules of the operations share, and these modules. */
+  private static List<String> operationsOn(String... modules) {
+    return Stream.concat(
+            Stream.of(modules).map(it -> BASE + it + "."),
+            Stream.of(
+                "io.setkeeper.core.",
+                "io.setkeeper.manifests.",
+                "io.setkeeper.mongodb.",
+                "io.setkeeper.kubernetes.",
+                "io.setkeeper.observe.",
+                "io.setkeeper.repository.",
+                "io.setkeeper.remote.",
+                "io.setkeeper.status.",
+                "io.fabric8.",
+                "org.bouncycastle.",
+                "javax.security.",
+                "tools.jackson.",
+                "org.slf4j."))
+        .toList();
+  }
 
   @TestFactory
   Stream<DynamicTest> aModuleHasOnlyItsAllowedDependencies() {
@@ -318,7 +335,8 @@ class ModuleRulesTest {
             "io.setkeeper.remote.Environment.ofProcess");
     noClasses()
         .that()
-        .resideInAPackage(BASE + "operations..")
+        .resideInAnyPackage(
+            BASE + "engine..", BASE + "authoring..", BASE + "operations..", BASE + "restore..")
         .should()
         .accessTargetWhere(
             DescribedPredicate.describe(

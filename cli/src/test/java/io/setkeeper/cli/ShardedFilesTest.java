@@ -2,12 +2,12 @@ package io.setkeeper.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.authoring.files.SourceReader;
 import io.setkeeper.core.sharding.ClusterAnnotations;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.text.ParsedFile;
 import io.setkeeper.manifests.users.UserObjects;
-import io.setkeeper.operations.files.SourceReader;
 import io.setkeeper.testkit.FakeApi;
 import io.setkeeper.testkit.Run;
 import java.io.IOException;

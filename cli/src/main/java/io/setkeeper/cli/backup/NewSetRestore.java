@@ -2,10 +2,10 @@ package io.setkeeper.cli.backup;
 
 import io.setkeeper.cli.option.ExitCode;
 import io.setkeeper.cli.option.Streams;
-import io.setkeeper.operations.StepResult;
-import io.setkeeper.operations.restore.RestoreProcedure;
-import io.setkeeper.operations.restore.RestoredDeployment;
+import io.setkeeper.engine.StepResult;
 import io.setkeeper.remote.cluster.MongoDeployment;
+import io.setkeeper.restore.RestoreProcedure;
+import io.setkeeper.restore.RestoredDeployment;
 import io.setkeeper.status.view.StatusWatch;
 import io.setkeeper.system.Poll;
 import io.setkeeper.system.ShutdownSignal;

@@ -1,13 +1,13 @@
 package io.setkeeper.cli.backup;
 
+import io.setkeeper.authoring.create.ManifestDirectory;
 import io.setkeeper.cli.option.Streams;
-import io.setkeeper.operations.create.ManifestDirectory;
-import io.setkeeper.operations.restore.RestoreRequest;
-import io.setkeeper.operations.restore.RestoredDeployment;
-import io.setkeeper.operations.restore.result.RestoredFiles;
-import io.setkeeper.operations.restore.result.RestoredService;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.MongoDeployment;
+import io.setkeeper.restore.RestoreRequest;
+import io.setkeeper.restore.RestoredDeployment;
+import io.setkeeper.restore.result.RestoredFiles;
+import io.setkeeper.restore.result.RestoredService;
 import io.setkeeper.system.Poll;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,8 +2,8 @@ package io.setkeeper.cli.backup;
 
 import io.setkeeper.cli.option.SetOption;
 import io.setkeeper.cli.option.Streams;
-import io.setkeeper.operations.restore.RestoreRequest;
 import io.setkeeper.remote.CommandException;
+import io.setkeeper.restore.RestoreRequest;
 import java.time.Duration;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package io.setkeeper.cli.backup;
 
-import io.setkeeper.operations.restore.state.RestoreState;
 import io.setkeeper.remote.cluster.KubeSession;
+import io.setkeeper.restore.state.RestoreState;
 import java.util.Optional;
 
 /** One kind of {@code setkeeper restore}. It is a mixin of {@link RestoreCommand}. */

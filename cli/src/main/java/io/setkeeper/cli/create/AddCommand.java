@@ -1,17 +1,17 @@
 package io.setkeeper.cli.create;
 
+import io.setkeeper.authoring.create.GrowingCluster;
+import io.setkeeper.authoring.create.ManifestDirectory;
+import io.setkeeper.authoring.create.NewShardManifest;
+import io.setkeeper.authoring.create.ShardSteps;
+import io.setkeeper.authoring.files.SourceFile;
+import io.setkeeper.authoring.files.SourceReader;
 import io.setkeeper.cli.option.ExitCode;
 import io.setkeeper.cli.option.KubernetesPermissions;
 import io.setkeeper.cli.option.Streams;
 import io.setkeeper.cli.option.TargetOptions;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Bundle;
-import io.setkeeper.operations.create.GrowingCluster;
-import io.setkeeper.operations.create.ManifestDirectory;
-import io.setkeeper.operations.create.NewShardManifest;
-import io.setkeeper.operations.create.ShardSteps;
-import io.setkeeper.operations.files.SourceFile;
-import io.setkeeper.operations.files.SourceReader;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.KubeSession;
 import io.setkeeper.remote.cluster.Place;

@@ -1,5 +1,7 @@
 package io.setkeeper.cli.create;
 
+import io.setkeeper.authoring.files.SourceFile;
+import io.setkeeper.authoring.files.SourceReader;
 import io.setkeeper.cli.option.ExitCode;
 import io.setkeeper.cli.option.FormatOption;
 import io.setkeeper.cli.option.Streams;
@@ -12,8 +14,6 @@ import io.setkeeper.manifests.check.rbac.PrivilegeCheck;
 import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.KubernetesVersion;
 import io.setkeeper.manifests.modernize.Requirements;
-import io.setkeeper.operations.files.SourceFile;
-import io.setkeeper.operations.files.SourceReader;
 import io.setkeeper.operations.writeback.LiveComparison;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.KubeSession;

@@ -1,19 +1,19 @@
 package io.setkeeper.cli.create;
 
+import io.setkeeper.authoring.create.JoinValues;
+import io.setkeeper.authoring.create.ManifestDirectory;
+import io.setkeeper.authoring.create.Monitoring;
+import io.setkeeper.authoring.create.NewSet;
+import io.setkeeper.authoring.create.NextSteps;
+import io.setkeeper.authoring.create.SetFiles;
+import io.setkeeper.authoring.join.JoinRequest;
+import io.setkeeper.authoring.join.JoiningSet;
 import io.setkeeper.cli.option.CertificateOptions;
 import io.setkeeper.cli.option.ExitCode;
 import io.setkeeper.cli.option.Streams;
 import io.setkeeper.manifests.check.Finding;
 import io.setkeeper.manifests.modernize.Source;
 import io.setkeeper.manifests.template.KnownImages;
-import io.setkeeper.operations.create.JoinValues;
-import io.setkeeper.operations.create.ManifestDirectory;
-import io.setkeeper.operations.create.Monitoring;
-import io.setkeeper.operations.create.NewSet;
-import io.setkeeper.operations.create.NextSteps;
-import io.setkeeper.operations.create.SetFiles;
-import io.setkeeper.operations.join.JoinRequest;
-import io.setkeeper.operations.join.JoiningSet;
 import io.setkeeper.remote.CommandException;
 import java.nio.file.Path;
 import java.time.Instant;

@@ -1,7 +1,7 @@
 package io.setkeeper.cli.create;
 
-import io.setkeeper.operations.join.JoinAddress;
-import io.setkeeper.operations.join.JoinRequest;
+import io.setkeeper.authoring.join.JoinAddress;
+import io.setkeeper.authoring.join.JoinRequest;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
 import java.io.Console;

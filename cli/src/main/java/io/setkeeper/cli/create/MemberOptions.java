@@ -1,12 +1,12 @@
 package io.setkeeper.cli.create;
 
+import io.setkeeper.authoring.create.NewSet;
+import io.setkeeper.authoring.create.Platform;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.sharding.ClusterParts;
 import io.setkeeper.manifests.sharding.PartNames;
 import io.setkeeper.manifests.template.ImageVersion;
 import io.setkeeper.manifests.template.KnownImages;
-import io.setkeeper.operations.create.NewSet;
-import io.setkeeper.operations.create.Platform;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.KubeContext;
 import java.util.Map;

@@ -1,5 +1,11 @@
 package io.setkeeper.cli.create;
 
+import io.setkeeper.authoring.create.LiveChecks;
+import io.setkeeper.authoring.create.ManifestDirectory;
+import io.setkeeper.authoring.files.Kustomization;
+import io.setkeeper.authoring.files.SourceFile;
+import io.setkeeper.authoring.files.SourceReader;
+import io.setkeeper.authoring.files.SourceWriter;
 import io.setkeeper.cli.option.ExitCode;
 import io.setkeeper.cli.option.Streams;
 import io.setkeeper.core.state.ExternalAccess;
@@ -11,12 +17,6 @@ import io.setkeeper.manifests.modernize.Note;
 import io.setkeeper.manifests.modernize.Report;
 import io.setkeeper.manifests.modernize.Result;
 import io.setkeeper.manifests.modernize.Source;
-import io.setkeeper.operations.create.LiveChecks;
-import io.setkeeper.operations.create.ManifestDirectory;
-import io.setkeeper.operations.files.Kustomization;
-import io.setkeeper.operations.files.SourceFile;
-import io.setkeeper.operations.files.SourceReader;
-import io.setkeeper.operations.files.SourceWriter;
 import io.setkeeper.remote.CommandException;
 import java.io.PrintWriter;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.setkeeper.cli.create;
 
-import io.setkeeper.operations.create.Monitoring;
+import io.setkeeper.authoring.create.Monitoring;
 import io.setkeeper.remote.CommandException;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,10 +1,10 @@
 package io.setkeeper.cli.create;
 
+import io.setkeeper.authoring.create.KubernetesFacts;
 import io.setkeeper.core.state.ExternalAccess;
 import io.setkeeper.manifests.model.ExternalServices;
 import io.setkeeper.manifests.model.NetworkSettings;
 import io.setkeeper.manifests.model.RoutableNames;
-import io.setkeeper.operations.create.KubernetesFacts;
 import io.setkeeper.remote.CommandException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,16 +1,16 @@
 package io.setkeeper.cli.create;
 
+import io.setkeeper.authoring.create.KubernetesFacts;
+import io.setkeeper.authoring.create.LiveChecks;
 import io.setkeeper.cli.option.BackupKeepOption;
 import io.setkeeper.cli.option.KubeconfigOption;
+import io.setkeeper.engine.RandomSecrets;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.BackupOptions;
 import io.setkeeper.manifests.model.KubernetesVersion;
 import io.setkeeper.manifests.model.ModernizeOptions;
 import io.setkeeper.manifests.modernize.Source;
 import io.setkeeper.manifests.template.ImageName;
-import io.setkeeper.operations.create.KubernetesFacts;
-import io.setkeeper.operations.create.LiveChecks;
-import io.setkeeper.operations.security.rotate.NewPassword;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.ShellWord;
 import io.setkeeper.remote.cluster.KubeContext;
@@ -191,7 +191,7 @@ final class RuleOptions {
             repository ->
                 new BackupOptions(
                     repository,
-                    NewPassword.random(),
+                    RandomSecrets.password(),
                     sidecar.contains("@") ? Dist.ofProcess().version() : ImageName.tag(sidecar),
                     keep.value(),
                     backupCa)),

@@ -1,7 +1,7 @@
 package io.setkeeper.cli.operation;
 
+import io.setkeeper.engine.ManifestSync;
 import io.setkeeper.manifests.drift.Aspect;
-import io.setkeeper.operations.ManifestSync;
 import io.setkeeper.operations.writeback.EditedFiles;
 import io.setkeeper.operations.writeback.LiveSets;
 import io.setkeeper.operations.writeback.PrintedChange;

@@ -1,12 +1,12 @@
 package io.setkeeper.cli.operation;
 
 import io.setkeeper.core.plan.StepReason;
-import io.setkeeper.operations.ManifestSync;
-import io.setkeeper.operations.Operation;
-import io.setkeeper.operations.OperationReason;
-import io.setkeeper.operations.Plan;
-import io.setkeeper.operations.StepResult;
-import io.setkeeper.operations.wording.Wording;
+import io.setkeeper.engine.ManifestSync;
+import io.setkeeper.engine.Operation;
+import io.setkeeper.engine.OperationReason;
+import io.setkeeper.engine.Plan;
+import io.setkeeper.engine.StepResult;
+import io.setkeeper.engine.wording.Wording;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.status.problem.LastingProblems;

@@ -1,11 +1,11 @@
 package io.setkeeper.cli.operation;
 
 import io.setkeeper.cli.option.SetOption;
+import io.setkeeper.engine.Operation;
+import io.setkeeper.engine.OperationTarget;
+import io.setkeeper.engine.cluster.ClusterTarget;
+import io.setkeeper.engine.wording.Wording;
 import io.setkeeper.manifests.drift.Aspect;
-import io.setkeeper.operations.Operation;
-import io.setkeeper.operations.OperationTarget;
-import io.setkeeper.operations.sharding.cluster.ClusterTarget;
-import io.setkeeper.operations.wording.Wording;
 import io.setkeeper.remote.cluster.KubeSession;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.ShardedCluster;

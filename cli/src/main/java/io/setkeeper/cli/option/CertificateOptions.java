@@ -1,6 +1,6 @@
 package io.setkeeper.cli.option;
 
-import io.setkeeper.operations.security.certificate.CertificateSource;
+import io.setkeeper.engine.certificate.CertificateSource;
 import io.setkeeper.remote.CommandException;
 import java.util.Locale;
 import java.util.Optional;

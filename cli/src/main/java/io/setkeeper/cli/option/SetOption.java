@@ -1,6 +1,6 @@
 package io.setkeeper.cli.option;
 
-import io.setkeeper.operations.OperationTarget;
+import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.Access;
 import io.setkeeper.remote.cluster.DeploymentSelector;

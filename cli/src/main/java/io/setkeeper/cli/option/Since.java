@@ -1,9 +1,9 @@
 package io.setkeeper.cli.option;
 
 import io.setkeeper.core.state.Durations;
-import io.setkeeper.operations.restore.RestoreTarget;
-import io.setkeeper.operations.restore.RestoreTime;
 import io.setkeeper.remote.CommandException;
+import io.setkeeper.restore.RestoreTarget;
+import io.setkeeper.restore.RestoreTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;

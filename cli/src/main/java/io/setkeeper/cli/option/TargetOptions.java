@@ -2,7 +2,6 @@ package io.setkeeper.cli.option;
 
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
-import io.setkeeper.operations.restore.RestoreManifests;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.ShellWord;
@@ -12,6 +11,7 @@ import io.setkeeper.remote.cluster.KubeContext;
 import io.setkeeper.remote.cluster.KubeSession;
 import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.remote.kubeconfig.Kubeconfig;
+import io.setkeeper.restore.RestoreManifests;
 import io.setkeeper.server.SandboxPlace;
 import io.setkeeper.server.manifest.Manifests;
 import java.nio.file.Path;

@@ -1,14 +1,14 @@
 package io.setkeeper.cli.sandbox;
 
+import io.setkeeper.authoring.files.Kustomization;
+import io.setkeeper.authoring.files.SourceFile;
+import io.setkeeper.authoring.files.SourceReader;
+import io.setkeeper.authoring.join.JoinRequest;
 import io.setkeeper.cli.create.JoinOptions;
 import io.setkeeper.cli.option.CommandAfterDashes;
 import io.setkeeper.cli.option.ExitCode;
 import io.setkeeper.cli.option.StateOption;
 import io.setkeeper.cli.option.Streams;
-import io.setkeeper.operations.files.Kustomization;
-import io.setkeeper.operations.files.SourceFile;
-import io.setkeeper.operations.files.SourceReader;
-import io.setkeeper.operations.join.JoinRequest;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.connect.ChildProcess;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.setkeeper.cli.Main;
-import io.setkeeper.operations.restore.state.RestoreState;
 import io.setkeeper.remote.CommandException;
+import io.setkeeper.restore.state.RestoreState;
 import io.setkeeper.testkit.FakeApi;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -2,6 +2,7 @@ package io.setkeeper.cli.create;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.authoring.files.SourceReader;
 import io.setkeeper.cli.InProcess;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
@@ -10,7 +11,6 @@ import io.setkeeper.manifests.model.Item;
 import io.setkeeper.manifests.model.MaintenanceAnnotations;
 import io.setkeeper.manifests.pod.ServiceAccountToken;
 import io.setkeeper.manifests.template.PodTemplate;
-import io.setkeeper.operations.files.SourceReader;
 import io.setkeeper.testkit.Run;
 import java.io.IOException;
 import java.nio.file.Files;

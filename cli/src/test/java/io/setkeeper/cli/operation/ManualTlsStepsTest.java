@@ -2,14 +2,14 @@ package io.setkeeper.cli.operation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.engine.Operation;
+import io.setkeeper.engine.OperationTarget;
+import io.setkeeper.engine.certificate.CertificateSource;
+import io.setkeeper.engine.wording.Wording;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.pod.TlsSecret;
-import io.setkeeper.operations.Operation;
-import io.setkeeper.operations.OperationTarget;
-import io.setkeeper.operations.security.certificate.CertificateSource;
 import io.setkeeper.operations.security.tls.TlsOperation;
 import io.setkeeper.operations.security.tls.TlsRequest;
-import io.setkeeper.operations.wording.Wording;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.Access;

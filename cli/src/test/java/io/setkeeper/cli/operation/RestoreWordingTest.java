@@ -3,9 +3,9 @@ package io.setkeeper.cli.operation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.plan.StepReason;
-import io.setkeeper.operations.StepResult;
-import io.setkeeper.operations.restore.RestoreReason;
+import io.setkeeper.engine.StepResult;
 import io.setkeeper.remote.CommandException;
+import io.setkeeper.restore.RestoreReason;
 import org.junit.jupiter.api.Test;
 
 class RestoreWordingTest {

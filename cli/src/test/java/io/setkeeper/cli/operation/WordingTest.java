@@ -7,11 +7,11 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import io.setkeeper.core.plan.RollOutReason;
 import io.setkeeper.core.plan.StepReason;
-import io.setkeeper.operations.OperationReason;
-import io.setkeeper.operations.StepResult;
-import io.setkeeper.operations.security.certificate.IssuanceReason;
+import io.setkeeper.engine.OperationReason;
+import io.setkeeper.engine.StepResult;
+import io.setkeeper.engine.certificate.IssuanceReason;
+import io.setkeeper.engine.wording.Wording;
 import io.setkeeper.operations.security.rotate.RenewalReason;
-import io.setkeeper.operations.wording.Wording;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.MongoSet;
@@ -47,7 +47,11 @@ class WordingTest {
   static Stream<Class<?>> enumsOfCodes() {
     return new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-            .importPackages("io.setkeeper.core", "io.setkeeper.operations")
+            .importPackages(
+                "io.setkeeper.core",
+                "io.setkeeper.engine",
+                "io.setkeeper.operations",
+                "io.setkeeper.restore")
             .stream()
             .filter(type -> type.isEnum() && type.isAssignableTo(StepReason.Code.class))
             .map(JavaClass::reflect);

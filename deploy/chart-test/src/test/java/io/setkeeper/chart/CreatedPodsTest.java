@@ -21,7 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
  * {@code SetFilesTest} keeps in its expected files.
  */
 class CreatedPodsTest {
-  private static final Path CREATED = Path.of("../../product/operations/src/test/expected/create");
+  private static final Path CREATED = Path.of("../../product/authoring/src/test/expected/create");
   private static final String COMMON =
       """
       auth.secret=db-auth tls.secret=db-tls tls.clientsWithoutCertificates=true

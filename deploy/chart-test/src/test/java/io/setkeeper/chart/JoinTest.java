@@ -21,7 +21,7 @@ class JoinTest {
                 .withKubeVersion("1.34.0")
                 .withValuesFile(Chart.FOLDER.resolve("values-production.yaml"))
                 .withValuesFile(
-                    Path.of("../../product/operations/src/test/expected/create/join-values.yaml"))
+                    Path.of("../../product/authoring/src/test/expected/create/join-values.yaml"))
                 .set("withoutCluster", "generate")
                 .call());
 

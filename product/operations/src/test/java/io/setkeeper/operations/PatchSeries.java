@@ -1,9 +1,9 @@
 package io.setkeeper.operations;
 
+import io.setkeeper.authoring.create.ExampleSet;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.PodTemplate;
-import io.setkeeper.operations.create.ExampleSet;
 import io.setkeeper.testkit.ExpectedFile;
 import io.setkeeper.testkit.kubernetes.StrategicMerge;
 import java.io.IOException;

@@ -1,10 +1,10 @@
 package io.setkeeper.web;
 
+import io.setkeeper.engine.progress.OperationProgress;
+import io.setkeeper.engine.wording.Wording;
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.operations.progress.OperationProgress;
-import io.setkeeper.operations.restore.UnfinishedRestore;
-import io.setkeeper.operations.wording.Wording;
 import io.setkeeper.remote.CommandException;
+import io.setkeeper.restore.UnfinishedRestore;
 import io.setkeeper.status.migration.MigrationStatus;
 import io.setkeeper.status.overview.SetRow;
 import java.time.Instant;

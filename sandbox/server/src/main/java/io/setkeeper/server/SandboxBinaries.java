@@ -1,8 +1,8 @@
 package io.setkeeper.server;
 
 import io.setkeeper.core.state.MongoVersion;
+import io.setkeeper.engine.BlockedException;
 import io.setkeeper.manifests.model.Kind;
-import io.setkeeper.operations.BlockedException;
 import io.setkeeper.operations.upgrade.UpgradeReason;
 import io.setkeeper.operations.upgrade.UpgradeTarget;
 import io.setkeeper.remote.CommandException;

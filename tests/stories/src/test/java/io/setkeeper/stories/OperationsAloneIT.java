@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.setkeeper.core.state.MongoVersion;
+import io.setkeeper.engine.Operation;
+import io.setkeeper.engine.OperationTarget;
+import io.setkeeper.engine.Plan;
+import io.setkeeper.engine.StepResult;
 import io.setkeeper.fixture.TestSet;
 import io.setkeeper.mongodb.connection.MongodAccess;
-import io.setkeeper.operations.Operation;
-import io.setkeeper.operations.OperationTarget;
-import io.setkeeper.operations.Plan;
-import io.setkeeper.operations.StepResult;
 import io.setkeeper.operations.upgrade.UpgradeOperation;
 import io.setkeeper.operations.upgrade.UpgradeReason;
 import io.setkeeper.operations.upgrade.UpgradeRequest;

@@ -1,10 +1,10 @@
 package io.setkeeper.operations.backup;
 
 import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.engine.StepResult;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.backup.BaseBackupProgress;
 import io.setkeeper.mongodb.backup.RestoreTestResult;
-import io.setkeeper.operations.StepResult;
 import io.setkeeper.repository.report.ReportText;
 import java.time.Duration;
 import java.time.Instant;

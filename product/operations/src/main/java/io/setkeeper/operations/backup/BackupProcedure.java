@@ -1,15 +1,15 @@
 package io.setkeeper.operations.backup;
 
 import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.engine.BlockedException;
+import io.setkeeper.engine.Plan;
+import io.setkeeper.engine.Procedure;
+import io.setkeeper.engine.StepResult;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.pod.BackupContainer;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.backup.BackupRequest;
-import io.setkeeper.operations.BlockedException;
-import io.setkeeper.operations.Plan;
-import io.setkeeper.operations.Procedure;
-import io.setkeeper.operations.StepResult;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;

@@ -3,19 +3,19 @@ package io.setkeeper.operations.maintain;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.vitals.DiskUse;
+import io.setkeeper.engine.ObservedSet;
+import io.setkeeper.engine.OperationTarget;
+import io.setkeeper.engine.SetClient;
+import io.setkeeper.engine.cluster.ClusterClient;
+import io.setkeeper.engine.cluster.ClusterTarget;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.Mongods;
 import io.setkeeper.mongodb.tls.CertificateView;
-import io.setkeeper.operations.ObservedSet;
-import io.setkeeper.operations.OperationTarget;
-import io.setkeeper.operations.SetClient;
-import io.setkeeper.operations.restore.inplace.InPlaceProcedure;
-import io.setkeeper.operations.sharding.cluster.ClusterClient;
-import io.setkeeper.operations.sharding.cluster.ClusterTarget;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.status.problem.InPlaceSwitch;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -66,7 +66,7 @@ final class MaintenanceReader implements AutoCloseable {
             .map(it -> Json.text(it.mount(), "name"))
             .filter(set.claimTemplates()::contains),
         disks,
-        InPlaceProcedure.isStaging(
+        InPlaceSwitch.isStaging(
             set.name(), client.kube().list(Kind.STATEFUL_SET, set.namespace())));
   }
 

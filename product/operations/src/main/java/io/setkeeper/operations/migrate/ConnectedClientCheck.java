@@ -1,15 +1,15 @@
 package io.setkeeper.operations.migrate;
 
+import io.setkeeper.authoring.join.JoinAddress;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.migration.MigrationStep;
 import io.setkeeper.core.quorum.MemberNames;
 import io.setkeeper.core.state.Member;
+import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.mongodb.ConnectedClient;
-import io.setkeeper.operations.ObservedSet;
-import io.setkeeper.operations.join.JoinAddress;
 import io.setkeeper.remote.cluster.Kube;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,7 +1,9 @@
 package io.setkeeper.operations.migrate;
 
+import io.setkeeper.authoring.join.JoinAddress;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.state.Annotations;
+import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.kubernetes.AnnotationReader;
 import io.setkeeper.manifests.drift.ChartValues;
 import io.setkeeper.manifests.drift.JoinObjects;
@@ -14,8 +16,6 @@ import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.PodTemplate;
-import io.setkeeper.operations.ObservedSet;
-import io.setkeeper.operations.join.JoinAddress;
 import io.setkeeper.remote.cluster.Kube;
 import java.util.ArrayList;
 import java.util.List;

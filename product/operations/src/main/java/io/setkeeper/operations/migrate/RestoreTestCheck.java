@@ -1,11 +1,11 @@
 package io.setkeeper.operations.migrate;
 
 import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.engine.ObservedSet;
+import io.setkeeper.engine.StepResult;
 import io.setkeeper.manifests.pod.BackupContainer;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.backup.RestoreTestResult;
-import io.setkeeper.operations.ObservedSet;
-import io.setkeeper.operations.StepResult;
 import io.setkeeper.status.backup.SetBackups;
 import java.time.Instant;
 import java.util.List;

@@ -1,13 +1,13 @@
 package io.setkeeper.operations.unfinished;
 
 import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.engine.ObservedSet;
+import io.setkeeper.engine.progress.ConversionReason;
+import io.setkeeper.engine.progress.OperationProgress;
+import io.setkeeper.engine.progress.ProgressReason;
+import io.setkeeper.engine.wording.Wording;
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.operations.ObservedSet;
-import io.setkeeper.operations.progress.ConversionReason;
-import io.setkeeper.operations.progress.OperationProgress;
-import io.setkeeper.operations.progress.ProgressReason;
 import io.setkeeper.operations.sharding.drain.DrainReason;
-import io.setkeeper.operations.wording.Wording;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.status.ClusterStatus;

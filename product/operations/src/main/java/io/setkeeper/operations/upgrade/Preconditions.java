@@ -4,12 +4,13 @@ import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.state.DefaultWriteConcern;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.core.state.Mongod;
+import io.setkeeper.engine.Kernels;
+import io.setkeeper.engine.ObservedSet;
+import io.setkeeper.engine.OperationTarget;
+import io.setkeeper.engine.RollOutChecks;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.RemovedOptions;
 import io.setkeeper.manifests.template.ShellOfMongo;
-import io.setkeeper.operations.ObservedSet;
-import io.setkeeper.operations.OperationTarget;
-import io.setkeeper.operations.RollOutChecks;
 import io.setkeeper.remote.cluster.MongoSet;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,7 +59,7 @@ record Preconditions(
       found.add(UpgradeReason.NEEDS_AVX.with());
     }
     if (by.isSince(8, 0)) {
-      kernels.warning().ifPresent(found::add);
+      warning(kernels).ifPresent(found::add);
     }
     template.server().stream()
         .flatMap(member -> member.gaps().stream())
@@ -105,5 +106,16 @@ record Preconditions(
         .flatMap(DefaultWriteConcern::lastErrorDefaults)
         .filter(concern -> by.isSince(5, 0))
         .map(concern -> UpgradeReason.LAST_ERROR_DEFAULTS.with());
+  }
+
+  /** What a user should know before these nodes run MongoDB 8.0 or later. */
+  private static Optional<StepReason> warning(Kernels kernels) {
+    if (kernels.versions().isEmpty()) {
+      return Optional.of(UpgradeReason.KERNELS_UNKNOWN.with());
+    }
+    return kernels
+        .refused()
+        .map(UpgradeReason.REFUSED_KERNEL::with)
+        .or(() -> kernels.later().map(UpgradeReason.NEW_KERNEL::with));
   }
 }

@@ -2,8 +2,8 @@ package io.setkeeper.operations.upgrade;
 
 import io.setkeeper.core.state.Compatibility;
 import io.setkeeper.core.state.MongoVersion;
+import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.manifests.template.ImageVersion;
-import io.setkeeper.operations.ObservedSet;
 import java.util.Map;
 import java.util.Optional;
 

@@ -1,11 +1,11 @@
 package io.setkeeper.operations.upgrade;
 
-import io.setkeeper.operations.ClusterReason;
-import io.setkeeper.operations.ObservedSet;
-import io.setkeeper.operations.OperationTarget;
-import io.setkeeper.operations.SetClient;
-import io.setkeeper.operations.StatefulSetPatches;
-import io.setkeeper.operations.sharding.cluster.ClusterTarget;
+import io.setkeeper.engine.ClusterReason;
+import io.setkeeper.engine.ObservedSet;
+import io.setkeeper.engine.OperationTarget;
+import io.setkeeper.engine.SetClient;
+import io.setkeeper.engine.StatefulSetPatches;
+import io.setkeeper.engine.cluster.ClusterTarget;
 import java.util.function.Function;
 import java.util.function.Supplier;
 

@@ -1,9 +1,9 @@
 package io.setkeeper.operations.upgrade;
 
-import io.setkeeper.operations.Operation;
-import io.setkeeper.operations.OperationGuard;
-import io.setkeeper.operations.OperationTarget;
-import io.setkeeper.operations.sharding.cluster.ClusterTarget;
+import io.setkeeper.engine.Operation;
+import io.setkeeper.engine.OperationGuard;
+import io.setkeeper.engine.OperationTarget;
+import io.setkeeper.engine.cluster.ClusterTarget;
 import java.util.Optional;
 
 /** The operations that change the release of MongoDB. */

@@ -2,11 +2,11 @@ package io.setkeeper.operations.upgrade;
 
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.state.MongoVersion;
+import io.setkeeper.engine.ObservedSet;
+import io.setkeeper.engine.progress.OperationProgress;
+import io.setkeeper.engine.progress.ProgressReason;
+import io.setkeeper.engine.progress.TemplateChange;
 import io.setkeeper.manifests.template.Mongod;
-import io.setkeeper.operations.ObservedSet;
-import io.setkeeper.operations.progress.OperationProgress;
-import io.setkeeper.operations.progress.ProgressReason;
-import io.setkeeper.operations.progress.TemplateChange;
 import java.util.List;
 import java.util.Optional;
 

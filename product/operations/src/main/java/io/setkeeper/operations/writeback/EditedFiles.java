@@ -1,16 +1,16 @@
 package io.setkeeper.operations.writeback;
 
+import io.setkeeper.authoring.files.Kustomization;
 import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.engine.ManifestSync;
+import io.setkeeper.engine.progress.ConversionReason;
 import io.setkeeper.manifests.UnusableManifest;
 import io.setkeeper.manifests.drift.Aspect;
 import io.setkeeper.manifests.drift.ChartValues;
 import io.setkeeper.manifests.drift.Drift;
 import io.setkeeper.manifests.drift.ObsoleteObjects;
 import io.setkeeper.manifests.model.Item;
-import io.setkeeper.operations.ManifestSync;
-import io.setkeeper.operations.files.Kustomization;
 import io.setkeeper.operations.migrate.MigrateReason;
-import io.setkeeper.operations.progress.ConversionReason;
 import io.setkeeper.operations.security.rotate.RotationReason;
 import io.setkeeper.operations.security.rotate.UserPasswordReason;
 import io.setkeeper.remote.CommandException;

@@ -1,5 +1,10 @@
 package io.setkeeper.operations.writeback;
 
+import io.setkeeper.authoring.create.ManifestDirectory;
+import io.setkeeper.authoring.files.Kustomization;
+import io.setkeeper.authoring.files.SourceFile;
+import io.setkeeper.authoring.files.SourceReader;
+import io.setkeeper.authoring.files.SourceWriter;
 import io.setkeeper.core.sharding.ClusterAnnotations;
 import io.setkeeper.manifests.UnusableManifest;
 import io.setkeeper.manifests.drift.Aspect;
@@ -17,11 +22,6 @@ import io.setkeeper.manifests.modernize.Source;
 import io.setkeeper.manifests.text.Edit;
 import io.setkeeper.manifests.text.ObjectText;
 import io.setkeeper.manifests.text.ParsedFile;
-import io.setkeeper.operations.create.ManifestDirectory;
-import io.setkeeper.operations.files.Kustomization;
-import io.setkeeper.operations.files.SourceFile;
-import io.setkeeper.operations.files.SourceReader;
-import io.setkeeper.operations.files.SourceWriter;
 import io.setkeeper.remote.CommandException;
 import java.util.ArrayList;
 import java.util.List;

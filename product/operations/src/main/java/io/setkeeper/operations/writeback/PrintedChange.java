@@ -1,5 +1,6 @@
 package io.setkeeper.operations.writeback;
 
+import io.setkeeper.engine.ManifestSync;
 import io.setkeeper.manifests.drift.Aspect;
 import io.setkeeper.manifests.drift.ChartValues;
 import io.setkeeper.manifests.drift.Patch;
@@ -7,7 +8,6 @@ import io.setkeeper.manifests.drift.PatchText;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.template.MongodOption;
 import io.setkeeper.manifests.text.Yaml;
-import io.setkeeper.operations.ManifestSync;
 import io.setkeeper.remote.ShellWord;
 import io.setkeeper.remote.cluster.ApiException;
 import java.util.ArrayList;

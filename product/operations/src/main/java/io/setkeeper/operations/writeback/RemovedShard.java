@@ -1,12 +1,12 @@
 package io.setkeeper.operations.writeback;
 
 import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.engine.ManifestSync;
 import io.setkeeper.manifests.drift.ChartValues;
 import io.setkeeper.manifests.drift.ObsoleteObjects;
 import io.setkeeper.manifests.drift.Patch;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Item;
-import io.setkeeper.operations.ManifestSync;
 import io.setkeeper.operations.sharding.drain.DrainReason;
 import io.setkeeper.remote.CommandException;
 import java.util.List;

@@ -2,6 +2,12 @@ package io.setkeeper.operations.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.authoring.create.ExampleSet;
+import io.setkeeper.authoring.create.NewSet;
+import io.setkeeper.engine.Operation;
+import io.setkeeper.engine.ProcedureFixture;
+import io.setkeeper.engine.StepResult;
+import io.setkeeper.engine.wording.Wording;
 import io.setkeeper.kubernetes.OwnPod;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
@@ -10,12 +16,6 @@ import io.setkeeper.mongodb.backup.BaseBackupProgress;
 import io.setkeeper.mongodb.backup.RestoreTestResult;
 import io.setkeeper.mongodb.backup.Topology;
 import io.setkeeper.mongodb.backup.Window;
-import io.setkeeper.operations.Operation;
-import io.setkeeper.operations.ProcedureFixture;
-import io.setkeeper.operations.StepResult;
-import io.setkeeper.operations.create.NewSet;
-import io.setkeeper.operations.restore.ShardedRestoreTest;
-import io.setkeeper.operations.wording.Wording;
 import io.setkeeper.remote.cluster.KubeSession;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.ShardedCluster;
@@ -30,7 +30,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** A requested backup, with a fake API server and a manual clock. */
 class BackupProcedureTest {
   private static final List<ObjectNode> CLUSTER =
-      ShardedRestoreTest.created(Optional.of(new NewSet.Sharding(1, 2)));
+      ExampleSet.created(Optional.of(new NewSet.Sharding(1, 2)));
 
   @AutoClose private final ProcedureFixture fixture = new ProcedureFixture();
   @AutoClose private final KubeSession session = KubeSession.open(fixture.context(), "prod");

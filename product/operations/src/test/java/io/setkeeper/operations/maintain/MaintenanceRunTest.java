@@ -2,6 +2,11 @@ package io.setkeeper.operations.maintain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.engine.OperationTarget;
+import io.setkeeper.engine.ProcedureFixture;
+import io.setkeeper.engine.certificate.CertificateAuthority;
+import io.setkeeper.engine.certificate.CertificateSecrets;
+import io.setkeeper.engine.certificate.SetNames;
 import io.setkeeper.kubernetes.history.HistoryAnnotation;
 import io.setkeeper.manifests.backup.KeptStatefulSet;
 import io.setkeeper.manifests.json.Json;
@@ -9,12 +14,6 @@ import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.MaintenanceAnnotations;
 import io.setkeeper.mongodb.connection.MongodAccess;
-import io.setkeeper.operations.OperationTarget;
-import io.setkeeper.operations.ProcedureFixture;
-import io.setkeeper.operations.restore.VolumeSizes;
-import io.setkeeper.operations.security.certificate.CertificateAuthority;
-import io.setkeeper.operations.security.certificate.CertificateSecrets;
-import io.setkeeper.operations.security.certificate.SetNames;
 import io.setkeeper.operations.security.rotate.OwnCertificate;
 import io.setkeeper.operations.storage.resize.Scaling;
 import io.setkeeper.remote.cluster.Kube;
@@ -159,7 +158,7 @@ class MaintenanceRunTest {
         .contains("data=35Gi", "10Gi")
         .doesNotContain(MaintenanceAnnotations.LAST_RUN);
     assertThat(kube.list(Kind.PERSISTENT_VOLUME_CLAIM, "shop"))
-        .extracting(it -> VolumeSizes.size(it).text())
+        .extracting(it -> it.at("/spec/resources/requests/storage").asString())
         .containsExactly("35Gi", "35Gi", "35Gi");
   }
 

@@ -3,12 +3,12 @@ package io.setkeeper.operations.migrate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.plan.migration.Migration.Goal;
+import io.setkeeper.engine.FakeSet;
+import io.setkeeper.engine.ProcedureFixture;
+import io.setkeeper.engine.StepResult;
+import io.setkeeper.engine.wording.Wording;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
-import io.setkeeper.operations.FakeSet;
-import io.setkeeper.operations.ProcedureFixture;
-import io.setkeeper.operations.StepResult;
-import io.setkeeper.operations.wording.Wording;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.testkit.FakeApi;

@@ -3,10 +3,10 @@ package io.setkeeper.operations.unfinished;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.sharding.ClusterAnnotations;
+import io.setkeeper.engine.progress.OperationProgress;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.template.ConfigMaps;
-import io.setkeeper.operations.progress.OperationProgress;
 import io.setkeeper.remote.cluster.ShardedCluster;
 import java.util.List;
 import java.util.Optional;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.sharding.ClusterAnnotations;
 import io.setkeeper.core.state.MongoVersion;
-import io.setkeeper.operations.ClusterReason;
-import io.setkeeper.operations.FakeShardedCluster;
-import io.setkeeper.operations.Operation;
-import io.setkeeper.operations.ProcedureFixture;
-import io.setkeeper.operations.StepResult;
+import io.setkeeper.engine.ClusterReason;
+import io.setkeeper.engine.FakeShardedCluster;
+import io.setkeeper.engine.Operation;
+import io.setkeeper.engine.ProcedureFixture;
+import io.setkeeper.engine.StepResult;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;

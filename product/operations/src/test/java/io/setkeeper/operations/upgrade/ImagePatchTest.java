@@ -1,8 +1,8 @@
 package io.setkeeper.operations.upgrade;
 
-import io.setkeeper.operations.FakeSet;
-import io.setkeeper.operations.ObservedSet;
-import io.setkeeper.operations.create.ExampleSet;
+import io.setkeeper.authoring.create.ExampleSet;
+import io.setkeeper.engine.FakeSet;
+import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.status.SetStatus;
 import io.setkeeper.testkit.ExpectedFile;
 import java.util.List;

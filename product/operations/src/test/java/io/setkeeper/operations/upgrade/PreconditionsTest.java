@@ -3,11 +3,12 @@ package io.setkeeper.operations.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.state.MongoVersion;
+import io.setkeeper.engine.FakeSet;
+import io.setkeeper.engine.Kernels;
+import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.PodTemplate;
-import io.setkeeper.operations.FakeSet;
-import io.setkeeper.operations.ObservedSet;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,12 +1,15 @@
 package io.setkeeper.status.problem;
 
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Ref;
+import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The problem of a StatefulSet that an in-place restore has stopped. Scaling it up would start no
@@ -16,7 +19,20 @@ public final class InPlaceSwitch {
   /** The key in the restore's ConfigMap. Its value is blank unless volumes are being switched. */
   public static final String KEY = "switchingTo";
 
+  /** The label of the objects that belong to an in-place restore. */
+  public static final String LABEL = "setkeeper.io/in-place-restore";
+
   private InPlaceSwitch() {}
+
+  /**
+   * Whether a restore is filling new volumes for a set, given the StatefulSets of its namespace.
+   */
+  public static boolean isStaging(String set, List<JsonNode> statefulSets) {
+    return statefulSets.stream()
+        .anyMatch(
+            it ->
+                Meta.labels(it).containsKey(LABEL) && Json.name(it).startsWith(set + "-restore-"));
+  }
 
   /**
    * What is restored together with a StatefulSet: {@code statefulset/shop} or {@code cluster/shop}.

@@ -1,11 +1,11 @@
 package io.setkeeper.server.manifest;
 
+import io.setkeeper.authoring.create.GrowingCluster;
 import io.setkeeper.core.plan.TlsMode;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.sharding.ClusterParts;
 import io.setkeeper.manifests.sharding.PartFile;
-import io.setkeeper.operations.create.GrowingCluster;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Manifest;

@@ -1,6 +1,10 @@
 package io.setkeeper.server.manifest;
 
+import io.setkeeper.authoring.create.JoinSettings;
+import io.setkeeper.authoring.files.SourceFile;
 import io.setkeeper.core.state.Annotations;
+import io.setkeeper.engine.certificate.CertificateAuthority;
+import io.setkeeper.engine.certificate.CertificateSecrets;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
@@ -20,10 +24,6 @@ import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.text.ParsedFile;
 import io.setkeeper.mongodb.tls.CertificateText;
-import io.setkeeper.operations.create.JoinSettings;
-import io.setkeeper.operations.files.SourceFile;
-import io.setkeeper.operations.security.certificate.CertificateAuthority;
-import io.setkeeper.operations.security.certificate.CertificateSecrets;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.remote.cluster.Ref;

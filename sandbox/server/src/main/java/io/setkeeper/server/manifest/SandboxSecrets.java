@@ -2,16 +2,16 @@ package io.setkeeper.server.manifest;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.setkeeper.authoring.create.JoinSettings;
+import io.setkeeper.authoring.create.ManifestDirectory;
+import io.setkeeper.authoring.files.SourceFile;
+import io.setkeeper.authoring.files.SourceReader;
+import io.setkeeper.engine.certificate.CertificateSecrets;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.text.ParsedFile;
 import io.setkeeper.manifests.text.Yaml;
-import io.setkeeper.operations.create.JoinSettings;
-import io.setkeeper.operations.create.ManifestDirectory;
-import io.setkeeper.operations.files.SourceFile;
-import io.setkeeper.operations.files.SourceReader;
-import io.setkeeper.operations.security.certificate.CertificateSecrets;
 import io.setkeeper.remote.CommandException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;

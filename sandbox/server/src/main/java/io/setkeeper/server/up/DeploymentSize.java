@@ -2,11 +2,11 @@ package io.setkeeper.server.up;
 
 import static java.util.function.Predicate.not;
 
+import io.setkeeper.authoring.create.GrowingCluster;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.sharding.ClusterParts;
-import io.setkeeper.operations.create.GrowingCluster;
 import io.setkeeper.operations.storage.resize.Scaling;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.Kube;

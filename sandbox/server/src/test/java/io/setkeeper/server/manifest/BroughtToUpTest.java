@@ -3,10 +3,10 @@ package io.setkeeper.server.manifest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.setkeeper.authoring.files.SourceFile;
 import io.setkeeper.manifests.pod.BackupContainer;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.text.Yaml;
-import io.setkeeper.operations.files.SourceFile;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.testkit.ExpectedFile;
 import java.util.ArrayList;

@@ -2,11 +2,11 @@ package io.setkeeper.server.manifest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.authoring.create.GrowingCluster;
+import io.setkeeper.authoring.files.SourceFile;
 import io.setkeeper.core.sharding.ClusterAnnotations;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.template.ConfigMaps;
-import io.setkeeper.operations.create.GrowingCluster;
-import io.setkeeper.operations.files.SourceFile;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.remote.cluster.ShardedCluster;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.setkeeper.server.manifest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.setkeeper.operations.files.SourceFile;
+import io.setkeeper.authoring.files.SourceFile;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.remote.cluster.ObjectCreation;
 import java.io.IOException;

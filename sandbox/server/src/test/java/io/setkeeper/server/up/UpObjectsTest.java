@@ -3,8 +3,8 @@ package io.setkeeper.server.up;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.setkeeper.authoring.files.SourceFile;
 import io.setkeeper.manifests.model.Kind;
-import io.setkeeper.operations.files.SourceFile;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.remote.cluster.ObjectCreation;

@@ -1,13 +1,12 @@
 package io.setkeeper.operations.security.auth;
 
+import io.setkeeper.engine.BlockedException;
+import io.setkeeper.engine.RandomSecrets;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.pod.PodAuthentication;
 import io.setkeeper.manifests.users.KeyText;
 import io.setkeeper.manifests.users.SecretData;
 import io.setkeeper.mongodb.connection.Credentials;
-import io.setkeeper.operations.BlockedException;
-import io.setkeeper.operations.security.rotate.NewKey;
-import io.setkeeper.operations.security.rotate.NewPassword;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Ref;
 import java.nio.charset.StandardCharsets;
@@ -59,7 +58,7 @@ record AuthSecret(Kube kube, String namespace, String name) {
     kube.create(
         ref(),
         PodAuthentication.newSecret(
-            namespace, name, NEW_USER, NewPassword.random(), NewKey.random()));
+            namespace, name, NEW_USER, RandomSecrets.password(), RandomSecrets.memberKey()));
   }
 
   private Ref ref() {

@@ -1,13 +1,13 @@
 package io.setkeeper.operations.security.rotate;
 
 import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.engine.BlockedException;
+import io.setkeeper.engine.certificate.CertificateAuthority;
+import io.setkeeper.engine.certificate.CertificateSecrets;
+import io.setkeeper.engine.certificate.SetNames;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.mongodb.tls.CertificateText;
-import io.setkeeper.operations.BlockedException;
-import io.setkeeper.operations.security.certificate.CertificateAuthority;
-import io.setkeeper.operations.security.certificate.CertificateSecrets;
-import io.setkeeper.operations.security.certificate.SetNames;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Ref;
 import java.nio.charset.StandardCharsets;

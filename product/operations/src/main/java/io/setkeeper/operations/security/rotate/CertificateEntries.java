@@ -1,12 +1,12 @@
 package io.setkeeper.operations.security.rotate;
 
+import io.setkeeper.engine.BlockedException;
+import io.setkeeper.engine.certificate.CertificateSecrets;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.template.Mongod;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.SecretEntry;
 import io.setkeeper.mongodb.tls.CertificateText;
-import io.setkeeper.operations.BlockedException;
-import io.setkeeper.operations.security.certificate.CertificateSecrets;
 import io.setkeeper.remote.cluster.Kube;
 import java.util.HashMap;
 import java.util.List;

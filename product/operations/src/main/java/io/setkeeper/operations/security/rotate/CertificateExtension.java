@@ -1,11 +1,11 @@
 package io.setkeeper.operations.security.rotate;
 
 import io.setkeeper.core.state.Protection;
+import io.setkeeper.engine.BlockedException;
+import io.setkeeper.engine.certificate.CertificateAuthority;
+import io.setkeeper.engine.certificate.CertificateSecrets;
+import io.setkeeper.engine.certificate.SetNames;
 import io.setkeeper.manifests.template.PodTemplate;
-import io.setkeeper.operations.BlockedException;
-import io.setkeeper.operations.security.certificate.CertificateAuthority;
-import io.setkeeper.operations.security.certificate.CertificateSecrets;
-import io.setkeeper.operations.security.certificate.SetNames;
 import io.setkeeper.remote.cluster.Kube;
 import java.time.Instant;
 import java.util.Optional;

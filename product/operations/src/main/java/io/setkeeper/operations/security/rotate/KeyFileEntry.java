@@ -1,11 +1,11 @@
 package io.setkeeper.operations.security.rotate;
 
 import io.setkeeper.core.state.MemberKeys;
+import io.setkeeper.engine.BlockedException;
 import io.setkeeper.manifests.template.Mongod;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.SecretEntry;
 import io.setkeeper.mongodb.connection.Credentials;
-import io.setkeeper.operations.BlockedException;
 import io.setkeeper.remote.cluster.Kube;
 
 /** The entry of a Secret that is the mongods' key file. */

@@ -9,11 +9,12 @@ import io.setkeeper.core.plan.SetState;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.UnfinishedPlans;
 import io.setkeeper.core.state.MemberKeys;
+import io.setkeeper.engine.ObservedSet;
+import io.setkeeper.engine.RandomSecrets;
+import io.setkeeper.engine.StatefulSetPatches;
+import io.setkeeper.engine.StepResult;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.SecretEntry;
-import io.setkeeper.operations.ObservedSet;
-import io.setkeeper.operations.StatefulSetPatches;
-import io.setkeeper.operations.StepResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -111,7 +112,8 @@ final class KeyRotator implements Rotator<KeyFileEntry.Read, KeyStep> {
           case ADD_KEY -> {
             write(
                 now,
-                new MemberKeys(List.of(now.keys().newest(), wanted.orElseGet(NewKey::random))));
+                new MemberKeys(
+                    List.of(now.keys().newest(), wanted.orElseGet(RandomSecrets::memberKey))));
             hasAdded = true;
             yield RotationReason.KEY_ADDED.with(now.secret().name());
           }

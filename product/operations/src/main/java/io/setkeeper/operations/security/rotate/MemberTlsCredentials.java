@@ -1,14 +1,14 @@
 package io.setkeeper.operations.security.rotate;
 
+import io.setkeeper.engine.BlockedException;
+import io.setkeeper.engine.OperationTarget;
+import io.setkeeper.engine.PrivateDirectory;
 import io.setkeeper.manifests.template.Mongod;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.connection.Credentials;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.mongodb.tls.CertificateText;
 import io.setkeeper.mongodb.tls.TlsSettings;
-import io.setkeeper.operations.BlockedException;
-import io.setkeeper.operations.OperationTarget;
-import io.setkeeper.operations.PrivateDirectory;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Optional;

@@ -2,10 +2,10 @@ package io.setkeeper.operations.security.rotate;
 
 import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.manifests.template.SecretEntry;
 import io.setkeeper.mongodb.connection.Credentials;
 import io.setkeeper.mongodb.tls.CertificateView;
-import io.setkeeper.operations.ObservedSet;
 import java.util.List;
 import java.util.Optional;
 

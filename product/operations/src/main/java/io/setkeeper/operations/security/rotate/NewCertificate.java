@@ -1,9 +1,9 @@
 package io.setkeeper.operations.security.rotate;
 
+import io.setkeeper.engine.BlockedException;
 import io.setkeeper.mongodb.tls.CertificateText;
 import io.setkeeper.mongodb.tls.CertificateView;
 import io.setkeeper.mongodb.tls.MemberCertificate;
-import io.setkeeper.operations.BlockedException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -1,14 +1,10 @@
 package io.setkeeper.operations.security.rotate;
 
 import io.setkeeper.core.state.MemberKeys;
-import io.setkeeper.operations.BlockedException;
-import java.security.SecureRandom;
-import java.util.Base64;
+import io.setkeeper.engine.BlockedException;
 
 /** The new key of a set's members. */
-public final class NewKey {
-  /** As many random bytes as MongoDB's manual takes. They become 1008 characters of 1024. */
-  private static final int BYTES = 756;
+final class NewKey {
 
   /** A mongod accepts 6 characters. These can be guessed by whoever can connect. */
   private static final int SHORTEST = 32;
@@ -16,12 +12,6 @@ public final class NewKey {
   private static final int LONGEST = 1024;
 
   private NewKey() {}
-
-  public static String random() {
-    byte[] bytes = new byte[BYTES];
-    new SecureRandom().nextBytes(bytes);
-    return Base64.getEncoder().encodeToString(bytes);
-  }
 
   /**
    * The key in a key file of the user's.

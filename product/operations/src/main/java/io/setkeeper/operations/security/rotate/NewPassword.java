@@ -1,21 +1,11 @@
 package io.setkeeper.operations.security.rotate;
 
-import io.setkeeper.operations.BlockedException;
-import java.security.SecureRandom;
-import java.util.Base64;
+import io.setkeeper.engine.BlockedException;
 
 /** The new password of the sidecars' user. */
-public final class NewPassword {
-  /** They become 32 letters, digits, - and _, which a connection string can have as they are. */
-  private static final int BYTES = 24;
+final class NewPassword {
 
   private NewPassword() {}
-
-  public static String random() {
-    byte[] bytes = new byte[BYTES];
-    new SecureRandom().nextBytes(bytes);
-    return Base64.getUrlEncoder().encodeToString(bytes);
-  }
 
   /**
    * A password of the user's. A line break at its end does not count.

@@ -1,11 +1,11 @@
 package io.setkeeper.operations.security.rotate;
 
 import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.engine.BlockedException;
+import io.setkeeper.engine.OperationTarget;
+import io.setkeeper.engine.certificate.CertificateAuthority;
+import io.setkeeper.engine.certificate.SetNames;
 import io.setkeeper.mongodb.tls.CertificateView;
-import io.setkeeper.operations.BlockedException;
-import io.setkeeper.operations.OperationTarget;
-import io.setkeeper.operations.security.certificate.CertificateAuthority;
-import io.setkeeper.operations.security.certificate.SetNames;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

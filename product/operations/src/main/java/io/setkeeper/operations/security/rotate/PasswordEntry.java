@@ -1,11 +1,11 @@
 package io.setkeeper.operations.security.rotate;
 
+import io.setkeeper.engine.BlockedException;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.SecretEntry;
 import io.setkeeper.mongodb.connection.Credentials;
-import io.setkeeper.operations.BlockedException;
 import io.setkeeper.remote.cluster.Kube;
 import java.util.List;
 import java.util.Optional;

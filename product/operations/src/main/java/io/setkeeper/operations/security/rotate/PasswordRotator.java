@@ -8,11 +8,12 @@ import io.setkeeper.core.plan.PasswordStep;
 import io.setkeeper.core.plan.SecretRotation;
 import io.setkeeper.core.plan.SetState;
 import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.engine.ObservedSet;
+import io.setkeeper.engine.RandomSecrets;
+import io.setkeeper.engine.StatefulSetPatches;
+import io.setkeeper.engine.StepResult;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.SecretEntry;
-import io.setkeeper.operations.ObservedSet;
-import io.setkeeper.operations.StatefulSetPatches;
-import io.setkeeper.operations.StepResult;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -122,7 +123,7 @@ final class PasswordRotator implements Rotator<PasswordEntry.Read, PasswordStep>
   public StepResult apply(PasswordStep step, PasswordEntry.Read now, ObservedSet set) {
     return switch (step) {
       case STORE_NEXT -> {
-        now.secret().write(password.nextKey(), wanted.orElseGet(NewPassword::random));
+        now.secret().write(password.nextKey(), wanted.orElseGet(RandomSecrets::password));
         hasStored = true;
         yield new StepResult.Applied(
             RotationReason.PASSWORD_STORED.with(secret(), password.nextKey()));

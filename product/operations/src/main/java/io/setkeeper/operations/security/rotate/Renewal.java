@@ -1,8 +1,8 @@
 package io.setkeeper.operations.security.rotate;
 
+import io.setkeeper.engine.BlockedException;
+import io.setkeeper.engine.certificate.CertificateAuthority;
 import io.setkeeper.mongodb.tls.CertificateText;
-import io.setkeeper.operations.BlockedException;
-import io.setkeeper.operations.security.certificate.CertificateAuthority;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

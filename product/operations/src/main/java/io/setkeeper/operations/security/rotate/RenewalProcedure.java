@@ -1,11 +1,11 @@
 package io.setkeeper.operations.security.rotate;
 
 import io.setkeeper.core.plan.StepReason;
-import io.setkeeper.operations.BlockedException;
-import io.setkeeper.operations.ObservedSet;
-import io.setkeeper.operations.Plan;
-import io.setkeeper.operations.SetProcedure;
-import io.setkeeper.operations.StepResult;
+import io.setkeeper.engine.BlockedException;
+import io.setkeeper.engine.ObservedSet;
+import io.setkeeper.engine.Plan;
+import io.setkeeper.engine.SetProcedure;
+import io.setkeeper.engine.StepResult;
 import io.setkeeper.status.problem.RemedyCommands;
 import java.util.ArrayList;
 import java.util.List;

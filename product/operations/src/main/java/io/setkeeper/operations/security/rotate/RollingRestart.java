@@ -1,11 +1,11 @@
 package io.setkeeper.operations.security.rotate;
 
 import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.engine.ObservedSet;
+import io.setkeeper.engine.ReplacementTime;
+import io.setkeeper.engine.StatefulSetPatches;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.StatefulSetObject;
-import io.setkeeper.operations.ObservedSet;
-import io.setkeeper.operations.ReplacementTime;
-import io.setkeeper.operations.StatefulSetPatches;
 import java.util.Map;
 import tools.jackson.databind.node.ObjectNode;
 

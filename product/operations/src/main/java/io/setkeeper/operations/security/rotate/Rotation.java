@@ -1,16 +1,16 @@
 package io.setkeeper.operations.security.rotate;
 
+import io.setkeeper.engine.BlockedException;
+import io.setkeeper.engine.ClusterReason;
+import io.setkeeper.engine.Operation;
+import io.setkeeper.engine.OperationGuard;
+import io.setkeeper.engine.OperationTarget;
+import io.setkeeper.engine.SetProcedure;
+import io.setkeeper.engine.certificate.SetNames;
+import io.setkeeper.engine.cluster.ClusterTarget;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.mongodb.tls.CertificateText;
-import io.setkeeper.operations.BlockedException;
-import io.setkeeper.operations.ClusterReason;
-import io.setkeeper.operations.Operation;
-import io.setkeeper.operations.OperationGuard;
-import io.setkeeper.operations.OperationTarget;
-import io.setkeeper.operations.SetProcedure;
-import io.setkeeper.operations.security.certificate.SetNames;
-import io.setkeeper.operations.sharding.cluster.ClusterTarget;
 import io.setkeeper.remote.cluster.Access;
 import io.setkeeper.status.problem.RemedyCommands;
 import java.util.Optional;

@@ -2,13 +2,13 @@ package io.setkeeper.operations.security.rotate;
 
 import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.engine.ObservedSet;
+import io.setkeeper.engine.OperationTarget;
+import io.setkeeper.engine.SetClient;
 import io.setkeeper.manifests.template.SecretEntry;
 import io.setkeeper.mongodb.connection.Credentials;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.mongodb.tls.CertificateView;
-import io.setkeeper.operations.ObservedSet;
-import io.setkeeper.operations.OperationTarget;
-import io.setkeeper.operations.SetClient;
 import java.util.List;
 import java.util.Optional;
 

@@ -2,12 +2,12 @@ package io.setkeeper.operations.security.rotate;
 
 import io.setkeeper.core.plan.sharding.ClusterPlanReason;
 import io.setkeeper.core.sharding.ClusterRole;
+import io.setkeeper.engine.BlockedException;
+import io.setkeeper.engine.ClusterReason;
+import io.setkeeper.engine.OperationTarget;
+import io.setkeeper.engine.cluster.ClusterTarget;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.connection.MongodAccess;
-import io.setkeeper.operations.BlockedException;
-import io.setkeeper.operations.ClusterReason;
-import io.setkeeper.operations.OperationTarget;
-import io.setkeeper.operations.sharding.cluster.ClusterTarget;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.ShardedCluster;
 import java.util.List;

@@ -4,10 +4,10 @@ import io.setkeeper.core.plan.Lockstep;
 import io.setkeeper.core.plan.Next;
 import io.setkeeper.core.plan.SetState;
 import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.engine.ObservedSet;
+import io.setkeeper.engine.StepResult;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.SecretEntry;
-import io.setkeeper.operations.ObservedSet;
-import io.setkeeper.operations.StepResult;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,9 +1,9 @@
 package io.setkeeper.operations.security.rotate;
 
 import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.engine.ArgoApplication;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.operations.ArgoApplication;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -9,20 +9,21 @@ import io.setkeeper.core.state.Compatibility;
 import io.setkeeper.core.users.Principal;
 import io.setkeeper.core.users.UserAnnotations;
 import io.setkeeper.core.users.UsersView;
+import io.setkeeper.engine.BlockedException;
+import io.setkeeper.engine.ClusterReason;
+import io.setkeeper.engine.ObservedSet;
+import io.setkeeper.engine.Operation;
+import io.setkeeper.engine.OperationGuard;
+import io.setkeeper.engine.OperationTarget;
+import io.setkeeper.engine.Plan;
+import io.setkeeper.engine.RandomSecrets;
+import io.setkeeper.engine.SetClient;
+import io.setkeeper.engine.SetProcedure;
+import io.setkeeper.engine.StepResult;
+import io.setkeeper.engine.cluster.ClusterClient;
+import io.setkeeper.engine.cluster.ClusterTarget;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.mongodb.PasswordCheck;
-import io.setkeeper.operations.BlockedException;
-import io.setkeeper.operations.ClusterReason;
-import io.setkeeper.operations.ObservedSet;
-import io.setkeeper.operations.Operation;
-import io.setkeeper.operations.OperationGuard;
-import io.setkeeper.operations.OperationTarget;
-import io.setkeeper.operations.Plan;
-import io.setkeeper.operations.SetClient;
-import io.setkeeper.operations.SetProcedure;
-import io.setkeeper.operations.StepResult;
-import io.setkeeper.operations.sharding.cluster.ClusterClient;
-import io.setkeeper.operations.sharding.cluster.ClusterTarget;
 import io.setkeeper.status.problem.RemedyCommands;
 import java.util.List;
 import java.util.Map;
@@ -189,7 +190,7 @@ public final class UserPasswordProcedure implements SetProcedure {
         switch (step) {
           case SWITCH_USER -> {
             Principal next = UserRotation.other(now.user());
-            secret.switchTo(next, password.orElseGet(NewPassword::random));
+            secret.switchTo(next, password.orElseGet(RandomSecrets::password));
             hasSwitched = true;
             yield UserPasswordReason.SWITCHED.with(next, name);
           }

@@ -2,12 +2,12 @@ package io.setkeeper.operations.security.tls;
 
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.TlsMode;
-import io.setkeeper.operations.BlockedException;
-import io.setkeeper.operations.ObservedSet;
-import io.setkeeper.operations.Plan;
-import io.setkeeper.operations.SetProcedure;
-import io.setkeeper.operations.StepResult;
-import io.setkeeper.operations.security.certificate.Issuance;
+import io.setkeeper.engine.BlockedException;
+import io.setkeeper.engine.ObservedSet;
+import io.setkeeper.engine.Plan;
+import io.setkeeper.engine.SetProcedure;
+import io.setkeeper.engine.StepResult;
+import io.setkeeper.engine.certificate.Issuance;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;

@@ -2,12 +2,12 @@ package io.setkeeper.operations.security.tls;
 
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.TlsUse;
+import io.setkeeper.engine.BlockedException;
+import io.setkeeper.engine.StepResult;
 import io.setkeeper.manifests.template.Mongod;
 import io.setkeeper.manifests.template.MongodOption;
 import io.setkeeper.manifests.template.Origin;
 import io.setkeeper.manifests.template.PodTemplate;
-import io.setkeeper.operations.BlockedException;
-import io.setkeeper.operations.StepResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

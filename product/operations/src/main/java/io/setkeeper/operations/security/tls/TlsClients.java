@@ -1,16 +1,16 @@
 package io.setkeeper.operations.security.tls;
 
 import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.engine.BlockedException;
+import io.setkeeper.engine.ObservedSet;
+import io.setkeeper.engine.OperationTarget;
+import io.setkeeper.engine.SetClient;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.pod.PodTls;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.mongodb.tls.TlsSettings;
-import io.setkeeper.operations.BlockedException;
-import io.setkeeper.operations.ObservedSet;
-import io.setkeeper.operations.OperationTarget;
-import io.setkeeper.operations.SetClient;
 import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Ref;

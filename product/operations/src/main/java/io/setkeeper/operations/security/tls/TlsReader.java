@@ -1,8 +1,8 @@
 package io.setkeeper.operations.security.tls;
 
 import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.manifests.template.PodTemplate;
-import io.setkeeper.operations.ObservedSet;
 import io.setkeeper.remote.cluster.MongoSet;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package io.setkeeper.operations.security.tls;
 
+import io.setkeeper.engine.certificate.CertificateSource;
 import io.setkeeper.manifests.pod.TlsSecret;
-import io.setkeeper.operations.security.certificate.CertificateSource;
 import java.util.Optional;
 
 /** What the user wants of {@link TlsOperation}. */

@@ -2,10 +2,10 @@ package io.setkeeper.operations.sharding.convert;
 
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.TlsMode;
+import io.setkeeper.engine.certificate.SetNames;
+import io.setkeeper.engine.progress.ConversionReason;
 import io.setkeeper.manifests.sharding.ClusterParts;
 import io.setkeeper.manifests.sharding.PartNames;
-import io.setkeeper.operations.progress.ConversionReason;
-import io.setkeeper.operations.security.certificate.SetNames;
 import io.setkeeper.operations.security.rotate.CertificateExtension;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;

@@ -1,9 +1,9 @@
 package io.setkeeper.operations.sharding.convert;
 
 import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.engine.BlockedException;
+import io.setkeeper.engine.progress.ConversionReason;
 import io.setkeeper.manifests.sharding.PartFile;
-import io.setkeeper.operations.BlockedException;
-import io.setkeeper.operations.progress.ConversionReason;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

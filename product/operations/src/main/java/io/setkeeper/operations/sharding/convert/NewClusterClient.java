@@ -2,6 +2,7 @@ package io.setkeeper.operations.sharding.convert;
 
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.sharding.ClusterAnnotations;
+import io.setkeeper.engine.progress.ConversionReason;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
@@ -10,7 +11,6 @@ import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.users.UserObjects;
-import io.setkeeper.operations.progress.ConversionReason;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Ref;

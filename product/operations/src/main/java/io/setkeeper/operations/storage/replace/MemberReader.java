@@ -1,13 +1,13 @@
 package io.setkeeper.operations.storage.replace;
 
 import io.setkeeper.core.quorum.NodeFailure;
+import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.kubernetes.Placements;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.rule.PvcStorageClasses;
-import io.setkeeper.operations.ObservedSet;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.status.problem.PodVolumes;

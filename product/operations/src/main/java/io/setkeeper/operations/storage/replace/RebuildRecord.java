@@ -2,8 +2,8 @@ package io.setkeeper.operations.storage.replace;
 
 import io.setkeeper.core.maintenance.MaintenanceState.RebuildStage;
 import io.setkeeper.core.plan.UnfinishedPlans;
+import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.manifests.model.MaintenanceAnnotations;
-import io.setkeeper.operations.ObservedSet;
 import io.setkeeper.operations.storage.resize.VoteHold;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

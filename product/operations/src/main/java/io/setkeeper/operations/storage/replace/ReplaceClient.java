@@ -1,8 +1,8 @@
 package io.setkeeper.operations.storage.replace;
 
+import io.setkeeper.engine.ObservedSet;
+import io.setkeeper.engine.SetClient;
 import io.setkeeper.mongodb.StoredData;
-import io.setkeeper.operations.ObservedSet;
-import io.setkeeper.operations.SetClient;
 import java.util.Optional;
 
 /** What a replacement asks the members. */

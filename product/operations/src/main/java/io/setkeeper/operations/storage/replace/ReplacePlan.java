@@ -3,9 +3,9 @@ package io.setkeeper.operations.storage.replace;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.storage.ReplaceState;
 import io.setkeeper.core.plan.storage.ReplaceStep;
+import io.setkeeper.engine.RollbackFilesReason;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.ExpandedStorage;
-import io.setkeeper.operations.RollbackFilesReason;
 import io.setkeeper.operations.storage.resize.ConfigOnlySettings;
 import io.setkeeper.operations.storage.resize.InitialSync;
 import io.setkeeper.operations.storage.resize.VolumeReason;
@@ -69,7 +69,7 @@ record ReplacePlan(
         ExpandedStorage.of(member.set().statefulSet())
             .map(ExpandedStorage::size)
             .orElseGet(() -> InitialSync.largest(member.set().view().claimTemplates()));
-    return copy.fits(size)
+    return copy.data().fitsInto(size.bytes())
         ? copy.obstacles(size)
         : List.of(ReplaceReason.TEMPLATE_TOO_SMALL.with(Quantity.of(copy.data().bytes()), size));
   }

@@ -1,9 +1,9 @@
 package io.setkeeper.operations.storage.replace;
 
 import io.setkeeper.core.plan.UnfinishedPlans;
-import io.setkeeper.operations.ObservedSet;
-import io.setkeeper.operations.progress.OperationProgress;
-import io.setkeeper.operations.progress.ProgressReason;
+import io.setkeeper.engine.ObservedSet;
+import io.setkeeper.engine.progress.OperationProgress;
+import io.setkeeper.engine.progress.ProgressReason;
 import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;

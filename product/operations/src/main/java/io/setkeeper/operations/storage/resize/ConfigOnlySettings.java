@@ -4,8 +4,8 @@ import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.storage.Resize;
 import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.state.Member;
+import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.operations.ObservedSet;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 

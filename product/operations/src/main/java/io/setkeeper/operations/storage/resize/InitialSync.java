@@ -2,12 +2,12 @@ package io.setkeeper.operations.storage.resize;
 
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.state.MemberState;
+import io.setkeeper.engine.ObservedSet;
+import io.setkeeper.engine.StepResult;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.mongodb.StoredData;
-import io.setkeeper.operations.ObservedSet;
-import io.setkeeper.operations.StepResult;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -21,18 +21,13 @@ import tools.jackson.databind.JsonNode;
  * @param data what the primary has
  */
 public record InitialSync(StoredData data) {
-  /** A careful figure for a copy over the network that also builds the indexes. */
-  private static final long BYTES_A_SECOND = 30L << 20;
-
-  /** The data grows while it is copied, and mongod needs some space to work. */
-  private static final double NEEDED = 1.2;
 
   /** The time of a sync that is in progress is reported in such steps. */
   private static final int REPORTED_MINUTES = 5;
 
   /** The time for one member. */
   public Duration time() {
-    return Duration.ofSeconds(data.bytes() / BYTES_A_SECOND).plusSeconds(30);
+    return data.initialSyncTime();
   }
 
   /** The size of the largest of some claim templates. */
@@ -43,15 +38,10 @@ public record InitialSync(StoredData data) {
         .orElse(Quantity.NONE);
   }
 
-  /** Whether a volume of this size has enough space for the data. */
-  public boolean fits(Quantity size) {
-    return data.bytes() * NEEDED <= size.bytes();
-  }
-
   /** What keeps a member from getting its data onto a volume of this size. */
   public List<StepReason> obstacles(Quantity size) {
     List<StepReason> found = new ArrayList<>();
-    if (!fits(size)) {
+    if (!data.fitsInto(size.bytes())) {
       found.add(VolumeReason.VOLUME_TOO_SMALL.with(Quantity.of(data.bytes()), size));
     }
     if (data.oplogWindow().isPositive() && data.oplogWindow().compareTo(time()) < 0) {

@@ -1,9 +1,9 @@
 package io.setkeeper.operations.storage.resize;
 
 import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.engine.ArgoApplication;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
-import io.setkeeper.operations.ArgoApplication;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -2,12 +2,12 @@ package io.setkeeper.operations.storage.resize;
 
 import io.setkeeper.core.maintenance.MaintenanceState.Volume;
 import io.setkeeper.core.vitals.DiskUse;
+import io.setkeeper.engine.BlockedException;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.MaintenanceAnnotations;
-import io.setkeeper.operations.BlockedException;
 import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Ref;

@@ -1,6 +1,6 @@
 package io.setkeeper.operations.storage.resize;
 
-import io.setkeeper.operations.BlockedException;
+import io.setkeeper.engine.BlockedException;
 import io.setkeeper.remote.cluster.ApiException;
 
 /** The refusal of storage by a ResourceQuota or a LimitRange of the namespace. */

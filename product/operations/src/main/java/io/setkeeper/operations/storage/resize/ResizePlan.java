@@ -2,7 +2,7 @@ package io.setkeeper.operations.storage.resize;
 
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.storage.ResizeStep;
-import io.setkeeper.operations.ReplacementTime;
+import io.setkeeper.engine.ReplacementTime;
 import java.util.Optional;
 
 /**

@@ -1,11 +1,11 @@
 package io.setkeeper.operations.storage.resize;
 
 import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.engine.BlockedException;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.ExpandedStorage;
 import io.setkeeper.manifests.model.StatefulSetObject;
-import io.setkeeper.operations.BlockedException;
 import io.setkeeper.remote.CommandException;
 import java.util.List;
 import java.util.Optional;

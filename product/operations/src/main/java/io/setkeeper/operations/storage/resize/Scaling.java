@@ -2,13 +2,13 @@ package io.setkeeper.operations.storage.resize;
 
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.core.state.Join;
+import io.setkeeper.engine.RollbackFilesReason;
+import io.setkeeper.engine.wording.Wording;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.ExpandedStorage;
 import io.setkeeper.manifests.model.ExternalServices;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
-import io.setkeeper.operations.RollbackFilesReason;
-import io.setkeeper.operations.wording.Wording;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;

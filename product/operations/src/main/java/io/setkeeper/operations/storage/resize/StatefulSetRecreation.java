@@ -1,10 +1,10 @@
 package io.setkeeper.operations.storage.resize;
 
 import io.setkeeper.core.plan.storage.Recreation;
+import io.setkeeper.engine.StepResult;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
-import io.setkeeper.operations.StepResult;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.Kube;

@@ -1,9 +1,9 @@
 package io.setkeeper.operations.storage.resize;
 
+import io.setkeeper.engine.OperationTarget;
+import io.setkeeper.engine.StepResult;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Quantity;
-import io.setkeeper.operations.OperationTarget;
-import io.setkeeper.operations.StepResult;
 import io.setkeeper.status.problem.ProblemReader;
 import tools.jackson.databind.JsonNode;
 

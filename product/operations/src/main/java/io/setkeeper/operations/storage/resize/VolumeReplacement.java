@@ -1,9 +1,9 @@
 package io.setkeeper.operations.storage.resize;
 
 import io.setkeeper.core.plan.StepReason;
-import io.setkeeper.operations.BlockedException;
-import io.setkeeper.operations.StatefulSetPatches;
-import io.setkeeper.operations.StepResult;
+import io.setkeeper.engine.BlockedException;
+import io.setkeeper.engine.StatefulSetPatches;
+import io.setkeeper.engine.StepResult;
 import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;

@@ -2,8 +2,8 @@ package io.setkeeper.operations.storage.resize;
 
 import io.setkeeper.core.plan.UnfinishedPlans;
 import io.setkeeper.core.state.Annotations;
+import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.operations.ObservedSet;
 import java.util.Map;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;

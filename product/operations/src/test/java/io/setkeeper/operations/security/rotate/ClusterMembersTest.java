@@ -3,12 +3,12 @@ package io.setkeeper.operations.security.rotate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.decision.Outcome;
+import io.setkeeper.engine.ClusterReason;
+import io.setkeeper.engine.FakeShardedCluster;
+import io.setkeeper.engine.ObservedSet;
+import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.mongodb.connection.Credentials;
 import io.setkeeper.mongodb.connection.MongodAccess;
-import io.setkeeper.operations.ClusterReason;
-import io.setkeeper.operations.FakeShardedCluster;
-import io.setkeeper.operations.ObservedSet;
-import io.setkeeper.operations.OperationTarget;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;

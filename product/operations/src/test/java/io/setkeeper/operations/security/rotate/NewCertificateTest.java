@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.state.HostPort;
+import io.setkeeper.engine.certificate.CertificateAuthority;
 import io.setkeeper.mongodb.tls.CertificateText;
 import io.setkeeper.mongodb.tls.CertificateView;
-import io.setkeeper.operations.security.certificate.CertificateAuthority;
 import io.setkeeper.testkit.TestCertificate;
 import java.security.GeneralSecurityException;
 import java.time.Instant;

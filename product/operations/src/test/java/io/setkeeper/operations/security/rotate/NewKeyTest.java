@@ -2,6 +2,7 @@ package io.setkeeper.operations.security.rotate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.engine.RandomSecrets;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -15,9 +16,9 @@ class NewKeyTest {
 
   @Test
   void aRandomKeyIsNeverTheSameAndIsAccepted() {
-    String key = NewKey.random();
+    String key = RandomSecrets.memberKey();
 
-    assertThat(read(key)).isEqualTo(key).isNotEqualTo(NewKey.random());
+    assertThat(read(key)).isEqualTo(key).isNotEqualTo(RandomSecrets.memberKey());
   }
 
   @Test

@@ -3,7 +3,7 @@ package io.setkeeper.operations.security.rotate;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.setkeeper.core.plan.StepReason;
-import io.setkeeper.operations.BlockedException;
+import io.setkeeper.engine.BlockedException;
 import org.junit.jupiter.api.function.Executable;
 
 /** The reasons for which checks block a rotation. */

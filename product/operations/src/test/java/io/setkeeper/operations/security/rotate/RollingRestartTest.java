@@ -1,7 +1,7 @@
 package io.setkeeper.operations.security.rotate;
 
-import io.setkeeper.operations.FakeSet;
-import io.setkeeper.operations.ProcedureFixture;
+import io.setkeeper.engine.FakeSet;
+import io.setkeeper.engine.ProcedureFixture;
 import io.setkeeper.testkit.ExpectedFile;
 import org.junit.jupiter.api.Test;
 

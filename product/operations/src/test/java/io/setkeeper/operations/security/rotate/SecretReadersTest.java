@@ -2,9 +2,9 @@ package io.setkeeper.operations.security.rotate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.engine.FakeSet;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.template.SecretEntry;
-import io.setkeeper.operations.FakeSet;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

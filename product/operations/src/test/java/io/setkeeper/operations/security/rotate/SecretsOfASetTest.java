@@ -2,11 +2,11 @@ package io.setkeeper.operations.security.rotate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.engine.ProcedureFixture;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.SecretEntry;
-import io.setkeeper.operations.ProcedureFixture;
 import io.setkeeper.remote.cluster.Kube;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;

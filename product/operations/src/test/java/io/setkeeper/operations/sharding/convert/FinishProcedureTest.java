@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.plan.sharding.ShardPlanReason;
 import io.setkeeper.core.sharding.ClusterAnnotations;
-import io.setkeeper.operations.FakeShardedCluster;
-import io.setkeeper.operations.ProcedureFixture;
-import io.setkeeper.operations.StepResult;
+import io.setkeeper.engine.FakeShardedCluster;
+import io.setkeeper.engine.ProcedureFixture;
+import io.setkeeper.engine.StepResult;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;

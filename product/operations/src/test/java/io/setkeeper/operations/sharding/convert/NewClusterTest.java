@@ -2,15 +2,15 @@ package io.setkeeper.operations.sharding.convert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.authoring.create.ExampleSet;
 import io.setkeeper.core.sharding.ClusterAnnotations;
+import io.setkeeper.engine.progress.ConversionReason;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.text.ParsedFile;
-import io.setkeeper.operations.create.ExampleSet;
-import io.setkeeper.operations.progress.ConversionReason;
 import io.setkeeper.testkit.ExpectedFile;
 import java.io.IOException;
 import java.nio.file.Files;

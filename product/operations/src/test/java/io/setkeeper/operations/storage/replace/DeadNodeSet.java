@@ -1,6 +1,6 @@
 package io.setkeeper.operations.storage.replace;
 
-import static io.setkeeper.operations.FakeSet.host;
+import static io.setkeeper.engine.FakeSet.host;
 
 import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.core.state.Member;
@@ -11,11 +11,11 @@ import io.setkeeper.core.state.PeerView;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
+import io.setkeeper.engine.FakeSet;
+import io.setkeeper.engine.ObservedSet;
+import io.setkeeper.engine.ProcedureFixture;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.mongodb.StoredData;
-import io.setkeeper.operations.FakeSet;
-import io.setkeeper.operations.ObservedSet;
-import io.setkeeper.operations.ProcedureFixture;
 import io.setkeeper.status.problem.Problem;
 import io.setkeeper.testkit.FakeApi;
 import io.setkeeper.testkit.kubernetes.FakeObjects;

@@ -2,9 +2,9 @@ package io.setkeeper.operations.storage.resize;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.engine.StepResult;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.mongodb.StoredData;
-import io.setkeeper.operations.StepResult;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

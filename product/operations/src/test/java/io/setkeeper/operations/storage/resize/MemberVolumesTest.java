@@ -3,9 +3,9 @@ package io.setkeeper.operations.storage.resize;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.plan.storage.ResizeState;
+import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Quantity;
-import io.setkeeper.operations.ObservedSet;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -3,13 +3,13 @@ package io.setkeeper.operations.storage.resize;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.setkeeper.engine.FakeSet;
+import io.setkeeper.engine.ProcedureFixture;
+import io.setkeeper.engine.StepResult;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.Kind;
-import io.setkeeper.operations.FakeSet;
-import io.setkeeper.operations.ProcedureFixture;
-import io.setkeeper.operations.StepResult;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.remote.cluster.SavedStatefulSet;

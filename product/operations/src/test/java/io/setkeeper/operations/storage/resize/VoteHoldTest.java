@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.state.Member;
+import io.setkeeper.engine.FakeSet;
+import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.operations.FakeSet;
-import io.setkeeper.operations.ObservedSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,0 +1,238 @@
+package io.setkeeper.authoring.create;
+
+import io.setkeeper.authoring.files.SourceFile;
+import io.setkeeper.authoring.files.SourceReader;
+import io.setkeeper.authoring.files.SourceWriter;
+import io.setkeeper.manifests.modernize.Note;
+import io.setkeeper.manifests.modernize.Source;
+import io.setkeeper.manifests.text.ObjectText;
+import io.setkeeper.manifests.text.ParsedFile;
+import io.setkeeper.remote.CommandException;
+import io.setkeeper.remote.ShellWord;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/**
+ * The directory that {@code create} writes.
+ *
+ * <p>The Secrets are one level down, where {@code kubectl apply -f FOLDER} does not look. Applied
+ * again after a rotation, they would lock the sidecars and each restarted member out.
+ */
+public record ManifestDirectory(Path path) {
+  /** The file with the Secrets. */
+  public Path secrets() {
+    return privateFolder().resolve("secrets.yaml");
+  }
+
+  private Path privateFolder() {
+    return path.resolve("private");
+  }
+
+  /** The files with Secrets that the named directories have, and that are not among those read. */
+  public static List<String> unreadSecrets(List<String> names, List<SourceFile> read) {
+    List<Path> known =
+        read.stream()
+            .flatMap(it -> it.path().stream())
+            .map(it -> it.toAbsolutePath().normalize())
+            .toList();
+    return names.stream()
+        .map(name -> new ManifestDirectory(SourceReader.path(name)).secrets())
+        .filter(it -> Files.isRegularFile(it) && !known.contains(it.toAbsolutePath().normalize()))
+        .map(Path::toString)
+        .toList();
+  }
+
+  /**
+   * Writes all files or none. The Secrets are private, and ignored by Git, from their first moment.
+   *
+   * @throws CommandException if one of them exists, or can't be written
+   */
+  public void write(SetFiles files) {
+    checkFree(files);
+    complete(files);
+  }
+
+  /**
+   * Writes the files that an interrupted command has not written yet.
+   *
+   * @throws CommandException if one of them has other content, or can't be written
+   */
+  public void complete(SetFiles files) {
+    Deque<Path> made = new ArrayDeque<>();
+    try {
+      Files.createDirectories(path);
+      if (!Files.isDirectory(privateFolder())) {
+        made.push(Files.createDirectory(privateFolder(), mode("rwx------")));
+      }
+      writeUnlessSame(privateFolder().resolve(".gitignore"), "*\n!.gitignore\n", made);
+      writeUnlessSame(secrets(), files.secrets(), made, mode("rw-------"));
+      for (Source file : files.manifests()) {
+        writeUnlessSame(path.resolve(file.name()), file.text(), made);
+      }
+    } catch (FileAlreadyExistsException e) {
+      made.stream().map(Path::toFile).forEach(File::delete);
+      throw new CommandException(
+          e.getFile() + " already exists, with other content",
+          "Move it away, and run the same command again");
+    } catch (IOException e) {
+      made.stream().map(Path::toFile).forEach(File::delete);
+      throw new CommandException(
+          "Can't write into %s: %s".formatted(path, e),
+          "Make it writable for you, or specify another directory: -o DIR");
+    }
+  }
+
+  /**
+   * Writes one more manifest, and returns its path.
+   *
+   * @throws CommandException if it exists, or can't be written
+   */
+  public Path add(Source manifest) {
+    Path file = path.resolve(manifest.name());
+    if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+      throw new CommandException(
+          file + " already exists", "Apply or remove it, or specify another directory: -o DIR");
+    }
+    Deque<Path> made = new ArrayDeque<>();
+    try {
+      Files.createDirectories(path.toAbsolutePath());
+      write(file, manifest.text(), made);
+      return file;
+    } catch (IOException e) {
+      made.stream().map(Path::toFile).forEach(File::delete);
+      throw new CommandException(
+          "Can't write %s: %s".formatted(file, e), "Specify another directory: -o DIR");
+    }
+  }
+
+  /**
+   * Overwrites manifests, and moves their new Secrets into the private directory.
+   *
+   * @return what the user must do with those
+   * @throws CommandException if a file can't be written; then no file with Secrets is left
+   */
+  public static List<Note> replace(List<SourceFile> sources, List<Source> texts) {
+    Deque<Path> made = new ArrayDeque<>();
+    try {
+      List<Source> rest = new ArrayList<>();
+      for (int i = 0; i < texts.size(); i++) {
+        rest.add(moveNewSecrets(sources.get(i), texts.get(i), made));
+      }
+      SourceWriter.replace(sources, rest);
+    } catch (CommandException e) {
+      made.stream().map(Path::toFile).forEach(File::delete);
+      throw e;
+    }
+    return made.stream()
+        .map(Path::toString)
+        .map(
+            file ->
+                new Note(
+                    file,
+                    "new Secrets",
+                    "before you apply the manifests, run kubectl create -f " + ShellWord.of(file)))
+        .toList();
+  }
+
+  /**
+   * Keeps the Secrets that {@code modernize --backup} has added out of the files to commit. A file
+   * in any other directory keeps them.
+   *
+   * @param made receives the file that has them now
+   * @return the text without them
+   */
+  private static Source moveNewSecrets(SourceFile before, Source after, Deque<Path> made) {
+    ManifestDirectory folder =
+        new ManifestDirectory(before.path().orElseThrow().resolveSibling(""));
+    if (!Files.exists(folder.privateFolder().resolve(".gitignore"))) {
+      return after;
+    }
+    List<String> added =
+        ParsedFile.of(after.name(), after.text()).objects().stream()
+            .filter(it -> it.kind().equals("Secret") && it.tree().has("stringData"))
+            .map(ObjectText::text)
+            .filter(text -> text.contains("RESTIC_") && !before.source().text().contains(text))
+            .toList();
+    if (added.isEmpty()) {
+      return after;
+    }
+    Path file = folder.privateFolder().resolve("backup.yaml");
+    try {
+      write(file, String.join("", added), made, mode("rw-------"));
+    } catch (IOException e) {
+      throw new CommandException(
+          "Can't create %s: %s".formatted(file, e),
+          "If it has the Secrets of these backups, name it beside the directory");
+    }
+    return new Source(
+        after.name(),
+        added.stream().reduce(after.text(), (text, secret) -> text.replace(secret, "")));
+  }
+
+  /**
+   * Checks that any files can be written later.
+   *
+   * @throws CommandException if the directory has files, or can't be created
+   */
+  public void checkEmpty() {
+    Path existing = path.toAbsolutePath();
+    while (!Files.exists(existing)) {
+      existing = Objects.requireNonNull(existing.getParent());
+    }
+    String remedy = "Specify a new directory: --output-dir DIR";
+    if (!Files.isDirectory(existing) || !Files.isWritable(existing)) {
+      throw new CommandException(existing + " is not a writable directory", remedy);
+    }
+    String[] files = path.toAbsolutePath().toFile().list((_, name) -> !name.startsWith("."));
+    if (files != null && files.length > 0) {
+      throw new CommandException("The directory %s is not empty".formatted(path), remedy);
+    }
+  }
+
+  private void checkFree(SetFiles files) {
+    if (Files.exists(path) && !Files.isDirectory(path)) {
+      throw new CommandException(path + " is a file", "Specify a directory: -o DIR");
+    }
+    Stream.concat(
+            Stream.of(secrets(), privateFolder()),
+            files.manifests().stream().map(file -> path.resolve(file.name())))
+        .filter(file -> Files.exists(file, LinkOption.NOFOLLOW_LINKS))
+        .findFirst()
+        .ifPresent(
+            file -> {
+              throw new CommandException(
+                  file + " already exists, and a replica set may depend on it",
+                  "To change that set, edit its files or use setkeeper modernize --in-place. For"
+                      + " a new one, name another directory: -o DIR");
+            });
+  }
+
+  private static void write(Path file, String text, Deque<Path> made, FileAttribute<?>... mode)
+      throws IOException {
+    made.push(Files.createFile(file, mode));
+    Files.writeString(file, text);
+  }
+
+  private static void writeUnlessSame(
+      Path file, String text, Deque<Path> made, FileAttribute<?>... mode) throws IOException {
+    if (!Files.isRegularFile(file) || !Files.readString(file).equals(text)) {
+      write(file, text, made, mode);
+    }
+  }
+
+  private static FileAttribute<?> mode(String permissions) {
+    return PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions));
+  }
+}

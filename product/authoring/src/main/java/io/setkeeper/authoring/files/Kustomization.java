@@ -1,0 +1,108 @@
+package io.setkeeper.authoring.files;
+
+import io.setkeeper.manifests.Limits;
+import io.setkeeper.remote.CommandException;
+import io.setkeeper.remote.Environment;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A directory with a kustomization. {@code kubectl kustomize} renders it, or {@code kustomize
+ * build}, so that it means here what it means on a cluster.
+ */
+public final class Kustomization {
+  private static final List<String> FILES =
+      List.of("kustomization.yaml", "kustomization.yml", "Kustomization");
+
+  /** The programs that render a directory, in the order of preference. */
+  private static final List<String> RENDERERS = List.of("kubectl", "kustomize");
+
+  private Kustomization() {}
+
+  /** Whether a file is a kustomization, by its name. */
+  public static boolean is(Optional<Path> file) {
+    return file.map(path -> FILES.contains(String.valueOf(path.getFileName()))).orElse(false);
+  }
+
+  /** Whether a name after {@code -f} is a directory with a kustomization. */
+  public static boolean isIn(String name) {
+    return file(SourceReader.path(name)).isPresent();
+  }
+
+  /** The kustomization's file that a name after {@code -f} stands for or contains. */
+  private static Optional<Path> file(Path path) {
+    return Stream.concat(FILES.stream().map(path::resolve), Stream.of(path))
+        .filter(file -> is(Optional.of(file)))
+        .filter(Files::isRegularFile)
+        .findFirst();
+  }
+
+  /**
+   * Checks that no name after {@code -f} stands for a kustomization, which is no object.
+   *
+   * @throws CommandException that names {@code -k}
+   */
+  public static void refuse(List<String> names) {
+    for (String name : names) {
+      Optional<Path> file = file(SourceReader.path(name));
+      if (file.isPresent()) {
+        throw new CommandException(
+            file.get() + " is a kustomization, and -f reads only manifests",
+            "Render it with -k " + file.map(Path::getParent).orElse(Path.of(".")));
+      }
+    }
+  }
+
+  /**
+   * Renders a directory.
+   *
+   * @throws CommandException if this fails, or if no program for it is installed
+   */
+  public static SourceFile render(String folder, Environment environment)
+      throws InterruptedException {
+    Path path = SourceReader.path(folder);
+    if (!Files.isDirectory(path) || file(path).isEmpty()) {
+      throw new CommandException(
+          "There is no kustomization.yaml in the directory " + folder,
+          "Specify a directory with one, or files with -f");
+    }
+    Path program = renderer(environment);
+    String verb = program.endsWith("kubectl") ? "kustomize" : "build";
+    String words = "%s %s %s".formatted(program.getFileName(), verb, folder);
+    List<String> command = List.of(program.toString(), verb, path.toAbsolutePath().toString());
+    try {
+      // What it has to say goes to the user's terminal.
+      Process process =
+          new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+      process.getOutputStream().close();
+      byte[] text = process.getInputStream().readNBytes(Limits.BYTES + 1);
+      process.getInputStream().close();
+      if (text.length > Limits.BYTES) {
+        throw SourceReader.tooLarge(words);
+      }
+      if (process.waitFor() != 0) {
+        throw new CommandException("'%s' failed".formatted(words), "Fix the error above");
+      }
+      return SourceFile.made(words, new String(text, StandardCharsets.UTF_8));
+    } catch (IOException e) {
+      throw new CommandException(
+          "'%s' can't be run: %s".formatted(words, e.getMessage()), "Install it again");
+    }
+  }
+
+  private static Path renderer(Environment environment) {
+    return RENDERERS.stream()
+        .flatMap(name -> environment.onPath(name).stream())
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new CommandException(
+                    "-k needs kubectl or kustomize, and neither is on the PATH",
+                    "Install one: https://kubernetes.io/docs/tasks/tools/"));
+  }
+}

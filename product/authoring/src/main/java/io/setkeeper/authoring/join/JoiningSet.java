@@ -1,0 +1,307 @@
+package io.setkeeper.authoring.join;
+
+import io.setkeeper.authoring.create.JoinSettings;
+import io.setkeeper.authoring.create.NewSet;
+import io.setkeeper.core.plan.TlsMode;
+import io.setkeeper.core.state.Annotations;
+import io.setkeeper.core.state.ReplicaSetConfig;
+import io.setkeeper.core.users.Principal;
+import io.setkeeper.engine.RandomSecrets;
+import io.setkeeper.engine.certificate.CertificateSource;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Quantity;
+import io.setkeeper.manifests.template.KnownImages;
+import io.setkeeper.mongodb.connection.Credentials;
+import io.setkeeper.mongodb.survey.ServerSurvey;
+import io.setkeeper.remote.CommandException;
+import io.setkeeper.remote.cluster.ApiException;
+import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.remote.cluster.KubeContext;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Fits the request for a new set to the source that it joins. */
+public final class JoiningSet {
+  private static final String SIDECAR_USER = "setkeeper";
+  private static final long GIBIBYTE = 1L << 30;
+
+  private final JoinRequest request;
+  private final JoinSource source;
+  private final NewSet set;
+  private final JoinSource.Server server;
+  private final ServerSurvey survey;
+  private final ReplicaSetConfig config;
+
+  private JoiningSet(JoinRequest request, JoinSource source, NewSet set) {
+    this.request = request;
+    this.source = source;
+    this.set = set;
+    server = source.server().orElseThrow();
+    survey = server.survey();
+    config = survey.replication().orElseThrow().config();
+  }
+
+  /**
+   * Reads the source, without changing it, and returns the set that can join it.
+   *
+   * @param cluster the options that name the context, with a space before each
+   * @throws CommandException with all obstacles
+   */
+  public static NewSet read(
+      JoinRequest request, NewSet set, Optional<KubeContext> context, String cluster, Instant now) {
+    if (set.sharding().isPresent()) {
+      throw new CommandException(
+          "--join can't be combined with --shards",
+          "Migrate the replica set first, and then run setkeeper shard");
+    }
+    Optional<Kube> kube =
+        request
+            .context()
+            .map(it -> KubeContext.read(context.flatMap(KubeContext::file), Optional.of(it)))
+            .or(() -> context)
+            .map(KubeContext::open);
+    try {
+      return fit(
+          request, JoinSourceReader.read(request, kube, set.namespace(), now), set, cluster, now);
+    } catch (ApiException e) {
+      throw new CommandException(
+          "Can't read %s: %s".formatted(request.address(), e.getMessage()),
+          "In its namespace, you need to get the workload, Secrets and ConfigMaps, to list pods, Services, PVCs and NetworkPolicies, and to port-forward");
+    } finally {
+      kube.ifPresent(Kube::close);
+    }
+  }
+
+  /** The part without I/O. */
+  static NewSet fit(
+      JoinRequest request, JoinSource source, NewSet set, String cluster, Instant now) {
+    List<Obstacle> obstacles =
+        JoinChecks.obstacles(request, source, set, request.sourceCluster(cluster), now);
+    List<Obstacle> blocking =
+        obstacles.stream().filter(it -> !it.isRisk() || !request.acceptsRisks()).toList();
+    if (!blocking.isEmpty()) {
+      throw Obstacle.refusal(request.address(), blocking);
+    }
+    return new JoiningSet(request, source, set).fitted(obstacles, cluster);
+  }
+
+  private NewSet fitted(List<Obstacle> risks, String cluster) {
+    JoinNetwork network = new JoinNetwork(set, source.inSameCluster(request), config);
+    List<String> notes = new ArrayList<>();
+    risks.forEach(it -> notes.add("You accepted a risk of the source: " + it.problem() + "."));
+    notes.addAll(networkNotes(network, cluster));
+    notes.addAll(securityNotes());
+    notes.addAll(differences());
+    source
+        .workload()
+        .flatMap(SetkeeperSource::of)
+        .ifPresent(it -> notes.addAll(it.notes(request.context().isPresent())));
+    JoinSettings join =
+        new JoinSettings(
+            config.setName(),
+            annotations(),
+            server
+                .keys()
+                .map(
+                    it ->
+                        new JoinSettings.Authentication(
+                            survey.options().loginMode(), it, sidecarUser(), declaresUser())),
+            survey.options().tlsMode(),
+            !survey.options().requiresClientCertificates(),
+            network.peers(request.networks()),
+            network.sourcePolicies(),
+            declarations(),
+            notes);
+    return new NewSet(
+        set.name(),
+        set.domain(),
+        members(),
+        set.user(),
+        certificates(),
+        set.pullSecrets(),
+        set.options(),
+        set.sharding(),
+        Optional.of(join));
+  }
+
+  private Map<String, String> annotations() {
+    Map<String, String> annotations = new HashMap<>();
+    annotations.put(
+        Annotations.JOIN_SEEDS,
+        config.members().stream()
+            .filter(it -> !it.arbiterOnly())
+            .map(it -> it.host().toString())
+            .collect(Collectors.joining(",")));
+    config.replicaSetId().ifPresent(it -> annotations.put(Annotations.JOIN_ID, it));
+    source
+        .inSameCluster(request)
+        .ifPresent(it -> annotations.put(Annotations.JOIN_SOURCE, it.address().toString()));
+    return annotations;
+  }
+
+  private Map<Principal.Kind, List<ObjectNode>> declarations() {
+    boolean sharesNamespace =
+        source
+            .inSameCluster(request)
+            .filter(it -> it.address().namespace().equals(set.namespace()))
+            .isPresent();
+    return source
+        .workload()
+        .flatMap(SetkeeperSource::of)
+        .map(it -> it.declarations(set, sharesNamespace))
+        .orElseGet(Map::of);
+  }
+
+  private NewSet.Members members() {
+    NewSet.Members asked = set.members();
+    Quantity twice =
+        Quantity.parse(Math.max(1, Math.ceilDiv(2 * survey.dataBytes(), GIBIBYTE)) + "Gi")
+            .orElseThrow();
+    Quantity present =
+        source.workload().flatMap(SourceWorkload::volumeSize).orElse(asked.storage());
+    return new NewSet.Members(
+        asked.replicas(),
+        request.hasImage()
+            ? asked.image()
+            : KnownImages.OFFICIAL + ":" + survey.version().replaceFirst("[^\\d.].*", ""),
+        request.hasStorage() ? asked.storage() : Collections.max(List.of(present, twice)),
+        asked.cpu(),
+        asked.memory(),
+        asked.platform());
+  }
+
+  private CertificateSource certificates() {
+    if (server.tls().isEmpty()
+        || survey.options().tlsMode() == TlsMode.DISABLED
+        || set.certificates() instanceof CertificateSource.Issuer) {
+      return set.certificates();
+    }
+    SourceTls tls = server.tls().get();
+    return source.certificate().isPresent()
+        ? new CertificateSource.Given(source.certificate().get(), tls.trusted())
+        : new CertificateSource.ExistingCa(tls.authority().orElseThrow(), tls.trusted());
+  }
+
+  /**
+   * The sidecar never changes the password of an existing user, so it needs that password or a free
+   * name.
+   */
+  private Credentials sidecarUser() {
+    String free =
+        IntStream.iterate(1, it -> it + 1)
+            .mapToObj(it -> it == 1 ? SIDECAR_USER : SIDECAR_USER + "-" + it)
+            .filter(it -> !survey.users().contains(it + "@admin"))
+            .findFirst()
+            .orElseThrow();
+    return source
+        .workload()
+        .flatMap(SourceWorkload::sidecarUser)
+        .filter(Credentials::canBeCreated)
+        .orElseGet(() -> Credentials.of(free, RandomSecrets.password()));
+  }
+
+  /** A connection Secret has no client certificate. */
+  private boolean declaresUser() {
+    return !declarations().containsKey(Principal.Kind.USER)
+        && !hasApplicationUser()
+        && !survey.options().requiresClientCertificates();
+  }
+
+  private boolean hasApplicationUser() {
+    return survey.users().contains(set.user().name() + "@" + set.user().database());
+  }
+
+  private List<String> networkNotes(JoinNetwork network, String cluster) {
+    List<String> notes = new ArrayList<>();
+    if (config.members().stream().anyMatch(it -> JoinNetwork.isLoopback(it.host().host()))) {
+      notes.add(
+          "The source's members have loopback addresses, so only a sandbox can join them: use setkeeper up -f instead of kubectl.");
+    }
+    if (!network.sourcePolicies().isEmpty()) {
+      notes.add(
+          "The source's NetworkPolicies may block the new members, so %s adds policies for its pods."
+              .formatted(JoinSettings.FILE));
+    }
+    notes.add(
+        "Clients must reach the new members. Allow each other namespace that has clients:\n  kubectl label namespace %s setkeeper.io/client=true%s"
+            .formatted(
+                source
+                    .workload()
+                    .map(it -> it.address().namespace())
+                    .filter(it -> !it.equals(set.namespace()))
+                    .orElse("NAMESPACE"),
+                cluster));
+    return notes;
+  }
+
+  private List<String> securityNotes() {
+    List<String> notes = new ArrayList<>();
+    if (server.keys().isEmpty()) {
+      notes.add(
+          "Like the source, the new members have no authentication. After the migration, run setkeeper auth on.");
+    } else if (declarations().containsKey(Principal.Kind.USER)) {
+      notes.add(
+          "The source's declared users keep their passwords, and get new connection Secrets.");
+    } else if (hasApplicationUser()) {
+      notes.add(
+          "The source already has the user %s, which keeps its password."
+              .formatted(set.user().name()));
+    } else if (declaresUser()) {
+      notes.add(
+          "All users keep their passwords. The sidecars add %s, with the connection Secret %s."
+                  .formatted(set.user().name(), set.connectionSecret())
+              + (survey.databases().contains(set.user().database())
+                  ? ""
+                  : " Its database %s does not exist yet: see --database."
+                      .formatted(set.user().database())));
+    }
+    if (survey.options().tlsMode() == TlsMode.DISABLED) {
+      notes.add(
+          "Like the source, the new members have no TLS. After the migration, run setkeeper tls on.");
+    } else if (certificates() instanceof CertificateSource.ExistingCa) {
+      notes.add(
+          "The Secret %s has a copy of the source's CA with its private key, for renewals."
+              .formatted(set.names().caSecret()));
+    } else if (certificates() instanceof CertificateSource.Issuer(String kind, String name)) {
+      notes.add("The %s %s must sign with the source's CA.".formatted(kind, name));
+    }
+    if (survey.options().requiresClientCertificates()) {
+      notes.add(
+          "Like the source, the new members require a certificate from each client that uses TLS.");
+    }
+    return notes;
+  }
+
+  /** What the source has, and the new members don't inherit. */
+  private List<String> differences() {
+    List<String> notes = new ArrayList<>();
+    if (!survey.options().tuning().isEmpty()) {
+      notes.add(
+          "These settings of the source's mongod were not copied: %s."
+              .formatted(String.join(", ", survey.options().tuning())));
+    }
+    if (config.members().stream().anyMatch(it -> !it.tags().isEmpty() || it.delaySecs() > 0)) {
+      notes.add(
+          "The members' tags and delays were not copied. If you rely on them, set setkeeper.io/member-N: docs/reference/sidecar.md#annotations");
+    }
+    source
+        .workload()
+        .flatMap(
+            it -> Quantity.parse(Json.text(it.container().tree(), "resources", "limits", "memory")))
+        .filter(it -> it.compareTo(set.members().memory()) > 0)
+        .ifPresent(
+            it ->
+                notes.add(
+                    "The source's mongod has %s of memory, and the new ones only %s: see --memory."
+                        .formatted(it, set.members().memory())));
+    return notes;
+  }
+}

@@ -1,0 +1,163 @@
+package io.setkeeper.authoring.join;
+
+import io.setkeeper.authoring.create.NewSet;
+import io.setkeeper.core.plan.UnfinishedPlans;
+import io.setkeeper.core.state.Annotations;
+import io.setkeeper.core.users.Principal;
+import io.setkeeper.core.users.UserAnnotations;
+import io.setkeeper.kubernetes.AnnotationReader;
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.model.StatefulSetObject;
+import io.setkeeper.manifests.template.Container;
+import io.setkeeper.status.backup.BackupVariables;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * A source that Setkeeper manages, which moves to another namespace or Kubernetes cluster. Pure.
+ *
+ * <p>It must be paused. Its sidecars would otherwise give their pods the votes back, and they know
+ * nothing of the member IDs and pod terminations that the new sidecars record.
+ */
+record SetkeeperSource(SourceWorkload workload) {
+
+  static Optional<SetkeeperSource> of(SourceWorkload workload) {
+    return Optional.of(workload)
+        .filter(it -> it.template().sidecars().stream().anyMatch(Container::isSetkeeper))
+        .map(SetkeeperSource::new);
+  }
+
+  /**
+   * What keeps a new set from joining it.
+   *
+   * @param cluster the options that name the source's Kubernetes cluster
+   */
+  List<Obstacle> obstacles(NewSet set, String cluster) {
+    List<Obstacle> found = new ArrayList<>();
+    String keyFile =
+        new StatefulSetObject(workload.object()).podAnnotation(UnfinishedPlans.KEY_FILE);
+    Set<String> unfinished = UnfinishedPlans.of(annotations().keySet(), keyFile);
+    if (!unfinished.isEmpty()) {
+      found.add(
+          Obstacle.of(
+              "It has an unfinished operation: " + String.join(", ", new TreeSet<>(unfinished)),
+              "Finish that before you pause it. For the command, see:\n  setkeeper status "
+                  + workload.address().arguments()
+                  + cluster));
+    }
+    if (!AnnotationReader.read(annotations()).paused()) {
+      found.add(
+          Obstacle.of(
+              "Its own sidecars manage the config, and would undo the migration",
+              "Pause them last, and leave them paused. Elections and backups continue, but avoid restarting its pods:\n  kubectl annotate %s %s=true --overwrite%s"
+                  .formatted(workload.address().arguments(), Annotations.PAUSED, cluster)));
+    }
+    if (repository().isPresent()
+        && repository().equals(set.options().backup().map(it -> withoutSlash(it.repository())))) {
+      found.add(
+          Obstacle.of(
+              "It uses the repository of --backup, and both sets take backups during the migration",
+              "Name another path or bucket."));
+    }
+    for (String name : declared().declarations()) {
+      if (workload.sources().find(Kind.SECRET, name).isEmpty()) {
+        found.add(
+            Obstacle.risk(
+                "Its Secret %s can't be read, so the new set would not manage that user or role"
+                    .formatted(name),
+                "Create the Secret, or get the permission to read it."));
+      }
+    }
+    return found;
+  }
+
+  /**
+   * Copies of the Secrets that declare its users and roles. In its own namespace, they are named
+   * after the new set, so that they outlive the source's manifests.
+   */
+  Map<Principal.Kind, List<ObjectNode>> declarations(NewSet set, boolean sharesNamespace) {
+    Map<Principal.Kind, List<ObjectNode>> copies = new EnumMap<>(Principal.Kind.class);
+    for (Principal.Kind kind : Principal.Kind.values()) {
+      for (String name : declared().secrets(kind)) {
+        workload
+            .sources()
+            .find(Kind.SECRET, name)
+            .ifPresent(
+                secret -> {
+                  ObjectNode copy =
+                      Meta.create(
+                          "v1",
+                          "Secret",
+                          set.namespace(),
+                          sharesNamespace ? renamed(name, set) : name);
+                  copy.setAll(secret.deepCopy().asObject().retain("data", "stringData"));
+                  copies.computeIfAbsent(kind, _ -> new ArrayList<>()).add(copy);
+                });
+      }
+    }
+    return copies;
+  }
+
+  private String renamed(String secret, NewSet set) {
+    return set.name()
+        + "-"
+        + secret.replaceFirst("^" + Pattern.quote(workload.address().name() + "-"), "");
+  }
+
+  /** What does not move with the data, and what {@code migrate} can't check. */
+  List<String> notes(boolean isInOtherCluster) {
+    List<String> notes = new ArrayList<>();
+    if (isInOtherCluster) {
+      notes.add(
+          "The source must stay paused until you delete it, and migrate can't check that in another Kubernetes cluster. Add %s to its manifests."
+              .formatted(Annotations.PAUSED));
+    }
+    if (workload.template().backup().isPresent()) {
+      notes.add(
+          "The source's backups stay in its repository. Keep that password, to restore earlier times with setkeeper restore --from.");
+    }
+    List<String> settings =
+        annotations().keySet().stream()
+            .filter(
+                it -> it.startsWith(Annotations.MEMBER) || it.equals(Annotations.ELECTION_TIMEOUT))
+            .sorted()
+            .toList();
+    if (!settings.isEmpty()) {
+      notes.add(
+          "These annotations of the source were not copied: %s."
+              .formatted(String.join(", ", settings)));
+    }
+    return notes;
+  }
+
+  private Optional<String> repository() {
+    return workload
+        .template()
+        .backup()
+        .map(
+            it ->
+                BackupVariables.of(it.tree(), workload.sources()).values().get("RESTIC_REPOSITORY"))
+        .map(SetkeeperSource::withoutSlash);
+  }
+
+  private static String withoutSlash(String repository) {
+    return repository.strip().replaceFirst("/+$", "");
+  }
+
+  private UserAnnotations declared() {
+    return UserAnnotations.of(annotations());
+  }
+
+  private Map<String, String> annotations() {
+    return Fields.strings(workload.object(), "metadata", "annotations");
+  }
+}

@@ -1,0 +1,91 @@
+package io.setkeeper.authoring.files;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.setkeeper.manifests.text.Remark;
+import io.setkeeper.remote.CommandException;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.RandomAccessFile;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The files that every verb takes. */
+class SourceReaderTest {
+  @TempDir private Path folder = Path.of("");
+
+  private static List<SourceFile> read(Path... paths) {
+    return SourceReader.read(List.of(paths).stream().map(Path::toString).toList());
+  }
+
+  private static List<String> texts(List<SourceFile> files) {
+    return files.stream().map(file -> file.source().text()).toList();
+  }
+
+  @Test
+  void ofAFolderTheYamlAndJsonFilesAreReadOnce() throws IOException {
+    for (String name : new String[] {"b.yml", "a.YAML", "c.json", "notes.txt", "._a.yaml"}) {
+      Files.writeString(folder.resolve(name), name);
+    }
+    assertThat(texts(read(folder, folder.resolve("b.yml"))))
+        .containsExactly("a.YAML", "b.yml", "c.json");
+  }
+
+  @Test
+  void eachFileKeepsItsEncoding() throws IOException {
+    Path file = folder.resolve("f.yaml");
+    for (String charset : new String[] {"UTF-8", "UTF-16LE", "windows-1252"}) {
+      byte[] bytes = "a: für\r\n".getBytes(Charset.forName(charset));
+      SourceFile read = read(Files.write(file, bytes)).getFirst();
+      assertThat(read.source().text()).isEqualTo("a: für\r\n");
+      assertThat(read.encoding().encode(read.source().text())).isEqualTo(bytes);
+    }
+  }
+
+  @Test
+  void aFileThatIsNotUtf8IsRemarkedWithItsLine() throws IOException {
+    byte[] bytes = "a: 1\nb: für\n".getBytes(StandardCharsets.ISO_8859_1);
+    assertThat(read(Files.write(folder.resolve("f.yaml"), bytes)).getFirst().remark())
+        .contains(
+            new Remark(2, "it is not UTF-8, so its non-ASCII characters are read as Windows-1252"));
+  }
+
+  @Test
+  void aMissingFileAnEmptyFolderAndAPictureAreNamed() throws IOException {
+    assertThatThrownBy(() -> read(Path.of("nowhere.yaml")))
+        .isInstanceOf(CommandException.class)
+        .hasMessageContaining("nowhere.yaml");
+    assertThatThrownBy(() -> read(folder)).hasMessageContaining("no .yaml");
+    Path picture = Files.write(folder.resolve("picture.yaml"), new byte[] {(byte) 0xff, 0, 1});
+    assertThatThrownBy(() -> read(picture)).hasMessageContaining("picture.yaml is not text");
+  }
+
+  @Test
+  void filesBeyondTheLimitAreRefusedWithIt() throws IOException {
+    Path small = Files.writeString(folder.resolve("a.yaml"), "a: 1\n");
+    Path large = folder.resolve("b.yaml");
+    try (RandomAccessFile file = new RandomAccessFile(large.toFile(), "rw")) {
+      file.setLength(32L << 20);
+    }
+    assertThatThrownBy(() -> read(small, large))
+        .hasMessageContaining("b.yaml is too large: the limit is 32 MiB");
+  }
+
+  @Test
+  void aDashStandsForStandardInput() {
+    InputStream before = System.in;
+    System.setIn(new ByteArrayInputStream("a: ü\n".getBytes(StandardCharsets.UTF_8)));
+    try {
+      assertThat(texts(SourceReader.read(List.of("-", "-")))).containsExactly("a: ü\n");
+    } finally {
+      System.setIn(before);
+    }
+  }
+}

@@ -1,0 +1,162 @@
+package io.setkeeper.engine;
+
+import io.setkeeper.core.plan.SetState;
+import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.core.plan.StuckPod;
+import io.setkeeper.core.plan.sharding.ClusterPlanReason;
+import io.setkeeper.core.sharding.ClusterRole;
+import io.setkeeper.core.state.Compatibility;
+import io.setkeeper.core.state.Mongod;
+import io.setkeeper.core.state.Snapshot;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.ExternalServices;
+import io.setkeeper.manifests.model.PodObject;
+import io.setkeeper.manifests.model.StatefulSetObject;
+import io.setkeeper.manifests.pod.PodEditor;
+import io.setkeeper.manifests.template.ConfigMaps;
+import io.setkeeper.manifests.template.Container;
+import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.status.SetStatus;
+import io.setkeeper.status.problem.Problem;
+import io.setkeeper.status.problem.ProblemText;
+import java.util.List;
+import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The state of a set that is being changed. Pure.
+ *
+ * @param statefulSet the StatefulSet as the API server has it
+ * @param container the container that runs mongod
+ * @param snapshot what the members report
+ * @param podObjects the pods as the API server has them
+ */
+public record ObservedSet(
+    ObjectNode statefulSet,
+    String container,
+    Snapshot snapshot,
+    SetStatus status,
+    List<JsonNode> podObjects) {
+
+  /** The state as the plan needs it. */
+  public SetState forPlan() {
+    return new SetState(
+        rollOut(),
+        versions(),
+        status.healthy() ? Optional.empty() : Optional.of(status.obstacle()),
+        stuck());
+  }
+
+  /** The primary's release and the FCV; empty without a primary, or without a login. */
+  public Optional<Compatibility> versions() {
+    return primary().flatMap(Mongod.InSet::compatibility);
+  }
+
+  public Optional<Mongod.InSet> primary() {
+    return snapshot.ownMongod() instanceof Mongod.InSet in && in.writable()
+        ? Optional.of(in)
+        : Optional.empty();
+  }
+
+  /** The image of mongod in the pod template. */
+  public String image() {
+    return PodTemplate.of(statefulSet).containers().stream()
+        .filter(it -> it.name().equals(container))
+        .map(Container::image)
+        .findFirst()
+        .orElse("");
+  }
+
+  /**
+   * The patch of the template that gives the mongods another image. Other containers with the old
+   * one get it too, such as the one that makes backups: only the same mongod can open the files.
+   */
+  public ObjectNode imagePatch(String next) {
+    PodEditor editor = PodEditor.ofCopy(statefulSet);
+    editor.pod().allContainers().stream()
+        .filter(it -> it.image().equals(image()))
+        .forEach(it -> it.tree().asObject().put("image", next));
+    return editor.patch();
+  }
+
+  /** An annotation of the StatefulSet; empty if it has none of this name. */
+  public Optional<String> annotation(String name) {
+    return Optional.of(Json.text(statefulSet, "metadata", "annotations", name))
+        .filter(text -> !text.isEmpty());
+  }
+
+  /** The number of pods that the StatefulSet wants. */
+  public int pods() {
+    return view().replicas();
+  }
+
+  /** The name of the StatefulSet. */
+  public String name() {
+    return view().name();
+  }
+
+  /** Whether the pods are the routers of a sharded cluster. */
+  public boolean isRouter() {
+    return view().template(ConfigMaps.NONE).role().equals(Optional.of(ClusterRole.ROUTER));
+  }
+
+  /** A reason that names this StatefulSet, if it is one of several in a sharded cluster. */
+  public StepReason about(StepReason reason) {
+    return view().cluster().isPresent() ? ClusterPlanReason.IN_PART.with(name(), reason) : reason;
+  }
+
+  /** The view of the StatefulSet. */
+  public StatefulSetObject view() {
+    return new StatefulSetObject(statefulSet);
+  }
+
+  /**
+   * The replacement of pods that is in progress. At its end, the controller reports both revisions
+   * as equal. They are equal from the beginning if the template is changed back before that, so the
+   * pods of the newest revision count, too.
+   */
+  private Optional<SetState.RollOut> rollOut() {
+    boolean isSeen = view().isSeenByController();
+    int updated = view().updatedReplicas();
+    if (isSeen && view().currentRevision().equals(view().updateRevision()) && updated >= pods()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new SetState.RollOut(isSeen ? updated : 0, pods(), isSeen ? halted() : Optional.empty()));
+  }
+
+  private Optional<StuckPod> stuck() {
+    List<JsonNode> unready =
+        podObjects.stream()
+            .filter(view()::owns)
+            .filter(pod -> Json.terminating(pod) || !new PodObject(pod).isReady())
+            .toList();
+    return unready.size() == 1 && view().isSeenByController()
+        ? Optional.of(stuck(unready.getFirst()))
+        : Optional.empty();
+  }
+
+  private StuckPod stuck(JsonNode pod) {
+    String revision = new PodObject(pod).revision();
+    StuckPod.Template template =
+        revision.equals(view().updateRevision())
+            ? StuckPod.Template.PRESENT
+            : revision.equals(view().currentRevision())
+                ? StuckPod.Template.FORMER
+                : StuckPod.Template.GIVEN_UP;
+    return new StuckPod(
+        Json.name(pod), template, Json.terminating(pod), !status.problems().isEmpty());
+  }
+
+  private Optional<String> halted() {
+    List<Problem> lasting = status.problems().stream().filter(Problem::lasting).toList();
+    return ProblemText.of(lasting).stream().map(ProblemText::causeAndLog).findFirst();
+  }
+
+  /** Whether the set has horizons, or may get them at any time. */
+  public boolean hasHorizons() {
+    return new ExternalServices(view()).pattern().isPresent()
+        || (snapshot.ownMongod() instanceof Mongod.InSet in && !in.config().horizons().isEmpty());
+  }
+}

@@ -1,0 +1,51 @@
+package io.setkeeper.engine;
+
+import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.mongodb.Mongods;
+import io.setkeeper.mongodb.StoredData;
+import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.status.StatusReader;
+import io.setkeeper.status.StatusSnapshot;
+import java.util.List;
+import java.util.Optional;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The client of the set that an operation changes. */
+public record SetClient(Kube kube, MongoSet set, StatusReader observer) implements AutoCloseable {
+  /** Reads the present state. This takes seconds if a member does not answer. */
+  public ObservedSet read() {
+    ObservedSet seen = readOnce();
+    // The problems are read before the pods. If a deleted pod has gone in between, its failure
+    // would count against its successor. So a halt is confirmed by a second read.
+    return seen.forPlan().isHalted() ? readOnce() : seen;
+  }
+
+  private ObservedSet readOnce() {
+    StatusSnapshot now = observer.read();
+    ObjectNode object = kube.find(set.ref()).orElseThrow(set::gone);
+    return new ObservedSet(
+        object, set.container(), observer.snapshot(), now.status(), set.pods(kube));
+  }
+
+  /** The pod template, with mongod's config file if that is in a ConfigMap. */
+  public PodTemplate template(ObservedSet seen) {
+    return MongoSet.template(kube, seen.statefulSet());
+  }
+
+  /** What a person should know before the pods are replaced one by one. */
+  public List<StepReason> warnings(ObservedSet seen) {
+    return RollOutChecks.warnings(seen, storedData(seen).map(StoredData::oplogWindow));
+  }
+
+  @Override
+  public void close() {
+    observer.close();
+  }
+
+  /** The size of the data that each member has, as the primary reports it; empty if it does not. */
+  public Optional<StoredData> storedData(ObservedSet seen) {
+    return seen.snapshot().selfPod().flatMap(pod -> observer.send(pod, Mongods::storedData));
+  }
+}

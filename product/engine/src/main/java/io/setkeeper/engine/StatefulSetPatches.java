@@ -1,0 +1,85 @@
+package io.setkeeper.engine;
+
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.pod.PodEditor;
+import io.setkeeper.remote.cluster.ApiException;
+import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.remote.cluster.Ref;
+import java.net.HttpURLConnection;
+import java.util.Map;
+import java.util.Optional;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The changes of a StatefulSet. Each names the {@code resourceVersion} that the decision was based
+ * on, so the API server refuses it if anything has changed since.
+ */
+public record StatefulSetPatches(Kube kube, Ref statefulSet) {
+  private static final int ATTEMPTS = 10;
+
+  /** The changes of another StatefulSet of the namespace. */
+  public StatefulSetPatches of(ObservedSet other) {
+    return new StatefulSetPatches(
+        kube, Ref.to(Kind.STATEFUL_SET, statefulSet.namespace(), other.name()));
+  }
+
+  /** Sets annotations of the StatefulSet. Its pods stay. An empty value removes an annotation. */
+  public void annotate(ObservedSet seen, Map<String, Optional<String>> annotations) {
+    kube.patch(statefulSet, patch(seen, annotations));
+  }
+
+  /**
+   * Changes the pod template, so that Kubernetes replaces the pods one by one.
+   *
+   * @param template a strategic merge patch of the template: other containers and fields stay
+   * @param annotations annotations of the StatefulSet itself
+   */
+  public void replacePods(
+      ObservedSet seen, ObjectNode template, Map<String, Optional<String>> annotations) {
+    ObjectNode patch = patch(seen, annotations);
+    PodEditor.of(patch).template().setAll(template);
+    replacePods(seen, patch);
+  }
+
+  /** Does the same with a patch of the whole StatefulSet, which names its version. */
+  public void replacePods(ObservedSet seen, ObjectNode patch) {
+    kube.patch(statefulSet, patch);
+    if (HelmFields.areReturned(seen.statefulSet())) {
+      returnFieldsToHelm();
+    }
+  }
+
+  /**
+   * The controller writes the status at the same time, so a patch may meet a conflict. If all
+   * attempts fail, the change has still been made, and Helm needs {@code --force-conflicts}.
+   */
+  private void returnFieldsToHelm() {
+    for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+      try {
+        kube.find(statefulSet)
+            .flatMap(HelmFields::patch)
+            .ifPresent(it -> kube.patch(statefulSet, it));
+        return;
+      } catch (ApiException refusal) {
+        if (refusal.code() != HttpURLConnection.HTTP_CONFLICT) {
+          return;
+        }
+      }
+    }
+  }
+
+  /** Deletes a pod, if it is still the one that was read. */
+  public void deletePod(ObservedSet seen, String name) {
+    seen.podObjects().stream()
+        .filter(pod -> Json.name(pod).equals(name))
+        .forEach(pod -> kube.delete(Ref.to(Kind.POD, statefulSet.namespace(), name), pod));
+  }
+
+  private static ObjectNode patch(ObservedSet seen, Map<String, Optional<String>> annotations) {
+    ObjectNode patch = Kube.patchOf(seen.statefulSet());
+    ObjectNode values = Json.with(patch, "metadata", "annotations");
+    annotations.forEach((name, value) -> values.put(name, value.orElse(null)));
+    return patch;
+  }
+}

@@ -1,0 +1,153 @@
+package io.setkeeper.engine.cluster;
+
+import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.core.sharding.ClusterRole;
+import io.setkeeper.core.state.HostPort;
+import io.setkeeper.engine.BlockedException;
+import io.setkeeper.engine.ClusterReason;
+import io.setkeeper.engine.ObservedSet;
+import io.setkeeper.engine.OperationReason;
+import io.setkeeper.engine.OperationTarget;
+import io.setkeeper.engine.SetClient;
+import io.setkeeper.engine.StepResult;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.mongodb.ClusterRegistry;
+import io.setkeeper.mongodb.Mongods;
+import io.setkeeper.mongodb.connection.MongodAccess;
+import io.setkeeper.remote.cluster.Access;
+import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.remote.cluster.ShardedCluster;
+import io.setkeeper.status.ClusterStatusReader;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/** The client of all parts of the cluster that an operation changes. Used by one thread. */
+public final class ClusterClient implements AutoCloseable {
+  private final ClusterTarget target;
+  private final ClusterStatusReader observer;
+  private final Map<String, MongoSet> sets = new HashMap<>();
+
+  /** Opens a client with the login and the TLS settings for each set. */
+  public ClusterClient(ClusterTarget target, Function<MongoSet, MongodAccess> access) {
+    OperationTarget config = target.config();
+    this.target = target;
+    target.parts().forEach(part -> sets.put(part.name(), part.set()));
+    try {
+      this.observer =
+          new ClusterStatusReader(
+              config.kube(), config.place(), target.cluster(), access, config.clock());
+    } catch (IllegalArgumentException e) {
+      throw Access.unusable(e);
+    }
+  }
+
+  /** Opens a client with the user's settings. */
+  public static ClusterClient asUser(ClusterTarget target) {
+    return new ClusterClient(target, set -> target.of(set).access());
+  }
+
+  /** Reads the config servers, the shards and the routers. It logs in to no router. */
+  public List<ObservedSet> read() {
+    List<ObservedSet> all = new ArrayList<>();
+    for (ShardedCluster.Part part : target.parts()) {
+      sets.put(part.name(), part.set());
+      all.add(
+          part.role() == ClusterRole.ROUTER
+              ? ObservedRouters.read(target.of(part.set()))
+              : client(part.set()).read());
+    }
+    return all;
+  }
+
+  /** The part that an operation waits for, or else the first. */
+  public static ObservedSet focus(List<ObservedSet> parts) {
+    return Stream.of(
+            parts.stream().filter(it -> it.forPlan().rollOut().isPresent()),
+            parts.stream().filter(it -> !it.status().healthy()),
+            parts.stream())
+        .flatMap(Function.identity())
+        .findFirst()
+        .orElseThrow();
+  }
+
+  /** The names of a part that was read. */
+  public MongoSet set(ObservedSet part) {
+    return Objects.requireNonNull(sets.get(part.name()));
+  }
+
+  /** The client of a replica set. It is closed with this one. */
+  public SetClient client(MongoSet set) {
+    try {
+      return new SetClient(target.any().kube(), set, observer.reader(set));
+    } catch (IllegalArgumentException e) {
+      throw Access.unusable(e);
+    }
+  }
+
+  /** What a person should know before the pods of a part are replaced one by one. */
+  public List<StepReason> warnings(ObservedSet part) {
+    if (part.isRouter()) {
+      return part.pods() == 1 ? List.of(OperationReason.ONE_ROUTER.with()) : List.of();
+    }
+    return client(set(part)).warnings(part);
+  }
+
+  /** What the primary of the config servers knows; empty if it does not answer. */
+  public Optional<ClusterRegistry> registry(ObservedSet config) {
+    return config
+        .primary()
+        .flatMap(_ -> config.snapshot().selfPod())
+        .flatMap(pod -> client(set(config)).observer().send(pod, Mongods::registry));
+  }
+
+  /**
+   * Compares that with the cluster's StatefulSets as they are now.
+   *
+   * @throws BlockedException if the primary does not answer
+   */
+  public UnmanagedParts unmanaged(ObservedSet config) {
+    StepReason why = ClusterReason.REGISTRY_UNKNOWN.with(config.status().obstacle());
+    return unmanaged(
+        registry(config)
+            .orElseThrow(() -> new BlockedException(new StepResult.Blocked(why, true, List.of()))));
+  }
+
+  /** Does the same with an earlier answer. */
+  public UnmanagedParts unmanaged(ClusterRegistry registry) {
+    return new UnmanagedParts(
+        registry,
+        target.parts().stream().map(ShardedCluster.Part::set).toList(),
+        target.any().place().isLocal());
+  }
+
+  /** Reads the pods of all routers. */
+  public List<JsonNode> routerPods() {
+    return target.cluster().routers().stream()
+        .flatMap(it -> it.pods(target.any().kube()).stream())
+        .toList();
+  }
+
+  /** Sends a request to the routers in turn, until one answers. */
+  public <T> Optional<T> toAnyRouter(BiFunction<Mongods, HostPort, Optional<T>> request) {
+    return observer.send(request);
+  }
+
+  /** Sends a request to one router. */
+  public <T> Optional<T> toRouter(
+      JsonNode pod, BiFunction<Mongods, HostPort, Optional<T>> request) {
+    return observer.send(Json.name(pod), request);
+  }
+
+  @Override
+  public void close() {
+    observer.close();
+  }
+}

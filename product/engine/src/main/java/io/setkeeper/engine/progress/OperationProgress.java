@@ -1,0 +1,80 @@
+package io.setkeeper.engine.progress;
+
+import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.remote.ShellWord;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * An operation that has begun and has not ended. The set does not show whether a command still
+ * drives it.
+ *
+ * @param steps in order, as far as the set shows them
+ * @param waitsFor what the set is busy with; empty if it waits for the command
+ * @param command the command that continues it; empty if none is needed, or if it is not known
+ * @param note what a person should know before that
+ */
+public record OperationProgress(
+    StepReason what,
+    List<Step> steps,
+    Optional<StepReason> waitsFor,
+    Optional<StepReason> command,
+    Optional<StepReason> note) {
+  /** How far a step has come. */
+  public enum State {
+    DONE,
+    CURRENT,
+    LEFT
+  }
+
+  /** One step. */
+  public record Step(StepReason what, State state) {}
+
+  /**
+   * An operation with these steps.
+   *
+   * @param done the number of steps that are done
+   * @param isRunning whether the next one has begun
+   */
+  public static OperationProgress of(
+      StepReason what, List<StepReason> steps, int done, boolean isRunning) {
+    List<Step> all = new ArrayList<>();
+    for (StepReason step : steps) {
+      State open = isRunning && all.size() == done ? State.CURRENT : State.LEFT;
+      all.add(new Step(step, all.size() < done ? State.DONE : open));
+    }
+    return new OperationProgress(
+        what, List.copyOf(all), Optional.empty(), Optional.empty(), Optional.empty());
+  }
+
+  /** Whether the set is in the middle of a step. Otherwise the operation waits for a command. */
+  public boolean isRunning() {
+    return steps.stream().anyMatch(it -> it.state() == State.CURRENT);
+  }
+
+  /** The same, with a command for the StatefulSet. */
+  public OperationProgress continuedBy(String verb, String... options) {
+    return continuedBy(
+        ProgressReason.COMMAND.with(
+            verb,
+            Stream.of(options).map(it -> " " + ShellWord.of(it)).collect(Collectors.joining())));
+  }
+
+  /** The same, with a command. */
+  public OperationProgress continuedBy(StepReason next) {
+    return new OperationProgress(what, steps, waitsFor, Optional.of(next), note);
+  }
+
+  /** The same, with a note. */
+  public OperationProgress noting(ProgressReason text, Object... facts) {
+    return new OperationProgress(what, steps, waitsFor, command, Optional.of(text.with(facts)));
+  }
+
+  /** The same, with what it waits for, unless that is known already. */
+  public OperationProgress waitingFor(Optional<StepReason> reason) {
+    return new OperationProgress(what, steps, waitsFor.or(() -> reason), command, note);
+  }
+}

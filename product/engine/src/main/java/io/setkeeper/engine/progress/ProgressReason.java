@@ -1,0 +1,62 @@
+package io.setkeeper.engine.progress;
+
+import io.setkeeper.core.plan.StepReason;
+
+/** The reason codes of an {@link OperationProgress}. */
+public enum ProgressReason implements StepReason.Code {
+  COMMAND("verb flags"),
+  CLUSTER_COMMAND("verb cluster flags"),
+  SAME_COMMAND(""),
+  ROLLOUT(""),
+  REPLACE_PODS(""),
+  UPGRADE("image"),
+  ROLLBACK("image"),
+  RAISE_FEATURES(""),
+  REMOVE_NOTES(""),
+  FURTHER_RELEASE(""),
+  NO_WAY_BACK(""),
+  THROUGH_MONGOS(""),
+  TLS_ON(""),
+  TLS_OFF(""),
+  TLS_HALFWAY(""),
+  PODS_WITH_TLS("mode"),
+  OR_TLS_OFF("target"),
+  AUTH_ON(""),
+  AUTH_OFF(""),
+  AUTH_HALFWAY(""),
+  PODS_WITHOUT_LOGIN(""),
+  PODS_ACCEPT_LOGIN(""),
+  PODS_REQUIRE_LOGIN(""),
+  CLIENTS_FIRST(""),
+  UNLESS_FOR_CLIENTS(""),
+  KEY_ROTATION(""),
+  ADD_KEY(""),
+  REMOVE_KEY(""),
+  PASSWORD_ROTATION(""),
+  CHANGE_PASSWORD(""),
+  CERTIFICATE_ROTATION(""),
+  WRITE_FILES(""),
+  GROWTH("size"),
+  GROW("pod"),
+  REPLACE_STATEFUL_SET(""),
+  RENEWAL(""),
+  MOVE("pod"),
+  UNEQUAL_VOLUMES("sizes"),
+  MAYBE_RESIZE(""),
+  REPLACEMENT("pod"),
+  TAKE_VOTE(""),
+  DELETE_VOLUME(""),
+  SYNC_AND_VOTE(""),
+  REPLACE_COMMAND("pod");
+
+  private final String facts;
+
+  ProgressReason(String facts) {
+    this.facts = facts;
+  }
+
+  @Override
+  public String facts() {
+    return facts;
+  }
+}

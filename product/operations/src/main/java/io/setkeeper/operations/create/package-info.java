@@ -1,5 +1,0 @@
-/** The manifests of a new replica set. Nothing here needs a cluster. */
-@NullMarked
-package io.setkeeper.operations.create;
-
-import org.jspecify.annotations.NullMarked;

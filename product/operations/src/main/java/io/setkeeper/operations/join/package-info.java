@@ -1,5 +1,0 @@
-/** Reads a running MongoDB, and fits a new StatefulSet to it: {@code create --join}. */
-@NullMarked
-package io.setkeeper.operations.join;
-
-import org.jspecify.annotations.NullMarked;

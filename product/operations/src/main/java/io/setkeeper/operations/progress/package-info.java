@@ -1,5 +1,0 @@
-/** Which operations are in progress on a set, as its state shows. Nothing here changes the set. */
-@NullMarked
-package io.setkeeper.operations.progress;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The restore of collections into the running replica set or sharded cluster. */
-@NullMarked
-package io.setkeeper.operations.restore.collection;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The restore of a replica set from its backups into a new one beside it. */
-@NullMarked
-package io.setkeeper.operations.restore;
-
-import org.jspecify.annotations.NullMarked;

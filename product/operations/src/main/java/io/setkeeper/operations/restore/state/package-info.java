@@ -1,5 +1,0 @@
-/** What the Kubernetes cluster stores about a restore, so that it outlives its command. */
-@NullMarked
-package io.setkeeper.operations.restore.state;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The making of a set's certificates: by a CA of its own, or by cert-manager. */
-@NullMarked
-package io.setkeeper.operations.security.certificate;
-
-import org.jspecify.annotations.NullMarked;

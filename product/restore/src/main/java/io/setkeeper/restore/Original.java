@@ -1,0 +1,83 @@
+package io.setkeeper.restore;
+
+import io.setkeeper.core.users.UserAnnotations;
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.model.StatefulSetObject;
+import io.setkeeper.manifests.pod.BackupContainer;
+import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.remote.cluster.Manifest;
+import io.setkeeper.remote.cluster.MongoSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The objects of a StatefulSet that was backed up. Pure.
+ *
+ * @param statefulSet its container for backups becomes the one that restores, with the same
+ *     variables and mounts
+ * @param around what its pods need, in the order of creation
+ * @param credentials the Secret with the user's credentials for the repository, if the restore
+ *     creates one
+ * @param related what only a writable set gets, such as the Secrets of its users and of its CA
+ * @param backup the container with which the restored set can make backups
+ */
+public record Original(
+    MongoSet set,
+    ObjectNode statefulSet,
+    List<Manifest> around,
+    Optional<String> credentials,
+    List<Manifest> related,
+    Optional<ObjectNode> backup) {
+  public Original(
+      MongoSet set, ObjectNode statefulSet, List<Manifest> around, Optional<String> credentials) {
+    this(set, statefulSet, around, credentials, List.of(), BackupContainer.in(statefulSet));
+  }
+
+  public Original(MongoSet set, ObjectNode statefulSet, List<Manifest> around) {
+    this(set, statefulSet, around, Optional.empty());
+  }
+
+  /** The same with other objects. */
+  Original with(List<Manifest> otherAround, List<Manifest> otherRelated) {
+    return new Original(set, statefulSet, otherAround, credentials, otherRelated, backup);
+  }
+
+  /** The names of the Secrets that belong to a set, although its pods don't refer to them. */
+  public static List<String> relatedSecrets(JsonNode statefulSet, List<Manifest> around) {
+    return Stream.concat(
+            UserAnnotations.of(Fields.strings(statefulSet, "metadata", "annotations"))
+                .declarations()
+                .stream(),
+            RestoredCertificate.caSecrets(statefulSet, around).stream())
+        .distinct()
+        .toList();
+  }
+
+  /** One of the objects that the pods need. */
+  Optional<ObjectNode> find(Kind type, String name) {
+    return around.stream()
+        .filter(it -> it.ref().type().equals(type) && it.ref().name().equals(name))
+        .map(Manifest::object)
+        .findFirst();
+  }
+
+  /** The pod template, with mongod's config file if that is in a ConfigMap. */
+  public PodTemplate template() {
+    return new StatefulSetObject(statefulSet).template(name -> find(Kind.CONFIG_MAP, name));
+  }
+
+  /** The tag of its snapshots. */
+  public String of() {
+    return set.namespace() + "/" + set.name();
+  }
+
+  /** Only the name, because the objects have secrets. */
+  @Override
+  public String toString() {
+    return of();
+  }
+}

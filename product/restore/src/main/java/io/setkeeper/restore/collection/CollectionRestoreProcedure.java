@@ -1,0 +1,301 @@
+package io.setkeeper.restore.collection;
+
+import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.engine.BlockedException;
+import io.setkeeper.engine.Plan;
+import io.setkeeper.engine.Procedure;
+import io.setkeeper.engine.StepResult;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.PodObject;
+import io.setkeeper.remote.cluster.Manifest;
+import io.setkeeper.remote.cluster.MongoDeployment;
+import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.repository.collection.WorkerProtocol;
+import io.setkeeper.restore.RestorePoint;
+import io.setkeeper.restore.RestoreReason;
+import io.setkeeper.restore.RestoreSource;
+import io.setkeeper.restore.RestoreTarget;
+import io.setkeeper.restore.RestoreWindows;
+import io.setkeeper.restore.RestoringPod;
+import io.setkeeper.restore.state.RestoreState;
+import io.setkeeper.restore.state.RestoreStore;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The restore of collections into the running deployment. A worker pod does all the work, so this
+ * only creates it, relays its log, and removes it. The same request resumes that.
+ *
+ * <p>Another thread may call {@link #abort} at any time. Nothing is created after that.
+ */
+public final class CollectionRestoreProcedure implements Procedure<Optional<CollectionWorker>> {
+  public static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+
+  private final MongoDeployment deployment;
+  private final LiveCollections live;
+  private final CollectionRequest request;
+  private final CollectionPlanner planner;
+  private final RestoreStore store;
+  private final Clock clock;
+
+  /** The restore that this procedure has begun or resumed. It aborts no other one. */
+  private Optional<RestoreState> own = Optional.empty();
+
+  private List<String> logged = List.of();
+  private Optional<StepReason> stop = Optional.empty();
+  private boolean hasConflicts;
+  private boolean isChecked;
+  private boolean awaitsArchive;
+  private boolean isAborted;
+
+  /**
+   * Reads nothing yet.
+   *
+   * @param clock has the user's time zone
+   */
+  public CollectionRestoreProcedure(
+      MongoDeployment deployment,
+      RestoreSource source,
+      LiveCollections live,
+      CollectionRequest request,
+      Clock clock) {
+    this.deployment = deployment;
+    this.live = live;
+    this.request = request;
+    this.planner =
+        new CollectionPlanner(deployment, source, live, request, clock.instant(), clock.getZone());
+    this.store = new RestoreStore(deployment.kube());
+    this.clock = clock;
+  }
+
+  @Override
+  public synchronized Optional<CollectionWorker> read() {
+    Optional<RestoreState> state =
+        own.isPresent()
+            ? store.reread(own.get())
+            : store.in(deployment.namespace()).stream()
+                .filter(
+                    it ->
+                        it.mode() == RestoreState.Mode.COLLECTIONS
+                            && it.source().equals(RestoreState.sourceOf(deployment)))
+                .findFirst();
+    return state.map(it -> new CollectionWorker(deployment.kube(), it));
+  }
+
+  @Override
+  public Plan plan(Optional<CollectionWorker> found) {
+    if (found.filter(CollectionWorker::exists).isEmpty()) {
+      return planner.plan(clock.instant());
+    }
+    CollectionWorker worker = found.orElseThrow();
+    checkResumable(worker, line(worker.log(worker.pod()), WorkerProtocol.STOPPED).isPresent());
+    return new Plan(List.of(), List.of(), List.of(), List.of(), List.of())
+        .after(
+            List.of(
+                CollectionReason.RESUME.with(worker.ref()), CollectionReason.REMOVE_WORKER.with()));
+  }
+
+  @Override
+  public synchronized StepResult step(Optional<CollectionWorker> found) {
+    if (isAborted) {
+      return StepResult.Blocked.refused(RestoreReason.STOPPED.with());
+    }
+    if (own.isEmpty()) {
+      return found.map(this::resume).orElseGet(this::start);
+    }
+    return found
+        .map(this::follow)
+        .orElseGet(() -> StepResult.Blocked.refused(CollectionReason.REMOVED.with()));
+  }
+
+  private StepResult start() {
+    if (!isChecked) {
+      planner.check();
+      isChecked = true;
+    }
+    RestoreTarget to = request.restore().to();
+    RestoreWindows windows = planner.windows(clock.instant());
+    List<StepReason> notes = windows.whichSet(request.restore()).stream().toList();
+    Optional<RestorePoint> point = windows.choose(to);
+    if (point.isEmpty()) {
+      List<StepReason> news =
+          awaitsArchive ? List.of() : List.of(RestoreReason.ARCHIVE_PENDING.with());
+      awaitsArchive = true;
+      // A read of the archive may start restic.
+      return new StepResult.Running(news, POLL_INTERVAL.multipliedBy(5));
+    }
+    String id = RestoreState.newId();
+    List<Manifest> objects = planner.objects(id, windows, point.get());
+    List<Ref> refs = objects.stream().map(Manifest::ref).toList();
+    RestoreState state =
+        new RestoreState(
+            id,
+            RestoreState.Mode.COLLECTIONS,
+            deployment.namespace(),
+            RestoreState.sourceOf(deployment),
+            deployment.namespace(),
+            point.get().second(),
+            request.command(),
+            refs.stream().map(Ref::path).toList(),
+            Map.of(
+                CollectionWorker.TO,
+                to.argument(),
+                CollectionWorker.SELECTION,
+                request.selection().toJson(),
+                "pods",
+                WorkerManifests.name(id) + "-0"));
+    own = Optional.of(state);
+    store.begin(state);
+    for (Manifest object : objects) {
+      var _ = store.create(state, object.ref(), object.object());
+    }
+    return new StepResult.Applied(CollectionReason.CREATED.with(refs), notes);
+  }
+
+  private StepResult resume(CollectionWorker worker) {
+    if (!worker.exists() && worker.state().detail(CollectionWorker.RESULT).isEmpty()) {
+      // An earlier command was killed while it created or deleted the objects.
+      var _ = worker.remove(live::drop);
+      return new StepResult.Waiting(CollectionReason.CLEANING_UP.with());
+    }
+    ObjectNode pod = worker.pod();
+    boolean hasStopped = line(worker.log(pod), WorkerProtocol.STOPPED).isPresent();
+    checkResumable(worker, hasStopped);
+    if (hasStopped) {
+      worker.select(request).restart(pod);
+    }
+    own = Optional.of(worker.state());
+    return new StepResult.Applied(CollectionReason.RESUMING.with(worker.ref()));
+  }
+
+  /** A stopped worker has all data of its target time, so it can serve any selection. */
+  private void checkResumable(CollectionWorker worker, boolean hasStopped) {
+    if (!worker
+            .state()
+            .detail(CollectionWorker.TO)
+            .equals(Optional.of(request.restore().to().argument()))
+        || !(hasStopped || worker.selection().equals(request.selection()))) {
+      String command = worker.state().resumeCommand();
+      throw new BlockedException(
+          CollectionReason.OTHER_RESTORE.with(worker.selection().source().toString(), command));
+    }
+  }
+
+  private StepResult follow(CollectionWorker worker) {
+    Optional<String> result = worker.state().detail(CollectionWorker.RESULT);
+    if (result.isPresent()) {
+      hasConflicts = result.get().startsWith(WorkerProtocol.INCOMPLETE);
+      var _ = worker.remove(live::drop);
+      return new StepResult.Done(
+          List.of(CollectionReason.WORKER_REMOVED.with(), RestoreReason.LOG.with(result.get())));
+    }
+    ObjectNode pod = worker.pod();
+    if (new PodObject(pod).hasEnded() && Json.has(pod, "status", "reason")) {
+      return await(worker, CollectionWorker.status(pod));
+    }
+    if (pod.isEmpty() || Json.terminating(pod) || new PodObject(pod).hasEnded()) {
+      return worker.exists()
+          ? starting(worker)
+          : StepResult.Blocked.refused(CollectionReason.REMOVED.with());
+    }
+    if (!worker.isCurrent(pod)) {
+      worker.restart(pod);
+      return starting(worker);
+    }
+    List<String> log = worker.log(pod);
+    List<StepReason> news = news(log);
+    if (!news.isEmpty()) {
+      return new StepResult.Running(news, Duration.ZERO);
+    }
+    result = line(log, WorkerProtocol.FINISHED).or(() -> line(log, WorkerProtocol.INCOMPLETE));
+    if (result.isPresent()) {
+      store.update(worker.state().with(CollectionWorker.RESULT, result.get()));
+      return new StepResult.Running(List.of(), Duration.ZERO);
+    }
+    stop =
+        line(log, WorkerProtocol.STOPPED)
+            .map(
+                it -> CollectionReason.STOPPED.with(it.substring(WorkerProtocol.STOPPED.length())));
+    return stop.isPresent()
+        ? new StepResult.Done(List.of())
+        : await(worker, CollectionWorker.status(pod));
+  }
+
+  private static StepResult await(CollectionWorker worker, RestoringPod pod) {
+    if (pod.hasOtherData()) {
+      return StepResult.Blocked.refused(CollectionReason.OTHER_DATA.with(worker.selector()));
+    }
+    Set<StepReason.Code> usual =
+        Set.of(RestoreReason.NO_NODE, RestoreReason.CONTAINER_WAITS, RestoreReason.CONTAINER_RUNS);
+    return switch (pod.result()) {
+      case StepResult.Blocked it when it.why().code() == RestoreReason.OLD_BACKUP_IMAGE ->
+          StepResult.Blocked.refused(CollectionReason.OLD_BACKUP_IMAGE.with());
+      case StepResult.Blocked it -> it;
+      case StepResult.Waiting it when it.isUnbounded() ->
+          new StepResult.Running(List.of(), POLL_INTERVAL);
+      case StepResult.Waiting it when !usual.contains(it.what().code()) -> it;
+      default -> starting(worker);
+    };
+  }
+
+  private static StepResult starting(CollectionWorker worker) {
+    return new StepResult.Waiting(CollectionReason.STARTING.with(worker.podRef()));
+  }
+
+  /** The lines that were not relayed yet. After a restart, the log begins again. */
+  private List<StepReason> news(List<String> log) {
+    if (log.isEmpty()) {
+      return List.of();
+    }
+    boolean continues = log.size() >= logged.size() && log.subList(0, logged.size()).equals(logged);
+    List<String> lines = log.subList(continues ? logged.size() : 0, log.size());
+    logged = log;
+    return lines.stream()
+        .filter(
+            line ->
+                Stream.of(
+                        WorkerProtocol.FINISHED, WorkerProtocol.INCOMPLETE, WorkerProtocol.STOPPED)
+                    .noneMatch(line::startsWith))
+        .map(RestoreReason.LOG::with)
+        .toList();
+  }
+
+  private static Optional<String> line(List<String> log, String prefix) {
+    return log.isEmpty()
+        ? Optional.empty()
+        : Optional.of(log.getLast()).filter(it -> it.startsWith(prefix));
+  }
+
+  /** Why the worker has stopped, once the steps are done. It then keeps the restored data. */
+  public synchronized Optional<StepReason> stop() {
+    return stop;
+  }
+
+  /** Whether the running deployment rejected a document or an index. */
+  public synchronized boolean hasConflicts() {
+    return hasConflicts;
+  }
+
+  @Override
+  public List<StepReason> advice(Optional<CollectionWorker> found) {
+    return found.map(it -> CollectionReason.STILL_RUNS.with(it.selector())).stream().toList();
+  }
+
+  @Override
+  public synchronized boolean abort() {
+    isAborted = true;
+    own = own.filter(it -> !new CollectionWorker(deployment.kube(), it).remove(live::drop));
+    return own.isEmpty();
+  }
+
+  @Override
+  public synchronized List<StepReason> leftovers() {
+    return own.map(_ -> CollectionReason.NOT_REMOVED.with()).stream().toList();
+  }
+}

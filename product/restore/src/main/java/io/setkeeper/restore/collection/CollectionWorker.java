@@ -1,0 +1,191 @@
+package io.setkeeper.restore.collection;
+
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.model.PodObject;
+import io.setkeeper.manifests.pod.PodEditor;
+import io.setkeeper.manifests.template.ConfigMaps;
+import io.setkeeper.mongodb.connection.MongodAccess;
+import io.setkeeper.remote.cluster.ApiException;
+import io.setkeeper.remote.cluster.DeploymentSelector;
+import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.remote.cluster.KubeSession;
+import io.setkeeper.remote.cluster.MongoDeployment;
+import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.repository.collection.CollectionName;
+import io.setkeeper.repository.collection.CollectionSelection;
+import io.setkeeper.repository.collection.WorkerProtocol;
+import io.setkeeper.restore.RestoreManifests;
+import io.setkeeper.restore.RestoringPod;
+import io.setkeeper.restore.state.RestoreState;
+import io.setkeeper.restore.state.RestoreStore;
+import java.net.HttpURLConnection;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The Kubernetes objects of a collection restore that has begun. */
+public record CollectionWorker(Kube kube, RestoreState state) {
+  /** The state's detail with the value of {@code --to}. */
+  static final String TO = "to";
+
+  /** The detail with the {@link CollectionSelection}. */
+  static final String SELECTION = "selection";
+
+  /**
+   * The detail with the last line of a finished worker. It is stored before the worker is deleted.
+   */
+  static final String RESULT = "result";
+
+  /**
+   * Removes a restore that another process began.
+   *
+   * @return whether that is finished; if not, the caller repeats it
+   */
+  public static boolean remove(
+      KubeSession session,
+      RestoreState state,
+      Supplier<MongodAccess> credentials,
+      InstantSource clock) {
+    DeploymentSelector all =
+        DeploymentSelector.read(
+            new KubeSession(session.kube(), session.place(), state.namespace()));
+    Optional<LiveCollections> live =
+        Stream.<MongoDeployment>concat(
+                all.clusters().stream()
+                    .filter(it -> it.name().equals(state.sourceName()))
+                    .map(it -> new MongoDeployment.Sharded(session.kube(), session.place(), it)),
+                all.sets().stream()
+                    .filter(it -> it.name().equals(state.sourceName()))
+                    .map(it -> new MongoDeployment.ReplicaSet(session.kube(), session.place(), it)))
+            .findFirst()
+            .map(it -> new LiveCollections.Remote(it, credentials, clock));
+    return new CollectionWorker(session.kube(), state)
+        .remove(name -> live.map(it -> it.drop(name)).orElse(true));
+  }
+
+  /**
+   * Deletes the worker, then the temporary collection, which the pod could otherwise create again,
+   * and then the state. A PVC whose volume has other data stays.
+   */
+  boolean remove(Predicate<CollectionName> drop) {
+    RestoreStore store = new RestoreStore(kube);
+    Optional<RestoreState> stored = store.reread(state);
+    if (stored.isEmpty()) {
+      return true;
+    }
+    RestoreState current = stored.get();
+    if (status(pod()).hasOtherData()) {
+      current = changed(current.command(), List.of(ref().path()));
+      store.update(current);
+    }
+    store.deleteObjects(current);
+    if (current.detail(RESULT).isEmpty()
+        && (!pod().isEmpty() || !drop.test(new CollectionWorker(kube, current).temporary()))) {
+      return false;
+    }
+    store.finish(current);
+    return true;
+  }
+
+  public Ref ref() {
+    return Ref.to(Kind.STATEFUL_SET, state.namespace(), WorkerManifests.name(state.id()));
+  }
+
+  public CollectionName temporary() {
+    return WorkerProtocol.temporary(selection(), state.id());
+  }
+
+  /** The label selector of its objects. */
+  String selector() {
+    return WorkerManifests.LABEL + "=" + state.id();
+  }
+
+  Ref podRef() {
+    return Ref.to(Kind.POD, state.namespace(), ref().name() + "-0");
+  }
+
+  CollectionSelection selection() {
+    return CollectionSelection.parse(state.detail(SELECTION).orElseThrow());
+  }
+
+  boolean exists() {
+    return kube.find(ref()).isPresent();
+  }
+
+  /** The pod; an empty object if there is none. */
+  ObjectNode pod() {
+    return kube.find(podRef()).orElseGet(Json::object);
+  }
+
+  /** The container resumes after a restart, so a single past failure does not count. */
+  static RestoringPod status(ObjectNode pod) {
+    ObjectNode view = pod.deepCopy();
+    new PodObject(view)
+        .status(RestoreManifests.RESTORE)
+        .filter(it -> Json.has(it, "state", "running") && Fields.number(it, 0, "restartCount") < 2)
+        .ifPresent(it -> it.remove("lastState"));
+    return new RestoringPod(view);
+  }
+
+  /** The complete lines that the pod has logged. */
+  List<String> log(ObjectNode pod) {
+    try {
+      String text = status(pod).hasLog() ? kube.logs(podRef(), RestoreManifests.RESTORE) : "";
+      return text.substring(0, text.lastIndexOf('\n') + 1).lines().toList();
+    } catch (ApiException e) {
+      if (e.code() == HttpURLConnection.HTTP_FORBIDDEN) {
+        throw e;
+      }
+      // The container has just exited, or its node is unavailable.
+      return List.of();
+    }
+  }
+
+  /** Whether a pod was created with the current selection. */
+  boolean isCurrent(JsonNode pod) {
+    return new PodObject(pod)
+        .template(ConfigMaps.NONE)
+        .backup()
+        .flatMap(it -> it.variable(WorkerProtocol.SELECTION))
+        .equals(state.detail(SELECTION));
+  }
+
+  /** Stores another selection, which takes effect with {@link #restart}. */
+  CollectionWorker select(CollectionRequest request) {
+    RestoreState next =
+        changed(request.command(), state.objects()).with(SELECTION, request.selection().toJson());
+    new RestoreStore(kube).update(next);
+    return new CollectionWorker(kube, next);
+  }
+
+  /** Replaces the pod with one that has the current selection. The restored data stays. */
+  void restart(JsonNode pod) {
+    ObjectNode patch = Json.object();
+    ObjectNode container = PodEditor.named(RestoreManifests.RESTORE);
+    PodEditor.env(container)
+        .add(PodEditor.variable(WorkerProtocol.SELECTION, state.detail(SELECTION).orElseThrow()));
+    PodEditor.of(patch).containers().add(container);
+    kube.patch(ref(), patch);
+    kube.deleteIfSame(podRef().path(), pod);
+  }
+
+  private RestoreState changed(List<String> command, List<String> objects) {
+    return new RestoreState(
+        state.id(),
+        state.mode(),
+        state.sourceNamespace(),
+        state.source(),
+        state.namespace(),
+        state.time(),
+        command,
+        objects,
+        state.details());
+  }
+}

@@ -1,0 +1,266 @@
+package io.setkeeper.restore.inplace;
+
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.setkeeper.engine.BlockedException;
+import io.setkeeper.engine.StepResult;
+import io.setkeeper.engine.wording.Wording;
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.DeclaredSet;
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.remote.cluster.ApiException;
+import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.remote.cluster.MongoDeployment;
+import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.restore.inplace.InPlaceState.Phase;
+import io.setkeeper.restore.inplace.InPlaceState.Side;
+import io.setkeeper.restore.inplace.InPlaceState.Volume;
+import io.setkeeper.restore.state.RestoreState;
+import io.setkeeper.status.problem.InPlaceSwitch;
+import java.net.HttpURLConnection;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The requests of an in-place restore to the API server. */
+final class InPlaceClient {
+  /** The detail with the {@link InPlaceState}. Another format needs another name. */
+  private static final String DETAIL = "inPlace1";
+
+  private static final String REVIEWS = "/apis/authorization.k8s.io/v1/selfsubjectaccessreviews";
+
+  private final MongoDeployment deployment;
+  private final Kube kube;
+  private final Wording wording;
+  private Optional<ObjectNode> stored = Optional.empty();
+
+  InPlaceClient(MongoDeployment deployment) {
+    this.deployment = deployment;
+    this.kube = deployment.kube();
+    this.wording = InPlaceProcedure.wording(deployment);
+  }
+
+  /** A deployment's restores share this ID, so only one of them can create its ConfigMap. */
+  private String id() {
+    return "in-place-" + deployment.name();
+  }
+
+  private Ref ref(Kind kind, String name) {
+    return Ref.to(kind, deployment.namespace(), name);
+  }
+
+  private Ref stateRef() {
+    return InPlaceSwitch.state(deployment.namespace(), deployment.ref());
+  }
+
+  /** Reads the state. The next {@link Write.Save} fails if it has changed since. */
+  Optional<InPlaceState> state() {
+    stored = kube.find(stateRef());
+    return stored.map(
+        map ->
+            RestoreState.of(map)
+                .flatMap(it -> it.detail(DETAIL))
+                .flatMap(InPlaceClient::parse)
+                .orElseThrow(
+                    () -> new BlockedException(InPlaceReason.UNREADABLE.with(Json.name(map)))));
+  }
+
+  static Optional<InPlaceState> parse(String json) {
+    try {
+      return Optional.of(
+          Json.MAPPER
+              .readerFor(InPlaceState.class)
+              .with(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
+              .readValue(json));
+    } catch (JacksonException damaged) {
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * Reads the recorded PVs, then the PVCs, then the pods. So a PV that was bound meanwhile refuses
+   * its patch, and no pod that started before the fence is missed.
+   */
+  ObservedRestore observe(List<Volume> recorded) {
+    String namespace = deployment.namespace();
+    List<MongoSet> sets = deployment.replicaSets();
+    Map<String, JsonNode> volumes = new HashMap<>();
+    Consumer<String> read =
+        name -> kube.find(ref(Kind.PERSISTENT_VOLUME, name)).ifPresent(it -> volumes.put(name, it));
+    recorded.stream().map(Volume::name).forEach(read);
+    List<JsonNode> claims = kube.list(Kind.PERSISTENT_VOLUME_CLAIM, namespace);
+    claims.stream()
+        .filter(
+            it ->
+                Meta.labels(it).containsKey(InPlaceState.LABEL)
+                    || sets.stream().anyMatch(set -> set.ownsClaim(Json.name(it))))
+        .map(SwitchObjects::volumeName)
+        .filter(name -> !name.isEmpty() && !volumes.containsKey(name))
+        .forEach(read);
+    List<JsonNode> statefulSets = kube.list(Kind.STATEFUL_SET, namespace);
+    List<JsonNode> pods = kube.list(Kind.POD, namespace);
+    Map<String, JsonNode> maps = new HashMap<>();
+    sets.forEach(
+        set ->
+            kube.find(ref(Kind.CONFIG_MAP, DeclaredSet.recordName(set.name())))
+                .ifPresent(it -> maps.put(set.name(), it)));
+    List<MongoSet> routers =
+        deployment.statefulSets().stream().filter(it -> !sets.contains(it)).toList();
+    return new ObservedRestore(sets, routers, volumes, claims, statefulSets, pods, maps);
+  }
+
+  /** Carries a step out. After a write that finds its object changed, the next step reads again. */
+  StepResult perform(InPlaceStep step) {
+    for (Write write : step.writes()) {
+      try {
+        send(write);
+      } catch (ApiException e) {
+        // A quota counts a deleted PVC for a moment longer.
+        if (String.valueOf(e.getMessage()).contains("exceeded quota")) {
+          return new StepResult.Waiting(InPlaceReason.QUOTA.with(String.valueOf(e.getMessage())));
+        }
+        boolean isStale =
+            e.code() == HttpURLConnection.HTTP_CONFLICT
+                || e.code() == HttpURLConnection.HTTP_NOT_FOUND;
+        if (!isStale || write instanceof Write.Save) {
+          throw e;
+        }
+        break;
+      }
+    }
+    return step.writes().isEmpty()
+        ? new StepResult.Waiting(step.what())
+        : new StepResult.Applied(step.what());
+  }
+
+  private void send(Write write) {
+    switch (write) {
+      case Write.Create(Kind kind, ObjectNode object) ->
+          kube.create(ref(kind, Json.name(object)), object);
+      case Write.Patch(Kind kind, String name, ObjectNode patch) ->
+          kube.patch(ref(kind, name), patch);
+      case Write.Delete(Kind kind, JsonNode seen) -> kube.delete(ref(kind, Json.name(seen)), seen);
+      case Write.Scale(String name, int replicas) ->
+          kube.scale(ref(Kind.STATEFUL_SET, name), replicas);
+      case Write.Save(InPlaceState state) -> save(state);
+      case Write.Forget() -> kube.delete(stateRef(), stored.orElseThrow());
+    }
+  }
+
+  /** Makes Kubernetes delete an object with the restore's state. */
+  ObjectNode owned(ObjectNode object) {
+    Json.list(Json.with(object, "metadata"), "ownerReferences")
+        .add(Meta.reference(stored.orElseThrow(), false).put("blockOwnerDeletion", false));
+    return object;
+  }
+
+  private void save(InPlaceState state) {
+    ObjectNode map = describe(state).toConfigMap(deployment.namespace());
+    Json.with(map, "data")
+        .put(InPlaceSwitch.KEY, state.phase().isMovingVolumes() ? state.goal().word() : "");
+    if (stored.isPresent()) {
+      kube.patch(stateRef(), Kube.patchOf(stored.get()).set("data", map.path("data")));
+    } else {
+      kube.create(stateRef(), map);
+    }
+  }
+
+  /** The state, with what {@code status} shows of it. */
+  private RestoreState describe(InPlaceState state) {
+    String forward = "restore --in-place";
+    String back = forward + " --back";
+    Map<String, String> details =
+        new HashMap<>(
+            Map.of(
+                DETAIL,
+                Json.MAPPER.writeValueAsString(state),
+                RestoreState.TARGET,
+                state.target().requested(),
+                "stage",
+                wording.of(InPlacePlan.stage(state))));
+    if (state.phase() == Phase.STAGING) {
+      details.put(
+          "pods",
+          deployment.replicaSets().stream()
+              .flatMap(it -> StagingSet.pods(it, state).stream().limit(1))
+              .collect(Collectors.joining(",")));
+    } else if (!state.phase().isBeforeSwitch()) {
+      details.put(
+          "undo", state.goal() == Side.RESTORED && state.phase() != Phase.DISCARDING ? back : "");
+    }
+    String command =
+        switch (state.phase()) {
+          case STAGING, READY -> forward;
+          case STOPPING, RESERVING, BINDING, STARTING ->
+              state.goal() == Side.RESTORED ? forward : back;
+          case SWITCHED, DISCARDING -> forward + " --finish";
+        };
+    return restoreState(state.target().point().second(), command, details);
+  }
+
+  private RestoreState restoreState(Instant time, String command, Map<String, String> details) {
+    String namespace = deployment.namespace();
+    return new RestoreState(
+        id(),
+        RestoreState.Mode.IN_PLACE,
+        namespace,
+        RestoreState.sourceOf(deployment),
+        namespace,
+        time,
+        List.of(command.split(" ", -1)),
+        List.of(),
+        details);
+  }
+
+  /** The permissions that a switch would lack while the set is stopped. */
+  List<String> missingPermissions() {
+    return Stream.of(
+            denied(Kind.PERSISTENT_VOLUME, "", "get", "patch"),
+            denied(Kind.PERSISTENT_VOLUME_CLAIM, "", "create", "patch", "delete"),
+            denied(Kind.CONFIG_MAP, "", "create", "patch", "delete"),
+            denied(Kind.STATEFUL_SET, "", "create", "patch", "delete"),
+            denied(Kind.STATEFUL_SET, "scale", "get", "update"),
+            denied(Kind.POD, "", "delete"))
+        .flatMap(Function.identity())
+        .toList();
+  }
+
+  private Stream<String> denied(Kind kind, String subresource, String... verbs) {
+    return Stream.of(verbs)
+        .filter(verb -> !isAllowed(kind, subresource, verb))
+        .map(
+            verb ->
+                verb + " on " + kind.resource() + (subresource.isEmpty() ? "" : "/" + subresource));
+  }
+
+  private boolean isAllowed(Kind kind, String subresource, String verb) {
+    ObjectNode review =
+        Json.object()
+            .put("apiVersion", "authorization.k8s.io/v1")
+            .put("kind", "SelfSubjectAccessReview");
+    Json.with(review, "spec", "resourceAttributes")
+        .put("namespace", ref(kind, "").namespace())
+        .put("group", kind.group())
+        .put("resource", kind.plural())
+        .put("subresource", subresource)
+        .put("verb", verb);
+    try {
+      return Fields.flag(
+          Json.parse(kube.client().raw(REVIEWS, "POST", review.toString())), "status", "allowed");
+    } catch (KubernetesClientException e) {
+      throw ApiException.of(e);
+    }
+  }
+}

@@ -1,0 +1,441 @@
+package io.setkeeper.restore.inplace;
+
+import io.setkeeper.core.plan.RollOutReason;
+import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.engine.BlockedException;
+import io.setkeeper.engine.OperationGuard;
+import io.setkeeper.engine.Plan;
+import io.setkeeper.engine.Procedure;
+import io.setkeeper.engine.RollbackFilesReason;
+import io.setkeeper.engine.StepResult;
+import io.setkeeper.engine.wording.Wording;
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.mongodb.connection.MongodAccess;
+import io.setkeeper.operations.backup.BackupProcedure;
+import io.setkeeper.operations.unfinished.UnfinishedOperation;
+import io.setkeeper.remote.cluster.MongoDeployment;
+import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.repository.report.ReportText;
+import io.setkeeper.restore.RestorePoint;
+import io.setkeeper.restore.RestoreReason;
+import io.setkeeper.restore.RestoreRequest;
+import io.setkeeper.restore.RestoreSource;
+import io.setkeeper.restore.RestoreTarget;
+import io.setkeeper.restore.inplace.InPlacePlan.Task;
+import io.setkeeper.restore.inplace.InPlaceState.Phase;
+import io.setkeeper.restore.inplace.InPlaceState.Side;
+import io.setkeeper.status.DeploymentStatus;
+import io.setkeeper.status.problem.Problem;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * The restore of a replica set or a sharded cluster under its own names. {@link Staging} fills new
+ * volumes, {@link VolumeSwitch} gives them to the members, and {@link SpareVolumes} deletes the
+ * others. Its state is in the Kubernetes cluster, so any caller can resume it.
+ */
+public final class InPlaceProcedure implements Procedure<InPlaceProcedure.Reading> {
+  public static final Duration POLL_INTERVAL = Duration.ofMillis(250);
+
+  private static final Duration ARCHIVE_INTERVAL = Duration.ofSeconds(5);
+
+  /** A pod that exceeds its grace period by this much is on a node that does not report. */
+  private static final Duration OVERDUE = Duration.ofMinutes(2);
+
+  /** The restore's state at one moment. */
+  public static final class Reading {
+    private final Optional<InPlaceState> state;
+
+    private Reading(Optional<InPlaceState> state) {
+      this.state = state;
+    }
+  }
+
+  private final MongoDeployment deployment;
+  private final InPlaceRequest request;
+  private final Clock clock;
+  private final InPlaceClient client;
+  private final Servers servers;
+  private final Staging staging;
+  private List<Problem> problems = List.of();
+  private List<StepReason> leftovers = List.of();
+  private boolean hasBegun;
+  private boolean isAborted;
+  private boolean awaitsArchive;
+  private boolean hidesTime;
+  private Optional<InPlaceRequest> confirmation = Optional.empty();
+  private boolean hasSwitched;
+  private Optional<String> id = Optional.empty();
+
+  /**
+   * @param clock has the user's time zone
+   */
+  public InPlaceProcedure(
+      MongoDeployment deployment,
+      RestoreSource source,
+      Function<MongoSet, MongodAccess> access,
+      InPlaceRequest request,
+      Clock clock) {
+    this.deployment = deployment;
+    this.request = request;
+    this.clock = clock;
+    this.client = new InPlaceClient(deployment);
+    this.servers = new Servers(deployment, access);
+    RestoreRequest resumed = requestFor(new RestoreTarget.Latest());
+    this.staging = new Staging(deployment, client, source, restore().orElse(resumed), clock);
+  }
+
+  private static RestoreRequest requestFor(RestoreTarget target) {
+    return new RestoreRequest(
+        target,
+        false,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        false);
+  }
+
+  /** The messages about a deployment. */
+  public static Wording wording(MongoDeployment deployment) {
+    return deployment.select(
+        set -> new Wording(deployment.place(), set),
+        all -> Wording.ofCluster(deployment.place(), all));
+  }
+
+  /** The request that confirms the time shown, if the operation has ended before a switch. */
+  public Optional<InPlaceRequest> confirmation() {
+    return confirmation;
+  }
+
+  private Optional<RestoreRequest> restore() {
+    return request instanceof InPlaceRequest.Forward forward ? forward.restore() : Optional.empty();
+  }
+
+  private Side goal() {
+    return request instanceof InPlaceRequest.Forward ? Side.RESTORED : Side.PREVIOUS;
+  }
+
+  @Override
+  public synchronized Reading read() {
+    return new Reading(client.state());
+  }
+
+  @Override
+  public Plan plan(Reading reading) {
+    Task task = check(reading.state);
+    List<StepReason> steps = new ArrayList<>();
+    List<StepReason> notes = new ArrayList<>();
+    if (task == Task.STAGE) {
+      Instant now = clock.instant();
+      RestorePoint point =
+          reading
+              .state
+              .map(it -> it.target().point())
+              .or(() -> staging.choose(now))
+              .orElseGet(() -> RestorePoint.of(restore().orElseThrow().to(), now));
+      steps.add(InPlaceReason.PLAN_STAGE.with(words(point)));
+      notes.addAll(staging.laterShards(point));
+    }
+    switch (task) {
+      case STAGE, BEGIN_SWITCH, MOVE_VOLUMES ->
+          steps.addAll(
+              List.of(
+                  InPlaceReason.PLAN_STOP.with(),
+                  InPlaceReason.PLAN_SWITCH.with(goal().word()),
+                  InPlaceReason.PLAN_START.with()));
+      case AWAIT_HEALTH -> steps.add(InPlaceReason.PLAN_START.with());
+      case DISCARD -> {
+        SpareVolumes spare = spare(reading.state.orElseThrow());
+        steps.add(InPlaceReason.PLAN_DISCARD.with(spare.claims()));
+        notes.addAll(spare.rollbackFiles());
+      }
+      case NONE -> {}
+    }
+    List<StepReason> closing = task == Task.NONE ? summary(reading.state) : List.of();
+    return new Plan(
+            reading.state.map(InPlacePlan::stage).stream().toList(),
+            List.of(),
+            List.of(),
+            notes,
+            closing)
+        .after(steps);
+  }
+
+  @Override
+  public synchronized List<StepReason> begin(Reading reading) {
+    Task task = check(reading.state);
+    hasBegun = true;
+    hidesTime = reading.state.filter(it -> InPlacePlan.hidesTime(request, it)).isPresent();
+    if (task != Task.DISCARD) {
+      return List.of();
+    }
+    SpareVolumes spare = spare(reading.state.orElseThrow());
+    List<StepReason> notes = new ArrayList<>(spare.rollbackFiles());
+    if (!spare.retained().isEmpty()) {
+      notes.add(InPlaceReason.VOLUMES_STAY.with(spare.retained()));
+    }
+    return notes;
+  }
+
+  private Task check(Optional<InPlaceState> state) {
+    Task task = InPlacePlan.task(request, state);
+    if (state.isPresent()
+        && restore().filter(it -> !InPlacePlan.resumes(it.to(), state.get())).isPresent()) {
+      InPlaceReason why =
+          state.get().phase().isBeforeSwitch()
+              ? InPlaceReason.OTHER_STAGED
+              : InPlaceReason.OTHER_SWITCHED;
+      throw new BlockedException(why.with(words(state.get().target().point())));
+    }
+    List<String> missing = task == Task.NONE ? List.of() : client.missingPermissions();
+    if (!missing.isEmpty()) {
+      throw new BlockedException(InPlaceReason.NO_PERMISSION.with(missing));
+    }
+    if (task == Task.STAGE && state.isEmpty()) {
+      new OperationGuard(deployment.kube(), deployment.users())
+          .requireNoMigration("restore --in-place");
+      staging.check();
+      checkAlone();
+    }
+    if (state.isPresent() && InPlacePlan.needsHealth(request, state.get())) {
+      DeploymentStatus status = servers.status();
+      if (!status.healthy()) {
+        InPlaceReason why =
+            state.get().active() == Side.RESTORED
+                ? InPlaceReason.NOT_HEALTHY
+                : InPlaceReason.PREVIOUS_NOT_HEALTHY;
+        throw unhealthy(why.with(status.obstacle()));
+      }
+    }
+    return task;
+  }
+
+  private void checkAlone() {
+    Optional<UnfinishedOperation> other = servers.otherOperation();
+    if (other.isPresent()) {
+      throw new BlockedException(InPlaceReason.OTHER_OPERATION.with(other.get().progress().what()));
+    }
+    List<StepReason> unmanaged = servers.unmanagedParts();
+    if (!unmanaged.isEmpty()) {
+      throw new BlockedException(InPlaceReason.UNMANAGED.with(unmanaged.getFirst()));
+    }
+  }
+
+  @Override
+  public synchronized StepResult step(Reading reading) {
+    if (isAborted) {
+      return new StepResult.Running(List.of(), POLL_INTERVAL);
+    }
+    Optional<String> current = reading.state.map(InPlaceState::id);
+    if (id.isPresent() && !id.equals(current)) {
+      throw unhealthy(InPlaceReason.OTHER_COMMAND.with());
+    }
+    id = current;
+    Task task = InPlacePlan.task(request, reading.state);
+    if (reading.state.isEmpty()) {
+      return task == Task.STAGE ? chooseTime() : new StepResult.Done(summary(reading.state));
+    }
+    InPlaceState state = reading.state.get();
+    hasSwitched |= task == Task.MOVE_VOLUMES || task == Task.AWAIT_HEALTH;
+    return switch (task) {
+      case STAGE -> staging.step(state, observe(state));
+      case BEGIN_SWITCH -> beginSwitch(state, observe(state));
+      case MOVE_VOLUMES -> moveVolumes(state, observe(state));
+      case AWAIT_HEALTH -> awaitHealth(state);
+      case DISCARD -> discard(state);
+      case NONE -> new StepResult.Done(summary(reading.state));
+    };
+  }
+
+  private ObservedRestore observe(InPlaceState state) {
+    ObservedRestore seen = client.observe(state.volumes());
+    InPlacePlan.checkParts(state, seen);
+    return seen;
+  }
+
+  private SpareVolumes spare(InPlaceState state) {
+    return new SpareVolumes(state, client.observe(List.of()));
+  }
+
+  private StepResult chooseTime() {
+    Optional<RestorePoint> point = staging.choose(clock.instant());
+    if (point.isEmpty()) {
+      List<StepReason> log =
+          awaitsArchive ? List.of() : List.of(RestoreReason.ARCHIVE_PENDING.with());
+      awaitsArchive = true;
+      return new StepResult.Running(log, ARCHIVE_INTERVAL);
+    }
+    InPlaceState state =
+        staging.newState(
+            point.get(),
+            Epoch.forStaging(servers.epoch(), clock.instant()),
+            client.observe(List.of()));
+    servers.close();
+    id = Optional.of(state.id());
+    return perform(
+        InPlaceStep.saving(state, InPlaceReason.STAGING.with(words(point.get()))),
+        staging.laterShards(point.get()));
+  }
+
+  private StepResult beginSwitch(InPlaceState state, ObservedRestore seen) {
+    if (hasSwitched) {
+      throw unhealthy(InPlaceReason.OTHER_COMMAND.with());
+    }
+    Optional<InPlaceStep> cleanup = new SpareVolumes(state, seen).removeStaging();
+    if (cleanup.isPresent()) {
+      return client.perform(cleanup.get());
+    }
+    List<StepReason> warnings = new ArrayList<>(InPlacePlan.changedTemplates(goal(), state, seen));
+    // Only a running pod can hand them out.
+    warnings.addAll(RollbackFilesReason.of(seen.podsOf(seen.sets()).toList()));
+    if (request instanceof InPlaceRequest.Forward forward
+        && (hidesTime || !forward.isConfirmed())) {
+      RestoreTarget shown = new RestoreTarget.Before(state.target().point().limit());
+      confirmation = Optional.of(new InPlaceRequest.Forward(Optional.of(requestFor(shown)), true));
+      return new StepResult.Done(
+          Stream.concat(
+                  warnings.stream(),
+                  Stream.of(InPlaceReason.CONSEQUENCES.with(words(state.target().point()))))
+              .toList());
+    }
+    if (!state.phase().isMovingVolumes()) {
+      checkAlone();
+    }
+    Epoch required = Epoch.afterSwitch(servers.epoch(), state);
+    return perform(new VolumeSwitch(state, seen).begin(goal(), required), warnings);
+  }
+
+  private StepResult perform(InPlaceStep step, List<StepReason> notes) {
+    StepResult result = client.perform(step);
+    return result instanceof StepResult.Applied
+        ? new StepResult.Applied(step.what(), notes)
+        : result;
+  }
+
+  private StepResult moveVolumes(InPlaceState state, ObservedRestore seen) {
+    servers.close();
+    InPlaceStep step = new VolumeSwitch(state, seen).next();
+    Optional<JsonNode> stuck =
+        seen.podsOf(deployment.statefulSets()).filter(this::isOverdue).findFirst();
+    if (step.what().code() == InPlaceReason.PODS_TERMINATING && stuck.isPresent()) {
+      throw unhealthy(
+          InPlaceReason.POD_STUCK.with(
+              Json.name(stuck.get()), Json.text(stuck.get(), "spec", "nodeName")));
+    }
+    return client.perform(step);
+  }
+
+  private boolean isOverdue(JsonNode pod) {
+    return Fields.optional(pod, "metadata", "deletionTimestamp")
+        .filter(it -> Instant.parse(it).plus(OVERDUE).isBefore(clock.instant()))
+        .isPresent();
+  }
+
+  private StepResult awaitHealth(InPlaceState state) {
+    DeploymentStatus status = servers.status();
+    boolean isRaised = servers.raiseEpoch(state.required(), status.healthy());
+    problems = status.problems();
+    if (!status.healthy()) {
+      return new StepResult.Waiting(RollOutReason.SET_NOT_HEALTHY.with(status.obstacle()));
+    }
+    if (!isRaised) {
+      return new StepResult.Waiting(InPlaceReason.RAISING_EPOCH.with());
+    }
+    requestBaseBackup(state);
+    return client.perform(
+        InPlaceStep.saving(state.in(Phase.SWITCHED), InPlaceReason.HEALTHY.with()));
+  }
+
+  /**
+   * A restore takes the replica set of the last base backup before its target time. A new set makes
+   * one by itself, but one that returns must be asked.
+   */
+  private void requestBaseBackup(InPlaceState state) {
+    boolean hasReturned =
+        state.partsOf(state.active()).stream().anyMatch(it -> !it.state().isEmpty());
+    if (hasReturned
+        && deployment.replicaSets().stream()
+            .allMatch(it -> BackupProcedure.backups(deployment.kube(), it).isPresent())) {
+      BackupProcedure backup = new BackupProcedure(deployment, Duration.ZERO, clock);
+      var _ = backup.step(backup.read());
+    }
+  }
+
+  private StepResult discard(InPlaceState state) {
+    InPlaceStep step = spare(state).discard();
+    StepResult result = client.perform(step);
+    return step.writes().contains(new Write.Forget())
+        ? new StepResult.Done(List.of(step.what()))
+        : result;
+  }
+
+  private List<StepReason> summary(Optional<InPlaceState> found) {
+    if (found.isEmpty()) {
+      return List.of(InPlaceReason.NO_RESTORE.with());
+    }
+    InPlaceState state = found.get();
+    InPlaceReason what =
+        state.active() == Side.RESTORED ? InPlaceReason.ON_RESTORED : InPlaceReason.ON_PREVIOUS;
+    return Stream.concat(
+            servers.warning().stream(),
+            Stream.of(what.with(words(state.target().point()), spare(state).claims())))
+        .toList();
+  }
+
+  private Object words(RestorePoint point) {
+    Object time = new ReportText(clock.instant(), clock.getZone()).words(point.limit());
+    return point.orLater() ? InPlaceReason.LATEST.with(time) : time;
+  }
+
+  private static BlockedException unhealthy(StepReason why) {
+    return new BlockedException(new StepResult.Blocked(why, true, List.of()));
+  }
+
+  @Override
+  public List<Problem> problems(Reading reading) {
+    return problems;
+  }
+
+  @Override
+  public List<StepReason> advice(Reading reading) {
+    return List.of(InPlaceReason.RESUME_OR_BACK.with());
+  }
+
+  /** Removes a restore whose volumes are still being filled. A later one stays, to be resumed. */
+  @Override
+  public synchronized boolean abort() {
+    isAborted = true;
+    if (!hasBegun) {
+      return true;
+    }
+    Optional<InPlaceState> own = client.state().filter(it -> id.equals(Optional.of(it.id())));
+    leftovers =
+        own.filter(it -> it.phase().isMovingVolumes())
+            .map(it -> List.of(InPlacePlan.stage(it), InPlaceReason.RESUME_OR_BACK.with()))
+            .orElse(List.of());
+    return own.filter(_ -> request instanceof InPlaceRequest.Forward)
+        .filter(it -> it.phase() == Phase.STAGING || it.phase() == Phase.DISCARDING)
+        .map(it -> discard(it) instanceof StepResult.Done)
+        .orElse(true);
+  }
+
+  @Override
+  public synchronized List<StepReason> leftovers() {
+    return leftovers;
+  }
+
+  @Override
+  public void close() {
+    servers.close();
+  }
+}

@@ -1,0 +1,128 @@
+package io.setkeeper.restore.inplace;
+
+import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.core.vitals.RolledBackWrites;
+import io.setkeeper.engine.BlockedException;
+import io.setkeeper.engine.RollbackFilesReason;
+import io.setkeeper.kubernetes.history.RollbackAnnotation;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.model.StatefulSetObject;
+import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.restore.inplace.InPlaceState.Phase;
+import io.setkeeper.restore.inplace.InPlaceState.Side;
+import io.setkeeper.restore.inplace.InPlaceState.Volume;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The steps for the volumes that the members don't use: those of the staging pods before a switch,
+ * and those of the other side after it. Pure.
+ *
+ * <p>Only objects with the restore's label are deleted, and a member's PVC never has it.
+ */
+record SpareVolumes(InPlaceState state, ObservedRestore seen) {
+
+  /** Records the volumes that the staging pods have filled. */
+  InPlaceStep recordStaged() {
+    List<Volume> volumes = new ArrayList<>();
+    for (MongoSet set : seen.sets()) {
+      StatefulSetObject members = seen.statefulSet(set);
+      for (ObjectNode template : members.claimTemplates()) {
+        for (String pod : StagingSet.pods(set, state)) {
+          String name = Json.name(template) + "-" + pod;
+          Optional<JsonNode> volume = seen.liveClaim(name).flatMap(seen::volumeOf);
+          if (volume.isEmpty()) {
+            return new InPlaceStep(InPlaceReason.CLAIMS_PENDING.with(name), List.of());
+          }
+          ObjectNode claim = seen.claim(name).orElseThrow().deepCopy().asObject();
+          ObjectNode metadata =
+              Json.with(claim, "metadata")
+                  .put(
+                      "name",
+                      Json.name(template) + "-" + set.name() + pod.substring(pod.lastIndexOf('-')));
+          ObjectNode labels = metadata.putObject("labels");
+          Meta.labels(template).forEach(labels::put);
+          members.selector().forEach(labels::put);
+          volumes.add(SwitchObjects.describe(Side.RESTORED, state.id(), claim, volume.get()));
+        }
+      }
+    }
+    return InPlaceStep.saving(
+        state.withVolumes(volumes).in(Phase.READY), InPlaceReason.VERIFIED.with());
+  }
+
+  /** Deletes the staging StatefulSets. Their PVCs stay. */
+  Optional<InPlaceStep> removeStaging() {
+    return InPlaceStep.of(
+            InPlaceReason.STAGING_REMOVED.with(),
+            own(seen.statefulSets()).map(it -> new Write.Delete(Kind.STATEFUL_SET, it)))
+        .or(
+            () ->
+                InPlaceStep.awaiting(
+                    InPlaceReason.PODS_TERMINATING,
+                    seen.pods().stream().filter(state::owns).map(Json::name)));
+  }
+
+  List<String> claims() {
+    return own(seen.claims()).map(Json::name).toList();
+  }
+
+  /** The PVs that Kubernetes keeps when those PVCs are deleted. */
+  List<String> retained() {
+    return own(seen.claims())
+        .flatMap(it -> seen.volumeOf(it).stream())
+        .filter(it -> SwitchObjects.reclaimPolicy(it).equals(SwitchObjects.RETAIN))
+        .map(Json::name)
+        .toList();
+  }
+
+  /** The notes about the rollback files on those PVCs. A member's PVCs share one. */
+  List<StepReason> rollbackFiles() {
+    List<String> spare = claims();
+    Map<RolledBackWrites, List<String>> claims = new LinkedHashMap<>();
+    for (Volume volume : state.volumes()) {
+      RollbackAnnotation.parse(volume.annotations().getOrDefault(RollbackAnnotation.KEY, ""))
+          .lastWithFiles()
+          .filter(_ -> spare.contains(state.claimOf(volume)))
+          .ifPresent(
+              it -> claims.computeIfAbsent(it, _ -> new ArrayList<>()).add(volume.spareClaim()));
+    }
+    return claims.entrySet().stream()
+        .map(
+            it ->
+                RollbackFilesReason.ON_SPARE_VOLUME.with(
+                    it.getValue(), it.getKey().sentence("the member")))
+        .toList();
+  }
+
+  /** The next step that removes the restore. */
+  InPlaceStep discard() {
+    if (state.phase().isMovingVolumes()) {
+      throw new BlockedException(InPlaceReason.SWITCH_UNFINISHED.with());
+    }
+    if (state.phase() != Phase.DISCARDING) {
+      return InPlaceStep.saving(state.in(Phase.DISCARDING), InPlaceReason.DISCARDING.with());
+    }
+    return removeStaging()
+        .or(
+            () ->
+                InPlaceStep.of(
+                    InPlaceReason.CLAIMS_DELETED.with(claims()),
+                    own(seen.claims()).map(SwitchObjects::delete)))
+        .orElse(
+            new InPlaceStep(
+                InPlaceReason.FINISHED.with(state.active().word()), List.of(new Write.Forget())));
+  }
+
+  private Stream<JsonNode> own(List<JsonNode> objects) {
+    return objects.stream().filter(it -> state.owns(it) && !Json.terminating(it));
+  }
+}

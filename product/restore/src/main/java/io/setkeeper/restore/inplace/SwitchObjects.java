@@ -1,0 +1,166 @@
+package io.setkeeper.restore.inplace;
+
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.json.Quantity;
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.restore.inplace.InPlaceState.Side;
+import io.setkeeper.restore.inplace.InPlaceState.Volume;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The PVCs that a switch creates, and its patches of PVCs and PVs. Pure. */
+final class SwitchObjects {
+  /** The finalizer that keeps a deleted PVC, so that its pod can't start. */
+  static final String FENCE = "setkeeper.io/in-place-restore";
+
+  static final String RETAIN = "Retain";
+  private static final String POLICY = "persistentVolumeReclaimPolicy";
+
+  private SwitchObjects() {}
+
+  static String volumeName(JsonNode claim) {
+    return Json.text(claim, "spec", "volumeName");
+  }
+
+  /** The UID of a PV's PVC; empty if the PV is only reserved for a name. */
+  static String boundUid(JsonNode volume) {
+    return Json.text(volume, "spec", "claimRef", "uid");
+  }
+
+  static String reclaimPolicy(JsonNode volume) {
+    return Json.text(volume, "spec", POLICY);
+  }
+
+  static boolean isIn(String phase, JsonNode object) {
+    return Json.text(object, "status", "phase").equals(phase);
+  }
+
+  static boolean hasFence(JsonNode claim) {
+    return Meta.finalizers(claim).contains(FENCE);
+  }
+
+  static String request(JsonNode claim) {
+    return Json.text(claim, "spec", "resources", "requests", "storage");
+  }
+
+  static boolean fits(String request, JsonNode volume) {
+    return Quantity.parse(request)
+            .orElse(Quantity.NONE)
+            .compareTo(Quantity.parse(capacity(volume)).orElse(Quantity.NONE))
+        <= 0;
+  }
+
+  private static String capacity(JsonNode volume) {
+    return Json.text(volume, "spec", "capacity", "storage");
+  }
+
+  /** Describes a PV with a member's PVC, without the annotations of their present binding. */
+  static Volume describe(Side side, String suffix, JsonNode claim, JsonNode volume) {
+    Map<String, String> annotations =
+        new TreeMap<>(Fields.strings(claim, "metadata", "annotations"));
+    annotations
+        .keySet()
+        .removeIf(
+            it ->
+                it.startsWith("pv.kubernetes.io/")
+                    || it.equals("volume.kubernetes.io/selected-node"));
+    String name = Json.name(claim);
+    return new Volume(
+        side,
+        Json.name(volume),
+        reclaimPolicy(volume),
+        name,
+        String.join("-", name, side.word(), suffix),
+        request(claim),
+        Meta.labels(claim),
+        annotations);
+  }
+
+  /** A spare PVC lacks the set's labels, so that no tool prunes it or deletes it with the set. */
+  static Write create(String namespace, InPlaceState state, Volume of, JsonNode volume) {
+    ObjectNode claim = claim(namespace, state.claimOf(of), of, volume);
+    if (of.side() == state.active()) {
+      of.labels().forEach(Json.with(claim, "metadata", "labels")::put);
+      of.annotations().forEach(Json.with(claim, "metadata", "annotations")::put);
+    } else {
+      Json.with(claim, "metadata", "labels").put(InPlaceState.LABEL, state.id());
+    }
+    return new Write.Create(Kind.PERSISTENT_VOLUME_CLAIM, claim);
+  }
+
+  /** A PVC that only occupies a member's name. It asks for a PV that does not exist. */
+  static Write placeholder(String namespace, Volume of, JsonNode volume) {
+    ObjectNode claim = claim(namespace, of.claim(), of, volume);
+    Json.with(claim, "spec").put("storageClassName", "").put("volumeName", "setkeeper-placeholder");
+    return new Write.Create(Kind.PERSISTENT_VOLUME_CLAIM, claim);
+  }
+
+  private static ObjectNode claim(String namespace, String name, Volume of, JsonNode volume) {
+    ObjectNode spec =
+        volume
+            .path("spec")
+            .deepCopy()
+            .asObject()
+            .retain("accessModes", "volumeMode", "volumeAttributesClassName");
+    String storageClass =
+        Fields.optional(
+                volume, "metadata", "annotations", "volume.beta.kubernetes.io/storage-class")
+            .orElse(Json.text(volume, "spec", "storageClassName"));
+    spec.put("storageClassName", storageClass).put("volumeName", of.name());
+    // A PVC whose expansion was pending would not bind again.
+    Json.with(spec, "resources", "requests")
+        .put("storage", fits(of.size(), volume) ? of.size() : capacity(volume));
+    return Meta.create("v1", Kind.PERSISTENT_VOLUME_CLAIM.kind(), namespace, name)
+        .set("spec", spec);
+  }
+
+  static Write delete(JsonNode claim) {
+    return new Write.Delete(Kind.PERSISTENT_VOLUME_CLAIM, claim);
+  }
+
+  static Write addFence(JsonNode claim) {
+    return patchFinalizers(claim, "finalizers");
+  }
+
+  static Write removeFence(JsonNode claim) {
+    return patchFinalizers(claim, "$deleteFromPrimitiveList/finalizers");
+  }
+
+  private static Write patchFinalizers(JsonNode claim, String field) {
+    ObjectNode patch = Kube.patchOf(claim);
+    Json.with(patch, "metadata").putArray(field).add(FENCE);
+    return new Write.Patch(Kind.PERSISTENT_VOLUME_CLAIM, Json.name(claim), patch);
+  }
+
+  static Write setReclaimPolicy(JsonNode volume, String policy) {
+    ObjectNode patch = Kube.patchOf(volume);
+    Json.with(patch, "spec").put(POLICY, policy);
+    return new Write.Patch(Kind.PERSISTENT_VOLUME, Json.name(volume), patch);
+  }
+
+  /**
+   * Reserves a PV for a PVC. Kubernetes may undo a binding that is annotated as its own.
+   *
+   * @param uid empty for the next PVC of this name
+   */
+  static Write reserve(JsonNode volume, String namespace, String claim, Optional<String> uid) {
+    ObjectNode patch = Kube.patchOf(volume);
+    if (Json.has(volume, "metadata", "annotations")) {
+      Json.with(patch, "metadata", "annotations").putNull("pv.kubernetes.io/bound-by-controller");
+    }
+    ObjectNode reference = Json.with(patch, "spec").put(POLICY, RETAIN).putObject("claimRef");
+    reference
+        .put("namespace", namespace)
+        .put("name", claim)
+        .putNull("resourceVersion")
+        .putNull("uid");
+    uid.ifPresent(it -> reference.put("uid", it));
+    return new Write.Patch(Kind.PERSISTENT_VOLUME, Json.name(volume), patch);
+  }
+}

@@ -1,0 +1,78 @@
+package io.setkeeper.restore.repository;
+
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.StatefulSetObject;
+import io.setkeeper.manifests.pod.BackupContainer;
+import io.setkeeper.manifests.pod.PodEditor;
+import io.setkeeper.manifests.template.PodTemplate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * What the user wants to be different from the lost StatefulSet, because the cluster is another
+ * one. Pure.
+ *
+ * @param anyNode whether to drop all that chooses the pods' nodes
+ */
+public record Overrides(
+    Optional<String> storageClass,
+    Optional<String> sidecarImage,
+    Optional<String> backupImage,
+    boolean anyNode) {
+  /** No difference. */
+  public static final Overrides NONE =
+      new Overrides(Optional.empty(), Optional.empty(), Optional.empty(), false);
+
+  private static final List<String> OF_NODES =
+      List.of(
+          "nodeSelector",
+          "affinity",
+          "topologySpreadConstraints",
+          "priorityClassName",
+          "runtimeClassName",
+          "schedulerName");
+
+  /**
+   * Changes a StatefulSet.
+   *
+   * @param isLocal whether it is for a sandbox, which has one class and one node
+   */
+  void applyTo(ObjectNode statefulSet, boolean isLocal) {
+    PodEditor pod = PodEditor.of(statefulSet);
+    pod.pod().sidecars().stream()
+        .limit(1)
+        .forEach(
+            sidecar ->
+                sidecarImage.ifPresent(image -> sidecar.tree().asObject().put("image", image)));
+    pod.initContainers().items().stream()
+        .filter(BackupContainer::installsProgram)
+        .forEach(init -> backupImage.ifPresent(image -> init.put("image", image)));
+    if (anyNode || isLocal) {
+      pod.spec().remove(OF_NODES);
+    }
+    if (isLocal || storageClass.isPresent()) {
+      for (ObjectNode claim : claims(statefulSet)) {
+        if (Json.at(claim, "metadata", "annotations") instanceof ObjectNode annotations) {
+          annotations.remove("volume.beta.kubernetes.io/storage-class");
+        }
+        ObjectNode spec = Json.with(claim, "spec");
+        spec.remove(List.of("storageClassName", "selector", "dataSource", "dataSourceRef"));
+        storageClass.filter(_ -> !isLocal).ifPresent(name -> spec.put("storageClassName", name));
+      }
+    }
+  }
+
+  /** The templates of all PVCs that the pods get. */
+  static List<ObjectNode> claims(JsonNode statefulSet) {
+    List<ObjectNode> claims = new ArrayList<>(new StatefulSetObject(statefulSet).claimTemplates());
+    for (ObjectNode volume : PodTemplate.of(statefulSet).volumes()) {
+      if (Json.at(volume, "ephemeral", "volumeClaimTemplate") instanceof ObjectNode claim) {
+        claims.add(claim);
+      }
+    }
+    return claims;
+  }
+}

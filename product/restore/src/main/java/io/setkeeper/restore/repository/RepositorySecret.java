@@ -1,0 +1,115 @@
+package io.setkeeper.restore.repository;
+
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.pod.BackupContainer;
+import io.setkeeper.manifests.pod.PodEditor;
+import io.setkeeper.manifests.template.Container;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The way of the restoring container to the repository. It takes the address, the password and the
+ * credentials with which the user's command has just read the repository.
+ *
+ * @param variables restic's variables with their values
+ * @param files restic's variables that name a file, with its content
+ */
+public record RepositorySecret(Map<String, String> variables, Map<String, String> files) {
+  private static final String FOLDER = "/etc/setkeeper-repository";
+
+  /** The variables that name a file with keys, and all that are of no use without that file. */
+  private static final Map<String, String> KEY_FILES =
+      Map.of(
+          "AWS_SHARED_CREDENTIALS_FILE", "AWS_(SHARED_CREDENTIALS_FILE|PROFILE)",
+          "GOOGLE_APPLICATION_CREDENTIALS", "GOOGLE_APPLICATION_CREDENTIALS");
+
+  /**
+   * Gives the container this Secret in place of the original's. The references are optional, so the
+   * pods still start when it is deleted after the restore.
+   *
+   * @param sidecar shares the variables and files for login and TLS with the container
+   * @return the Secret's name
+   */
+  String giveTo(
+      ObjectNode container,
+      Container sidecar,
+      String name,
+      PodEntries pod,
+      SecretsAndConfigMaps contents) {
+    // An earlier restore into the same namespace may have left one with other credentials.
+    Entry secret = unusedSecret(name + "-restore-repository", contents);
+    container.putArray("envFrom").addAll(Fields.objects(sidecar.tree(), "envFrom"));
+    PodEditor.NamedList env = PodEditor.env(container);
+    env.remove(
+        it -> it.startsWith("RESTIC_") || variables.containsKey(it) || files.containsKey(it));
+    env.removeIf(it -> !PodEntries.ofVariable(it).stream().allMatch(contents::has));
+    dropLostFiles(container, pod, contents);
+    variables.forEach((key, value) -> contents.offer(secret.with(key), value));
+    files.forEach((key, content) -> contents.offer(secret.with(key), content));
+    for (String key : new TreeSet<>(variables.keySet())) {
+      ObjectNode variable = PodEditor.secretVariable(key, secret.object(), key);
+      Json.with(variable, "valueFrom", "secretKeyRef").put("optional", true);
+      env.add(variable);
+    }
+    mountFiles(container, pod, BackupContainer.RESTORE_FILES, secret, files.keySet());
+    return secret.object();
+  }
+
+  /** Mounts a file from a Secret for each of these variables. */
+  static void mountFiles(
+      ObjectNode container, PodEntries pod, String name, Entry secret, Set<String> variables) {
+    if (variables.isEmpty()) {
+      return;
+    }
+    ObjectNode volume = PodEditor.secretVolume(name, secret.object(), Optional.empty());
+    ArrayNode items = Json.with(volume, "secret").put("optional", true).putArray("items");
+    for (String key : new TreeSet<>(variables)) {
+      items.addObject().put("key", key).put("path", key);
+      PodEditor.env(container).add(PodEditor.variable(key, FOLDER + "/" + key));
+    }
+    pod.editor().volumes().put(volume);
+    PodEditor.mounts(container)
+        .removeIf(it -> Json.text(it, "mountPath").equals(FOLDER))
+        .add(PodEditor.readOnlyMount(name, FOLDER));
+  }
+
+  static Entry unusedSecret(String name, SecretsAndConfigMaps contents) {
+    Entry secret = new Entry(Kind.SECRET, name, "");
+    for (int n = 2; contents.isGiven(secret); n++) {
+      secret = new Entry(Kind.SECRET, name + "-" + n, "");
+    }
+    return secret;
+  }
+
+  /** A variable that names a lost file with keys would hide that the container has none. */
+  static void dropLostFiles(ObjectNode container, PodEntries pod, SecretsAndConfigMaps contents) {
+    Container backup = Container.of(container);
+    Predicate<Entry> isLost = it -> it.kind() != Kind.PERSISTENT_VOLUME_CLAIM && !contents.has(it);
+    List<ObjectNode> lost =
+        backup.mounts().stream()
+            .filter(it -> pod.ofVolume(Json.text(it, "name")).anyMatch(isLost))
+            .toList();
+    PodEditor.mounts(container).removeIf(lost::contains);
+    KEY_FILES.forEach(
+        (variable, together) -> {
+          String file = backup.variable(variable).orElse("");
+          if (lost.stream().anyMatch(it -> file.startsWith(Json.text(it, "mountPath")))) {
+            PodEditor.env(container).remove(it -> it.matches(together));
+          }
+        });
+  }
+
+  /** Only the names, because the values are secrets. */
+  @Override
+  public String toString() {
+    return "RepositorySecret" + variables.keySet() + files.keySet();
+  }
+}

@@ -1,0 +1,413 @@
+package io.setkeeper.restore.repository;
+
+import io.setkeeper.authoring.create.ManifestDirectory;
+import io.setkeeper.authoring.files.Kustomization;
+import io.setkeeper.authoring.files.SourceFile;
+import io.setkeeper.authoring.files.SourceReader;
+import io.setkeeper.core.state.MongoVersion;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.template.ImageVersion;
+import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.manifests.template.SecretEntry;
+import io.setkeeper.manifests.text.ParsedFile;
+import io.setkeeper.mongodb.backup.Topology;
+import io.setkeeper.mongodb.backup.Window;
+import io.setkeeper.remote.CommandException;
+import io.setkeeper.remote.Environment;
+import io.setkeeper.remote.ShellWord;
+import io.setkeeper.remote.cluster.ClusterNetwork;
+import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.repository.history.BaseBackup;
+import io.setkeeper.repository.history.Description;
+import io.setkeeper.repository.history.StoredSet;
+import io.setkeeper.repository.report.ReplicaSetLineage;
+import io.setkeeper.repository.report.ReportText;
+import io.setkeeper.repository.sharding.ClusterBackups;
+import io.setkeeper.restore.RestoreRequest;
+import io.setkeeper.restore.RestoreTarget;
+import io.setkeeper.status.backup.NamedRepository;
+import io.setkeeper.status.backup.RepositoryAddress;
+import io.setkeeper.status.backup.StoredCluster;
+import io.setkeeper.status.backup.StoredSets;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * What a repository and the user's files have of a lost replica set or sharded cluster. It checks
+ * the time, the objects and the MongoDB version before anything is started or created.
+ *
+ * @param lost one for each of the chosen sets
+ */
+public record StoredDeployment(
+    NamedRepository repository,
+    StoredChoice choice,
+    List<LostSet> lost,
+    RestoreRequest request,
+    Environment environment,
+    Instant now) {
+
+  /**
+   * Reads the repository.
+   *
+   * @param given the objects from the user's files
+   * @throws CommandException if it lacks the StatefulSet or the second
+   */
+  public static StoredDeployment read(
+      NamedRepository repository,
+      StoredSets meant,
+      List<JsonNode> given,
+      RestoreRequest request,
+      Environment environment,
+      Instant now,
+      Consumer<String> notes)
+      throws InterruptedException {
+    ReportText text = new ReportText(now, ZoneId.systemDefault());
+    StoredChoice choice = StoredChoice.of(meant, request.to(), text);
+    if (request.to() instanceof RestoreTarget.Latest) {
+      whichSet(choice.sets().getFirst(), request.readOnly(), text).ifPresent(notes);
+    }
+    List<LostSet> lost = new ArrayList<>();
+    for (StoredSet stored : choice.sets()) {
+      Optional<Description> description = stored.descriptionFor(choice.second());
+      Optional<String> content =
+          description.isPresent()
+              ? Optional.of(content(repository::read, stored, description.get(), notes))
+              : Optional.empty();
+      lost.add(LostSet.of(stored, content, given));
+    }
+    return new StoredDeployment(repository, choice, lost, request, environment, now);
+  }
+
+  /** Reads a description from the repository. */
+  interface DescriptionReader {
+    String read(Description description) throws InterruptedException;
+  }
+
+  /** The content of a description, with the volumes of its set's last one if they are larger. */
+  static String content(
+      DescriptionReader repository,
+      StoredSet stored,
+      Description description,
+      Consumer<String> notes)
+      throws InterruptedException {
+    String content = repository.read(description);
+    Description last = stored.descriptionsOf(description.set()).last().orElse(description);
+    try {
+      return last.digest().equals(description.digest())
+          ? content
+          : LostSet.withVolumesOf(repository.read(last), content);
+    } catch (CommandException e) {
+      notes.accept(e.what());
+      notes.accept("The volumes get the size that they had at the target time");
+      return content;
+    }
+  }
+
+  /** Says of which replica set the latest second is, or refuses to choose. */
+  private static Optional<String> whichSet(StoredSet stored, boolean isToRead, ReportText text) {
+    Optional<ReplicaSetLineage> sets = ReplicaSetLineage.of(stored.backups().restorable());
+    if (sets.isPresent() && sets.get().isYoung(text.now())) {
+      throw new CommandException(sets.get().problem(text), sets.get().choice(text, isToRead));
+    }
+    return sets.map(it -> it.note(text, isToRead));
+  }
+
+  /** A name such as {@code mongo} may stand for a newer release by now. The pod checks that. */
+  public void checkImage() {
+    Optional<MongoVersion> needed =
+        request
+            .image()
+            .map(ImageVersion::of)
+            .orElseGet(lost.getFirst()::releaseOfImage)
+            .flatMap(release -> baseBackup().flatMap(it -> it.needsInsteadOf(release)));
+    if (needed.isPresent()) {
+      throw new CommandException(
+          "The base backup for the target time needs MongoDB " + needed.get(),
+          "Specify an image of that version: --mongodb-image mongo:" + needed.get());
+    }
+  }
+
+  /** What the set may use in the namespace that the user has prepared. */
+  private List<JsonNode> existing(Kube kube) {
+    return request.into().stream()
+        .flatMap(
+            namespace ->
+                Stream.of(
+                        Kind.SECRET,
+                        Kind.CONFIG_MAP,
+                        Kind.PERSISTENT_VOLUME_CLAIM,
+                        Kind.NETWORK_POLICY)
+                    .flatMap(kind -> typed(kind, kube.list(kind, namespace))))
+        .toList();
+  }
+
+  /** The items of a list don't say what they are. */
+  private static Stream<JsonNode> typed(Kind kind, List<JsonNode> items) {
+    return items.stream()
+        .map(it -> it.asObject().put("apiVersion", kind.apiVersion()).put("kind", kind.kind()));
+  }
+
+  /** The CA and the certificate in the original namespace, whose clients trust that CA. */
+  private List<JsonNode> survivingCertificates(Kube kube, List<JsonNode> existing) {
+    Optional<String> members =
+        PodTemplate.of(lost.getFirst().statefulSet())
+            .serverFile("--tlsCertificateKeyFile")
+            .map(SecretEntry::secret)
+            .filter(
+                name ->
+                    !request.readOnly()
+                        && lost.getFirst().beside(existing).given(Kind.SECRET, name).isEmpty());
+    List<JsonNode> secrets =
+        members
+            .flatMap(_ -> kube.listIfAllowed(Kind.SECRET, originalNamespace()))
+            .orElse(List.of());
+    List<JsonNode> pair =
+        typed(Kind.SECRET, secrets)
+            .filter(it -> List.of(members.orElseThrow(), owner() + "-ca").contains(Json.name(it)))
+            .toList();
+    return pair.size() == 2 ? pair : List.of();
+  }
+
+  private String originalNamespace() {
+    return choice.sets().getFirst().namespace();
+  }
+
+  private String owner() {
+    return choice
+        .cluster()
+        .map(it -> it.topology().cluster())
+        .orElse(choice.sets().getFirst().name());
+  }
+
+  private String namespace() {
+    return request.namespace(
+        owner(), Instant.ofEpochSecond(choice.second()), ZoneId.systemDefault());
+  }
+
+  /**
+   * The StatefulSets whose backups the restore would continue, for a {@link HistoryWatch}. It will
+   * refuse a namespace that has one of them.
+   */
+  public List<String> continuedHistories(Kube kube) {
+    List<String> names = choice.sets().stream().map(StoredSet::name).toList();
+    boolean continues =
+        backups() == RestoreRequest.BackupMode.ON
+            && names.stream()
+                .allMatch(it -> kube.find(Ref.to(Kind.STATEFUL_SET, namespace(), it)).isEmpty());
+    return continues ? names.stream().map(it -> namespace() + "/" + it).toList() : List.of();
+  }
+
+  /** The same restore with backups to a separate repository. */
+  public StoredDeployment separated() {
+    return new StoredDeployment(
+        repository,
+        choice,
+        lost,
+        request.withBackups(RestoreRequest.BackupMode.SEPARATE),
+        environment,
+        now);
+  }
+
+  private RestoreRequest.BackupMode backups() {
+    if (!request.wantsBackups(originalNamespace())) {
+      return RestoreRequest.BackupMode.OFF;
+    }
+    return request.backups() == RestoreRequest.BackupMode.AUTO
+        ? RestoreRequest.BackupMode.ON
+        : request.backups();
+  }
+
+  /** The base backup that limits the MongoDB version. */
+  public Optional<BaseBackup> baseBackup() {
+    return choice.oldest().copyFor(choice.second());
+  }
+
+  /** The MongoDB version that ran at the target time, if it is known. */
+  public Optional<MongoVersion> version() {
+    return choice.oldest().releaseFor(choice.second(), lost.getFirst().releaseOfImage());
+  }
+
+  /**
+   * The objects for a Kubernetes cluster, whose pods reach the repository at this address.
+   *
+   * @param allowsNewCa whether a new CA may replace one that Setkeeper has not created
+   */
+  public RepositorySource forKubernetes(
+      Kube kube,
+      RepositoryAddress address,
+      Overrides overrides,
+      boolean allowsNewCa,
+      Consumer<String> warnings) {
+    boolean ipv6 = new ClusterNetwork(kube).beginsWithIpv6();
+    List<JsonNode> existing = new ArrayList<>(existing(kube));
+    existing.addAll(survivingCertificates(kube, existing));
+    RepositorySource source = build(existing, address, overrides, false, ipv6);
+    source.sets().stream()
+        .flatMap(it -> new SchedulingCheck(kube).check(it.original().statefulSet()).stream())
+        .distinct()
+        .forEach(warnings);
+    if (!allowsNewCa && !request.readOnly() && namespace().equals(originalNamespace())) {
+      source
+          .sets()
+          .getFirst()
+          .notes()
+          .authority()
+          .flatMap(
+              it ->
+                  new IssuerCheck(
+                          lost.getFirst(),
+                          it.secret(),
+                          kube.findAt("/apis/cert-manager.io/v1").isPresent())
+                      .check())
+          .ifPresent(warnings);
+    }
+    return source;
+  }
+
+  /** The objects for a sandbox, which need not run yet. */
+  public RepositorySource forSandbox(Optional<Kube> kube) {
+    List<JsonNode> existing = kube.map(this::existing).orElse(List.of());
+    return build(existing, repository.address(), Overrides.NONE, true, false);
+  }
+
+  private RepositorySource build(
+      List<JsonNode> existing,
+      RepositoryAddress address,
+      Overrides differences,
+      boolean isLocal,
+      boolean ipv6) {
+
+    SetRebuilder.Options options =
+        new SetRebuilder.Options(
+            isLocal,
+            ipv6,
+            differences,
+            new RepositorySecret(
+                repository.variablesFor(address, isLocal), repository.filesFor(address, isLocal)),
+            environment,
+            this::hosts,
+            now,
+            // A sandbox never writes to a repository that it has only been given to read.
+            isLocal ? RestoreRequest.BackupMode.OFF : backups());
+    List<LostSet> all = lost.stream().map(it -> it.beside(existing)).toList();
+    List<Window> windows =
+        choice
+            .cluster()
+            .map(ClusterBackups::windows)
+            .orElseGet(choice.sets().getFirst().backups()::windows);
+    return RepositorySource.of(windows, choice.cluster(), all, options);
+  }
+
+  private List<String> hosts(MongoSet set) {
+    Optional<String> cluster = choice.cluster().map(it -> it.topology().cluster());
+    return RepositorySource.certificateNames(set, cluster, lost, namespace());
+  }
+
+  /**
+   * What {@code --from} restores. Pure.
+   *
+   * @param sets a replica set; or the config servers of a cluster, and then its shards of that
+   *     second
+   * @param second one that the repository has of all of them
+   */
+  record StoredChoice(List<StoredSet> sets, Optional<ClusterBackups> cluster, long second) {
+    /**
+     * Chooses among the StatefulSets that the user means.
+     *
+     * @throws CommandException if it lacks the StatefulSet, the cluster or the second
+     */
+    static StoredChoice of(StoredSets meant, RestoreTarget target, ReportText text) {
+      Optional<ClusterBackups> cluster = meant.cluster().map(StoredCluster::backups);
+      if (cluster.isPresent()) {
+        return ofCluster(meant, cluster.get(), target, text);
+      }
+
+      StoredSet stored = meant.one();
+      List<Window> windows = stored.backups().windows();
+      Instant second = second("statefulset/" + stored.name(), windows, target);
+      if (windows.stream().noneMatch(window -> window.has(second.getEpochSecond()))) {
+        throw new CommandException(
+            "statefulset/%s can't be restored to %s".formatted(stored.name(), text.words(second)),
+            text.instead(windows));
+      }
+      return new StoredChoice(List.of(stored), Optional.empty(), second.getEpochSecond());
+    }
+
+    private static StoredChoice ofCluster(
+        StoredSets meant, ClusterBackups cluster, RestoreTarget target, ReportText text) {
+      Instant at = second("cluster/" + cluster.topology().cluster(), cluster.windows(), target);
+      long second = at.getEpochSecond();
+      if (cluster.obstacle(second).isPresent()) {
+        throw new CommandException(cluster.refusal(at, text), cluster.instead(at, text));
+      }
+      StoredSets single = new StoredSets(meant.repository(), meant.all());
+      return new StoredChoice(
+          Stream.concat(
+                  Stream.of(cluster.config()),
+                  cluster.topology().shardsAt(second).stream().map(Topology.Shard::statefulSet))
+              .distinct()
+              .map(name -> single.only(Optional.empty(), Optional.of(name)).one())
+              .toList(),
+          Optional.of(cluster),
+          second);
+    }
+
+    private static Instant second(String what, List<Window> windows, RestoreTarget target) {
+      if (windows.isEmpty()) {
+        throw new CommandException(
+            "The repository has no complete backup of " + what,
+            "See what it has: setkeeper backup list --from REPOSITORY");
+      }
+      return target.second().orElse(Instant.ofEpochSecond(windows.getLast().to()));
+    }
+
+    /** The set whose copy has the oldest featureCompatibilityVersion, and so limits the release. */
+    StoredSet oldest() {
+      return sets.stream()
+          .filter(it -> features(it).isPresent())
+          .min(Comparator.comparing(it -> features(it).orElseThrow()))
+          .orElse(sets.getFirst());
+    }
+
+    private Optional<MongoVersion> features(StoredSet set) {
+      return set.copyFor(second).flatMap(BaseBackup::features);
+    }
+  }
+
+  /** Reads the objects in the user's files. */
+  public static List<JsonNode> readFiles(List<String> files, Consumer<String> notes) {
+    Kustomization.refuse(files);
+    List<SourceFile> read = SourceReader.read(files);
+    // They are not taken unasked, because a rotation outdates them.
+    for (String file : ManifestDirectory.unreadSecrets(files, read)) {
+      notes.accept(
+          "%s is not read. To keep its passwords and certificates, add -f %s"
+              .formatted(file, ShellWord.of(file)));
+    }
+    return read.stream()
+        .flatMap(file -> ParsedFile.of(file.source().name(), file.source().text()).trees().stream())
+        .toList();
+  }
+
+  /** The repository's address for the pods of a Kubernetes cluster. */
+  public RepositoryAddress addressInCluster(Optional<String> inCluster) {
+    RepositoryAddress here = repository.address();
+    if (inCluster.isEmpty() && !here.isReachedByResticAlone()) {
+      throw new CommandException(
+          "The pods of a cluster can't reach the repository " + here,
+          "Specify its address for them: --repository-in-cluster ADDRESS; or restore into a"
+              + " sandbox");
+    }
+    return inCluster.map(RepositoryAddress::new).orElse(here);
+  }
+}

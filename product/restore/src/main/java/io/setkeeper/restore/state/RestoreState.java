@@ -1,0 +1,219 @@
+package io.setkeeper.restore.state;
+
+import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.engine.wording.Wording;
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.remote.ShellWord;
+import io.setkeeper.remote.cluster.MongoDeployment;
+import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.remote.cluster.Place;
+import io.setkeeper.remote.cluster.Ref;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * An unfinished restore, as its ConfigMap describes it. Pure.
+ *
+ * <p>The ConfigMap is created before the restore's other objects, and deleted after them. It lists
+ * what the restore may create. An object belongs to the restore only if it also has the annotation
+ * {@link #OWNER}, which is part of the request that creates it. So neither a killed command nor a
+ * lost response leaves the ownership in doubt.
+ *
+ * @param id unique, and valid as part of an object's name
+ * @param source what is restored: {@code statefulset/shop} or {@code cluster/shop}
+ * @param namespace where the restore creates its objects, including this ConfigMap
+ * @param time the target time, which for {@code latest} is chosen once
+ * @param command the arguments that resume it, such as {@code restore --to latest}, without the
+ *     source and the options that select the namespace and the Kubernetes cluster
+ * @param objects the API paths of the objects that it may create, in that order
+ * @param details whatever else the mode needs to resume; never credentials
+ */
+public record RestoreState(
+    String id,
+    Mode mode,
+    String sourceNamespace,
+    String source,
+    String namespace,
+    Instant time,
+    List<String> command,
+    List<String> objects,
+    Map<String, String> details) {
+  /** The label of the ConfigMap. Its value is the format's number. */
+  public static final String LABEL = "setkeeper.io/restore-state";
+
+  /**
+   * The annotation with the ID of the restore that created an object. It has a prefix of its own,
+   * because sidecars reject unknown annotations with theirs.
+   */
+  public static final String OWNER = "restore.setkeeper.io/id";
+
+  /** The detail with the names of the pods whose progress {@code status} shows. */
+  public static final String PODS = "pods";
+
+  /** The detail with the value of {@code --to}, if the command resumes without it. */
+  public static final String TARGET = "target";
+
+  static final String FORMAT = "1";
+
+  private static final String KEY = "restore.json";
+
+  /** The kinds of restores. Their names are stored. */
+  public enum Mode {
+    NEW_SET,
+    AT,
+    COLLECTIONS,
+    IN_PLACE
+  }
+
+  public RestoreState {
+    command = List.copyOf(command);
+    objects = List.copyOf(objects);
+    details = Map.copyOf(details);
+  }
+
+  public static String newId() {
+    return UUID.randomUUID().toString().substring(0, 8);
+  }
+
+  /** The value of {@link #source} for a deployment. */
+  public static String sourceOf(MongoDeployment deployment) {
+    return deployment.select(set -> "statefulset/" + set.name(), all -> "cluster/" + all.name());
+  }
+
+  /** The name of the StatefulSet or the sharded cluster. */
+  public String sourceName() {
+    return source.substring(source.indexOf('/') + 1);
+  }
+
+  /** The ConfigMap. */
+  public Ref ref() {
+    return refIn(namespace);
+  }
+
+  Ref refIn(String otherNamespace) {
+    return Ref.to(Kind.CONFIG_MAP, otherNamespace, "setkeeper-restore-" + id);
+  }
+
+  /** Returns a copy of an object that is marked as created by this restore. */
+  public ObjectNode marked(ObjectNode object) {
+    ObjectNode copy = object.deepCopy();
+    Json.with(copy, "metadata", "annotations").put(OWNER, id);
+    return copy;
+  }
+
+  /** Whether this restore has created an object. */
+  public boolean owns(JsonNode object) {
+    return Meta.annotation(object, OWNER).equals(id);
+  }
+
+  public Optional<String> detail(String name) {
+    return Optional.ofNullable(details.get(name));
+  }
+
+  /** A detail that is a list of names, separated by commas. */
+  public List<String> names(String detail) {
+    return Stream.of(detail(detail).orElse("").split(",", -1)).filter(it -> !it.isEmpty()).toList();
+  }
+
+  /** The {@link #objects} of one kind. */
+  public List<Ref> objects(Kind kind) {
+    String prefix = Ref.to(kind, namespace, "").path();
+    return objects.stream()
+        .filter(it -> it.startsWith(prefix))
+        .map(it -> Ref.to(kind, namespace, it.substring(prefix.length())))
+        .toList();
+  }
+
+  /** The arguments that resume it, as text for a shell, without the options for the place. */
+  public String resumeCommand() {
+    List<String> words = new ArrayList<>(command);
+    words.add(Math.min(words.size(), mode == Mode.AT ? 2 : 1), source);
+    return words.stream().map(ShellWord::of).collect(Collectors.joining(" "));
+  }
+
+  /** The same for its removal. */
+  public String abortCommand() {
+    return "restore %s --abort --into %s".formatted(ShellWord.of(source), ShellWord.of(namespace));
+  }
+
+  /** The advice with both commands. */
+  public StepReason commands() {
+    return ResumeReason.COMMANDS.with(resumeCommand(), abortCommand());
+  }
+
+  /**
+   * The sentences about this restore. They need only the names of the original, which may be lost.
+   */
+  public Wording wording(Place place) {
+    String name = sourceName();
+    return new Wording(
+        place,
+        new MongoSet(sourceNamespace, name, name, 0, 0, name, "", "", 0, false, false, List.of()));
+  }
+
+  public RestoreState withId(String other) {
+    return new RestoreState(
+        other, mode, sourceNamespace, source, namespace, time, command, objects, details);
+  }
+
+  public RestoreState with(String detail, String value) {
+    Map<String, String> all = new HashMap<>(details);
+    all.put(detail, value);
+    return new RestoreState(
+        id, mode, sourceNamespace, source, namespace, time, command, objects, all);
+  }
+
+  public ObjectNode toConfigMap(String in) {
+    ObjectNode json =
+        Json.object()
+            .put("id", id)
+            .put("mode", mode.name())
+            .put("sourceNamespace", sourceNamespace)
+            .put("source", source)
+            .put("namespace", namespace)
+            .put("time", time.toString());
+    command.forEach(json.putArray("command")::add);
+    objects.forEach(json.putArray("objects")::add);
+    new TreeMap<>(details).forEach(json.putObject("details")::put);
+    ObjectNode map = Meta.create("v1", Kind.CONFIG_MAP.kind(), in, ref().name());
+    Json.with(map, "metadata", "labels").put(LABEL, FORMAT);
+    Json.with(map, "data").put(KEY, json.toString());
+    return marked(map);
+  }
+
+  /** Parses a ConfigMap; empty if it is not a restore's, or is damaged. */
+  public static Optional<RestoreState> of(JsonNode configMap) {
+    try {
+      JsonNode json = Json.MAPPER.readTree(Json.text(configMap, "data", KEY));
+      return Optional.of(
+              new RestoreState(
+                  Json.text(json, "id"),
+                  Mode.valueOf(Json.text(json, "mode")),
+                  Json.text(json, "sourceNamespace"),
+                  Json.text(json, "source"),
+                  Json.text(json, "namespace"),
+                  Instant.parse(Json.text(json, "time")),
+                  Fields.texts(json, "command"),
+                  Fields.texts(json, "objects"),
+                  Fields.strings(json, "details")))
+          .filter(it -> !it.id.isEmpty() && it.ref().name().equals(Json.name(configMap)));
+    } catch (JacksonException | IllegalArgumentException | DateTimeException damaged) {
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,35 @@
+package io.setkeeper.restore.state;
+
+import io.setkeeper.core.plan.StepReason;
+
+/** The reason codes for resuming and aborting a restore. */
+public enum ResumeReason implements StepReason.Code {
+  RESUMING("copy time"),
+  RESTARTING("copy"),
+  FOLLOW("copy"),
+  IN_PROGRESS("copy commands"),
+  CONTINUES("copy commands"),
+  COMMANDS("resume abort"),
+  STALLED("time stage"),
+  DELETED("object copy"),
+  PULL_FAILS("container message"),
+  EVICTED("pod"),
+  NO_LOG("pod cause"),
+  MAY_HAVE_WRITES("copy resume abort"),
+  KEPT("copy resume abort"),
+  TAKEN_OVER("copy"),
+  DELETE("objects"),
+  DELETING("copy"),
+  ABORTED("copy");
+
+  private final String facts;
+
+  ResumeReason(String facts) {
+    this.facts = facts;
+  }
+
+  @Override
+  public String facts() {
+    return facts;
+  }
+}
