@@ -3,7 +3,7 @@ package io.setkeeper.cli.backup;
 import io.setkeeper.cli.option.SetOption;
 import io.setkeeper.cli.option.Streams;
 import io.setkeeper.remote.CommandException;
-import io.setkeeper.restore.RestoreRequest;
+import io.setkeeper.restore.common.RestoreRequest;
 import java.time.Duration;
 import java.util.Optional;
 

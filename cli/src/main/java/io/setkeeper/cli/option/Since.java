@@ -2,8 +2,8 @@ package io.setkeeper.cli.option;
 
 import io.setkeeper.core.state.Durations;
 import io.setkeeper.remote.CommandException;
-import io.setkeeper.restore.RestoreTarget;
-import io.setkeeper.restore.RestoreTime;
+import io.setkeeper.restore.common.RestoreTarget;
+import io.setkeeper.restore.common.RestoreTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;

@@ -11,7 +11,7 @@ import io.setkeeper.remote.cluster.KubeContext;
 import io.setkeeper.remote.cluster.KubeSession;
 import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.remote.kubeconfig.Kubeconfig;
-import io.setkeeper.restore.RestoreManifests;
+import io.setkeeper.restore.newset.RestoreManifests;
 import io.setkeeper.server.SandboxPlace;
 import io.setkeeper.server.manifest.Manifests;
 import java.nio.file.Path;

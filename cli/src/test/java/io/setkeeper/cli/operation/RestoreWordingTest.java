@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.remote.CommandException;
-import io.setkeeper.restore.RestoreReason;
+import io.setkeeper.restore.common.RestoreReason;
 import org.junit.jupiter.api.Test;
 
 class RestoreWordingTest {

@@ -9,6 +9,9 @@ import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.restore.common.RestoringContainer;
+import io.setkeeper.restore.common.RestoringPod;
+import io.setkeeper.restore.newset.StartedRestore;
 import io.setkeeper.restore.state.RestoreState;
 import io.setkeeper.restore.state.RestoreStore;
 import java.util.ArrayList;
@@ -107,7 +110,7 @@ public record UnfinishedRestore(
     try {
       return restore
           .kube()
-          .lastLines(restore.ref(Kind.POD, pod), RestoreManifests.RESTORE, 1)
+          .lastLines(restore.ref(Kind.POD, pod), RestoringContainer.NAME, 1)
           .lines()
           .reduce((_, later) -> later);
     } catch (ApiException _) {

@@ -1,4 +1,4 @@
-/** The restore of a replica set from its backups into a new one beside it. */
+/** Restores from backups. The modes are {@code newset}, {@code collection} and {@code inplace}. */
 @NullMarked
 package io.setkeeper.restore;
 

@@ -1,5 +1,7 @@
 package io.setkeeper.restore;
 
+import io.setkeeper.restore.common.RestoreRequest;
+import io.setkeeper.restore.common.RestoreTarget;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -18,7 +20,7 @@ public final class Requests {
   }
 
   /** A restore into a namespace that the user names. */
-  static RestoreRequest into(Instant to, String namespace) {
+  public static RestoreRequest into(Instant to, String namespace) {
     Optional<String> none = Optional.empty();
     return of(
         new RestoreTarget.Second(to), false, none, Optional.of(namespace), none, Optional.empty());

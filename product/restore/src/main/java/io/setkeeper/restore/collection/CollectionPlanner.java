@@ -16,14 +16,13 @@ import io.setkeeper.repository.collection.CollectionName;
 import io.setkeeper.repository.collection.CollectionSelection;
 import io.setkeeper.repository.report.ReportText;
 import io.setkeeper.repository.sharding.ClusterBackups;
-import io.setkeeper.restore.ObjectCopies;
-import io.setkeeper.restore.Original;
-import io.setkeeper.restore.RestorePoint;
-import io.setkeeper.restore.RestoreReason;
-import io.setkeeper.restore.RestoreSource;
-import io.setkeeper.restore.RestoreTarget;
-import io.setkeeper.restore.RestoreWindows;
-import io.setkeeper.restore.VolumeSizes;
+import io.setkeeper.restore.common.Original;
+import io.setkeeper.restore.common.RestorePoint;
+import io.setkeeper.restore.common.RestoreReason;
+import io.setkeeper.restore.common.RestoreSource;
+import io.setkeeper.restore.common.RestoreTarget;
+import io.setkeeper.restore.common.RestoreWindows;
+import io.setkeeper.restore.common.VolumeSizes;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -121,7 +120,7 @@ record CollectionPlanner(
         .growToClaims(kube.list(Kind.PERSISTENT_VOLUME_CLAIM, set.namespace()));
     List<Manifest> files =
         kube.list(Kind.CONFIG_MAP, set.namespace()).stream()
-            .map(it -> ObjectCopies.manifest(Kind.CONFIG_MAP, it.asObject()))
+            .map(it -> Original.manifest(Kind.CONFIG_MAP, it.asObject()))
             .toList();
     return new Original(set, statefulSet, files, Optional.empty());
   }

@@ -4,7 +4,7 @@ import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.ShellWord;
 import io.setkeeper.repository.collection.CollectionName;
 import io.setkeeper.repository.collection.CollectionSelection;
-import io.setkeeper.restore.RestoreRequest;
+import io.setkeeper.restore.common.RestoreRequest;
 import java.util.List;
 import java.util.Optional;
 

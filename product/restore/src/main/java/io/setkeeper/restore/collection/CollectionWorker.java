@@ -16,8 +16,8 @@ import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.repository.collection.CollectionName;
 import io.setkeeper.repository.collection.CollectionSelection;
 import io.setkeeper.repository.collection.WorkerProtocol;
-import io.setkeeper.restore.RestoreManifests;
-import io.setkeeper.restore.RestoringPod;
+import io.setkeeper.restore.common.RestoringContainer;
+import io.setkeeper.restore.common.RestoringPod;
 import io.setkeeper.restore.state.RestoreState;
 import io.setkeeper.restore.state.RestoreStore;
 import java.net.HttpURLConnection;
@@ -128,7 +128,7 @@ public record CollectionWorker(Kube kube, RestoreState state) {
   static RestoringPod status(ObjectNode pod) {
     ObjectNode view = pod.deepCopy();
     new PodObject(view)
-        .status(RestoreManifests.RESTORE)
+        .status(RestoringContainer.NAME)
         .filter(it -> Json.has(it, "state", "running") && Fields.number(it, 0, "restartCount") < 2)
         .ifPresent(it -> it.remove("lastState"));
     return new RestoringPod(view);
@@ -137,7 +137,7 @@ public record CollectionWorker(Kube kube, RestoreState state) {
   /** The complete lines that the pod has logged. */
   List<String> log(ObjectNode pod) {
     try {
-      String text = status(pod).hasLog() ? kube.logs(podRef(), RestoreManifests.RESTORE) : "";
+      String text = status(pod).hasLog() ? kube.logs(podRef(), RestoringContainer.NAME) : "";
       return text.substring(0, text.lastIndexOf('\n') + 1).lines().toList();
     } catch (ApiException e) {
       if (e.code() == HttpURLConnection.HTTP_FORBIDDEN) {
@@ -168,7 +168,7 @@ public record CollectionWorker(Kube kube, RestoreState state) {
   /** Replaces the pod with one that has the current selection. The restored data stays. */
   void restart(JsonNode pod) {
     ObjectNode patch = Json.object();
-    ObjectNode container = PodEditor.named(RestoreManifests.RESTORE);
+    ObjectNode container = PodEditor.named(RestoringContainer.NAME);
     PodEditor.env(container)
         .add(PodEditor.variable(WorkerProtocol.SELECTION, state.detail(SELECTION).orElseThrow()));
     PodEditor.of(patch).containers().add(container);

@@ -16,12 +16,11 @@ import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.repository.BackupSettings;
 import io.setkeeper.repository.RestoreProtocol;
 import io.setkeeper.repository.collection.WorkerProtocol;
-import io.setkeeper.restore.ObjectCopies;
-import io.setkeeper.restore.Original;
-import io.setkeeper.restore.RestorePoint;
-import io.setkeeper.restore.RestoreReason;
-import io.setkeeper.restore.RestoringContainer;
-import io.setkeeper.restore.VolumeSizes;
+import io.setkeeper.restore.common.Original;
+import io.setkeeper.restore.common.RestorePoint;
+import io.setkeeper.restore.common.RestoreReason;
+import io.setkeeper.restore.common.RestoringContainer;
+import io.setkeeper.restore.common.VolumeSizes;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
@@ -110,10 +109,10 @@ record WorkerManifests(
                 PodEditor.named(Json.name(template))
                     .set(
                         "persistentVolumeClaim", Json.object().put("claimName", Json.name(claim))));
-        objects.add(ObjectCopies.manifest(Kind.PERSISTENT_VOLUME_CLAIM, claim));
+        objects.add(Original.manifest(Kind.PERSISTENT_VOLUME_CLAIM, claim));
       }
     }
-    objects.add(ObjectCopies.manifest(Kind.STATEFUL_SET, statefulSet));
+    objects.add(Original.manifest(Kind.STATEFUL_SET, statefulSet));
     return objects;
   }
 

@@ -3,7 +3,7 @@ package io.setkeeper.restore.inplace;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.remote.cluster.MongoSet;
-import io.setkeeper.restore.RestoreTarget;
+import io.setkeeper.restore.common.RestoreTarget;
 import io.setkeeper.restore.inplace.InPlaceState.Part;
 import io.setkeeper.restore.inplace.InPlaceState.Phase;
 import io.setkeeper.restore.inplace.InPlaceState.Side;

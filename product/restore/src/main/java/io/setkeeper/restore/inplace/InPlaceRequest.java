@@ -1,6 +1,6 @@
 package io.setkeeper.restore.inplace;
 
-import io.setkeeper.restore.RestoreRequest;
+import io.setkeeper.restore.common.RestoreRequest;
 import java.util.Optional;
 
 /** What the user asks of an in-place restore. */

@@ -2,8 +2,8 @@ package io.setkeeper.restore.inplace;
 
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.repository.history.Limit;
-import io.setkeeper.restore.RestorePoint;
-import io.setkeeper.restore.RestoreTarget;
+import io.setkeeper.restore.common.RestorePoint;
+import io.setkeeper.restore.common.RestoreTarget;
 import io.setkeeper.status.problem.InPlaceSwitch;
 import java.time.Instant;
 import java.util.List;

@@ -13,7 +13,7 @@ import io.setkeeper.manifests.template.Mongod;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.repository.history.StoredSet;
-import io.setkeeper.restore.VolumeSizes;
+import io.setkeeper.restore.common.VolumeSizes;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

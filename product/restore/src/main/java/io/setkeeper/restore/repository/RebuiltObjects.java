@@ -16,7 +16,7 @@ import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.users.DeclarationSecrets;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.remote.cluster.Ref;
-import io.setkeeper.restore.Original;
+import io.setkeeper.restore.common.Original;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -5,7 +5,7 @@ import io.setkeeper.manifests.template.SecretEntry;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.Access;
-import io.setkeeper.restore.Original;
+import io.setkeeper.restore.common.Original;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -9,7 +9,7 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.restore.Requests;
-import io.setkeeper.restore.RestoreTarget;
+import io.setkeeper.restore.common.RestoreTarget;
 import io.setkeeper.restore.inplace.InPlaceState.Phase;
 import io.setkeeper.restore.inplace.InPlaceState.Side;
 import java.time.Instant;

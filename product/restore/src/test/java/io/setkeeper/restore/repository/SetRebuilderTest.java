@@ -18,7 +18,7 @@ import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.repository.history.Backups;
 import io.setkeeper.repository.history.StoredSet;
-import io.setkeeper.restore.RestoreRequest;
+import io.setkeeper.restore.common.RestoreRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

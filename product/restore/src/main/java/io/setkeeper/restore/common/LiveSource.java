@@ -1,0 +1,98 @@
+package io.setkeeper.restore.common;
+
+import io.setkeeper.engine.BlockedException;
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.pod.BackupContainer;
+import io.setkeeper.mongodb.backup.BackupReport;
+import io.setkeeper.remote.Environment;
+import io.setkeeper.remote.cluster.ApiException;
+import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.remote.cluster.Manifest;
+import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.repository.BackupFailure;
+import io.setkeeper.repository.history.Backups;
+import io.setkeeper.repository.report.ReplicaSetLineage;
+import io.setkeeper.status.backup.BackupDirectory;
+import io.setkeeper.status.backup.SetBackups;
+import java.net.HttpURLConnection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * A replica set whose StatefulSet exists. Its pods may be down.
+ *
+ * @param environment the variables for restic, which reads a sandbox's repository
+ * @param notes receives what the user should know
+ */
+public record LiveSource(Kube kube, MongoSet set, Environment environment, Consumer<String> notes)
+    implements RestoreSource {
+
+  @Override
+  public Original read() {
+    ObjectNode statefulSet = statefulSet();
+    new VolumeSizes(statefulSet).growToClaims(claims());
+    return withObjects(statefulSet);
+  }
+
+  /** The same with unchanged claim templates, even if the PVCs are larger. */
+  public Original readAsDeclared() {
+    return withObjects(statefulSet());
+  }
+
+  private Original withObjects(ObjectNode statefulSet) {
+    ReferencedObjects around = new ReferencedObjects(kube, set.namespace());
+    around.namePullSecrets(statefulSet);
+    BackupContainer.removeRestore(statefulSet);
+    List<Manifest> needed = around.of(statefulSet);
+    return new Original(set, statefulSet, needed)
+        .with(needed, around.secrets(Original.relatedSecrets(statefulSet, needed)));
+  }
+
+  /** Only a sandbox's repository can be read from here. */
+  @Override
+  public Archive archive() {
+    List<JsonNode> pods = set.pods(kube);
+    Optional<BackupDirectory> folder = SetBackups.folder(statefulSet());
+    if (folder.isPresent()) {
+      Backups backups = backups(folder.get());
+      return new Archive(
+          backups.windows(), true, !pods.isEmpty(), ReplicaSetLineage.of(backups.restorable()));
+    }
+    BackupReport report = SetBackups.report(pods.stream());
+    return new Archive(report.windows(), false, !pods.isEmpty(), ReplicaSetLineage.of(report));
+  }
+
+  private Backups backups(BackupDirectory folder) {
+    try {
+      return folder.repository(set.namespace() + "/" + set.name(), environment).list();
+    } catch (BackupFailure e) {
+      throw folder.refusal(e);
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      throw new BlockedException(RestoreReason.STOPPED.with());
+    }
+  }
+
+  /** A user who may not list them gets the sizes of the templates. */
+  private List<JsonNode> claims() {
+    try {
+      return kube.list(Kind.PERSISTENT_VOLUME_CLAIM, set.namespace());
+    } catch (ApiException e) {
+      if (e.code() != HttpURLConnection.HTTP_FORBIDDEN) {
+        throw e;
+      }
+      notes.accept(
+          "The new PVCs get the size of the StatefulSet's template, because you lack permission"
+              + " to list persistentvolumeclaims in namespace "
+              + set.namespace());
+      return List.of();
+    }
+  }
+
+  private ObjectNode statefulSet() {
+    return kube.find(set.ref()).orElseThrow(set::gone);
+  }
+}

@@ -1,0 +1,71 @@
+package io.setkeeper.restore.common;
+
+import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.mongodb.backup.Topology;
+import io.setkeeper.mongodb.backup.Window;
+import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.repository.report.ReplicaSetLineage;
+import io.setkeeper.repository.sharding.ClusterBackups;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The replica set or sharded cluster that was backed up. Each read may throw a {@link
+ * CommandException}.
+ */
+public interface RestoreSource {
+  /** The replica set, or the config servers. Neither it nor its namespace has to exist. */
+  MongoSet set();
+
+  /** Reads the objects of {@link #set}. */
+  Original read();
+
+  /** Reads the recovery windows. A restore calls this again while it waits for the archive. */
+  Archive archive();
+
+  default boolean isSharded() {
+    return false;
+  }
+
+  /** Reads the objects of these shards. */
+  default List<Original> shards(List<Topology.Shard> shards) {
+    return List.of();
+  }
+
+  /** Reads the routers. If there are none, the restore derives them from the config servers. */
+  default List<Original> routers() {
+    return List.of();
+  }
+
+  /** What the user needs to know in order to use the restored set. */
+  default List<StepReason> hints(MongoSet restored, boolean isLocal, boolean readOnly) {
+    return List.of();
+  }
+
+  /**
+   * What is known of the recovery windows. The restoring pod finds out the rest.
+   *
+   * @param windows in order
+   * @param isComplete whether they come from the repository itself. A pod's report may lack some.
+   * @param mayGrow whether a process may still archive the oplog, so that a wait can help
+   * @param succession empty if no choice between replica sets is left
+   * @param cluster the backups of all sets of a sharded cluster
+   * @param silent its sets of which no pod reports. They count as covering any time.
+   */
+  record Archive(
+      List<Window> windows,
+      boolean isComplete,
+      boolean mayGrow,
+      Optional<ReplicaSetLineage> succession,
+      Optional<ClusterBackups> cluster,
+      List<String> silent) {
+    /** The archive of a replica set. */
+    public Archive(
+        List<Window> windows,
+        boolean isComplete,
+        boolean mayGrow,
+        Optional<ReplicaSetLineage> succession) {
+      this(windows, isComplete, mayGrow, succession, Optional.empty(), List.of());
+    }
+  }
+}

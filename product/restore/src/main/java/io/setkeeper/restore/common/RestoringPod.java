@@ -1,0 +1,223 @@
+package io.setkeeper.restore.common;
+
+import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.engine.StepResult;
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.PodObject;
+import io.setkeeper.repository.BackupSettings;
+import io.setkeeper.repository.RestoreProtocol;
+import io.setkeeper.repository.report.ReplicaSetLineage;
+import io.setkeeper.restore.state.ResumeReason;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The first pod of a restored set, whose init container restores the data. Pure.
+ *
+ * @param pod as the API server shows it; empty if it does not exist
+ */
+public record RestoringPod(JsonNode pod) {
+  /** The exit code of a program that says itself why it has failed. */
+  private static final int FAILED = 1;
+
+  /** The reasons for which a container waits that will start. */
+  private static final Set<String> STARTING =
+      Set.of("", "PodInitializing", "ContainerCreating", "CrashLoopBackOff");
+
+  /** The kubelet repeats these pulls. A registry may throttle, or a new node may not be ready. */
+  private static final Set<String> PULLING =
+      Set.of("ErrImagePull", "ImagePullBackOff", "RegistryUnavailable");
+
+  /** The reasons of a container that was lost with its node or its runtime. */
+  private static final Set<String> LOST = Set.of("Unknown", "ContainerStatusUnknown");
+
+  /** In a pod without a mongod, the restore is a regular container. */
+  private List<ObjectNode> containers() {
+    return Stream.concat(
+            new PodObject(pod).initContainerStatuses().stream(),
+            Fields.objects(pod, "status", "containerStatuses").stream()
+                .filter(it -> Json.text(it, "name").equals(RestoringContainer.NAME)))
+        .toList();
+  }
+
+  /** What differs for each run of the container, and so for each log. */
+  public String run() {
+    return Json.uid(pod) + "/" + restore().map(it -> Json.text(it, "restartCount")).orElse("");
+  }
+
+  /**
+   * Whether Kubernetes has stopped the pod. Its StatefulSet creates it again, on the same volume.
+   */
+  private boolean isEvicted() {
+    return Json.terminating(pod)
+        || (Json.text(pod, "status", "phase").equals("Failed") && Json.has(pod, "status", "reason"))
+        || Fields.objects(pod, "status", "conditions").stream()
+            .anyMatch(
+                it ->
+                    Json.text(it, "type").equals("DisruptionTarget")
+                        && Json.text(it, "status").equals("True"));
+  }
+
+  /** A pod that exceeds its own limit of ephemeral storage would be evicted at every attempt. */
+  private Optional<StepReason> exceededLimit() {
+    return Fields.optional(pod, "status", "message")
+        .filter(it -> it.matches("(?s).*exceed(s|ed) .*limit.*"))
+        .map(RestoreReason.FAILED::with);
+  }
+
+  /** The image of any container that can't be pulled yet. */
+  public Optional<StepReason> failedPull() {
+    return Stream.concat(
+            containers().stream(), Fields.objects(pod, "status", "containerStatuses").stream())
+        .filter(it -> PULLING.contains(Json.text(it, "state", "waiting", "reason")))
+        .findFirst()
+        .map(
+            it ->
+                ResumeReason.PULL_FAILS.with(
+                    Json.text(it, "name"), Json.text(it, "state", "waiting", "message")));
+  }
+
+  private Optional<ObjectNode> restore() {
+    return containers().stream()
+        .filter(status -> Json.text(status, "name").equals(RestoringContainer.NAME))
+        .findFirst();
+  }
+
+  /** What the pod means for the restore. That may take any time while its container runs. */
+  public StepResult result() {
+    if (isDone()) {
+      return new StepResult.Done(List.of());
+    }
+    if (isEvicted() && failure().isEmpty()) {
+      return new StepResult.Waiting(ResumeReason.EVICTED.with(Json.name(pod)));
+    }
+    return failure()
+        .<StepResult>map(StepResult.Blocked::refused)
+        .orElseGet(
+            () ->
+                new StepResult.Waiting(
+                    unscheduled().or(this::failedPull).orElseGet(this::stage), isRunning()));
+  }
+
+  /** Whether the restore has a log. While its container waits, Kubernetes refuses to read it. */
+  public boolean hasLog() {
+    return isRunning() || restore().filter(it -> Json.has(it, "state", "terminated")).isPresent();
+  }
+
+  /** Whether the data is being restored. */
+  public boolean isRunning() {
+    return restore().filter(it -> Json.has(it, "state", "running")).isPresent();
+  }
+
+  /** Whether the data is restored. */
+  public boolean isDone() {
+    return restore()
+        .filter(it -> Fields.number(it, FAILED, "state", "terminated", "exitCode") == 0)
+        .isPresent();
+  }
+
+  /** Why the restore has failed, or can't begin; empty if it may still succeed. */
+  public Optional<StepReason> failure() {
+    if (isEvicted()) {
+      return exceededLimit();
+    }
+    return containers().stream()
+        .flatMap(status -> Stream.concat(ends(status), refusal(status)))
+        .findFirst();
+  }
+
+  /** Whether the restore has refused the pod's volume, because it has data from elsewhere. */
+  public boolean hasOtherData() {
+    return restore().stream()
+        .flatMap(this::ends)
+        .anyMatch(RestoreReason.FAILED.with(RestoreProtocol.OTHER_DATA)::equals);
+  }
+
+  private Stream<StepReason> ends(ObjectNode status) {
+    if (Fields.number(status, FAILED, "state", "terminated", "exitCode") == 0) {
+      return Stream.empty();
+    }
+    return Stream.of("state", "lastState")
+        .map(state -> Json.at(status, state, "terminated"))
+        .filter(end -> Fields.number(end, 0, "exitCode") != 0)
+        .filter(end -> !LOST.contains(Json.text(end, "reason")))
+        .map(end -> failure(Json.text(status, "name"), end));
+  }
+
+  private StepReason failure(String container, JsonNode end) {
+    int code = Fields.number(end, 0, "exitCode");
+    String last = Json.text(end, "message").strip().lines().reduce("", (_, later) -> later);
+    if (code != FAILED || last.isEmpty()) {
+      return RestoreReason.FAILED.with(
+          RestoreReason.CONTAINER_ENDED.with(container, code, Json.text(end, "reason")));
+    }
+    if (last.startsWith(RestoreProtocol.OTHER_DATA)) {
+      // The rest is for the owner of a set that runs.
+      return RestoreReason.FAILED.with(RestoreProtocol.OTHER_DATA);
+    }
+    if (last.equals(RestoreProtocol.SHARDED_DATA)) {
+      return RestoreReason.SHARDED_DATA.with();
+    }
+    if (last.startsWith(BackupSettings.RESTORE_AS)) {
+      return RestoreReason.OLD_BACKUP_IMAGE.with(Json.name(pod).replaceFirst("-[0-9]+$", ""));
+    }
+    if (last.startsWith(BackupSettings.RESTORE_TO)) {
+      return RestoreReason.WHOLE_SECONDS_ONLY.with();
+    }
+    if (last.startsWith(RestoreProtocol.UNSAFE)) {
+      return RestoreReason.UNSAFE_SECOND.with(last.substring(RestoreProtocol.UNSAFE.length()));
+    }
+    if (last.startsWith(ReplicaSetLineage.UNCLEAR) && last.contains(". ")) {
+      int stop = last.indexOf(". ");
+      return RestoreReason.YOUNG_SET.with(last.substring(0, stop), last.substring(stop + 2));
+    }
+    return last.startsWith(RestoreProtocol.OTHER_RELEASE)
+        ? RestoreReason.OTHER_RELEASE.with(
+            last, last.substring(RestoreProtocol.OTHER_RELEASE.length()))
+        : RestoreReason.FAILED.with(last);
+  }
+
+  private static Stream<StepReason> refusal(ObjectNode status) {
+    JsonNode waiting = Json.at(status, "state", "waiting");
+    String reason = Json.text(waiting, "reason");
+    return STARTING.contains(reason) || PULLING.contains(reason)
+        ? Stream.empty()
+        : Stream.of(
+            RestoreReason.FAILED.with(
+                RestoreReason.CONTAINER_CANT_START.with(
+                    Json.text(status, "name"),
+                    Json.text(waiting, "reason"),
+                    Json.text(waiting, "message"))));
+  }
+
+  /** Why no node has the pod, such as a PVC that is pending; empty if one has it. */
+  public Optional<StepReason> unscheduled() {
+    return Fields.objects(pod, "status", "conditions").stream()
+        .filter(condition -> Json.text(condition, "type").equals("PodScheduled"))
+        .filter(condition -> Json.text(condition, "status").equals("False"))
+        .map(condition -> RestoreReason.UNSCHEDULED.with(Json.text(condition, "message")))
+        .findFirst();
+  }
+
+  /** What the pod does now. It changes only with the pod's progress. */
+  public StepReason stage() {
+    if (pod.isEmpty()) {
+      return RestoreReason.NO_POD.with();
+    }
+    return containers().stream()
+        .filter(status -> !Json.has(status, "state", "terminated"))
+        .findFirst()
+        .map(
+            status ->
+                (Json.has(status, "state", "running")
+                        ? RestoreReason.CONTAINER_RUNS
+                        : RestoreReason.CONTAINER_WAITS)
+                    .with(Json.text(status, "name")))
+        .orElseGet(RestoreReason.NO_NODE::with);
+  }
+}

@@ -1,0 +1,240 @@
+package io.setkeeper.restore.newset;
+
+import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.core.sharding.ClusterAnnotations;
+import io.setkeeper.engine.BlockedException;
+import io.setkeeper.engine.Plan;
+import io.setkeeper.engine.certificate.SetNames;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.json.PodSelector;
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.model.StatefulSetObject;
+import io.setkeeper.mongodb.backup.Topology;
+import io.setkeeper.remote.cluster.Manifest;
+import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.remote.cluster.ShardedCluster;
+import io.setkeeper.repository.report.ReportText;
+import io.setkeeper.repository.sharding.ClusterBackups;
+import io.setkeeper.restore.common.DerivedParts;
+import io.setkeeper.restore.common.Original;
+import io.setkeeper.restore.common.RestorePoint;
+import io.setkeeper.restore.common.RestoreReason;
+import io.setkeeper.restore.common.RestoreRequest;
+import io.setkeeper.restore.common.RestoreSource;
+import io.setkeeper.restore.common.RestoreTarget;
+import io.setkeeper.restore.common.RestoreWindows;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The checks, the target time and the objects of a restore. It only reads.
+ *
+ * <p>For a sharded cluster, the command chooses the time, never a pod: with one shard two seconds
+ * late, half of a transaction is missing, and nothing shows it (measured). All parts get the config
+ * servers' image, because a router works with no older shard.
+ *
+ * @param original the replica set, or the config servers
+ * @param asked when the user asked for the restore
+ */
+record RestorePlanner(
+    Destination destination,
+    RestoreSource source,
+    Original original,
+    RestoreRequest request,
+    Instant asked,
+    ZoneId zone) {
+  /** Makes the checks that don't depend on the time, and returns what the user should know. */
+  List<StepReason> check() {
+    request.into().ifPresent(it -> destination.checkNoRestore(it, original.set().name()));
+    if (!source.isSharded()) {
+      checks(original).checkNotSharded();
+    }
+    return checks(original).pass();
+  }
+
+  /** Reads the archive. */
+  RestoreWindows windows(Instant now) {
+    RestoreSource.Archive archive = source.archive();
+    if (request.to() instanceof RestoreTarget.Latest && !archive.silent().isEmpty()) {
+      throw new BlockedException(RestoreReason.LATEST_UNKNOWN.with(archive.silent()));
+    }
+    return new RestoreWindows(archive, asked, now, zone);
+  }
+
+  /** The StatefulSets to create: the replica set; or the config servers, shards and routers. */
+  List<RestoredPart> parts(RestoreWindows windows, RestorePoint point) {
+    Optional<ClusterBackups> cluster = windows.archive().cluster();
+    if (cluster.isPresent()) {
+      return clusterParts(cluster.get().topology(), point);
+    }
+    String namespace = request.namespace(original.set().name(), point, zone);
+    RestoreManifests objects =
+        withOneBudget(
+            RestoreManifests.of(
+                withCertificate(original, namespace, List.of(original)), request, point, zone));
+    return List.of(new RestoredPart(original, withAllowedMaintenance(objects), request));
+  }
+
+  private List<RestoredPart> clusterParts(Topology topology, RestorePoint point) {
+    String namespace = request.namespace(topology.cluster(), point, zone);
+    List<Original> sets = new ArrayList<>(List.of(source.read()));
+    sets.addAll(source.shards(topology.shardsAt(point.second().getEpochSecond())));
+    for (Original set : sets) {
+      var _ = checks(set).pass();
+      if (ShardedCluster.among(List.of(set.statefulSet()), _ -> set.template()).isEmpty()) {
+        throw new BlockedException(RestoreReason.NO_ROLE.with(set.set().name()));
+      }
+    }
+    List<Original> routers =
+        Optional.of(source.routers())
+            .filter(it -> !it.isEmpty())
+            .orElseGet(
+                () -> List.of(new DerivedParts(topology.cluster(), sets.getFirst()).routers()));
+    if (request.into().isPresent() && destination.isRunning()) {
+      routers.forEach(it -> checks(it).checkNamespace(namespace));
+      checkAlone(topology.cluster(), namespace);
+    }
+    String image = sets.getFirst().template().member().orElseThrow().container().image();
+    List<Original> all = Stream.concat(sets.stream(), routers.stream()).toList();
+    ShardedManifests cluster =
+        new ShardedManifests(
+            sets.stream().map(it -> withCertificate(it, namespace, all)).toList(),
+            routers.stream().map(it -> withCertificate(it, namespace, all)).toList(),
+            request.forParts(namespace, image),
+            this::existing);
+    List<RestoreManifests> objects =
+        cluster.at(point, zone).stream()
+            .map(this::withOneBudget)
+            .map(this::withAllowedMaintenance)
+            .toList();
+    List<Original> parts = cluster.parts();
+    return IntStream.range(0, parts.size())
+        .mapToObj(i -> new RestoredPart(parts.get(i), objects.get(i), cluster.request()))
+        .toList();
+  }
+
+  private Optional<ObjectNode> existing(Ref ref) {
+    return request.into().flatMap(_ -> destination.find(ref));
+  }
+
+  private Original withCertificate(Original part, String namespace, List<Original> all) {
+    List<String> hosts =
+        all.stream()
+            .map(it -> SetNames.wildcard(it.set().service(), namespace, it.set().domain()))
+            .toList();
+    return request.readOnly()
+        ? part
+        : new RestoredCertificate(part, namespace).issue(this::existing, hosts, asked);
+  }
+
+  /**
+   * Kubernetes evicts no pod that has two PodDisruptionBudgets. A user without permissions for them
+   * must still get the data back.
+   */
+  private RestoreManifests withOneBudget(RestoreManifests part) {
+    if (request.readOnly() || !destination.isRunning()) {
+      return part;
+    }
+    Map<String, String> labels = new StatefulSetObject(part.statefulSet()).podLabels();
+    boolean isMissing =
+        destination
+            .kube()
+            .listIfAllowed(Kind.POD_DISRUPTION_BUDGET, part.namespace())
+            .filter(
+                all ->
+                    request.into().isEmpty()
+                        || all.stream()
+                            .noneMatch(
+                                it -> PodSelector.matches(Json.at(it, "spec", "selector"), labels)))
+            .isPresent();
+    return isMissing ? part : part.without(Kind.POD_DISRUPTION_BUDGET);
+  }
+
+  /** A user who can't read CronJobs could neither plan nor abort a restore that has one. */
+  private RestoreManifests withAllowedMaintenance(RestoreManifests part) {
+    boolean isForbidden =
+        !part.maintenance().isEmpty()
+            && destination.isRunning()
+            && destination.kube().listIfAllowed(Kind.CRON_JOB, part.namespace()).isEmpty();
+    return isForbidden ? part.withoutMaintenance() : part;
+  }
+
+  /** A later shard of the original would take the restored config servers for its own. */
+  private void checkAlone(String cluster, String namespace) {
+    List<String> left = new ArrayList<>();
+    for (Kind kind : List.of(Kind.STATEFUL_SET, Kind.POD)) {
+      destination.kube().list(kind, namespace).stream()
+          .filter(it -> cluster.equals(Meta.labels(it).get(ClusterAnnotations.LABEL)))
+          .forEach(it -> left.add(Ref.to(kind, namespace, Json.name(it)).toString()));
+    }
+    if (!left.isEmpty()) {
+      throw new BlockedException(RestoreReason.PARTS_LEFT.with(namespace, cluster, left));
+    }
+  }
+
+  private RestoreChecks checks(Original part) {
+    return new RestoreChecks(destination, part, request);
+  }
+
+  /** The steps of the whole restore. A time that is not archived yet is planned as if it were. */
+  Plan plan(Instant now) {
+    List<StepReason> notes = new ArrayList<>(check());
+    RestoreWindows windows = windows(now);
+    windows.whichSet(request).ifPresent(notes::add);
+    Optional<RestorePoint> archived = windows.choose(request.to());
+    RestorePoint point = archived.orElse(RestorePoint.of(request.to(), asked));
+    List<RestoredPart> parts = parts(windows, point);
+    List<StepReason> steps = new ArrayList<>();
+    if (!destination.isRunning()) {
+      steps.add(RestoreReason.START_SANDBOX.with());
+    }
+    if (archived.isEmpty()) {
+      steps.add(RestoreReason.AWAIT_ARCHIVE.with());
+    }
+    planObjects(parts, steps, notes);
+    boolean isOpenEnded =
+        point.orLater() || (archived.isEmpty() && request.to() instanceof RestoreTarget.Latest);
+    steps.add(
+        isOpenEnded
+            ? RestoreReason.RESTORE_LATEST.with()
+            : RestoreReason.RESTORE_DATA.with(new ReportText(now, zone).words(point.limit())));
+    if (request.readOnly()) {
+      steps.add(RestoreReason.SERVE.with());
+    } else {
+      steps.add(RestoreReason.AWAIT_HEALTH.with());
+      parts.stream()
+          .flatMap(it -> it.credentials().stream())
+          .forEach(it -> steps.add(RestoreReason.DELETE_CREDENTIALS.with(it)));
+    }
+    List<StepReason> closing = List.of(RestoreReason.ORIGINAL_STAYS.with());
+    return new Plan(List.of(), List.of(), List.of(), notes, closing).after(steps);
+  }
+
+  private void planObjects(
+      List<RestoredPart> parts, List<StepReason> steps, List<StepReason> notes) {
+    RestoreManifests first = parts.getFirst().manifests();
+    boolean exists = destination.reuses(first);
+    steps.add(
+        (exists ? RestoreReason.USE_NAMESPACE : RestoreReason.CREATE_NAMESPACE)
+            .with(first.namespace()));
+    for (RestoredPart part : parts) {
+      List<Ref> missing = new ArrayList<>();
+      for (Manifest object : part.manifests().manifests()) {
+        if (exists && destination.find(object.ref()).isPresent()) {
+          notes.add(RestoreReason.KEEP_OBJECT.with(object.ref()));
+        } else {
+          missing.add(object.ref());
+        }
+      }
+      steps.add(RestoreReason.CREATE_OBJECTS.with(missing));
+    }
+  }
+}

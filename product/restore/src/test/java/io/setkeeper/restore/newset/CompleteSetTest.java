@@ -1,0 +1,403 @@
+package io.setkeeper.restore.newset;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.setkeeper.authoring.create.ExampleSet;
+import io.setkeeper.authoring.create.SetFiles;
+import io.setkeeper.core.users.Declaration;
+import io.setkeeper.core.users.Principal;
+import io.setkeeper.core.users.Privilege;
+import io.setkeeper.core.users.UserAnnotations;
+import io.setkeeper.engine.ProcedureFixture;
+import io.setkeeper.engine.certificate.SetNames;
+import io.setkeeper.manifests.backup.KeptStatefulSet;
+import io.setkeeper.manifests.check.Checks;
+import io.setkeeper.manifests.check.Scope;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.live.ServerFields;
+import io.setkeeper.manifests.model.Bundle;
+import io.setkeeper.manifests.model.ExpandedStorage;
+import io.setkeeper.manifests.modernize.Companions;
+import io.setkeeper.manifests.modernize.Source;
+import io.setkeeper.manifests.pod.BackupContainer;
+import io.setkeeper.manifests.pod.PodEditor;
+import io.setkeeper.manifests.pod.PodTls;
+import io.setkeeper.manifests.template.ConfigMaps;
+import io.setkeeper.manifests.template.Container;
+import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.manifests.text.ParsedFile;
+import io.setkeeper.manifests.users.DeclarationSecrets;
+import io.setkeeper.manifests.users.Declarations;
+import io.setkeeper.manifests.users.SecretData;
+import io.setkeeper.mongodb.backup.Window;
+import io.setkeeper.mongodb.tls.CertificateText;
+import io.setkeeper.remote.Environment;
+import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.remote.cluster.Manifest;
+import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.repository.history.Backups;
+import io.setkeeper.repository.history.StoredSet;
+import io.setkeeper.repository.restic.Repository;
+import io.setkeeper.restore.Requests;
+import io.setkeeper.restore.common.LiveSource;
+import io.setkeeper.restore.common.Original;
+import io.setkeeper.restore.common.RestorePoint;
+import io.setkeeper.restore.common.RestoreRequest;
+import io.setkeeper.restore.common.RestoreRequest.BackupMode;
+import io.setkeeper.restore.common.RestoreSource;
+import io.setkeeper.restore.common.VolumeSizes;
+import io.setkeeper.restore.repository.LostSet;
+import io.setkeeper.restore.repository.Overrides;
+import io.setkeeper.restore.repository.RepositorySecret;
+import io.setkeeper.restore.repository.RepositorySource;
+import io.setkeeper.restore.repository.SetRebuilder;
+import io.setkeeper.status.backup.BackupVariables;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** What the reference set gets from a restore, apart from its data. */
+class CompleteSetTest {
+  private static final Instant TIME = Instant.ofEpochSecond(1500);
+  private static final String ADDRESS = "rest:http://127.0.0.1/shop";
+  private static final List<ObjectNode> CREATED = ExampleSet.created(Optional.empty());
+
+  @AutoClose private final ProcedureFixture fixture = new ProcedureFixture();
+  private final Kube kube = fixture.kube();
+  private List<ObjectNode> original = CREATED;
+  private List<ObjectNode> given = List.of();
+  private boolean hasRelated = true;
+  private String address = ADDRESS;
+
+  @Test
+  void aLostSetGetsEveryObjectOfCreate() {
+    List<ObjectNode> restored = lost(BackupMode.ON);
+
+    assertThat(restored)
+        .map(CompleteSetTest::id)
+        .filteredOn(it -> !it.endsWith("-restore-repository"))
+        .containsExactlyInAnyOrderElementsOf(CREATED.stream().map(CompleteSetTest::id).toList());
+    assertThat(restored)
+        .containsAll(
+            CREATED.stream().filter(it -> !id(it).matches("(Secret|StatefulSet)/.*")).toList());
+    ObjectNode statefulSet = find(restored, "StatefulSet/shop");
+    BackupContainer.removeRestore(statefulSet);
+    assertThat(statefulSet.path("spec")).isEqualTo(find(CREATED, "StatefulSet/shop").path("spec"));
+  }
+
+  @Test
+  void theActiveTlsSecretOfARestoredSetIsEmptyAndItsSidecarsMayFillIt() {
+    original = new ArrayList<>(CREATED.stream().map(ObjectNode::deepCopy).toList());
+    ObjectNode statefulSet = find(original, "StatefulSet/shop");
+    PodTls.mountActiveSecret(PodEditor.of(statefulSet));
+    Companions.of(statefulSet, ConfigMaps.NONE).stream()
+        .filter(it -> id(it).endsWith("-active"))
+        .forEach(original::add);
+    find(original, "Secret/shop-tls-active").putObject("data").put("ca.crt", "b2xk");
+
+    for (List<ObjectNode> restored : List.of(live(BackupMode.AUTO), lost(BackupMode.ON))) {
+      assertThat(find(restored, "Secret/shop-tls-active").has("data")).isFalse();
+      assertThat(pem(restored, "ca.crt").trusts(pem(restored, "tls-combined.pem"))).isTrue();
+      assertThat(restored)
+          .map(CompleteSetTest::id)
+          .contains("Role/shop-tls-active", "RoleBinding/shop-tls-active");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aLostSetWithExpandedVolumesKeepsItsClaimTemplateAndGetsLargerPvcs(boolean hasFiles) {
+    given = hasFiles ? CREATED : List.of();
+    expandTo("3Ti");
+
+    List<ObjectNode> restored = lost(BackupMode.ON);
+
+    ObjectNode statefulSet = find(restored, "StatefulSet/shop");
+    assertThat(statefulSet.at("/spec/volumeClaimTemplates"))
+        .isEqualTo(find(CREATED, "StatefulSet/shop").at("/spec/volumeClaimTemplates"));
+    assertThat(Meta.annotation(statefulSet, ExpandedStorage.KEY)).isEqualTo("data=3Ti");
+    assertThat(restored)
+        .filteredOn(it -> Meta.kind(it).equals("PersistentVolumeClaim"))
+        .map(it -> Json.name(it) + " " + VolumeSizes.size(it))
+        .containsExactly("data-shop-0 3Ti", "data-shop-1 3Ti", "data-shop-2 3Ti");
+    fixture.store("prod", restored);
+    assertThat(RestoredFiles.of(kube, List.of(MongoSet.of(statefulSet).orElseThrow())).manifests())
+        .noneMatch(it -> it.text().contains("3Ti"));
+  }
+
+  @Test
+  void aTemporarySetHasTheExpandedSizeInItsClaimTemplate() {
+    expandTo("3Ti");
+
+    assertThat(find(live(BackupMode.AUTO), "StatefulSet/shop").path("spec").toString())
+        .contains("3Ti");
+  }
+
+  @Test
+  void theLargerExpansionOfTwoDescriptionsApplies() {
+    expandTo("2Ti");
+    String small = description();
+    expandTo("3Ti");
+
+    assertThat(LostSet.withVolumesOf(description(), small)).contains("data=3Ti");
+    assertThat(LostSet.withVolumesOf(small, description())).contains("data=3Ti");
+  }
+
+  private void expandTo(String size) {
+    original = CREATED.stream().map(ObjectNode::deepCopy).toList();
+    Json.with(find(original, "StatefulSet/shop"), "metadata", "annotations")
+        .put(ExpandedStorage.KEY, "data=" + size);
+  }
+
+  @Test
+  void aLostUserKeepsAllButItsPassword() {
+    Declaration.User before = Declarations.user(find(CREATED, "Secret/shop-app"));
+    Declaration.User after = Declarations.user(find(lost(BackupMode.ON), "Secret/shop-app"));
+
+    assertThat(description()).doesNotContain(before.password());
+    assertThat(after).usingRecursiveComparison().ignoringFields("password").isEqualTo(before);
+  }
+
+  @Test
+  void theBackupsOfALostSetContinueWithTheCommandsCredentials() {
+    assertThat(backupVariables(lost(BackupMode.ON)))
+        .containsEntry("RESTIC_REPOSITORY", ADDRESS)
+        .containsEntry("RESTIC_PASSWORD", "sesame")
+        .containsEntry("RESTIC_REST_PASSWORD", "mine")
+        .doesNotContainKey(Repository.READ_ONLY);
+  }
+
+  @Test
+  void savedSecretsAreUsedUnchanged() {
+    given = CREATED;
+    List<ObjectNode> restored = lost(BackupMode.ON);
+
+    assertThat(restored)
+        .containsAll(CREATED.stream().filter(it -> id(it).startsWith("Secret/")).toList());
+    assertThat(backupVariables(restored))
+        .containsEntry("RESTIC_REPOSITORY", ADDRESS)
+        .doesNotContainKey("RESTIC_REST_PASSWORD");
+  }
+
+  @Test
+  void aDrillKeepsItsOwnRepositoryWithTheOriginalsSecretsAndAfterAnApply() {
+    given = CREATED;
+    List<ObjectNode> restored = lost(BackupMode.SEPARATE);
+
+    assertThat(backupVariables(restored).get("RESTIC_REPOSITORY"))
+        .startsWith(ADDRESS + "/restored-");
+    assertThat(Meta.annotation(find(restored, "StatefulSet/shop"), ServerFields.LAST_APPLIED))
+        .contains("\"restore\"")
+        .doesNotContain("RESTIC_REPOSITORY", "replicas");
+  }
+
+  @Test
+  void aRestoreFromAMirrorDoesNotWriteToTheRepositoryInTheSavedSecrets() {
+    given = CREATED;
+    address = "rest:http://127.0.0.1/mirror";
+
+    assertThat(backupVariables(lost(BackupMode.ON)).get("RESTIC_REPOSITORY"))
+        .startsWith(ADDRESS + "/restored-");
+  }
+
+  @Test
+  void aSeparatedSetThatIsLostAgainContinuesItsOwnRepository() {
+    original = lost(BackupMode.SEPARATE);
+    address = backupVariables(original).getOrDefault("RESTIC_REPOSITORY", "");
+    List<ObjectNode> again = lost(BackupMode.ON);
+
+    assertThat(backupVariables(again)).containsEntry("RESTIC_REPOSITORY", address);
+    assertThat(PodTemplate.of(find(again, "StatefulSet/shop")).initContainers())
+        .map(Container::name)
+        .containsOnlyOnce("restore");
+  }
+
+  @Test
+  void theOriginalsClientsReachAndVerifyASetInAnotherNamespace() {
+    List<ObjectNode> restored = live(BackupMode.AUTO);
+    CertificateText ca = pem(CREATED, "ca.crt");
+    CertificateText certificate = pem(restored, "tls-combined.pem");
+
+    assertThat(ca.trusts(certificate)).isTrue();
+    assertThat(certificate.view(ca).names())
+        .containsExactlyInAnyOrderElementsOf(
+            new SetNames("past", "shop", "shop", "cluster.local", List.of()).hosts());
+    assertThat(restored.toString()).doesNotContain("InvalidHostnames", "INVALID_HOSTNAMES");
+    assertThat(
+            find(restored, "NetworkPolicy/shop")
+                .at("/spec/ingress/0/from")
+                .findValuesAsString("kubernetes.io/metadata.name"))
+        .containsExactly("prod");
+    assertThat(restored)
+        .map(CompleteSetTest::id)
+        .contains("Secret/shop-app", "Secret/shop-app-connection", "Role/shop-users");
+  }
+
+  @Test
+  void withoutTheCasKeyTheMembersAcceptTheOldCertificate() {
+    original = CREATED.stream().filter(it -> !id(it).equals("Secret/shop-ca")).toList();
+
+    assertThat(live(BackupMode.AUTO).toString()).contains("--tlsAllowInvalidHostnames");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"AUTO, false", "ON, true"})
+  void onlyAPermanentSetGetsBackupsMaintenanceAndTheCasKey(BackupMode mode, boolean isPermanent) {
+    List<ObjectNode> restored = live(mode);
+
+    assertThat(BackupContainer.in(find(restored, "StatefulSet/shop")).isPresent())
+        .isEqualTo(isPermanent);
+    assertThat(restored.stream().anyMatch(it -> id(it).equals("CronJob/shop-maintain")))
+        .isEqualTo(isPermanent);
+    assertThat(restored.stream().anyMatch(it -> id(it).equals("Secret/shop-ca")))
+        .isEqualTo(isPermanent);
+  }
+
+  @Test
+  void theWrittenManifestsPassTheChecksAndHaveNoRestore() {
+    List<ObjectNode> restored = lost(BackupMode.ON);
+    fixture.store("prod", restored);
+    MongoSet set = MongoSet.of(find(restored, "StatefulSet/shop")).orElseThrow();
+
+    SetFiles files = RestoredFiles.of(kube, List.of(set));
+
+    List<ParsedFile> parsed =
+        Stream.concat(
+                files.manifests().stream(), Stream.of(new Source("secrets.yaml", files.secrets())))
+            .map(it -> ParsedFile.of(it.name(), it.text()))
+            .toList();
+    assertThat(Checks.run(Scope.ofFiles(new Bundle(parsed, "prod"), Optional.empty()))).isEmpty();
+    assertThat(parsed.stream().flatMap(it -> it.trees().stream()).map(CompleteSetTest::id))
+        .containsExactlyInAnyOrderElementsOf(CREATED.stream().map(CompleteSetTest::id).toList());
+    assertThat(files.manifests())
+        .map(Source::text)
+        .noneMatch(it -> it.contains("restore") || it.contains("\ndata:"));
+  }
+
+  @Test
+  void aRoleFromTheDataIsDeclaredAsItWas() {
+    Declaration role =
+        new Declaration.Role(
+            "audit",
+            Principal.role("audit", "admin"),
+            List.of(Principal.role("read", "shop")),
+            Set.of(
+                new Privilege(Map.of("cluster", "true"), "inprog"),
+                new Privilege(Map.of("db", "shop", "collection", ""), "find")));
+
+    assertThat(Declarations.read(Principal.Kind.ROLE, DeclarationSecrets.of(role, "prod")))
+        .isEqualTo(role);
+  }
+
+  @Test
+  void aDescriptionOfFormatTwoGivesAllButTheUsersSecret() {
+    hasRelated = false;
+    List<ObjectNode> restored = lost(BackupMode.ON);
+
+    assertThat(restored)
+        .map(CompleteSetTest::id)
+        .contains("Role/shop-users", "Secret/shop-app-connection", "Secret/shop-backup")
+        .doesNotContain("Secret/shop-app");
+    assertThat(Meta.annotation(find(restored, "StatefulSet/shop"), UserAnnotations.USERS))
+        .isEqualTo("shop-app");
+  }
+
+  private String description() {
+    ObjectNode description =
+        Json.object()
+            .set(
+                "statefulSet",
+                KeptStatefulSet.of(find(original, "StatefulSet/shop")).orElseThrow());
+    description.putObject("variables").put("MONGODB_USERNAME", "setkeeper");
+    description
+        .putArray("related")
+        .add(
+            DeclarationSecrets.withoutPassword(
+                    Principal.Kind.USER, find(original, "Secret/shop-app"))
+                .orElseThrow());
+    return (hasRelated ? description : description.without("related")).toString();
+  }
+
+  private List<ObjectNode> lost(BackupMode mode) {
+    LostSet lost =
+        LostSet.of(
+            new StoredSet("prod/shop", Backups.NONE, List.of()), Optional.of(description()), given);
+    RepositorySecret repository =
+        new RepositorySecret(
+            Map.of(
+                "RESTIC_REPOSITORY",
+                address,
+                "RESTIC_PASSWORD",
+                "sesame",
+                "RESTIC_REST_PASSWORD",
+                "mine",
+                Repository.READ_ONLY,
+                "true"),
+            Map.of());
+    SetRebuilder.Options options =
+        new SetRebuilder.Options(
+            false,
+            false,
+            Overrides.NONE,
+            repository,
+            new Environment(Map.of()),
+            set -> RepositorySource.certificateNames(set, Optional.empty(), List.of(lost), "prod"),
+            Instant.now(),
+            mode);
+    return restore(
+        RepositorySource.of(List.of(new Window(0, 9000)), Optional.empty(), List.of(lost), options),
+        "prod",
+        BackupMode.AUTO);
+  }
+
+  private List<ObjectNode> live(BackupMode mode) {
+    fixture.store("prod", original);
+    MongoSet set = MongoSet.of(find(original, "StatefulSet/shop")).orElseThrow();
+    return restore(new LiveSource(kube, set, new Environment(Map.of()), _ -> {}), "past", mode);
+  }
+
+  private static List<ObjectNode> restore(RestoreSource source, String namespace, BackupMode mode) {
+    RestoreRequest request = Requests.into(TIME, namespace).withBackups(mode);
+    Original from =
+        new RestoredCertificate(source.read(), namespace)
+            .issue(_ -> Optional.empty(), List.of(), Instant.now());
+    return RestoreManifests.of(from, request, new RestorePoint(TIME), ZoneOffset.UTC)
+        .manifests()
+        .stream()
+        .map(Manifest::object)
+        .toList();
+  }
+
+  private static Map<String, String> backupVariables(List<ObjectNode> objects) {
+    return BackupVariables.of(
+            BackupContainer.in(find(objects, "StatefulSet/shop")).orElseThrow(),
+            (kind, name) -> Optional.of(find(objects, kind.kind() + "/" + name)))
+        .values();
+  }
+
+  private static CertificateText pem(List<ObjectNode> objects, String key) {
+    return new CertificateText(
+        key, new SecretData(find(objects, "Secret/shop-tls")).text(key).orElseThrow());
+  }
+
+  private static ObjectNode find(List<ObjectNode> objects, String id) {
+    return objects.stream().filter(it -> id(it).equals(id)).findFirst().orElseThrow();
+  }
+
+  private static String id(JsonNode object) {
+    return Meta.kind(object) + "/" + Json.name(object);
+  }
+}
