@@ -15,6 +15,9 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.setkeeper.engine.OperationGuard;
+import io.setkeeper.engine.OperationKind;
+import io.setkeeper.engine.progress.OperationProgress;
 import io.setkeeper.manifests.pod.PodEditor;
 import io.setkeeper.mongodb.connection.DirectClient;
 import io.setkeeper.remote.cluster.Kube;
@@ -443,6 +446,30 @@ class ModuleRulesTest {
     assertThat(found)
         .as("Use FakeApi of testkit")
         .containsExactlyInAnyOrder("FakeApi.java", "TlsApi.java");
+  }
+
+  @Test
+  void onlyTheInventoryFindsUnfinishedOperations() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackage(BASE + "operations.inventory")
+        .and()
+        .haveSimpleNameNotEndingWith("Progress")
+        .should()
+        .dependOnClassesThat()
+        .haveNameMatching(".*(Upgrade|Rotation|Resize|Replace)Progress")
+        .check(OURS);
+  }
+
+  @Test
+  void onlyTheGuardAndTheInventoryInterpretTheTableOfOperations() {
+    classes()
+        .that()
+        .belongToAnyOf(OperationKind.Conflict.class)
+        .should()
+        .onlyHaveDependentClassesThat()
+        .belongToAnyOf(OperationKind.class, OperationGuard.class, OperationProgress.class)
+        .check(OURS);
   }
 
   @Test

@@ -6,7 +6,8 @@ import io.setkeeper.cli.option.KubernetesPermissions;
 import io.setkeeper.cli.option.SetOption;
 import io.setkeeper.cli.option.Streams;
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.operations.unfinished.UnfinishedOperation;
+import io.setkeeper.operations.inventory.OperationInventory;
+import io.setkeeper.operations.inventory.UnfinishedOperation;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.Access;
@@ -96,7 +97,7 @@ public final class StatusCommand implements Callable<Integer> {
                 DeploymentStatus::obstacle,
                 streams.err());
         List<UnfinishedRestore> restores = UnfinishedRestore.of(deployment);
-        List<UnfinishedOperation> operations = UnfinishedOperation.of(deployment, reader, status);
+        List<UnfinishedOperation> operations = OperationInventory.read(deployment, reader, status);
         List<String> unfinished =
             Stream.concat(
                     UnfinishedOperation.lines(operations).stream(),

@@ -2,17 +2,20 @@ package io.setkeeper.engine;
 
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.state.Join;
+import io.setkeeper.engine.OperationKind.Conflict;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.UnfinishedMigration;
 import io.setkeeper.status.problem.InPlaceSwitch;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * The checks that refuse an operation during a migration or an in-place restore. They throw a
- * {@link BlockedException}.
+ * The check of {@link OperationKind}'s table before an operation connects to any member. It reads
+ * the operations that have a ConfigMap, migrations and in-place restores, and only if the table has
+ * a conflict with them. The others show in the members' state, from which the inventory reads them.
  */
 public record OperationGuard(Kube kube, MongoSet set) {
   public static OperationGuard of(OperationTarget target) {
@@ -20,51 +23,55 @@ public record OperationGuard(Kube kube, MongoSet set) {
   }
 
   /**
-   * Refuses a change that is stored with the data. An in-place restore keeps a second set of
-   * volumes until it is finished. These would miss the change, and might not work after a switch.
+   * Admits an operation.
+   *
+   * @param command its name in the message
+   * @throws BlockedException if it has to wait for another
    */
-  public void requireNoInPlaceRestore(String command) {
-    kube.find(set.ref())
-        .map(StatefulSetObject::new)
-        .map(InPlaceSwitch::restored)
-        .filter(it -> kube.findIfAllowed(InPlaceSwitch.state(set.namespace(), it)).isPresent())
-        .ifPresent(it -> refuse(Optional.of(OperationReason.RESTORING_IN_PLACE.with(it, command))));
+  public void admit(OperationKind kind, String command) {
+    admit(kind, command, _ -> OperationReason.SOURCE_HAS_PRIMARY.with(command));
   }
 
-  /** Refuses a change that the source's members would have to make too. */
-  public void requireNoMigration(String command) {
-    refuse(join().map(_ -> OperationReason.MIGRATING.with(command)));
+  private void admit(
+      OperationKind kind, String command, Function<Join, StepReason> beforeTakeOver) {
+    Optional<StepReason> migration =
+        switch (kind.conflictWith(OperationKind.MIGRATION)) {
+          case NONE -> Optional.empty();
+          case DURING_STEP, UNTIL_SETTLED ->
+              migration().filter(it -> !it.phase().takesOver()).map(beforeTakeOver);
+          case UNTIL_FINISHED -> migration().map(_ -> OperationReason.MIGRATING.with(command));
+        };
+    refuse(migration);
+    if (kind.conflictWith(OperationKind.IN_PLACE_RESTORE) != Conflict.NONE) {
+      refuse(restoredInPlace().map(it -> OperationReason.RESTORING_IN_PLACE.with(it, command)));
+    }
   }
 
-  /** Refuses an operation that needs the primary in a pod. */
-  public void requireTakeOver(String command) {
-    refuse(beforeTakeOver().map(_ -> OperationReason.SOURCE_HAS_PRIMARY.with(command)));
-  }
-
-  /**
-   * Does the same for the replacement of a member. One without a vote needs no operation for that.
-   */
-  public void requireTakeOverToReplace(int ordinal) {
+  /** Admits the replacement of a member. One that has no vote yet needs no operation for that. */
+  public void admitReplacement(int ordinal) {
     String pod = set.name() + "-" + ordinal;
-    String claims =
+    String pvcs =
         set.claimTemplates().stream()
             .map(it -> "pvc/" + it + "-" + pod + " ")
             .collect(Collectors.joining());
-    refuse(
-        beforeTakeOver()
-            .map(
-                it ->
-                    it.isPassive()
-                        ? OperationReason.REPLACE_JOINING_MEMBER.with(pod, claims + "pod/" + pod)
-                        : OperationReason.SOURCE_HAS_PRIMARY.with("replace")));
+    admit(
+        OperationKind.MEMBER_REPLACEMENT,
+        "replace",
+        it ->
+            it.isPassive()
+                ? OperationReason.REPLACE_JOINING_MEMBER.with(pod, pvcs + "pod/" + pod)
+                : OperationReason.SOURCE_HAS_PRIMARY.with("replace"));
   }
 
-  private Optional<Join> join() {
+  private Optional<Join> migration() {
     return UnfinishedMigration.read(kube, set.ref());
   }
 
-  private Optional<Join> beforeTakeOver() {
-    return join().filter(it -> !it.phase().takesOver());
+  private Optional<String> restoredInPlace() {
+    return kube.find(set.ref())
+        .map(StatefulSetObject::new)
+        .map(InPlaceSwitch::restored)
+        .filter(it -> kube.findIfAllowed(InPlaceSwitch.state(set.namespace(), it)).isPresent());
   }
 
   private static void refuse(Optional<StepReason> why) {

@@ -2,12 +2,47 @@ package io.setkeeper.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.engine.progress.OperationProgress;
+import io.setkeeper.engine.progress.ProgressReason;
 import io.setkeeper.manifests.model.Kind;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class OperationGuardTest {
+  /**
+   * A row for each requested operation, and a column for each unfinished one. The request waits
+   * during a step (D), until the other has settled (S), or until it is finished (F).
+   */
+  private static final String PAIRS =
+      """
+                                a b c d e f g h i j k l m n o p q r s
+      a UPGRADE                 . . . . . . . . . . . . . . F . F . .
+      b ROLLBACK                . . . . . . . . . . . . . . . . . . .
+      c TLS                     . . . . . . . . . . . . . . F . . . .
+      d AUTHENTICATION          . . . . . . . . . . . . . . F . . . .
+      e KEY_ROTATION            . . . . . . . . . . . . . . F . . . .
+      f PASSWORD_ROTATION       . . . . . . . . . . . . . . F . F . .
+      g USER_PASSWORD_ROTATION  . . . . . . . . . . . . . . F . . . .
+      h CERTIFICATE_ROTATION    . . . . . . . . . . . . . . . . . . .
+      i CA_ROTATION             . . . . . . . . . . . . . . F . . . .
+      j VOLUME_EXPANSION        . . . . . . . . . . . . . . . . . . .
+      k VOLUME_REPLACEMENT      . . . . . . . . . . . . . . S . . . .
+      l MEMBER_REPLACEMENT      . . . . . . . . . . . . . . S . . . .
+      m CONVERSION              F F F F F F . F F F F F . F F . F . .
+      n DRAIN                   . . . . . . . . . . . . . . . . F . .
+      o MIGRATION               . . . . . . . . . . . . . . . . . . .
+      p COLLECTION_RESTORE      . . . . . . . . . . . . . . S . . . .
+      q IN_PLACE_RESTORE        S S S S S S . S S . S S S . F . . . .
+      r MAINTENANCE             D D D D D D D D D . D D D D D D D . D
+      s EXTERNAL_CHANGE         . . . . . . . . . . . . . . . . . . .
+      """;
+
   @AutoClose private final ProcedureFixture fixture = new ProcedureFixture();
 
   @ParameterizedTest
@@ -24,8 +59,8 @@ class OperationGuardTest {
     OperationGuard guard =
         new OperationGuard(fixture.kube(), FakeSet.described("db", "rs0", 3, "data"));
 
-    assertThat(result(() -> guard.requireNoMigration("upgrade"))).isEqualTo(upgrade);
-    assertThat(result(() -> guard.requireTakeOverToReplace(1))).isEqualTo(replace);
+    assertThat(result(() -> guard.admit(OperationKind.UPGRADE, "upgrade"))).isEqualTo(upgrade);
+    assertThat(result(() -> guard.admitReplacement(1))).isEqualTo(replace);
   }
 
   @ParameterizedTest
@@ -43,12 +78,60 @@ class OperationGuardTest {
     fixture.create(Kind.CONFIG_MAP, "shop", "setkeeper-restore-in-place-" + restored, "{}");
     OperationGuard guard = new OperationGuard(fixture.kube(), FakeSet.described("db", "rs0", 3));
 
-    assertThat(result(() -> guard.requireNoInPlaceRestore("upgrade"))).isEqualTo(expected);
+    assertThat(result(() -> guard.admit(OperationKind.UPGRADE, "upgrade"))).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void everyPairOfOperationsWaitsAsTheTableSays(OperationKind requested) {
+    StepReason step = ProgressReason.REPLACE_PODS.with();
+    for (OperationKind other : OperationKind.values()) {
+      OperationProgress running = OperationProgress.of(other, step, List.of(step), 0, true);
+      OperationProgress interrupted = OperationProgress.of(other, step, List.of(step), 0, false);
+      String cell = cell(requested, other);
+
+      assertThat(
+              Stream.of(running, interrupted, interrupted.settled())
+                  .map(it -> it.blocks(requested)))
+          .as("during %s", other)
+          .containsExactly("DSF".contains(cell), "SF".contains(cell), cell.equals("F"));
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void theGuardAppliesTheTableToAMigrationAndToAnInPlaceRestore(OperationKind requested) {
+    OperationGuard guard = new OperationGuard(fixture.kube(), FakeSet.described("db", "rs0", 3));
+    BooleanSupplier isAllowed = () -> result(() -> guard.admit(requested, "")).equals("allowed");
+    String migration = cell(requested, OperationKind.MIGRATION);
+
+    migrating("follow", "");
+    assertThat(isAllowed.getAsBoolean()).isEqualTo(migration.equals("."));
+    recordPhase("take-over", "old:27017=1.0");
+    assertThat(isAllowed.getAsBoolean()).isEqualTo(!migration.equals("F"));
+    recordPhase("finished", "");
+    assertThat(isAllowed.getAsBoolean()).isTrue();
+    fixture.create(Kind.CONFIG_MAP, "shop", "setkeeper-restore-in-place-db", "{}");
+    assertThat(isAllowed.getAsBoolean())
+        .isEqualTo(cell(requested, OperationKind.IN_PLACE_RESTORE).equals("."));
+  }
+
+  private static String cell(OperationKind requested, OperationKind unfinished) {
+    int column = PAIRS.indexOf(row(unfinished).charAt(0));
+    return row(requested).substring(column, column + 1);
+  }
+
+  private static String row(OperationKind kind) {
+    return PAIRS.lines().filter(it -> it.contains(" " + kind + " ")).findFirst().orElseThrow();
   }
 
   /** The StatefulSet keeps its seeds in every phase, as it does if they stay in Git. */
   private void migrating(String phase, String voters) {
     new FakeSet(fixture, "db", 3).annotations().put("join.setkeeper.io/seeds", "old:27017");
+    recordPhase(phase, voters);
+  }
+
+  private void recordPhase(String phase, String voters) {
     if (!phase.isEmpty()) {
       fixture
           .api()

@@ -4,8 +4,7 @@ import io.setkeeper.core.history.History;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.mongodb.Mongods;
 import io.setkeeper.mongodb.connection.MongodAccess;
-import io.setkeeper.operations.unfinished.UnfinishedClusterOperations;
-import io.setkeeper.operations.unfinished.UnfinishedOperations;
+import io.setkeeper.operations.inventory.OperationInventory;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.MongoDeployment;
@@ -92,8 +91,7 @@ final class DetailReader implements Feeds.Source<ObjectNode> {
             row.answers()
                 .map(
                     it ->
-                        UnfinishedOperations.read(
-                            at.kube(), set, it.snapshot(), it.state().status()))
+                        OperationInventory.read(set, connections.set().get(), it.state().status()))
                 .orElse(List.of()));
     return WebJson.withRestores(json, UnfinishedRestore.of(deployment));
   }
@@ -139,7 +137,7 @@ final class DetailReader implements Feeds.Source<ObjectNode> {
     ObjectNode json =
         WebJson.detail(
             new ClusterDetail(at.place(), status, history, access.credentials()),
-            UnfinishedClusterOperations.read(at.kube(), reader, status));
+            OperationInventory.read(at.kube(), reader, status));
     return WebJson.withRestores(json, UnfinishedRestore.of(deployment));
   }
 

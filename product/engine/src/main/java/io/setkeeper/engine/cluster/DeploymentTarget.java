@@ -4,6 +4,7 @@ import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.engine.ClusterReason;
 import io.setkeeper.engine.OperationGuard;
+import io.setkeeper.engine.OperationKind;
 import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.engine.SetProcedure;
 import io.setkeeper.mongodb.ClusterRegistry;
@@ -24,9 +25,9 @@ import java.util.function.Supplier;
 public record DeploymentTarget(OperationTarget first, Optional<ClusterTarget> cluster) {
 
   /** The target of a command for a replica set. A part of a sharded cluster is refused. */
-  public static DeploymentTarget of(OperationTarget set, String command) {
+  public static DeploymentTarget of(OperationTarget set, OperationKind kind, String command) {
     ClusterTarget.refusePart(set, ClusterReason.ONLY_TOGETHER, command);
-    OperationGuard.of(set).requireNoMigration(command);
+    OperationGuard.of(set).admit(kind, command);
     return new DeploymentTarget(set, Optional.empty());
   }
 

@@ -2,6 +2,7 @@ package io.setkeeper.engine.progress;
 
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.sharding.ClusterPlanReason;
+import io.setkeeper.engine.OperationKind;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.remote.ShellWord;
@@ -38,9 +39,14 @@ public record ClusterChange(
    * @param hasIt whether a pod, or a template, has the change
    */
   public OperationProgress through(
-      StepReason what, List<ShardedCluster.Part> parts, Predicate<JsonNode> hasIt) {
+      OperationKind kind,
+      StepReason what,
+      List<ShardedCluster.Part> parts,
+      Predicate<JsonNode> hasIt) {
     return new OperationProgress(
+        kind,
         what,
+        false,
         parts.stream().map(it -> step(it, hasIt)).toList(),
         Optional.empty(),
         Optional.empty(),

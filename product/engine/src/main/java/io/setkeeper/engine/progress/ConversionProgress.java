@@ -3,6 +3,7 @@ package io.setkeeper.engine.progress;
 import io.setkeeper.core.plan.sharding.Conversion;
 import io.setkeeper.core.sharding.ClusterRequests;
 import io.setkeeper.engine.ObservedSet;
+import io.setkeeper.engine.OperationKind;
 import io.setkeeper.manifests.json.Fields;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +19,7 @@ public final class ConversionProgress {
             .directClients();
     if (set.annotation(Conversion.MARK).isEmpty()) {
       return hasRole
-          ? Optional.of(after(3, false).continuedBy("shard", "--finish"))
+          ? Optional.of(after(3, false).settled().continuedBy("shard", "--finish"))
           : Optional.empty();
     }
     boolean isRolling = hasRole && new TemplateChange(set).isRollingOut();
@@ -27,6 +28,7 @@ public final class ConversionProgress {
 
   private static OperationProgress after(int done, boolean isRunning) {
     return OperationProgress.of(
+        OperationKind.CONVERSION,
         ConversionReason.UNDER_WAY.with(),
         List.of(
             ConversionReason.PHASE_PARTS.with(),

@@ -1,6 +1,7 @@
 package io.setkeeper.engine.progress;
 
 import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.engine.OperationKind;
 import io.setkeeper.remote.ShellWord;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,13 +13,16 @@ import java.util.stream.Stream;
  * An operation that has begun and has not ended. The set does not show whether a command still
  * drives it.
  *
+ * @param isSettled whether only a step is left that awaits a person's decision
  * @param steps in order, as far as the set shows them
  * @param waitsFor what the set is busy with; empty if it waits for the command
  * @param command the command that continues it; empty if none is needed, or if it is not known
  * @param note what a person should know before that
  */
 public record OperationProgress(
+    OperationKind kind,
     StepReason what,
+    boolean isSettled,
     List<Step> steps,
     Optional<StepReason> waitsFor,
     Optional<StepReason> command,
@@ -40,19 +44,40 @@ public record OperationProgress(
    * @param isRunning whether the next one has begun
    */
   public static OperationProgress of(
-      StepReason what, List<StepReason> steps, int done, boolean isRunning) {
+      OperationKind kind, StepReason what, List<StepReason> steps, int done, boolean isRunning) {
     List<Step> all = new ArrayList<>();
     for (StepReason step : steps) {
       State open = isRunning && all.size() == done ? State.CURRENT : State.LEFT;
       all.add(new Step(step, all.size() < done ? State.DONE : open));
     }
     return new OperationProgress(
-        what, List.copyOf(all), Optional.empty(), Optional.empty(), Optional.empty());
+        kind, what, false, List.copyOf(all), Optional.empty(), Optional.empty(), Optional.empty());
   }
 
   /** Whether the set is in the middle of a step. Otherwise the operation waits for a command. */
   public boolean isRunning() {
     return steps.stream().anyMatch(it -> it.state() == State.CURRENT);
+  }
+
+  /** Whether another operation has to wait for this one. */
+  public boolean blocks(OperationKind other) {
+    return switch (other.conflictWith(kind)) {
+      case NONE -> false;
+      case DURING_STEP -> isRunning();
+      case UNTIL_SETTLED -> !isSettled;
+      case UNTIL_FINISHED -> true;
+    };
+  }
+
+  /** The same, when it only awaits a person's decision. */
+  public OperationProgress settled() {
+    return new OperationProgress(kind, what, true, steps, waitsFor, command, note);
+  }
+
+  /** The same, when the command that continues it is not known. */
+  public OperationProgress withoutCommand() {
+    return new OperationProgress(
+        kind, what, isSettled, steps, waitsFor, Optional.empty(), Optional.empty());
   }
 
   /** The same, with a command for the StatefulSet. */
@@ -65,16 +90,18 @@ public record OperationProgress(
 
   /** The same, with a command. */
   public OperationProgress continuedBy(StepReason next) {
-    return new OperationProgress(what, steps, waitsFor, Optional.of(next), note);
+    return new OperationProgress(kind, what, isSettled, steps, waitsFor, Optional.of(next), note);
   }
 
   /** The same, with a note. */
   public OperationProgress noting(ProgressReason text, Object... facts) {
-    return new OperationProgress(what, steps, waitsFor, command, Optional.of(text.with(facts)));
+    return new OperationProgress(
+        kind, what, isSettled, steps, waitsFor, command, Optional.of(text.with(facts)));
   }
 
   /** The same, with what it waits for, unless that is known already. */
   public OperationProgress waitingFor(Optional<StepReason> reason) {
-    return new OperationProgress(what, steps, waitsFor.or(() -> reason), command, note);
+    return new OperationProgress(
+        kind, what, isSettled, steps, waitsFor.or(() -> reason), command, note);
   }
 }

@@ -13,8 +13,8 @@ import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.vitals.DiskUse;
 import io.setkeeper.core.vitals.RolledBackWrites;
 import io.setkeeper.engine.ObservedSet;
+import io.setkeeper.engine.OperationKind;
 import io.setkeeper.engine.progress.OperationProgress;
-import io.setkeeper.engine.progress.ProgressReason;
 import io.setkeeper.kubernetes.AnnotationReader;
 import io.setkeeper.kubernetes.DiskGrowth;
 import io.setkeeper.kubernetes.history.RollbackAnnotation;
@@ -24,9 +24,9 @@ import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.ExpandedStorage;
 import io.setkeeper.manifests.model.MaintenanceAnnotations;
 import io.setkeeper.manifests.model.PodObject;
+import io.setkeeper.operations.inventory.OperationInventory;
 import io.setkeeper.operations.storage.replace.RebuildRecord;
 import io.setkeeper.operations.storage.resize.PvcExpansion;
-import io.setkeeper.operations.unfinished.UnfinishedOperations;
 import io.setkeeper.status.migration.MigrationStatus;
 import java.time.Duration;
 import java.time.Instant;
@@ -36,6 +36,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -116,26 +117,29 @@ record MaintainedSet(
     return MaintenanceAnnotations.policy(set.statefulSet());
   }
 
-  /**
-   * An operation that waits for a person, such as an upgrade before its last step, may rest for
-   * years.
-   */
+  /** The first operation that maintenance has to wait for. */
   private Optional<StepReason> operation(IntPredicate replaced) {
-    if (isRestoring) {
-      return Optional.of(RunReason.IN_PLACE_RESTORE.with());
-    }
-    if (set.snapshot().join().isPresent()
-        && set.status()
-            .migration()
-            .filter(it -> it.stage() == MigrationStatus.Stage.TAKEN_OVER)
-            .isEmpty()) {
-      return Optional.of(RunReason.MIGRATION.with());
-    }
-    return UnfinishedOperations.of(set, claims, replaced).stream()
-        .filter(OperationProgress::isRunning)
+    boolean isMigrating =
+        set.snapshot().join().isPresent()
+            && set.status()
+                .migration()
+                .filter(it -> it.stage() == MigrationStatus.Stage.TAKEN_OVER)
+                .isEmpty();
+    return Stream.of(
+            running(OperationKind.IN_PLACE_RESTORE, RunReason.IN_PLACE_RESTORE, isRestoring),
+            running(OperationKind.MIGRATION, RunReason.MIGRATION, isMigrating),
+            OperationInventory.of(set, claims, replaced))
+        .flatMap(List::stream)
+        .filter(it -> it.blocks(OperationKind.MAINTENANCE))
         .map(OperationProgress::what)
-        .filter(it -> it.code() != ProgressReason.GROWTH)
         .findFirst();
+  }
+
+  private static List<OperationProgress> running(
+      OperationKind kind, RunReason what, boolean isRunning) {
+    return isRunning
+        ? List.of(OperationProgress.of(kind, what.with(), List.of(what.with()), 0, true))
+        : List.of();
   }
 
   private List<Replica> replicas() {

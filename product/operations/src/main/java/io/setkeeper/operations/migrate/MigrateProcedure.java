@@ -13,6 +13,8 @@ import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.Operation;
+import io.setkeeper.engine.OperationGuard;
+import io.setkeeper.engine.OperationKind;
 import io.setkeeper.engine.OperationReason;
 import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.engine.Plan;
@@ -76,13 +78,15 @@ public final class MigrateProcedure implements SetProcedure {
   /** The operation that takes a migration to the request's goal. */
   public static Operation of(OperationTarget target, MigrateRequest request) {
     return new Operation(
-        () ->
-            new MigrateProcedure(
-                new MigrateClient.Live(target.openAsUser(target.access())),
-                target.patches(),
-                target.place().kubectlOptions(),
-                target.clock(),
-                request));
+        () -> {
+          OperationGuard.of(target).admit(OperationKind.MIGRATION, "migrate");
+          return new MigrateProcedure(
+              new MigrateClient.Live(target.openAsUser(target.access())),
+              target.patches(),
+              target.place().kubectlOptions(),
+              target.clock(),
+              request);
+        });
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.setkeeper.operations.upgrade;
 import io.setkeeper.core.plan.sharding.ClusterHold;
 import io.setkeeper.core.sharding.ClusterAnnotations;
 import io.setkeeper.core.state.Compatibility;
+import io.setkeeper.engine.OperationKind;
 import io.setkeeper.engine.progress.ClusterChange;
 import io.setkeeper.engine.progress.OperationProgress;
 import io.setkeeper.engine.progress.ProgressReason;
@@ -31,12 +32,14 @@ public final class ClusterUpgradeProgress {
           .map(
               it ->
                   OperationProgress.of(
+                          OperationKind.UPGRADE,
                           ProgressReason.UPGRADE.with(present),
                           List.of(
                               ProgressReason.REPLACE_PODS.with(),
                               ProgressReason.RAISE_FEATURES.with()),
                           1,
                           it.changing())
+                      .settled()
                       .continuedBy(change.command("upgrade", "--finish"))
                       .noting(ProgressReason.NO_WAY_BACK));
     }
@@ -54,6 +57,7 @@ public final class ClusterUpgradeProgress {
     return Optional.of(
         change
             .through(
+                isBack ? OperationKind.ROLLBACK : OperationKind.UPGRADE,
                 (isBack ? ProgressReason.ROLLBACK : ProgressReason.UPGRADE).with(goal),
                 isBack ? parts.reversed() : parts,
                 pod ->

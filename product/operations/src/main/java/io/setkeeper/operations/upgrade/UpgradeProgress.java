@@ -3,6 +3,7 @@ package io.setkeeper.operations.upgrade;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.engine.ObservedSet;
+import io.setkeeper.engine.OperationKind;
 import io.setkeeper.engine.progress.OperationProgress;
 import io.setkeeper.engine.progress.ProgressReason;
 import io.setkeeper.engine.progress.TemplateChange;
@@ -22,6 +23,7 @@ public final class UpgradeProgress {
     if (replacesPods && UpgradeAnnotations.image(set).equals(Optional.of(set.image()))) {
       return Optional.of(
           OperationProgress.of(
+                  OperationKind.ROLLBACK,
                   ProgressReason.ROLLBACK.with(set.image()),
                   List.of(pods, ProgressReason.REMOVE_NOTES.with()),
                   0,
@@ -35,7 +37,8 @@ public final class UpgradeProgress {
       boolean keepsFeatures =
           release.flatMap(to -> set.versions().filter(it -> it.isAt(to))).isPresent();
       OperationProgress progress =
-          OperationProgress.of(what, keepsFeatures ? List.of(pods) : steps, 0, true);
+          OperationProgress.of(
+              OperationKind.UPGRADE, what, keepsFeatures ? List.of(pods) : steps, 0, true);
       return Optional.of(
           release
               .map(
@@ -51,7 +54,8 @@ public final class UpgradeProgress {
         .map(
             versions -> {
               OperationProgress progress =
-                  OperationProgress.of(what, steps, 1, versions.changing());
+                  OperationProgress.of(OperationKind.UPGRADE, what, steps, 1, versions.changing())
+                      .settled();
               return versions.sharded()
                   ? progress.noting(ProgressReason.THROUGH_MONGOS)
                   : progress.continuedBy("upgrade", "--finish").noting(ProgressReason.NO_WAY_BACK);

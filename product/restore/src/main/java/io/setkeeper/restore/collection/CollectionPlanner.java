@@ -3,6 +3,7 @@ package io.setkeeper.restore.collection;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.OperationGuard;
+import io.setkeeper.engine.OperationKind;
 import io.setkeeper.engine.Plan;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.pod.BackupContainer;
@@ -53,7 +54,8 @@ record CollectionPlanner(
     if (!source.isSharded() && original.template().role().isPresent()) {
       throw new BlockedException(CollectionReason.PART_OF_CLUSTER.with());
     }
-    new OperationGuard(deployment.kube(), source.set()).requireTakeOver("restore --collection");
+    new OperationGuard(deployment.kube(), source.set())
+        .admit(OperationKind.COLLECTION_RESTORE, "restore --collection");
     CollectionSelection selection = request.selection();
     CollectionName target = selection.target();
     List<String> taken =

@@ -4,6 +4,7 @@ import io.setkeeper.core.plan.RollOutReason;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.OperationGuard;
+import io.setkeeper.engine.OperationKind;
 import io.setkeeper.engine.Plan;
 import io.setkeeper.engine.Procedure;
 import io.setkeeper.engine.RollbackFilesReason;
@@ -13,7 +14,7 @@ import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.operations.backup.BackupProcedure;
-import io.setkeeper.operations.unfinished.UnfinishedOperation;
+import io.setkeeper.operations.inventory.UnfinishedOperation;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.repository.report.ReportText;
@@ -203,7 +204,7 @@ public final class InPlaceProcedure implements Procedure<InPlaceProcedure.Readin
     }
     if (task == Task.STAGE && state.isEmpty()) {
       new OperationGuard(deployment.kube(), deployment.users())
-          .requireNoMigration("restore --in-place");
+          .admit(OperationKind.IN_PLACE_RESTORE, "restore --in-place");
       staging.check();
       checkAlone();
     }

@@ -5,10 +5,12 @@ import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Pod;
+import io.setkeeper.engine.OperationKind;
 import io.setkeeper.engine.cluster.UnmanagedParts;
 import io.setkeeper.mongodb.Mongods;
 import io.setkeeper.mongodb.connection.MongodAccess;
-import io.setkeeper.operations.unfinished.UnfinishedOperation;
+import io.setkeeper.operations.inventory.OperationInventory;
+import io.setkeeper.operations.inventory.UnfinishedOperation;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.SidecarSecrets;
@@ -53,8 +55,8 @@ final class Servers implements AutoCloseable {
   /** Without a primary, another operation can't be finished, and must not prevent the restore. */
   Optional<UnfinishedOperation> otherOperation() {
     DeploymentStatus status = status();
-    return UnfinishedOperation.of(deployment, health.orElseThrow(), status).stream()
-        .filter(it -> UnfinishedOperation.preventsRestore(it.progress()))
+    return OperationInventory.read(deployment, health.orElseThrow(), status).stream()
+        .filter(it -> it.progress().blocks(OperationKind.IN_PLACE_RESTORE))
         .filter(it -> it.sets().stream().allMatch(set -> primary(set).isPresent()))
         .findFirst();
   }

@@ -4,6 +4,7 @@ import io.setkeeper.core.plan.RollOutReason;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.sharding.Candidate;
 import io.setkeeper.core.state.MemberState;
+import io.setkeeper.engine.OperationKind;
 import io.setkeeper.engine.progress.OperationProgress;
 import io.setkeeper.engine.progress.ProgressReason;
 import io.setkeeper.remote.CommandException;
@@ -110,7 +111,7 @@ record PageState(String name, String selector, String text, ObjectNode answer) {
         Stream.of("allowTLS", "preferTLS", "requireTLS")
             .map(ProgressReason.PODS_WITH_TLS::with)
             .toList();
-    return OperationProgress.of(ProgressReason.TLS_ON.with(), steps, 1, true)
+    return OperationProgress.of(OperationKind.TLS, ProgressReason.TLS_ON.with(), steps, 1, true)
         .continuedBy("tls on")
         .waitingFor(Optional.of(RollOutReason.PODS_REPLACED.with(1, 3)));
   }

@@ -5,6 +5,7 @@ import io.setkeeper.core.plan.AuthTransition;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.OpenServices;
 import io.setkeeper.engine.Operation;
+import io.setkeeper.engine.OperationKind;
 import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.engine.SetProcedure;
 import io.setkeeper.engine.cluster.ClusterTarget;
@@ -22,7 +23,8 @@ public final class AuthOperation {
 
   public static Operation of(OperationTarget target, AuthRequest request) {
     String command = request.target(AuthMode.OFF) == AuthMode.OFF ? "auth off" : "auth on";
-    return new Operation(() -> open(DeploymentTarget.of(target, command), request));
+    return new Operation(
+        () -> open(DeploymentTarget.of(target, OperationKind.AUTHENTICATION, command), request));
   }
 
   public static Operation of(ClusterTarget target, AuthRequest request) {

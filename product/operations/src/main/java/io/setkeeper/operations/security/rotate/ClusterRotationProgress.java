@@ -4,6 +4,7 @@ import io.setkeeper.core.plan.CertificateRotation;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.UnfinishedPlans;
 import io.setkeeper.core.sharding.ClusterRole;
+import io.setkeeper.engine.OperationKind;
 import io.setkeeper.engine.progress.ClusterChange;
 import io.setkeeper.engine.progress.OperationProgress;
 import io.setkeeper.engine.progress.ProgressReason;
@@ -34,7 +35,10 @@ public final class ClusterRotationProgress {
     boolean hasBoth = hasBothKeys(ClusterChange.template(change.config()));
     OperationProgress progress =
         change.through(
-            ProgressReason.KEY_ROTATION.with(), change.parts(), pod -> hasBothKeys(pod) == hasBoth);
+            OperationKind.KEY_ROTATION,
+            ProgressReason.KEY_ROTATION.with(),
+            change.parts(),
+            pod -> hasBothKeys(pod) == hasBoth);
     StepReason command = change.command("rotate key-file");
     return hasBoth
         ? Optional.of(progress.continuedBy(command))
@@ -56,6 +60,7 @@ public final class ClusterRotationProgress {
             .toList();
     return unfinished(
         change.through(
+            OperationKind.PASSWORD_ROTATION,
             ProgressReason.PASSWORD_ROTATION.with(),
             sets,
             pod -> Meta.annotation(pod, PasswordEntry.MARK).equals(mark)),
@@ -70,6 +75,7 @@ public final class ClusterRotationProgress {
     String cas = cas(ClusterChange.template(change.config()));
     OperationProgress progress =
         change.through(
+            OperationKind.CERTIFICATE_ROTATION,
             ProgressReason.CERTIFICATE_ROTATION.with(),
             change.parts(),
             pod -> cas(pod).equals(cas));

@@ -4,6 +4,7 @@ import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.ClusterReason;
 import io.setkeeper.engine.Operation;
 import io.setkeeper.engine.OperationGuard;
+import io.setkeeper.engine.OperationKind;
 import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.engine.SetProcedure;
 import io.setkeeper.engine.certificate.SetNames;
@@ -24,10 +25,7 @@ public final class Rotation {
     return new Operation(
         () -> {
           ClusterTarget.refusePart(target, ClusterReason.ONLY_TOGETHER, verb(request));
-          if (request instanceof RotationRequest.KeyFile
-              || request instanceof RotationRequest.Password) {
-            OperationGuard.of(target).requireNoMigration(verb(request));
-          }
+
           return open(new RotationScope(target, Optional.empty()), request);
         });
   }
@@ -50,13 +48,20 @@ public final class Rotation {
     };
   }
 
+  private static OperationKind kind(RotationRequest request) {
+    return switch (request) {
+      case RotationRequest.KeyFile _ -> OperationKind.KEY_ROTATION;
+      case RotationRequest.Password _ -> OperationKind.PASSWORD_ROTATION;
+      case RotationRequest.Certificates _, RotationRequest.OwnCertificates _ ->
+          OperationKind.CERTIFICATE_ROTATION;
+    };
+  }
+
   private static SetProcedure open(RotationScope scope, RotationRequest request) {
+    OperationGuard.of(scope.target()).admit(kind(request), verb(request));
     return switch (request) {
       case RotationRequest.KeyFile(var key) -> keyFile(scope, key.map(NewKey::of));
-      case RotationRequest.Password(var password) -> {
-        OperationGuard.of(scope.target()).requireNoInPlaceRestore(verb(request));
-        yield password(scope, password.map(NewPassword::of));
-      }
+      case RotationRequest.Password(var password) -> password(scope, password.map(NewPassword::of));
       case RotationRequest.Certificates given -> certificates(scope, given);
       case RotationRequest.OwnCertificates(boolean newCa) -> renewal(scope, newCa);
     };
@@ -121,7 +126,8 @@ public final class Rotation {
         it -> CertificateEntries.of(files.kube(), files.namespace(), it).both(), true);
     CertificateEntries.Read present = files.read();
     if (!ca.text().equals(present.ca().text())) {
-      OperationGuard.of(target).requireNoMigration("rotate certificates with another CA");
+      OperationGuard.of(target)
+          .admit(OperationKind.CA_ROTATION, "rotate certificates with another CA");
     }
     certificate.ifPresent(
         it ->

@@ -3,6 +3,7 @@ package io.setkeeper.operations.security.rotate;
 import io.setkeeper.core.plan.CertificateRotation;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.UnfinishedPlans;
+import io.setkeeper.engine.OperationKind;
 import io.setkeeper.engine.progress.OperationProgress;
 import io.setkeeper.engine.progress.ProgressReason;
 import io.setkeeper.engine.progress.TemplateChange;
@@ -26,17 +27,21 @@ public final class RotationProgress {
     if (!UnfinishedPlans.of(Set.of(), change.annotation(UnfinishedPlans.KEY_FILE)).isEmpty()) {
       all.add(
           OperationProgress.of(
+                  OperationKind.KEY_ROTATION,
                   ProgressReason.KEY_ROTATION.with(),
                   keySteps,
                   change.isRollingOut() ? 1 : 2,
                   change.isRollingOut())
               .continuedBy("rotate key-file"));
     } else if (change.changes(UnfinishedPlans.KEY_FILE)) {
-      all.add(OperationProgress.of(ProgressReason.KEY_ROTATION.with(), keySteps, 3, true));
+      all.add(
+          OperationProgress.of(
+              OperationKind.KEY_ROTATION, ProgressReason.KEY_ROTATION.with(), keySteps, 3, true));
     }
     if (change.changes(PasswordEntry.MARK)) {
       all.add(
           OperationProgress.of(
+              OperationKind.PASSWORD_ROTATION,
               ProgressReason.PASSWORD_ROTATION.with(),
               List.of(ProgressReason.CHANGE_PASSWORD.with(), pods),
               1,
@@ -45,6 +50,7 @@ public final class RotationProgress {
     if (change.changes(CertificateRotation.MARK)) {
       all.add(
           OperationProgress.of(
+                  OperationKind.CERTIFICATE_ROTATION,
                   ProgressReason.CERTIFICATE_ROTATION.with(),
                   List.of(ProgressReason.WRITE_FILES.with(), pods),
                   1,

@@ -14,6 +14,7 @@ import io.setkeeper.engine.ClusterReason;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.Operation;
 import io.setkeeper.engine.OperationGuard;
+import io.setkeeper.engine.OperationKind;
 import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.engine.Plan;
 import io.setkeeper.engine.RandomSecrets;
@@ -64,7 +65,7 @@ public final class UserPasswordProcedure implements SetProcedure {
     return new Operation(
         () -> {
           ClusterTarget.refusePart(target, ClusterReason.ONLY_TOGETHER, "rotate password");
-          OperationGuard.of(target).requireNoMigration("rotate password");
+          OperationGuard.of(target).admit(OperationKind.USER_PASSWORD_ROTATION, "rotate password");
           return new UserPasswordProcedure(target, Optional.empty(), request);
         });
   }

@@ -5,6 +5,7 @@ import io.setkeeper.core.plan.TlsMode;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.OpenServices;
 import io.setkeeper.engine.Operation;
+import io.setkeeper.engine.OperationKind;
 import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.engine.SetProcedure;
 import io.setkeeper.engine.certificate.CertificateAuthority;
@@ -32,7 +33,8 @@ public final class TlsOperation {
 
   public static Operation of(OperationTarget target, TlsRequest request) {
     String command = request instanceof TlsRequest.On ? "tls on" : "tls off";
-    return new Operation(() -> open(DeploymentTarget.of(target, command), request));
+    return new Operation(
+        () -> open(DeploymentTarget.of(target, OperationKind.TLS, command), request));
   }
 
   public static Operation of(ClusterTarget target, TlsRequest request) {

@@ -8,6 +8,7 @@ import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.Operation;
 import io.setkeeper.engine.OperationGuard;
+import io.setkeeper.engine.OperationKind;
 import io.setkeeper.engine.OperationReason;
 import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.engine.Plan;
@@ -23,8 +24,7 @@ import io.setkeeper.manifests.sharding.PartFile;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.ShardCommands;
 import io.setkeeper.mongodb.connection.Credentials;
-import io.setkeeper.operations.unfinished.UnfinishedOperation;
-import io.setkeeper.operations.unfinished.UnfinishedOperations;
+import io.setkeeper.operations.inventory.OperationInventory;
 import io.setkeeper.status.ClusterStatus;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -50,8 +50,7 @@ public final class ConversionProcedure implements SetProcedure {
   public static Operation of(OperationTarget target, ConversionRequest request) {
     return new Operation(
         () -> {
-          OperationGuard.of(target).requireNoMigration("shard");
-          OperationGuard.of(target).requireNoInPlaceRestore("shard");
+          OperationGuard.of(target).admit(OperationKind.CONVERSION, "shard");
           return new ConversionProcedure(target, request);
         });
   }
@@ -143,10 +142,11 @@ public final class ConversionProcedure implements SetProcedure {
     if (!found.isEmpty()) {
       return found;
     }
-    UnfinishedOperations.read(target.kube(), target.set(), set.snapshot(), set.status()).stream()
-        .filter(UnfinishedOperation::isOperation)
+    OperationInventory.of(
+            set, target.kube().list(Kind.PERSISTENT_VOLUME_CLAIM, target.set().namespace()))
+        .stream()
+        .filter(it -> it.blocks(OperationKind.CONVERSION))
         .map(OperationProgress::what)
-        .filter(it -> it.code() != ConversionReason.UNDER_WAY)
         .forEach(it -> found.add(ConversionReason.OTHER_OPERATION.with(it)));
     if (set.primary().isPresent()) {
       client

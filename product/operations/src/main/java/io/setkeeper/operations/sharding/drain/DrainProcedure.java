@@ -16,6 +16,7 @@ import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.Operation;
 import io.setkeeper.engine.OperationGuard;
+import io.setkeeper.engine.OperationKind;
 import io.setkeeper.engine.OperationReason;
 import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.engine.Plan;
@@ -82,7 +83,7 @@ public final class DrainProcedure implements SetProcedure {
               .find(target.set().ref())
               .filter(DrainProcedure::isRequested)
               .isEmpty()) {
-            OperationGuard.of(target).requireNoInPlaceRestore("drain shard");
+            OperationGuard.of(target).admit(OperationKind.DRAIN, "drain shard");
           }
           return new DrainProcedure(target, cluster, request);
         });
@@ -95,6 +96,7 @@ public final class DrainProcedure implements SetProcedure {
         .map(
             _ ->
                 OperationProgress.of(
+                        OperationKind.DRAIN,
                         DrainReason.UNDER_WAY.with(),
                         List.of(DrainReason.MOVE.with(), DrainReason.DELETION.with()),
                         0,

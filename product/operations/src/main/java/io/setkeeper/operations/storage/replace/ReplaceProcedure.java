@@ -59,7 +59,7 @@ public final class ReplaceProcedure implements SetProcedure {
   public static Operation of(OperationTarget target, ReplaceRequest request) {
     return new Operation(
         () -> {
-          OperationGuard.of(target).requireTakeOverToReplace(request.ordinal());
+          OperationGuard.of(target).admitReplacement(request.ordinal());
           return new ReplaceProcedure(
               ReplaceClient.of(target.openAsUser(target.access())),
               target.patches(),

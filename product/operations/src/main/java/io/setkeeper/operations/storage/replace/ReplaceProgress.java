@@ -2,6 +2,7 @@ package io.setkeeper.operations.storage.replace;
 
 import io.setkeeper.core.plan.UnfinishedPlans;
 import io.setkeeper.engine.ObservedSet;
+import io.setkeeper.engine.OperationKind;
 import io.setkeeper.engine.progress.OperationProgress;
 import io.setkeeper.engine.progress.ProgressReason;
 import java.util.List;
@@ -34,6 +35,7 @@ public final class ReplaceProgress {
           default -> 2;
         };
     return OperationProgress.of(
+            OperationKind.MEMBER_REPLACEMENT,
             ProgressReason.REPLACEMENT.with(pod),
             List.of(
                 ProgressReason.TAKE_VOTE.with(),

@@ -10,6 +10,7 @@ import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.Operation;
 import io.setkeeper.engine.OperationGuard;
+import io.setkeeper.engine.OperationKind;
 import io.setkeeper.engine.OperationReason;
 import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.engine.Plan;
@@ -51,7 +52,10 @@ public final class ResizeProcedure implements SetProcedure {
     return new Operation(
         () -> {
           if (request.anew()) {
-            OperationGuard.of(target).requireTakeOver("resize --new-volumes");
+            OperationGuard.of(target)
+                .admit(OperationKind.VOLUME_REPLACEMENT, "resize --new-volumes");
+          } else {
+            OperationGuard.of(target).admit(OperationKind.VOLUME_EXPANSION, "resize");
           }
           return new ResizeProcedure(target, request);
         });

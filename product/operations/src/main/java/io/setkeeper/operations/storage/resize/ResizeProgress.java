@@ -4,6 +4,7 @@ import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.UnfinishedPlans;
 import io.setkeeper.core.plan.storage.Resize;
 import io.setkeeper.engine.ObservedSet;
+import io.setkeeper.engine.OperationKind;
 import io.setkeeper.engine.progress.OperationProgress;
 import io.setkeeper.engine.progress.ProgressReason;
 import io.setkeeper.manifests.json.Json;
@@ -62,7 +63,8 @@ public final class ResizeProgress {
               .map(it -> ProgressReason.MOVE.with(volumes.pod(it.ordinal())))
               .toList();
       return Optional.of(
-          OperationProgress.of(ProgressReason.RENEWAL.with(), held, 0, true)
+          OperationProgress.of(
+                  OperationKind.VOLUME_REPLACEMENT, ProgressReason.RENEWAL.with(), held, 0, true)
               .noting(ProgressReason.SAME_COMMAND));
     }
     Predicate<Resize.Volume> isDone = it -> it.fits() && !it.held();
@@ -82,6 +84,7 @@ public final class ResizeProgress {
         .ifPresent(name -> options.addAll(List.of("--storage-class", name)));
     return Optional.of(
         OperationProgress.of(
+                OperationKind.VOLUME_REPLACEMENT,
                 ProgressReason.RENEWAL.with(),
                 steps,
                 (int) all.stream().filter(isDone).count(),
@@ -114,6 +117,7 @@ public final class ResizeProgress {
                           Stream.of(ProgressReason.REPLACE_STATEFUL_SET.with()))
                       .toList();
               return OperationProgress.of(
+                      OperationKind.VOLUME_EXPANSION,
                       ProgressReason.GROWTH.with(size),
                       steps,
                       (int) all.stream().filter(Resize.Volume::fits).count(),
@@ -134,7 +138,12 @@ public final class ResizeProgress {
             .toList();
     return kinds.size() > 1
         ? Optional.of(
-            OperationProgress.of(ProgressReason.UNEQUAL_VOLUMES.with(kinds), List.of(), 0, false)
+            OperationProgress.of(
+                    OperationKind.EXTERNAL_CHANGE,
+                    ProgressReason.UNEQUAL_VOLUMES.with(kinds),
+                    List.of(),
+                    0,
+                    false)
                 .noting(ProgressReason.MAYBE_RESIZE))
         : Optional.empty();
   }

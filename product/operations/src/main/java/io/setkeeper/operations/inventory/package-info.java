@@ -1,5 +1,5 @@
 /** Finds the operations that are in progress or were interrupted. */
 @NullMarked
-package io.setkeeper.operations.unfinished;
+package io.setkeeper.operations.inventory;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package io.setkeeper.operations.unfinished;
+package io.setkeeper.operations.inventory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,6 +12,7 @@ import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.engine.FakeSet;
 import io.setkeeper.engine.ObservedSet;
+import io.setkeeper.engine.OperationKind;
 import io.setkeeper.engine.progress.OperationProgress;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.status.SetStatus;
@@ -30,7 +31,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** A set {@code db} of three pods. A test changes its objects as an operation would. */
-class UnfinishedOperationsTest {
+class OperationInventoryTest {
   private final ObservedSet example = FakeSet.example();
   private final ObjectNode set = example.statefulSet();
   private final SetStatus healthy = example.status();
@@ -38,7 +39,7 @@ class UnfinishedOperationsTest {
   private final List<JsonNode> claims = new ArrayList<>();
   private Snapshot snapshot = example.snapshot();
 
-  UnfinishedOperationsTest() {
+  OperationInventoryTest() {
     set.withObject("/spec")
         .put("replicas", 3)
         .withArray("volumeClaimTemplates")
@@ -78,7 +79,7 @@ class UnfinishedOperationsTest {
   }
 
   private String underWay() {
-    return UnfinishedOperations.of(new ObservedSet(set, "mongo", snapshot, healthy, pods), claims)
+    return OperationInventory.of(new ObservedSet(set, "mongo", snapshot, healthy, pods), claims)
         .stream()
         .map(
             it ->
@@ -97,10 +98,9 @@ class UnfinishedOperationsTest {
   }
 
   private boolean preventsRestore() {
-    return UnfinishedOperations.of(new ObservedSet(set, "mongo", snapshot, healthy, pods), claims)
+    return OperationInventory.of(new ObservedSet(set, "mongo", snapshot, healthy, pods), claims)
         .stream()
-        .filter(UnfinishedOperation::isOperation)
-        .anyMatch(UnfinishedOperation::preventsRestore);
+        .anyMatch(it -> it.blocks(OperationKind.IN_PLACE_RESTORE));
   }
 
   @ParameterizedTest

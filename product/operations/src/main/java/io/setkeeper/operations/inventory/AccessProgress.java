@@ -1,10 +1,11 @@
-package io.setkeeper.operations.unfinished;
+package io.setkeeper.operations.inventory;
 
 import io.setkeeper.core.plan.AuthMode;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.TlsMode;
 import io.setkeeper.core.plan.TlsTransition;
 import io.setkeeper.core.plan.TlsUse;
+import io.setkeeper.engine.OperationKind;
 import io.setkeeper.engine.progress.OperationProgress;
 import io.setkeeper.engine.progress.ProgressReason;
 import io.setkeeper.engine.progress.TemplateChange;
@@ -57,10 +58,12 @@ final class AccessProgress {
     return mode == TlsMode.ALLOW
         ? Optional.of(
             OperationProgress.of(
+                    OperationKind.TLS,
                     ProgressReason.TLS_HALFWAY.with(),
                     steps(List.of(mode, TlsMode.PREFER)),
                     1,
                     false)
+                .settled()
                 .continuedBy("tls on")
                 .noting(
                     ProgressReason.OR_TLS_OFF,
@@ -76,6 +79,7 @@ final class AccessProgress {
         TlsTransition.steps(TlsUse.of(start), goal).stream().map(TlsUse::mode).toList();
     OperationProgress progress =
         OperationProgress.of(
+            OperationKind.TLS,
             (isOn ? ProgressReason.TLS_ON : ProgressReason.TLS_OFF).with(),
             steps(way),
             way.indexOf(mode),
@@ -103,6 +107,7 @@ final class AccessProgress {
     ProgressReason direction = isOn ? ProgressReason.AUTH_ON : ProgressReason.AUTH_OFF;
     OperationProgress progress =
         OperationProgress.of(
+            OperationKind.AUTHENTICATION,
             (former.isEmpty() ? ProgressReason.AUTH_HALFWAY : direction).with(),
             List.of(
                 ProgressReason.PODS_ACCEPT_LOGIN.with(),
@@ -110,6 +115,9 @@ final class AccessProgress {
                     .with()),
             isHalfway && former.isPresent() ? 0 : 1,
             former.isPresent());
+    if (former.isEmpty()) {
+      progress = progress.settled();
+    }
     if (!isHalfway) {
       return Optional.of(progress);
     }

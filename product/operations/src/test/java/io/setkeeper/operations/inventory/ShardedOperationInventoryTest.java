@@ -1,4 +1,4 @@
-package io.setkeeper.operations.unfinished;
+package io.setkeeper.operations.inventory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,7 +13,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.ObjectNode;
 
-class UnfinishedClusterOperationsTest {
+class ShardedOperationInventoryTest {
   private final ObjectNode config = part("config", "mongod --replSet c --configsvr");
   private final ObjectNode shard = part("shard", "mongod --replSet s --shardsvr");
   private final ObjectNode router = part("router", "mongos --configdb c/config-0:27017");
@@ -41,7 +41,7 @@ class UnfinishedClusterOperationsTest {
                 List.of(config, shard, router),
                 it -> new StatefulSetObject(it).template(ConfigMaps.NONE))
             .getFirst();
-    return UnfinishedClusterOperations.of(cluster, List.of(), Optional.empty()).stream()
+    return OperationInventory.of(cluster, List.of(), Optional.empty()).stream()
         .map(
             it ->
                 it.steps().stream().map(OperationProgress.Step::state).toList()

@@ -1,0 +1,124 @@
+package io.setkeeper.engine;
+
+/**
+ * The kinds of operation, and the table of which may run together.
+ *
+ * <p>The table has the conflicts that a healthy set does not reveal. Each step also waits for the
+ * end of a rollout and for a healthy set ({@link io.setkeeper.core.plan.Next}), so two rollouts
+ * need no entry. In a sharded cluster, an upgrade or a conversion also holds the cluster ({@link
+ * io.setkeeper.core.plan.sharding.ClusterHold}).
+ */
+public enum OperationKind {
+  UPGRADE,
+  ROLLBACK,
+  TLS,
+  AUTHENTICATION,
+  KEY_ROTATION,
+  PASSWORD_ROTATION,
+  USER_PASSWORD_ROTATION,
+  CERTIFICATE_ROTATION,
+  CA_ROTATION,
+  VOLUME_EXPANSION,
+  VOLUME_REPLACEMENT,
+  MEMBER_REPLACEMENT,
+  CONVERSION,
+  DRAIN,
+  MIGRATION,
+  COLLECTION_RESTORE,
+  IN_PLACE_RESTORE,
+
+  /** What the CronJob does that takes a member down. */
+  MAINTENANCE,
+
+  /** A change that no command is known to have begun, such as the rollout after an apply. */
+  EXTERNAL_CHANGE;
+
+  /** For how long an unfinished operation keeps another from beginning. */
+  public enum Conflict {
+    NONE,
+
+    /** While it is in the middle of a step. */
+    DURING_STEP,
+
+    /**
+     * Until it only awaits a person's decision, which may take years: an upgrade before its FCV is
+     * raised, or a migration after its take-over.
+     */
+    UNTIL_SETTLED,
+
+    UNTIL_FINISHED
+  }
+
+  /** For how long this operation has to wait for an unfinished one. */
+  public Conflict conflictWith(OperationKind unfinished) {
+    if (unfinished == this) {
+      return Conflict.NONE; // the command resumes it
+    }
+    if (this == MAINTENANCE) {
+      // Nobody is there to finish an interrupted operation. An expansion stops no member.
+      return unfinished == VOLUME_EXPANSION ? Conflict.NONE : Conflict.DURING_STEP;
+    }
+    return switch (unfinished) {
+      case MIGRATION -> duringMigration();
+      case IN_PLACE_RESTORE -> duringInPlaceRestore();
+      // The first two change only documents. The others are seen as the rollouts and replacements
+      // that they cause.
+      case USER_PASSWORD_ROTATION, COLLECTION_RESTORE, MAINTENANCE, EXTERNAL_CHANGE ->
+          Conflict.NONE;
+      // They stop no member, and a drain can take days, so they must not prevent a restore.
+      case VOLUME_EXPANSION, DRAIN -> this == CONVERSION ? Conflict.UNTIL_FINISHED : Conflict.NONE;
+      case UPGRADE,
+          ROLLBACK,
+          TLS,
+          AUTHENTICATION,
+          KEY_ROTATION,
+          PASSWORD_ROTATION,
+          CERTIFICATE_ROTATION,
+          CA_ROTATION,
+          VOLUME_REPLACEMENT,
+          MEMBER_REPLACEMENT,
+          CONVERSION ->
+          duringChangeOfMembers();
+    };
+  }
+
+  private Conflict duringMigration() {
+    return switch (this) {
+      // The source's members would have to make the same change.
+      case UPGRADE,
+          TLS,
+          AUTHENTICATION,
+          KEY_ROTATION,
+          PASSWORD_ROTATION,
+          USER_PASSWORD_ROTATION,
+          CA_ROTATION,
+          CONVERSION,
+          IN_PLACE_RESTORE ->
+          Conflict.UNTIL_FINISHED;
+      // They need the primary in a pod.
+      case VOLUME_REPLACEMENT, MEMBER_REPLACEMENT, COLLECTION_RESTORE -> Conflict.UNTIL_SETTLED;
+      default -> Conflict.NONE;
+    };
+  }
+
+  /**
+   * The restore keeps a second set of volumes until it is finished. These would miss a change that
+   * is stored with the data, and might not work after a switch.
+   */
+  private Conflict duringInPlaceRestore() {
+    return switch (this) {
+      case UPGRADE, PASSWORD_ROTATION, CONVERSION, DRAIN -> Conflict.UNTIL_FINISHED;
+      default -> Conflict.NONE;
+    };
+  }
+
+  private Conflict duringChangeOfMembers() {
+    return switch (this) {
+      // The config servers and the routers are derived from the set's pod template.
+      case CONVERSION -> Conflict.UNTIL_FINISHED;
+      // It restarts all pods at once, on other volumes.
+      case IN_PLACE_RESTORE -> Conflict.UNTIL_SETTLED;
+      default -> Conflict.NONE;
+    };
+  }
+}

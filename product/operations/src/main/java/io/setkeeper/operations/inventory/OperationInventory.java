@@ -1,0 +1,186 @@
+package io.setkeeper.operations.inventory;
+
+import io.setkeeper.core.plan.RollOutReason;
+import io.setkeeper.core.plan.SetState;
+import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.core.sharding.ClusterRole;
+import io.setkeeper.core.state.Compatibility;
+import io.setkeeper.core.state.Mongod;
+import io.setkeeper.engine.ObservedSet;
+import io.setkeeper.engine.OperationKind;
+import io.setkeeper.engine.progress.ClusterChange;
+import io.setkeeper.engine.progress.ConversionProgress;
+import io.setkeeper.engine.progress.OperationProgress;
+import io.setkeeper.engine.progress.ProgressReason;
+import io.setkeeper.engine.progress.TemplateChange;
+import io.setkeeper.engine.wording.Wording;
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.operations.security.rotate.ClusterRotationProgress;
+import io.setkeeper.operations.security.rotate.RotationProgress;
+import io.setkeeper.operations.sharding.drain.DrainProcedure;
+import io.setkeeper.operations.storage.replace.ReplaceProgress;
+import io.setkeeper.operations.storage.resize.ResizeProgress;
+import io.setkeeper.operations.upgrade.ClusterUpgradeProgress;
+import io.setkeeper.operations.upgrade.UpgradeProgress;
+import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.remote.cluster.MongoDeployment;
+import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.remote.cluster.ShardedCluster;
+import io.setkeeper.status.ClusterStatus;
+import io.setkeeper.status.ClusterStatusReader;
+import io.setkeeper.status.DeploymentReader;
+import io.setkeeper.status.DeploymentStatus;
+import io.setkeeper.status.SetStatus;
+import io.setkeeper.status.StatusReader;
+import io.setkeeper.status.StatusSnapshot;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * The inventory of the operations that have begun and are not finished. It needs the permissions of
+ * {@code status}, and reads no Secret.
+ */
+public final class OperationInventory {
+  private OperationInventory() {}
+
+  /**
+   * The operations of a deployment and of its parts. TLS or authentication that has settled halfway
+   * is left out, because {@code status} has a warning for each.
+   *
+   * @param status what the reader has just read
+   */
+  public static List<UnfinishedOperation> read(
+      MongoDeployment deployment, DeploymentReader reader, DeploymentStatus status) {
+    Stream<UnfinishedOperation> all =
+        switch (status) {
+          case StatusSnapshot set ->
+              ofSet(deployment, deployment.servers(), (StatusReader) reader, set.status());
+          case ClusterStatus cluster ->
+              ofCluster(deployment, (ClusterStatusReader) reader, cluster);
+        };
+    return all.filter(
+            it ->
+                switch (it.progress().kind()) {
+                  case EXTERNAL_CHANGE -> false;
+                  case TLS, AUTHENTICATION -> !it.progress().isSettled();
+                  default -> true;
+                })
+        .toList();
+  }
+
+  /** The operations of a replica set, from what its reader has just read. It sends no request. */
+  public static List<OperationProgress> read(MongoSet set, StatusReader reader, SetStatus status) {
+    return reader
+        .objects()
+        .map(
+            it ->
+                of(
+                    new ObservedSet(
+                        it.statefulSet(), set.container(), reader.snapshot(), status, it.pods()),
+                    it.claims()))
+        .orElse(List.of());
+  }
+
+  /** The upgrade and the rotations of a sharded cluster. It lists the pods, to see the routers. */
+  public static List<OperationProgress> read(
+      Kube kube, ClusterStatusReader reader, ClusterStatus status) {
+    Optional<Compatibility> versions =
+        status
+            .config()
+            .map(it -> reader.reader(it.set()).snapshot().ownMongod())
+            .flatMap(it -> it instanceof Mongod.InSet in ? in.compatibility() : Optional.empty());
+    return of(status.cluster(), kube.list(Kind.POD, status.cluster().namespace()), versions);
+  }
+
+  private static Stream<UnfinishedOperation> ofSet(
+      MongoDeployment deployment, MongoSet set, StatusReader reader, SetStatus status) {
+    Wording words = new Wording(deployment.place(), set);
+    return read(set, reader, status).stream()
+        .map(it -> new UnfinishedOperation(List.of(set), it, words));
+  }
+
+  private static Stream<UnfinishedOperation> ofCluster(
+      MongoDeployment deployment, ClusterStatusReader reader, ClusterStatus status) {
+    Wording words = Wording.ofCluster(deployment.place(), status.cluster());
+    return Stream.concat(
+        read(deployment.kube(), reader, status).stream()
+            .map(it -> new UnfinishedOperation(deployment.replicaSets(), it, words)),
+        status.sets().stream()
+            .flatMap(
+                it -> ofSet(deployment, it.set(), reader.reader(it.set()), it.state().status())));
+  }
+
+  /**
+   * The operations that a sharded cluster's StatefulSets and pods show. Pure.
+   *
+   * @param pods all pods of the namespace
+   * @param versions those of the config servers; empty if they are not known
+   */
+  public static List<OperationProgress> of(
+      ShardedCluster cluster, List<JsonNode> pods, Optional<Compatibility> versions) {
+    return cluster.parts(ClusterRole.CONFIG).stream()
+        .limit(1)
+        .map(config -> new ClusterChange(cluster, config, pods))
+        .flatMap(
+            change ->
+                Stream.concat(
+                    ClusterUpgradeProgress.of(change, versions).stream(),
+                    ClusterRotationProgress.of(change).stream()))
+        .toList();
+  }
+
+  /** The operations that a set and the PVCs of its namespace show. Pure. */
+  public static List<OperationProgress> of(ObservedSet set, List<JsonNode> claims) {
+    return of(set, claims, _ -> true);
+  }
+
+  /** The same, with the replacements of only some ordinals. */
+  public static List<OperationProgress> of(
+      ObservedSet set, List<JsonNode> claims, IntPredicate replaced) {
+    TemplateChange change = new TemplateChange(set);
+    // An upgrade or a rotation belongs to the sharded cluster, not to its parts.
+    boolean isAlone = set.view().cluster().isEmpty();
+    List<OperationProgress> all =
+        Stream.of(
+                ConversionProgress.of(set).stream(),
+                DrainProcedure.underWay(set).stream(),
+                ReplaceProgress.of(set, claims, replaced).stream(),
+                ResizeProgress.of(set, claims).stream(),
+                UpgradeProgress.of(change).stream().filter(_ -> isAlone),
+                AccessProgress.of(change),
+                RotationProgress.of(change).stream().filter(_ -> isAlone))
+            .flatMap(Function.identity())
+            .collect(Collectors.toCollection(ArrayList::new));
+    if (change.isRollingOut() && all.stream().noneMatch(OperationProgress::isRunning)) {
+      // That command may not be the next one: the last old pod is gone, and with it the direction.
+      all.replaceAll(OperationProgress::withoutCommand);
+      all.addFirst(
+          OperationProgress.of(
+              OperationKind.EXTERNAL_CHANGE,
+              ProgressReason.ROLLOUT.with(),
+              List.of(ProgressReason.REPLACE_PODS.with()),
+              0,
+              true));
+    }
+    return all.stream().map(it -> it.waitingFor(waitsFor(change))).toList();
+  }
+
+  private static Optional<StepReason> waitsFor(TemplateChange change) {
+    SetState state = change.set().forPlan();
+    return state
+        .rollOut()
+        .filter(_ -> change.isRollingOut())
+        .map(
+            it ->
+                it.halted()
+                    .map(RollOutReason.POD_FAILS::with)
+                    .orElseGet(() -> RollOutReason.PODS_REPLACED.with(it.replaced(), it.pods())))
+        .or(() -> state.obstacle().map(RollOutReason.SET_NOT_HEALTHY::with));
+  }
+}
