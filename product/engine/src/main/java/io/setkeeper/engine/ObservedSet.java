@@ -9,6 +9,7 @@ import io.setkeeper.core.state.Compatibility;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.ExternalServices;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.model.StatefulSetObject;
@@ -19,8 +20,12 @@ import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.status.SetStatus;
 import io.setkeeper.status.problem.Problem;
 import io.setkeeper.status.problem.ProblemText;
+import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -38,6 +43,11 @@ public record ObservedSet(
     Snapshot snapshot,
     SetStatus status,
     List<JsonNode> podObjects) {
+
+  /** A member steps down and quiesces before its pod terminates. */
+  private static final Duration SHUTDOWN = Duration.ofSeconds(20);
+
+  private static final Duration DEFAULT_STARTUP = Duration.ofSeconds(40);
 
   /** The state as the plan needs it. */
   public SetState forPlan() {
@@ -89,6 +99,60 @@ public record ObservedSet(
   /** The number of pods that the StatefulSet wants. */
   public int pods() {
     return view().replicas();
+  }
+
+  /** The ordinals of those pods. */
+  public IntStream ordinals() {
+    return IntStream.range(view().firstOrdinal(), view().firstOrdinal() + pods());
+  }
+
+  public String podName(int ordinal) {
+    return name() + "-" + ordinal;
+  }
+
+  public Optional<JsonNode> pod(String name) {
+    return podObjects.stream().filter(it -> Json.name(it).equals(name)).findFirst();
+  }
+
+  /** The specs of the existing pods. During a rollout, some differ from the template. */
+  public Stream<PodTemplate> podSpecs(ConfigMaps configMaps) {
+    return podObjects.stream().map(pod -> new PodTemplate(pod.path("spec"), configMaps));
+  }
+
+  /**
+   * The names of the ready pods whose sidecar lacks a capability. The sidecar of a pod that is not
+   * ready may not have reported its capabilities yet.
+   */
+  public List<String> podsWithout(String capability) {
+    return podObjects.stream()
+        .map(PodObject::new)
+        .filter(pod -> pod.isReady() && !pod.hasCapability(capability))
+        .map(PodObject::name)
+        .toList();
+  }
+
+  public boolean isRollingOut() {
+    return rollOut().isPresent();
+  }
+
+  /** The estimated time to replace one pod, from how long the pods took to become ready. */
+  public Duration podRestartTime() {
+    return podObjects.stream()
+        .flatMap(ObservedSet::startupTime)
+        .min(Comparator.naturalOrder())
+        .orElse(DEFAULT_STARTUP)
+        .plus(SHUTDOWN);
+  }
+
+  /** The time from a pod's creation until it last became ready. */
+  private static Stream<Duration> startupTime(JsonNode pod) {
+    return new PodObject(pod)
+        .readySince().stream().map(ready -> Duration.between(Meta.created(pod), ready));
+  }
+
+  /** The estimated time to replace all pods, one by one. */
+  public Duration rollOutTime() {
+    return podRestartTime().multipliedBy(pods());
   }
 
   /** The name of the StatefulSet. */

@@ -75,7 +75,7 @@ public final class Operation implements AutoCloseable {
     }
     int progress = seen.by().progress(seen.state());
     if (progress < furthest) {
-      return new StepResult.Blocked(OperationReason.TAKEN_BACK.with(), true, List.of());
+      return StepResult.Blocked.unhealthy(OperationReason.TAKEN_BACK.with());
     }
     furthest = progress;
     return seen.by().step(seen.state());

@@ -39,6 +39,11 @@ public record Plan(
     this(state, steps, obstacles, notes, closing, Optional.empty());
   }
 
+  /** A plan that has only its closing lines. */
+  public static Plan withoutSteps(List<StepReason> closing) {
+    return new Plan(List.of(), List.of(), List.of(), List.of(), closing);
+  }
+
   /** The same plan after some other steps. */
   public Plan after(List<StepReason> first) {
     return new Plan(

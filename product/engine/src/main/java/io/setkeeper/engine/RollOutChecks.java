@@ -5,16 +5,21 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.RollingUpdate;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.manifests.template.ShellOfMongo;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 
 /** What must hold before the pods of a set are replaced one by one. Pure. */
 public final class RollOutChecks {
   /** A pod can take longer than usual: its image is pulled, or its node is full. */
   private static final int MARGIN = 20;
+
+  /** MongoDB's shell, as a program of the command or in a script. */
+  private static final Pattern SHELL = Pattern.compile("(^|[\\s/;&|`(\"'])mongo(sh)?(\\s|$)");
 
   private RollOutChecks() {}
 
@@ -65,10 +70,30 @@ public final class RollOutChecks {
     if (voters == 1 || voters == 2) {
       found.add((voters == 1 ? OperationReason.ONE_VOTER : OperationReason.TWO_VOTERS).with());
     }
-    Duration needed = ReplacementTime.time(set.podObjects()).multipliedBy(MARGIN);
+    Duration needed = set.podRestartTime().multipliedBy(MARGIN);
     oplog
         .filter(covered -> covered.isPositive() && covered.compareTo(needed) < 0)
         .ifPresent(covered -> found.add(OperationReason.SHORT_OPLOG.with(covered.toMinutes())));
     return List.copyOf(found);
+  }
+
+  /**
+   * The probes and hooks that call MongoDB's shell without something that the new pods need.
+   *
+   * @param code has the name of the probe or hook, and that of its container, as facts
+   */
+  public static List<StepReason> shellsWithout(
+      Pattern needed, PodTemplate template, StepReason.Code code) {
+    return template.allContainers().stream()
+        .flatMap(
+            container ->
+                ShellOfMongo.calls(container)
+                    .filter(call -> lacks(String.join(" ", call.command()), needed))
+                    .map(call -> code.with(call.name(), container.name())))
+        .toList();
+  }
+
+  private static boolean lacks(String command, Pattern needed) {
+    return SHELL.matcher(command).find() && !needed.matcher(command).find();
   }
 }

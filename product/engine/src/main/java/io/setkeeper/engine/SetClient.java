@@ -1,7 +1,10 @@
 package io.setkeeper.engine;
 
 import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.core.state.HostPort;
+import io.setkeeper.core.state.Pod;
 import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.mongodb.ClientConnection;
 import io.setkeeper.mongodb.Mongods;
 import io.setkeeper.mongodb.StoredData;
 import io.setkeeper.remote.cluster.Kube;
@@ -10,6 +13,7 @@ import io.setkeeper.status.StatusReader;
 import io.setkeeper.status.StatusSnapshot;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The client of the set that an operation changes. */
@@ -47,5 +51,23 @@ public record SetClient(Kube kube, MongoSet set, StatusReader observer) implemen
   /** The size of the data that each member has, as the primary reports it; empty if it does not. */
   public Optional<StoredData> storedData(ObservedSet seen) {
     return seen.snapshot().selfPod().flatMap(pod -> observer.send(pod, Mongods::storedData));
+  }
+
+  /** Sends a request to the server in one pod; empty if it does not answer. */
+  public <T> Optional<T> send(Pod pod, BiFunction<Mongods, HostPort, Optional<T>> request) {
+    return observer.send(pod, request);
+  }
+
+  /** Sends a request to the primary; empty also if there is none. */
+  public <T> Optional<T> toPrimary(
+      ObservedSet seen, BiFunction<Mongods, HostPort, Optional<T>> request) {
+    return seen.primary()
+        .flatMap(_ -> seen.snapshot().selfPod())
+        .flatMap(pod -> send(pod, request));
+  }
+
+  /** The connections to a member of a shard that bypass the routers. */
+  public Optional<List<ClientConnection>> directClients(Pod pod) {
+    return send(pod, (mongods, at) -> mongods.shard(at).directClients());
   }
 }

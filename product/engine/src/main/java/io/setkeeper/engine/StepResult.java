@@ -58,6 +58,11 @@ public sealed interface StepResult {
       return new Blocked(why, false, List.of());
     }
 
+    /** The cause is the state of the set, and not the request. */
+    public static Blocked unhealthy(StepReason why) {
+      return new Blocked(why, true, List.of());
+    }
+
     /**
      * A step can't begin, and the set stays as it is.
      *

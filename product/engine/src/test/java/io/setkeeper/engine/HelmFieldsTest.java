@@ -2,6 +2,7 @@ package io.setkeeper.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.engine.StatefulSetPatches.HelmFields;
 import io.setkeeper.manifests.json.Json;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;

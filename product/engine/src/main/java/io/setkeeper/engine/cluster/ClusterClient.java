@@ -9,7 +9,6 @@ import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.OperationReason;
 import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.engine.SetClient;
-import io.setkeeper.engine.StepResult;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.mongodb.ClusterRegistry;
 import io.setkeeper.mongodb.Mongods;
@@ -70,7 +69,7 @@ public final class ClusterClient implements AutoCloseable {
   /** The part that an operation waits for, or else the first. */
   public static ObservedSet focus(List<ObservedSet> parts) {
     return Stream.of(
-            parts.stream().filter(it -> it.forPlan().rollOut().isPresent()),
+            parts.stream().filter(it -> it.isRollingOut()),
             parts.stream().filter(it -> !it.status().healthy()),
             parts.stream())
         .flatMap(Function.identity())
@@ -105,7 +104,7 @@ public final class ClusterClient implements AutoCloseable {
     return config
         .primary()
         .flatMap(_ -> config.snapshot().selfPod())
-        .flatMap(pod -> client(set(config)).observer().send(pod, Mongods::registry));
+        .flatMap(pod -> client(set(config)).send(pod, Mongods::registry));
   }
 
   /**
@@ -115,9 +114,7 @@ public final class ClusterClient implements AutoCloseable {
    */
   public UnmanagedParts unmanaged(ObservedSet config) {
     StepReason why = ClusterReason.REGISTRY_UNKNOWN.with(config.status().obstacle());
-    return unmanaged(
-        registry(config)
-            .orElseThrow(() -> new BlockedException(new StepResult.Blocked(why, true, List.of()))));
+    return unmanaged(registry(config).orElseThrow(() -> BlockedException.unhealthy(why)));
   }
 
   /** Does the same with an earlier answer. */

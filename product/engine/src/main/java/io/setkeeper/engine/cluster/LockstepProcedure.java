@@ -81,7 +81,7 @@ public final class LockstepProcedure implements SetProcedure {
   /** An outdated manifest starts a rollout in every part. Those still to be reversed come first. */
   private Optional<Part> busy() {
     return parts.stream()
-        .filter(it -> it.set().forPlan().rollOut().isPresent())
+        .filter(it -> it.set().isRollingOut())
         .min(Comparator.comparingInt(Part::progress))
         .or(() -> parts.stream().filter(it -> !it.set().status().healthy()).findFirst());
   }
@@ -133,10 +133,7 @@ public final class LockstepProcedure implements SetProcedure {
       obstacles.addAll(
           merge(plans, plan -> stepAt(plan, left).flatMap(it -> it.obstacles().stream()).toList()));
       obstacles.addAll(cluster.unmanaged());
-      if (!obstacles.isEmpty()) {
-        throw new BlockedException(
-            StepResult.Blocked.before(obstacles, ClusterReason.CANT_BEGIN::with));
-      }
+      BlockedException.throwIfAny(obstacles, ClusterReason.CANT_BEGIN::with);
     }
     return next.getKey();
   }

@@ -10,6 +10,8 @@ import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.pod.BackupContainer;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.backup.BackupRequest;
+import io.setkeeper.mongodb.backup.BaseBackupProgress;
+import io.setkeeper.mongodb.backup.RestoreTestResult;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
@@ -76,7 +78,7 @@ public final class BackupProcedure implements Procedure<List<JsonNode>> {
 
   @Override
   public Plan plan(List<JsonNode> pods) {
-    return new Plan(List.of(), List.of(), List.of(), List.of(), List.of())
+    return Plan.withoutSteps(List.of())
         .after(sets(pods).stream().map(it -> BackupReason.REQUEST.with(it.name())).toList());
   }
 
@@ -142,7 +144,7 @@ public final class BackupProcedure implements Procedure<List<JsonNode>> {
       return new StepResult.Done(List.of(BackupReason.RESTORABLE.with(state)));
     }
     return clock.instant().isAfter(completed.get().plus(ARCHIVED_WITHIN))
-        ? BackupOutcome.failed(BackupReason.NOT_RESTORABLE.with(deployment.ref(), state))
+        ? StepResult.Blocked.unhealthy(BackupReason.NOT_RESTORABLE.with(deployment.ref(), state))
         : new StepResult.Running(List.of(), INTERVAL);
   }
 
@@ -220,12 +222,69 @@ public final class BackupProcedure implements Procedure<List<JsonNode>> {
       }
       if (now.isAfter(silentSince.plus(timeout))) {
         result =
-            Optional.of(BackupOutcome.failed(BackupReason.SILENT.with(timeout.toSeconds(), what)));
+            Optional.of(
+                StepResult.Blocked.unhealthy(BackupReason.SILENT.with(timeout.toSeconds(), what)));
       }
     }
 
     private void log(StepReason line) {
       log.add(cluster.isPresent() ? BackupReason.IN_SET.with(set.name(), line) : line);
+    }
+  }
+
+  /**
+   * What a report says about an ordered copy. Pure.
+   *
+   * @param order the time that the copy must have reached
+   */
+  record BackupOutcome(Instant order, ReportText text) {
+    /** A process sees an order within seconds, unless it is deleting old backups or starting. */
+    private static final Duration TROUBLE_COUNTS = Duration.ofSeconds(20);
+
+    private static final Duration ANSWERS_WITHIN = Duration.ofMinutes(3);
+
+    /**
+     * Judges a report.
+     *
+     * @param idle for how long the reports have shown no copy in progress
+     */
+    StepResult of(BackupReport report, Duration idle) {
+      BaseBackupProgress progress = report.progress();
+      if (!progress.step().isEmpty()) {
+        return new StepResult.Waiting(BackupReason.UNDER_WAY.with(progress.step()));
+      }
+      Optional<BaseBackupProgress.Failure> failure =
+          progress.failure().filter(it -> !it.order().isBefore(order));
+      if (failure.isPresent()) {
+        return StepResult.Blocked.unhealthy(BackupReason.NOT_COPIED.with(failure.get().why()));
+      }
+      Optional<Instant> copied = report.copied().filter(time -> !time.isBefore(order));
+      if (copied.isPresent()) {
+        return made(report, copied.get());
+      }
+      if (!report.trouble().isEmpty() && idle.compareTo(TROUBLE_COUNTS) > 0) {
+        return StepResult.Blocked.unhealthy(BackupReason.NOT_COPIED.with(report.trouble()));
+      }
+      return idle.compareTo(ANSWERS_WITHIN) > 0
+          ? StepResult.Blocked.unhealthy(BackupReason.NO_ANSWER.with(ANSWERS_WITHIN))
+          : new StepResult.Waiting(BackupReason.NOT_BEGUN.with());
+    }
+
+    private StepResult made(BackupReport report, Instant copied) {
+      Optional<RestoreTestResult> proof = report.proof().filter(it -> !it.ended().isBefore(copied));
+      if (proof.filter(it -> !it.fault().isEmpty()).isPresent()) {
+        return StepResult.Blocked.unhealthy(
+            BackupReason.PROOF_FAILED.with(text.words(copied), proof.get().fault()));
+      }
+      if (report.window().filter(it -> it.has(copied.getEpochSecond())).isEmpty()) {
+        return new StepResult.Waiting(BackupReason.NOT_ARCHIVED.with());
+      }
+      return new StepResult.Done(
+          List.of(
+              BackupReason.COPIED.with(text.words(copied)),
+              proof
+                  .map(it -> BackupReason.PROVED.with(it.took()))
+                  .orElse(BackupReason.NO_PROOF.with())));
     }
   }
 }

@@ -52,7 +52,6 @@ interface MigrateClient extends AutoCloseable {
       Optional<Pod> pod = seen.snapshot().pod(member.host());
       if (pod.isPresent()) {
         return client
-            .observer()
             .send(pod.get(), (mongods, at) -> mongods.logins(at).clients())
             .orElseThrow(() -> new IOException("it does not answer $currentOp"));
       }

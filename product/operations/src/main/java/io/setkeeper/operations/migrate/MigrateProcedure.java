@@ -230,10 +230,8 @@ public final class MigrateProcedure implements SetProcedure {
 
   private static Optional<StepResult> sidecarReport(ObservedSet set) {
     String name = Sides.activePod(set.snapshot());
-    return set.podObjects().stream()
-        .filter(
-            pod -> Json.name(pod).equals(name) && !Meta.annotation(pod, OwnPod.DECISION).isEmpty())
-        .findFirst()
+    return set.pod(name)
+        .filter(pod -> !Meta.annotation(pod, OwnPod.DECISION).isEmpty())
         .map(
             pod ->
                 new StepResult.Waiting(

@@ -8,7 +8,6 @@ import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.backup.RestoreTestResult;
 import io.setkeeper.status.backup.SetBackups;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 
 /** The check that a set's backups have passed a restore test. Pure. */
@@ -41,9 +40,7 @@ record RestoreTestCheck(BackupReport report) {
         .or(
             () ->
                 fault.map(
-                    it ->
-                        new StepResult.Blocked(
-                            MigrateReason.RESTORE_TEST_FAILED.with(it), true, List.of())))
+                    it -> StepResult.Blocked.unhealthy(MigrateReason.RESTORE_TEST_FAILED.with(it))))
         .or(() -> Optional.of(new StepResult.Waiting(missing)));
   }
 

@@ -6,7 +6,6 @@ import io.setkeeper.core.sharding.ClusterAnnotations;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.ObservedSet;
-import io.setkeeper.engine.StepResult;
 import io.setkeeper.engine.cluster.ClusterClient;
 import io.setkeeper.engine.cluster.UnmanagedParts;
 import io.setkeeper.manifests.template.ImageName;
@@ -26,11 +25,8 @@ record ClusterChecks(List<ObservedSet> parts) {
   void requireHealth() {
     ObservedSet part = ClusterClient.focus(parts);
     if (!part.status().healthy()) {
-      throw new BlockedException(
-          new StepResult.Blocked(
-              ClusterUpgradeReason.NOT_HEALTHY.with(part.name(), part.status().obstacle()),
-              true,
-              List.of()));
+      throw BlockedException.unhealthy(
+          ClusterUpgradeReason.NOT_HEALTHY.with(part.name(), part.status().obstacle()));
     }
   }
 

@@ -39,10 +39,7 @@ record ClusterRollbackProcedure(ClusterUpgradeClient cluster, Optional<String> n
 
   @Override
   public Plan plan(ObservedSet focus) {
-    Optional<StepReason> refusal = rollback().refusal();
-    if (refusal.isPresent()) {
-      throw new BlockedException(refusal.get());
-    }
+    BlockedException.throwIfPresent(rollback().refusal());
     String image = rollback(cluster.config()).image();
     List<ObservedSet> left =
         cluster.parts().reversed().stream().filter(it -> !it.image().equals(image)).toList();
@@ -65,9 +62,7 @@ record ClusterRollbackProcedure(ClusterUpgradeClient cluster, Optional<String> n
   @Override
   public List<StepReason> begin(ObservedSet focus) {
     Plan plan = plan(focus);
-    if (!plan.obstacles().isEmpty()) {
-      throw new BlockedException(StepResult.Blocked.before(plan.obstacles(), it -> it));
-    }
+    BlockedException.throwIfAny(plan.obstacles(), it -> it);
     return plan.notes();
   }
 
@@ -84,14 +79,7 @@ record ClusterRollbackProcedure(ClusterUpgradeClient cluster, Optional<String> n
         ObservedSet part = cluster.part(name);
         yield procedure(part).apply(it, rollback(part), part).map(part::about);
       }
-      case ClusterStep.OfHold<Rollback.Step>(var it) ->
-          switch (it) {
-            case HOLD -> cluster.take(Map.of());
-            case NOTE_BALANCER -> cluster.noteBalancer();
-            case STOP_BALANCER -> cluster.setBalancer(false);
-            case START_BALANCER -> cluster.setBalancer(true);
-            case RELEASE -> release();
-          };
+      case ClusterStep.OfHold<Rollback.Step>(var it) -> cluster.apply(it, Map::of, this::release);
     };
   }
 

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -141,28 +142,38 @@ final class ClusterUpgradeClient implements AutoCloseable {
   }
 
   static BlockedException takenBack() {
-    return new BlockedException(
-        new StepResult.Blocked(OperationReason.TAKEN_BACK.with(), true, List.of()));
+    return BlockedException.unhealthy(OperationReason.TAKEN_BACK.with());
   }
 
-  /** Sets the hold, together with other annotations of the config servers. */
-  StepResult take(Map<String, Optional<String>> notes) {
-    annotate(notes, Map.of(ClusterAnnotations.HOLD, Optional.of(command)));
-    hasHeld = true;
-    return new StepResult.Applied(ClusterUpgradeReason.HELD.with());
+  /**
+   * Makes a step of the hold.
+   *
+   * @param annotations those that the config servers get together with the hold
+   * @param release makes the last step
+   */
+  StepResult apply(
+      ClusterHold.Step step,
+      Supplier<Map<String, Optional<String>>> annotations,
+      Supplier<StepResult> release) {
+    return switch (step) {
+      case HOLD -> {
+        annotate(annotations.get(), Map.of(ClusterAnnotations.HOLD, Optional.of(command)));
+        hasHeld = true;
+        yield new StepResult.Applied(ClusterUpgradeReason.HELD.with());
+      }
+      case NOTE_BALANCER -> {
+        annotate(Map.of(), Map.of(BALANCER, Optional.of("true")));
+        yield new StepResult.Applied(ClusterUpgradeReason.BALANCER_NOTED.with());
+      }
+      case STOP_BALANCER -> setBalancer(false, ClusterUpgradeReason.BALANCER_STOPPED);
+      case START_BALANCER -> setBalancer(true, ClusterUpgradeReason.BALANCER_STARTED);
+      case RELEASE -> release.get();
+    };
   }
 
-  StepResult noteBalancer() {
-    annotate(Map.of(), Map.of(BALANCER, Optional.of("true")));
-    return new StepResult.Applied(ClusterUpgradeReason.BALANCER_NOTED.with());
-  }
-
-  StepResult setBalancer(boolean on) {
-    return send(
-        on ? "balancerStart" : "balancerStop",
-        (mongods, at) -> mongods.router(at).setBalancer(on),
-        (on ? ClusterUpgradeReason.BALANCER_STARTED : ClusterUpgradeReason.BALANCER_STOPPED)
-            .with());
+  private StepResult setBalancer(boolean on, ClusterUpgradeReason done) {
+    String name = on ? "balancerStart" : "balancerStop";
+    return send(name, (mongods, at) -> mongods.router(at).setBalancer(on), done.with());
   }
 
   /** Removes the hold and the balancer's note, together with other annotations. */

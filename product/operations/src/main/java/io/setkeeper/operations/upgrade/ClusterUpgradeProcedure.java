@@ -4,7 +4,6 @@ import io.setkeeper.core.plan.Lockstep;
 import io.setkeeper.core.plan.Next;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.UpgradeStep;
-import io.setkeeper.core.plan.sharding.ClusterHold;
 import io.setkeeper.core.plan.sharding.ClusterStep;
 import io.setkeeper.core.plan.sharding.ClusterUpgrade;
 import io.setkeeper.core.state.Compatibility;
@@ -17,7 +16,6 @@ import io.setkeeper.engine.SetProcedure;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.engine.cluster.ClusterTarget;
 import io.setkeeper.mongodb.Mongods;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -57,7 +55,7 @@ final class ClusterUpgradeProcedure implements SetProcedure {
 
   private Plan plan(ClusterUpgrade upgrade) {
     check(upgrade);
-    List<Plan.Step> steps = describe(upgrade.left());
+    List<Plan.Step> steps = procedure(cluster.config()).describe(upgrade.left(), cluster.parts());
     List<StepReason> obstacles = steps.isEmpty() ? List.of() : obstacles(upgrade);
     if (!steps.isEmpty() && !upgrade.hold().hasBegun()) {
       steps.addFirst(new Plan.Step(ClusterUpgradeReason.WILL_PAUSE.with()));
@@ -84,11 +82,8 @@ final class ClusterUpgradeProcedure implements SetProcedure {
   }
 
   private void check(ClusterUpgrade upgrade) {
-    Optional<StepReason> refusal =
-        upgrade.refusal().or(() -> upgrade.incomplete().filter(_ -> request.target().isEmpty()));
-    if (refusal.isPresent()) {
-      throw new BlockedException(refusal.get());
-    }
+    BlockedException.throwIfPresent(
+        upgrade.refusal().or(() -> upgrade.incomplete().filter(_ -> request.target().isEmpty())));
     if (!upgrade.hold().hasBegun()) {
       new ClusterChecks(cluster.parts()).requireHealth();
       procedure(cluster.config()).checkWay(cluster.config());
@@ -104,29 +99,6 @@ final class ClusterUpgradeProcedure implements SetProcedure {
         .obstacles(
             cluster.client().unmanaged(cluster.config()),
             upgrade.left().stream().map(Lockstep.Turn::step).toList());
-  }
-
-  private List<Plan.Step> describe(List<Lockstep.Turn<UpgradeStep>> left) {
-    List<Plan.Step> steps = new ArrayList<>();
-    Map<String, String> images = new HashMap<>();
-    for (Lockstep.Turn<UpgradeStep> turn : left) {
-      ObservedSet part = cluster.parts().get(turn.part());
-      switch (turn.step()) {
-        case UpgradeStep.ReplacePods(MongoVersion by) -> {
-          String image = target().image(by, images.getOrDefault(part.name(), part.image()));
-          images.put(part.name(), image);
-          Plan.Step step = procedure(part).describe(by, image, part);
-          steps.add(
-              new Plan.Step(
-                  part.about(step.what()),
-                  step.obstacles().stream().map(part::about).toList(),
-                  step.notes()));
-        }
-        case UpgradeStep.RaiseFeatures(MongoVersion to) ->
-            steps.add(new Plan.Step(UpgradeReason.WILL_RAISE_FEATURES.with(to)));
-      }
-    }
-    return steps;
   }
 
   /** The checks of all parts, for every release on the way, come before the first change. */
@@ -170,7 +142,8 @@ final class ClusterUpgradeProcedure implements SetProcedure {
 
   private StepResult apply(ClusterStep<UpgradeStep> step, ClusterUpgrade upgrade) {
     return switch (step) {
-      case ClusterStep.OfHold<UpgradeStep>(var it) -> apply(it, upgrade);
+      case ClusterStep.OfHold<UpgradeStep>(var it) ->
+          cluster.apply(it, () -> rollbackAnnotations(upgrade), this::release);
       case ClusterStep.OfPart<UpgradeStep>(String name, UpgradeStep.ReplacePods(var by)) -> {
         ObservedSet part = cluster.part(name);
         StepResult result = procedure(part).replacePods(by, part);
@@ -188,22 +161,18 @@ final class ClusterUpgradeProcedure implements SetProcedure {
     };
   }
 
-  private StepResult apply(ClusterHold.Step step, ClusterUpgrade upgrade) {
-    return switch (step) {
-      case HOLD -> {
-        // With the notes, the way back can release the hold even before the first pod is replaced.
-        Lockstep.Turn<UpgradeStep> first = upgrade.left().getFirst();
-        boolean isStart = first.part() == 0 && first.step() instanceof UpgradeStep.ReplacePods;
-        yield cluster.take(isStart ? UpgradeAnnotations.of(cluster.config()) : Map.of());
-      }
-      case NOTE_BALANCER -> cluster.noteBalancer();
-      case STOP_BALANCER -> cluster.setBalancer(false);
-      case START_BALANCER -> cluster.setBalancer(true);
-      case RELEASE -> {
-        cluster.release(Map.of());
-        yield new StepResult.Done(summary());
-      }
-    };
+  /**
+   * With these annotations, a rollback can release the hold even before the first pod is replaced.
+   */
+  private Map<String, Optional<String>> rollbackAnnotations(ClusterUpgrade upgrade) {
+    Lockstep.Turn<UpgradeStep> first = upgrade.left().getFirst();
+    boolean isStart = first.part() == 0 && first.step() instanceof UpgradeStep.ReplacePods;
+    return isStart ? UpgradeAnnotations.of(cluster.config()) : Map.of();
+  }
+
+  private StepResult release() {
+    cluster.release(Map.of());
+    return new StepResult.Done(summary());
   }
 
   private List<StepReason> summary() {

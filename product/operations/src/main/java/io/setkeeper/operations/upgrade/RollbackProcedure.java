@@ -30,10 +30,7 @@ record RollbackProcedure(UpgradeClient client, Optional<String> named) implement
   @Override
   public Plan plan(ObservedSet set) {
     Rollback rollback = rollback(set);
-    Optional<StepReason> refusal = rollback.refusal(set.forPlan());
-    if (refusal.isPresent()) {
-      throw new BlockedException(refusal.get());
-    }
+    BlockedException.throwIfPresent(rollback.refusal(set.forPlan()));
     List<StepReason> closing = List.of(UpgradeReason.WILL_RETURN.with(rollback.image()));
     List<StepReason> obstacles = obstacle(rollback, set).stream().toList();
     return new Plan(List.of(), List.of(), obstacles, List.of(), closing);
@@ -42,10 +39,7 @@ record RollbackProcedure(UpgradeClient client, Optional<String> named) implement
   @Override
   public StepResult step(ObservedSet set) {
     Rollback rollback = rollback(set);
-    Optional<StepReason> obstacle = obstacle(rollback, set);
-    if (obstacle.isPresent()) {
-      throw new BlockedException(obstacle.get());
-    }
+    BlockedException.throwIfPresent(obstacle(rollback, set));
     return carryOut(
         rollback.next(set.forPlan(), rollback.left()),
         set,

@@ -1,5 +1,6 @@
 package io.setkeeper.operations.upgrade;
 
+import io.setkeeper.core.plan.Lockstep;
 import io.setkeeper.core.plan.SetState;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.Upgrade;
@@ -12,10 +13,8 @@ import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.OperationReason;
 import io.setkeeper.engine.Plan;
-import io.setkeeper.engine.ReplacementTime;
 import io.setkeeper.engine.SetProcedure;
 import io.setkeeper.engine.StepResult;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -48,20 +47,22 @@ final class UpgradeProcedure implements SetProcedure {
     StepReason stops = UpgradeReason.STOPS_AT_FAILURE.with();
     return new Plan(
         List.of(UpgradeReason.PRESENT_RELEASE.with(now.release(), now.features())),
-        describe(left, set),
+        describe(left.stream().map(it -> new Lockstep.Turn<>(0, it)).toList(), List.of(set)),
         List.of(),
         List.of(),
         left.isEmpty() ? List.of(OperationReason.NOTHING_TO_DO.with(), stops) : List.of(stops));
   }
 
   /** Each image follows from the one before it, as it will when the steps are made. */
-  private List<Plan.Step> describe(List<UpgradeStep> left, ObservedSet set) {
+  List<Plan.Step> describe(List<Lockstep.Turn<UpgradeStep>> left, List<ObservedSet> parts) {
     List<Plan.Step> steps = new ArrayList<>();
-    String image = set.image();
-    for (UpgradeStep step : left) {
-      switch (step) {
+    Map<String, String> images = new HashMap<>();
+    for (Lockstep.Turn<UpgradeStep> turn : left) {
+      ObservedSet set = parts.get(turn.part());
+      switch (turn.step()) {
         case UpgradeStep.ReplacePods(MongoVersion by) -> {
-          image = target(set).image(by, image);
+          String image = target(set).image(by, images.getOrDefault(set.name(), set.image()));
+          images.put(set.name(), image);
           steps.add(describe(by, image, set));
         }
         case UpgradeStep.RaiseFeatures(MongoVersion to) ->
@@ -71,12 +72,11 @@ final class UpgradeProcedure implements SetProcedure {
     return steps;
   }
 
-  Plan.Step describe(MongoVersion by, String image, ObservedSet set) {
+  private Plan.Step describe(MongoVersion by, String image, ObservedSet set) {
     Preconditions checks = client.preconditions().apply(set);
-    Duration time = ReplacementTime.time(set.podObjects()).multipliedBy(set.pods());
     return new Plan.Step(
-        UpgradeReason.WILL_REPLACE_PODS.with(set.pods(), image, time),
-        checks.obstacles(by),
+        set.about(UpgradeReason.WILL_REPLACE_PODS.with(set.pods(), image, set.rollOutTime())),
+        checks.obstacles(by).stream().map(set::about).toList(),
         warnings(checks, by, image));
   }
 
@@ -103,12 +103,9 @@ final class UpgradeProcedure implements SetProcedure {
     }
     if (set.primary().isEmpty()) {
       StepReason why = UpgradeReason.NO_PRIMARY.with(set.status().obstacle());
-      throw new BlockedException(new StepResult.Blocked(why, true, List.of()));
+      throw BlockedException.unhealthy(why);
     }
-    Optional<StepReason> refusal = upgrade(set).refusal(set.forPlan());
-    if (refusal.isPresent()) {
-      throw new BlockedException(refusal.get());
-    }
+    BlockedException.throwIfPresent(upgrade(set).refusal(set.forPlan()));
     checkWay(set);
     isChecked = true;
   }

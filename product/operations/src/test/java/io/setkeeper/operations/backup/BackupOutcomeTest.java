@@ -8,6 +8,7 @@ import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.backup.BaseBackupProgress;
 import io.setkeeper.mongodb.backup.RestoreTestResult;
 import io.setkeeper.mongodb.backup.Window;
+import io.setkeeper.operations.backup.BackupProcedure.BackupOutcome;
 import io.setkeeper.repository.report.ReportText;
 import java.time.Duration;
 import java.time.Instant;

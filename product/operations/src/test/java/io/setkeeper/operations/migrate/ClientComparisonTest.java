@@ -3,6 +3,7 @@ package io.setkeeper.operations.migrate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.mongodb.ConnectedClient;
+import io.setkeeper.operations.migrate.ConnectedClientCheck.ClientComparison;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -5,15 +5,22 @@ import io.setkeeper.core.plan.AuthTransition;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.sharding.ClusterAnnotations;
 import io.setkeeper.core.state.Compatibility;
+import io.setkeeper.core.state.Member;
+import io.setkeeper.core.state.MongoVersion;
+import io.setkeeper.core.state.Pod;
+import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.RollOutChecks;
-import io.setkeeper.engine.ShellClients;
+import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.pod.PodAuthentication;
 import io.setkeeper.manifests.rule.SidecarCredentials;
 import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.manifests.template.SidecarContract;
 import io.setkeeper.mongodb.Router;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -104,7 +111,8 @@ record AuthChecks(ObservedSet set, PodTemplate template, AuthTransition plan, Au
           .forEach(client -> found.add(AuthReason.CONTAINER_WITHOUT_LOGIN.with(client.name())));
     }
     if (plan.target() == AuthMode.REQUIRED && !request.shutOut()) {
-      found.addAll(ShellClients.without(SHELL_THAT_WORKS, template, AuthReason.ANONYMOUS_SHELL));
+      found.addAll(
+          RollOutChecks.shellsWithout(SHELL_THAT_WORKS, template, AuthReason.ANONYMOUS_SHELL));
     }
     return found;
   }
@@ -123,5 +131,56 @@ record AuthChecks(ObservedSet set, PodTemplate template, AuthTransition plan, Au
     return losesSessionsAtStepDown()
         ? StepDownRisk.of(set, template).map(AuthReason.DOUBLES::with)
         : Optional.empty();
+  }
+
+  /**
+   * The reasons why no sidecar can drain the primary's writes ({@link
+   * io.setkeeper.mongodb.WriteDrain}) before a member of another authentication mode takes over.
+   * Pure.
+   */
+  private static final class StepDownRisk {
+    private StepDownRisk() {}
+
+    /** The first one; empty if none is known. */
+    static Optional<StepReason> of(ObservedSet set, PodTemplate template) {
+      Optional<MongoVersion> old =
+          set.versions().map(Compatibility::release).filter(it -> !it.isSince(8, 0));
+      if (old.isPresent()) {
+        return Optional.of(AuthReason.OLD_RELEASE.with(old.get()));
+      }
+      if (!Json.has(
+          template.member().orElseThrow().container().tree(), "lifecycle", "preStop", "httpGet")) {
+        return Optional.of(AuthReason.NO_HOOK.with());
+      }
+      List<String> outdated = set.podsWithout(SidecarContract.DRAINS_WRITES);
+      if (!outdated.isEmpty()) {
+        return Optional.of(AuthReason.OLD_SIDECARS.with(outdated));
+      }
+      return set.primary().flatMap(primary -> ofPriorities(priorities(set, primary.config())));
+    }
+
+    /** The priorities of the electable members, by ordinal. */
+    private static List<Double> priorities(ObservedSet set, ReplicaSetConfig config) {
+      return set.snapshot().pods().stream()
+          .sorted(Comparator.comparingInt(Pod::ordinal))
+          .flatMap(pod -> config.member(pod.host()).stream())
+          .map(Member::priority)
+          .filter(it -> it > 0)
+          .toList();
+    }
+
+    /**
+     * The highest ordinal is replaced first. A member of the highest priority takes over by itself
+     * when it is back, perhaps from one of a lower ordinal, which has the former mode.
+     */
+    private static Optional<StepReason> ofPriorities(List<Double> priorities) {
+      if (priorities.size() < 2) {
+        return Optional.of(AuthReason.NO_SUCCESSOR.with());
+      }
+      Double highest = Collections.max(priorities);
+      return priorities.stream().dropWhile(highest::equals).anyMatch(highest::equals)
+          ? Optional.of(AuthReason.TAKEOVER.with())
+          : Optional.empty();
+    }
   }
 }

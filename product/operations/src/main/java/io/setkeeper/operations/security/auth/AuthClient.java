@@ -126,9 +126,7 @@ final class AuthClient implements AuthMembers {
     boolean isBehindRouters = seen.view().cluster().isPresent() && !seen.isRouter();
     for (Pod pod : seen.snapshot().pods()) {
       Optional<List<ClientConnection>> found =
-          isBehindRouters
-              ? client.observer().send(pod, (mongods, at) -> mongods.shard(at).directClients())
-              : ask(client, pod, AuthCommands::connections);
+          isBehindRouters ? client.directClients(pod) : ask(client, pod, AuthCommands::connections);
       if (found.isEmpty()) {
         return Optional.empty();
       }
@@ -146,23 +144,18 @@ final class AuthClient implements AuthMembers {
   @Override
   public void shortenQuiescing(ObservedSet routers) {
     for (Pod pod : routers.snapshot().pods()) {
-      var _ =
-          client
-              .observer()
-              .send(pod, (mongods, at) -> Optional.of(mongods.router(at).shortenQuiescing()));
+      var _ = client.send(pod, (mongods, at) -> Optional.of(mongods.router(at).shortenQuiescing()));
     }
   }
 
   private static <T> Optional<T> askPrimary(
       SetClient client, ObservedSet seen, Function<AuthCommands, Optional<T>> request) {
-    return seen.primary()
-        .flatMap(_ -> seen.snapshot().selfPod())
-        .flatMap(pod -> ask(client, pod, request));
+    return client.toPrimary(seen, (mongods, at) -> request.apply(mongods.logins(at)));
   }
 
   private static <T> Optional<T> ask(
       SetClient client, Pod pod, Function<AuthCommands, Optional<T>> request) {
-    return client.observer().send(pod, (mongods, at) -> request.apply(mongods.logins(at)));
+    return client.send(pod, (mongods, at) -> request.apply(mongods.logins(at)));
   }
 
   @Override

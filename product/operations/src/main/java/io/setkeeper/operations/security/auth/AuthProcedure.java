@@ -10,7 +10,6 @@ import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.OperationReason;
 import io.setkeeper.engine.Plan;
-import io.setkeeper.engine.ReplacementTime;
 import io.setkeeper.engine.SetProcedure;
 import io.setkeeper.engine.StatefulSetPatches;
 import io.setkeeper.engine.StepResult;
@@ -73,8 +72,7 @@ final class AuthProcedure implements SetProcedure {
   @Override
   public Plan plan(ObservedSet set) {
     State now = state(set);
-    List<StepReason> state =
-        List.of(AuthReason.STATE.with(AuthLines.options(now.plan().template())));
+    List<StepReason> state = List.of(AuthReason.STATE.with(options(now.plan().template())));
     boolean isShard = now.template().role().equals(Optional.of(ClusterRole.SHARD));
     List<Plan.Step> steps =
         now.plan().steps().stream()
@@ -97,14 +95,14 @@ final class AuthProcedure implements SetProcedure {
   }
 
   private StepReason described(State now, AuthStep step) {
-    Duration time = ReplacementTime.time(now.set().podObjects()).multipliedBy(now.set().pods());
+    Duration time = now.set().rollOutTime();
     return switch (step) {
       case AuthStep.CreateSecret _ -> AuthReason.CREATE_SECRET.with(secret.name());
       case AuthStep.CreateUser _ -> AuthReason.CREATE_USER.with(now.user().name());
       case AuthStep.ReplacePods(AuthMode mode) when restartsTogether(now, mode) ->
-          AuthReason.REPLACE_ROUTERS.with(AuthLines.options(mode), AuthLines.meaning(mode));
+          AuthReason.REPLACE_ROUTERS.with(options(mode), meaning(mode));
       case AuthStep.ReplacePods(AuthMode mode) ->
-          AuthReason.REPLACE_PODS.with(AuthLines.options(mode), time, AuthLines.meaning(mode));
+          AuthReason.REPLACE_PODS.with(options(mode), time, meaning(mode));
     };
   }
 
@@ -118,16 +116,12 @@ final class AuthProcedure implements SetProcedure {
     }
     isFirstStep = false;
     return carryOut(
-        next,
-        set,
-        patches,
-        step -> checkAndApply(now, step),
-        () -> AuthLines.summary(now.template()));
+        next, set, patches, step -> checkAndApply(now, step), () -> summary(now.template()));
   }
 
   /** A replacement of pods is turned around without the members' answers: one of them is away. */
   private StepResult checkAndApply(State now, AuthStep step) {
-    boolean isTurn = now.set().forPlan().rollOut().isPresent();
+    boolean isTurn = now.set().isRollingOut();
     Optional<Findings> found = isTurn ? Optional.of(new Findings(List.of(), List.of())) : ask(now);
     List<StepReason> obstacles =
         new ArrayList<>(isTurn ? checks(now).dangers() : checks(now).obstacles());
@@ -166,7 +160,7 @@ final class AuthProcedure implements SetProcedure {
           deleteRouters(now, mode);
         }
         AuthReason code = together ? AuthReason.REPLACING_ROUTERS : AuthReason.REPLACING;
-        yield new StepResult.Applied(code.with(AuthLines.options(mode)), notes);
+        yield new StepResult.Applied(code.with(options(mode)), notes);
       }
     };
   }
@@ -242,10 +236,7 @@ final class AuthProcedure implements SetProcedure {
     PodTemplate template = members.template(set);
     AuthMode mode = PodAuthentication.modeOf(template);
     AuthChecks.requirePossible(set, template, target);
-    List<PodTemplate> pods =
-        set.podObjects().stream()
-            .map(pod -> new PodTemplate(pod.path("spec"), template.configMaps()))
-            .toList();
+    List<PodTemplate> pods = set.podSpecs(template.configMaps()).toList();
     SidecarUser user = SidecarUser.NONE;
     if (target.compareTo(mode) > 0) {
       boolean isNew = mode == AuthMode.OFF && !set.isRouter();
@@ -287,5 +278,35 @@ final class AuthProcedure implements SetProcedure {
   @Override
   public void close() {
     members.close();
+  }
+
+  /** mongod's options in a mode. */
+  private static StepReason options(AuthMode mode) {
+    return switch (mode) {
+      case OFF -> AuthReason.WITHOUT_KEY.with();
+      case TRANSITION -> AuthReason.WITH_TRANSITION.with();
+      case REQUIRED -> AuthReason.WITH_KEY.with();
+    };
+  }
+
+  /** What a mode means for members and clients. */
+  private static StepReason meaning(AuthMode mode) {
+    return switch (mode) {
+      case OFF -> AuthReason.NOBODY_LOGS_IN.with();
+      case TRANSITION -> AuthReason.MEMBERS_LOG_IN.with();
+      case REQUIRED -> AuthReason.CLIENTS_LOG_IN.with();
+    };
+  }
+
+  /** What a set has reached, and what a person should do next. */
+  private static List<StepReason> summary(PodTemplate template) {
+    AuthMode mode = PodAuthentication.modeOf(template);
+    List<StepReason> lines =
+        new ArrayList<>(List.of(AuthReason.REACHED.with(options(mode), meaning(mode))));
+    if (mode != AuthMode.OFF) {
+      lines.add(
+          (mode == AuthMode.TRANSITION ? AuthReason.REQUIRE_NEXT : AuthReason.WAY_BACK).with());
+    }
+    return lines;
   }
 }

@@ -43,9 +43,12 @@ record CaSecret(Kube kube, Ref ref, SetNames names, Optional<SetSecret> secret) 
         members
             .annotation(CertificateSecrets.CA_SECRET)
             .orElseThrow(() -> new BlockedException(RenewalReason.NOT_OURS.with(members.name())));
-    Kube kube = members.kube();
+    return read(members.kube(), names, name);
+  }
+
+  static CaSecret read(Kube kube, SetNames names, String name) {
     Ref ref = Ref.to(Kind.SECRET, names.namespace(), name);
-    return new CaSecret(kube, ref, names, kube.find(ref).map(it -> new SetSecret(kube, ref, it)));
+    return new CaSecret(kube, ref, names, SetSecret.find(kube, ref.namespace(), name));
   }
 
   /**
@@ -78,7 +81,7 @@ record CaSecret(Kube kube, Ref ref, SetNames names, Optional<SetSecret> secret) 
     return secret.flatMap(
         it ->
             CertificateSecrets.isCaOf(names, it.object())
-                ? SecretOwner.obstacle(it, RotationReason.CERTIFICATE_BY_HAND.with())
+                ? SecretOwner.obstacleToCertificate(it)
                 : Optional.of(RenewalReason.CA_OF_ANOTHER.with(it.name())));
   }
 

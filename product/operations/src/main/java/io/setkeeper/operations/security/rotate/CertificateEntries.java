@@ -1,12 +1,14 @@
 package io.setkeeper.operations.security.rotate;
 
 import io.setkeeper.engine.BlockedException;
+import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.engine.certificate.CertificateSecrets;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.template.Mongod;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.SecretEntry;
 import io.setkeeper.mongodb.tls.CertificateText;
+import io.setkeeper.mongodb.tls.CertificateView;
 import io.setkeeper.remote.cluster.Kube;
 import java.util.HashMap;
 import java.util.List;
@@ -29,7 +31,11 @@ record CertificateEntries(
       SetSecret certificateSecret,
       CertificateText certificate,
       SetSecret caSecret,
-      CertificateText ca) {}
+      CertificateText ca) {
+    CertificateView view() {
+      return certificate.view(ca);
+    }
+  }
 
   /**
    * Finds the files of a set.
@@ -50,6 +56,15 @@ record CertificateEntries(
         certificate,
         entry(template, member, CA),
         isSeenBySidecar(template, member, certificate));
+  }
+
+  /** Does the same; empty instead of a refusal. */
+  static Optional<CertificateEntries> find(OperationTarget target, PodTemplate template) {
+    try {
+      return Optional.of(of(target.kube(), target.set().namespace(), template));
+    } catch (BlockedException fromElsewhere) {
+      return Optional.empty();
+    }
   }
 
   private static SecretEntry entry(PodTemplate template, Mongod member, String... flags) {

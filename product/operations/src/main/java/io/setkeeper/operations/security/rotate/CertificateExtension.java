@@ -1,6 +1,5 @@
 package io.setkeeper.operations.security.rotate;
 
-import io.setkeeper.core.state.Protection;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.certificate.CertificateAuthority;
 import io.setkeeper.engine.certificate.CertificateSecrets;
@@ -37,8 +36,7 @@ public final class CertificateExtension {
 
   /** Whether it is valid for a host. */
   public boolean covers(String host) {
-    return present.certificate().view(present.ca()).names().stream()
-        .anyMatch(it -> Protection.covers(it, host));
+    return CertificateRotator.covers(present.view(), host);
   }
 
   /** The Certificate from which cert-manager issues it; empty if there is none. */
@@ -58,9 +56,7 @@ public final class CertificateExtension {
   public boolean isPossible() {
     try {
       return authority().hasIssued(present.certificate())
-          && SecretOwner.obstacle(
-                  present.certificateSecret(), RotationReason.CERTIFICATE_BY_HAND.with())
-              .isEmpty();
+          && SecretOwner.obstacleToCertificate(present.certificateSecret()).isEmpty();
     } catch (BlockedException notOurs) {
       return false;
     }

@@ -67,13 +67,12 @@ record CertificateRotator(
         new CertificateState(
             trust,
             CertificateRotation.isTrustRead(pods().mark(set), now.ca().hash(), trust),
-            isSame(Optional.of(now.certificate().view(now.ca())), next),
+            isSame(Optional.of(now.view()), next),
             loaded == shown.size(),
             shown.stream().filter(it -> !isSame(it, next)).allMatch(it -> loads(set, it, next))),
         loaded,
         shown.size(),
-        next.map(it -> lostHosts(addresses(set), now.certificate().view(now.ca()), it))
-            .orElse(List.of()));
+        next.map(it -> lostHosts(addresses(set), now.view(), it)).orElse(List.of()));
   }
 
   private static Stream<HostPort> addresses(ObservedSet set) {
@@ -177,13 +176,11 @@ record CertificateRotator(
   public List<StepReason> obstacles(Read now, PodTemplate template, SecretReaders others) {
     List<StepReason> found = new ArrayList<>();
     Stream.of(now.files().certificateSecret(), now.files().caSecret())
-        .flatMap(
-            secret ->
-                SecretOwner.obstacle(secret, RotationReason.CERTIFICATE_BY_HAND.with()).stream())
+        .flatMap(secret -> SecretOwner.obstacleToCertificate(secret).stream())
         .distinct()
         .forEach(found::add);
     List<String> sharing =
-        Stream.of(files.certificate(), files.ca())
+        files.both().stream()
             .flatMap(entry -> others.asCertificate(entry).stream())
             .distinct()
             .toList();
@@ -242,6 +239,6 @@ record CertificateRotator(
 
   @Override
   public List<SecretEntry> entries() {
-    return certificate.isPresent() ? List.of(files.certificate(), files.ca()) : List.of(files.ca());
+    return certificate.isPresent() ? files.both() : List.of(files.ca());
   }
 }

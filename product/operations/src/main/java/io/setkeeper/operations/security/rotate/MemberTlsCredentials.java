@@ -1,6 +1,5 @@
 package io.setkeeper.operations.security.rotate;
 
-import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.engine.PrivateDirectory;
 import io.setkeeper.manifests.template.Mongod;
@@ -37,7 +36,7 @@ record MemberTlsCredentials(
         .member()
         .map(Mongod::tlsMode)
         .filter(mode -> mode.connectsWithTls())
-        .flatMap(_ -> find(target, template))
+        .flatMap(_ -> CertificateEntries.find(target, template))
         .map(files -> of(given, files, files.read().ca(), Optional.empty(), target.clock()))
         .orElseGet(
             () ->
@@ -63,14 +62,6 @@ record MemberTlsCredentials(
     PrivateDirectory folder = PrivateDirectory.create();
     folder.write(TRUSTED, cas.text());
     return new MemberTlsCredentials(given, Optional.of(files), next, folder, clock);
-  }
-
-  private static Optional<CertificateEntries> find(OperationTarget target, PodTemplate template) {
-    try {
-      return Optional.of(CertificateEntries.of(target.kube(), target.set().namespace(), template));
-    } catch (BlockedException fromElsewhere) {
-      return Optional.empty();
-    }
   }
 
   /** What all members accept now. */
@@ -102,7 +93,7 @@ record MemberTlsCredentials(
    * certificate gets another file, so that new connections are made with it.
    */
   private Path ofMembers(CertificateEntries.Read read) {
-    boolean isExpired = clock.instant().isAfter(read.certificate().view(read.ca()).until());
+    boolean isExpired = clock.instant().isAfter(read.view().until());
     CertificateText certificate = next.filter(_ -> isExpired).orElse(read.certificate());
     return folder.write(certificate.hash() + ".pem", certificate.text());
   }

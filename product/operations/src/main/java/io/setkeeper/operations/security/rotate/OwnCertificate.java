@@ -1,6 +1,5 @@
 package io.setkeeper.operations.security.rotate;
 
-import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.engine.certificate.CertificateAuthority;
@@ -30,12 +29,10 @@ public final class OwnCertificate {
 
   /** Reads the Secrets; empty if the set has no TLS, or if somebody else issues its certificate. */
   public static Optional<OwnCertificate> read(OperationTarget target) {
-    CertificateEntries files;
-    try {
-      files = CertificateEntries.of(target.kube(), target.set().namespace(), target.template());
-    } catch (BlockedException notFromSecrets) {
-      return Optional.empty();
-    }
+    return CertificateEntries.find(target, target.template()).flatMap(it -> read(target, it));
+  }
+
+  private static Optional<OwnCertificate> read(OperationTarget target, CertificateEntries files) {
     CertificateEntries.Read present = files.read();
     CaSecret stored;
     try {
@@ -78,12 +75,7 @@ public final class OwnCertificate {
    */
   public void checkRenewal() {
     var _ = issuer();
-    Optional<StepReason> owner =
-        SecretOwner.obstacle(
-            present.certificateSecret(), RotationReason.CERTIFICATE_BY_HAND.with());
-    if (owner.isPresent()) {
-      throw new BlockedException(owner.get());
-    }
+    BlockedException.throwIfPresent(SecretOwner.obstacleToCertificate(present.certificateSecret()));
   }
 
   /** Writes the successor, unless the Secret has changed since it was read. Returns its expiry. */

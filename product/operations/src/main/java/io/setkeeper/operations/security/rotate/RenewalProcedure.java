@@ -74,10 +74,7 @@ final class RenewalProcedure implements SetProcedure {
   @Override
   public List<StepReason> begin(ObservedSet set) {
     Plan plan = plan(set);
-    if (!plan.obstacles().isEmpty()) {
-      throw new BlockedException(
-          StepResult.Blocked.before(plan.obstacles(), RotationReason.CANT_BEGIN::with));
-    }
+    BlockedException.throwIfAny(plan.obstacles(), RotationReason.CANT_BEGIN::with);
     if (!renewal.isExpired()) {
       rotation.begin(set);
     }

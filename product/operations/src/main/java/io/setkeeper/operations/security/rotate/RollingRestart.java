@@ -2,10 +2,8 @@ package io.setkeeper.operations.security.rotate;
 
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.engine.ObservedSet;
-import io.setkeeper.engine.ReplacementTime;
 import io.setkeeper.engine.StatefulSetPatches;
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.manifests.model.StatefulSetObject;
 import java.util.Map;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -16,13 +14,12 @@ import tools.jackson.databind.node.ObjectNode;
 record RollingRestart(StatefulSetPatches patches, String annotation) {
   /** The step of a plan, with the time that it takes. */
   static StepReason describe(ObservedSet set) {
-    return RotationReason.REPLACE_PODS.with(
-        set.pods(), ReplacementTime.time(set.podObjects()).multipliedBy(set.pods()));
+    return RotationReason.REPLACE_PODS.with(set.pods(), set.rollOutTime());
   }
 
   /** The mark that new pods get; empty if there is none. */
   String mark(ObservedSet set) {
-    return new StatefulSetObject(set.statefulSet()).podAnnotation(annotation);
+    return set.view().podAnnotation(annotation);
   }
 
   /** Whether a replacement is in progress: some pods have another mark than new ones get. */

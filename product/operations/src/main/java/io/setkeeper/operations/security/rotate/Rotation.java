@@ -130,11 +130,7 @@ public final class Rotation {
           .admit(OperationKind.CA_ROTATION, "rotate certificates with another CA");
     }
     certificate.ifPresent(
-        it ->
-            it.check(
-                present.certificate().view(present.ca()),
-                scope.hostNames(),
-                target.clock().instant()));
+        it -> it.check(present.view(), scope.hostNames(), target.clock().instant()));
     MongodAccess own = target.access();
     boolean hasKeyFile = template.member().filter(it -> it.has("--keyFile")).isPresent();
     Optional<KeyFileEntry> keyFile =
@@ -150,9 +146,7 @@ public final class Rotation {
         scope.open(
             tls,
             keyFile,
-            set ->
-                !CertificateRotator.covers(
-                    present.certificate().view(present.ca()), set.hostNames().getFirst()));
+            set -> !CertificateRotator.covers(present.view(), set.hostNames().getFirst()));
     return new RotationProcedure<>(
         target,
         template,

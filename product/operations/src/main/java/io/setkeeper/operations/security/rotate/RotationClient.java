@@ -59,9 +59,7 @@ final class RotationClient implements Members {
         .selfPod()
         .flatMap(
             primary ->
-                client
-                    .observer()
-                    .send(primary, (mongods, at) -> answer(mongods.changePassword(at, next))))
+                client.send(primary, (mongods, at) -> answer(mongods.changePassword(at, next))))
         .orElseGet(() -> new Outcome.Unknown(""));
   }
 
@@ -76,7 +74,7 @@ final class RotationClient implements Members {
 
   static List<Optional<CertificateView>> served(SetClient client, ObservedSet set) {
     return set.snapshot().pods().stream()
-        .map(pod -> client.observer().send(pod, (mongods, at) -> mongods.servedCertificate(at)))
+        .map(pod -> client.send(pod, (mongods, at) -> mongods.servedCertificate(at)))
         .toList();
   }
 

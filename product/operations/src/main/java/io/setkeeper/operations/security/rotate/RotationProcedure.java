@@ -95,8 +95,7 @@ final class RotationProcedure<R, S> implements SetProcedure {
     Rotator.Start found = start.orElseGet(() -> start(parts));
     start = Optional.of(found);
     if (found.nothingToDo().isPresent()) {
-      return new Plan(
-          List.of(), List.of(), List.of(), List.of(), List.of(found.nothingToDo().get()));
+      return Plan.withoutSteps(List.of(found.nothingToDo().get()));
     }
     List<Lockstep.Turn<S>> turns = rotator.order().merge(parts.stream().map(this::left).toList());
     List<S> left = turns.stream().map(Lockstep.Turn::step).toList();
@@ -142,10 +141,7 @@ final class RotationProcedure<R, S> implements SetProcedure {
   @Override
   public List<StepReason> begin(ObservedSet set) {
     Plan plan = plan(set);
-    if (!plan.obstacles().isEmpty()) {
-      throw new BlockedException(
-          StepResult.Blocked.before(plan.obstacles(), RotationReason.CANT_BEGIN::with));
-    }
+    BlockedException.throwIfAny(plan.obstacles(), RotationReason.CANT_BEGIN::with);
     Optional<StepReason> unhealthy =
         start
             .filter(it -> it.nothingToDo().isEmpty())

@@ -65,4 +65,9 @@ final class SecretOwner {
                 Optional.of(RotationReason.SECRET_IMMUTABLE.with(secret.name()))
                     .filter(_ -> Fields.flag(secret.object(), "immutable")));
   }
+
+  /** The same for a Secret with a certificate or a CA. */
+  static Optional<StepReason> obstacleToCertificate(SetSecret secret) {
+    return obstacle(secret, RotationReason.CERTIFICATE_BY_HAND.with());
+  }
 }

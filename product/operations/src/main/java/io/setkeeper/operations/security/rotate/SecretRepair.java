@@ -1,6 +1,7 @@
 package io.setkeeper.operations.security.rotate;
 
 import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.core.state.Pod;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.engine.Plan;
@@ -55,13 +56,8 @@ record SecretRepair(
                 new SecretEntry(names.secret(), CertificateSecrets.TRUSTED)))) {
       return Optional.empty();
     }
-    Optional<SetSecret> secret = find(target, names.secret());
-    return Optional.of(
-            new CaSecret(
-                target.kube(),
-                ref(target, names.caSecret()),
-                names,
-                find(target, names.caSecret())))
+    Optional<SetSecret> secret = SetSecret.find(target.kube(), names.namespace(), names.secret());
+    return Optional.of(CaSecret.read(target.kube(), names, names.caSecret()))
         .filter(
             it ->
                 it.secret().filter(ca -> CertificateSecrets.isCaOf(names, ca.object())).isPresent()
@@ -106,11 +102,9 @@ record SecretRepair(
       for (OperationTarget part : parts) {
         try (SetClient client = part.open(access)) {
           sets.add(client.read());
-          sets.getLast()
-              .snapshot()
-              .pods()
-              .forEach(
-                  pod -> client.observer().send(pod, Mongods::servedChain).ifPresent(served::add));
+          for (Pod pod : sets.getLast().snapshot().pods()) {
+            client.send(pod, Mongods::servedChain).ifPresent(served::add);
+          }
         }
       }
     }
@@ -161,10 +155,7 @@ record SecretRepair(
     return new Plan(
         List.of(RenewalReason.REPAIR.with(names.secret(), names.caSecret())),
         List.of(new Plan.Step(RotationReason.WRITE_CERTIFICATE.with(names.secret()))),
-        damaged
-            .flatMap(it -> SecretOwner.obstacle(it, RotationReason.CERTIFICATE_BY_HAND.with()))
-            .stream()
-            .toList(),
+        damaged.flatMap(SecretOwner::obstacleToCertificate).stream().toList(),
         List.of(),
         List.of());
   }
@@ -175,7 +166,7 @@ record SecretRepair(
     if (!obstacles.isEmpty()) {
       return StepResult.Blocked.before(obstacles, RotationReason.CANT_BEGIN::with);
     }
-    if (!find(target, names.secret()).equals(damaged)) {
+    if (!SetSecret.find(target.kube(), names.namespace(), names.secret()).equals(damaged)) {
       return StepResult.Blocked.refused(RenewalReason.CA_CHANGED.with(names.secret()));
     }
     if (damaged.isPresent()) {
@@ -184,22 +175,11 @@ record SecretRepair(
           .put(CertificateSecrets.CA_SECRET, names.caSecret());
       target.kube().patch(damaged.get().ref(), patch);
     } else {
-      target.kube().create(ref(target, names.secret()), repaired);
+      target.kube().create(Ref.to(Kind.SECRET, names.namespace(), names.secret()), repaired);
     }
     return new StepResult.Done(
         List.of(
             RotationReason.CERTIFICATE_WRITTEN.with(names.secret()),
             RenewalReason.REPAIRED.with()));
-  }
-
-  private static Optional<SetSecret> find(OperationTarget target, String name) {
-    return target
-        .kube()
-        .find(ref(target, name))
-        .map(it -> new SetSecret(target.kube(), ref(target, name), it));
-  }
-
-  private static Ref ref(OperationTarget target, String name) {
-    return Ref.to(Kind.SECRET, target.set().namespace(), name);
   }
 }

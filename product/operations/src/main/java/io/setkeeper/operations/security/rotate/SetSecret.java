@@ -23,10 +23,13 @@ record SetSecret(Kube kube, Ref ref, ObjectNode object) {
    * @throws BlockedException if it does not exist
    */
   static SetSecret read(Kube kube, String namespace, String name) {
+    return find(kube, namespace, name)
+        .orElseThrow(() -> new BlockedException(RotationReason.NO_SECRET.with(name)));
+  }
+
+  static Optional<SetSecret> find(Kube kube, String namespace, String name) {
     Ref ref = Ref.to(Kind.SECRET, namespace, name);
-    ObjectNode object =
-        kube.find(ref).orElseThrow(() -> new BlockedException(RotationReason.NO_SECRET.with(name)));
-    return new SetSecret(kube, ref, object);
+    return kube.find(ref).map(it -> new SetSecret(kube, ref, it));
   }
 
   String name() {

@@ -9,10 +9,8 @@ import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.manifests.UnusableManifest;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.users.Declarations;
 import io.setkeeper.remote.cluster.Kube;
-import io.setkeeper.remote.cluster.Ref;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -64,18 +62,15 @@ record UserSecret(SetSecret secret, Declaration.User user) {
    * @throws BlockedException if it is missing, or has a fault
    */
   static UserSecret read(OperationTarget target, String name) {
-    Ref ref = Ref.to(Kind.SECRET, target.set().namespace(), name);
     try {
-      ObjectNode object =
-          target
-              .kube()
-              .find(ref)
+      SetSecret secret =
+          SetSecret.find(target.kube(), target.set().namespace(), name)
               .orElseThrow(
                   () ->
                       new UnusableManifest(
                           "Secret %s does not exist".formatted(name),
                           "Create it (docs/security/users.md)"));
-      return new UserSecret(new SetSecret(target.kube(), ref, object), Declarations.user(object));
+      return new UserSecret(secret, Declarations.user(secret.object()));
     } catch (UnusableManifest e) {
       throw new BlockedException(UserPasswordReason.BAD_SECRET.with(e.what(), e.remedy()));
     }

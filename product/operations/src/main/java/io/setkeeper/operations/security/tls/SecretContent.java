@@ -11,7 +11,6 @@ import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Ref;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -20,9 +19,10 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * The files in a Secret for TLS.
  *
- * @param files their contents by their keys in the Secret, in base64
+ * @param certificate that of all members, with its key
+ * @param ca the CAs that the members trust
  */
-record SecretContent(TlsSecret secret, Map<String, String> files) {
+record SecretContent(CertificateText certificate, CertificateText ca) {
   /**
    * Reads the Secret.
    *
@@ -37,28 +37,16 @@ record SecretContent(TlsSecret secret, Map<String, String> files) {
                         TlsReason.NO_SECRET.with(
                             secret.name(), secret.certificate(), secret.ca())));
     Map<String, String> files = Fields.strings(object, "data");
-    for (String key : List.of(secret.certificate(), secret.ca())) {
-      if (!files.containsKey(key)) {
-        TlsReason code =
-            key.equals(secret.ca()) ? TlsReason.NO_CA_KEY : TlsReason.NO_CERTIFICATE_KEY;
-        throw new BlockedException(
-            code.with(secret.name(), key, files.keySet().stream().sorted().toList()));
-      }
+    return new SecretContent(
+        text(secret, files, secret.certificate()), text(secret, files, secret.ca()));
+  }
+
+  private static CertificateText text(TlsSecret secret, Map<String, String> files, String key) {
+    if (!files.containsKey(key)) {
+      TlsReason code = key.equals(secret.ca()) ? TlsReason.NO_CA_KEY : TlsReason.NO_CERTIFICATE_KEY;
+      throw new BlockedException(
+          code.with(secret.name(), key, files.keySet().stream().sorted().toList()));
     }
-    return new SecretContent(secret, files);
-  }
-
-  /** The certificate of all members, with its key. */
-  CertificateText certificate() {
-    return text(secret.certificate());
-  }
-
-  /** The CAs that the members trust. */
-  CertificateText ca() {
-    return text(secret.ca());
-  }
-
-  private CertificateText text(String key) {
     byte[] text = Base64.getDecoder().decode(files.getOrDefault(key, ""));
     return new CertificateText(key, new String(text, StandardCharsets.UTF_8));
   }
@@ -68,8 +56,8 @@ record SecretContent(TlsSecret secret, Map<String, String> files) {
     try (PrivateDirectory folder = PrivateDirectory.create()) {
       return work.apply(
           new TlsSettings(
-              Optional.of(folder.write(secret.ca(), ca().text())),
-              Optional.of(folder.write(secret.certificate(), certificate().text())),
+              Optional.of(folder.write(ca.name(), ca.text())),
+              Optional.of(folder.write(certificate.name(), certificate.text())),
               Optional.empty(),
               Optional.empty(),
               Optional.empty(),

@@ -5,7 +5,6 @@ import io.setkeeper.core.plan.TlsMode;
 import io.setkeeper.core.users.UserAnnotations;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.RollOutChecks;
-import io.setkeeper.engine.ShellClients;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.pod.PodTls;
@@ -58,7 +57,7 @@ record TlsChecks(TlsGoal goal, List<String> faults, boolean sparesClients) {
       found.add(TlsReason.USERS_HAVE_NO_CERTIFICATES.with());
     }
     if (next == TlsMode.REQUIRE) {
-      found.addAll(ShellClients.without(SHELL_WITH_TLS, template, TlsReason.PLAIN_SHELL));
+      found.addAll(RollOutChecks.shellsWithout(SHELL_WITH_TLS, template, TlsReason.PLAIN_SHELL));
     }
     if (!plainClients.isEmpty()) {
       found.add(TlsReason.PLAIN_CLIENTS.with(plainClients));

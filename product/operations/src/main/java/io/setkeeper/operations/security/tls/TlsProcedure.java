@@ -11,7 +11,6 @@ import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.OperationReason;
 import io.setkeeper.engine.Plan;
-import io.setkeeper.engine.ReplacementTime;
 import io.setkeeper.engine.SetProcedure;
 import io.setkeeper.engine.StatefulSetPatches;
 import io.setkeeper.engine.StepResult;
@@ -81,14 +80,14 @@ final class TlsProcedure implements SetProcedure {
       return new Plan(
           state, List.of(), List.of(), known, List.of(OperationReason.NOTHING_TO_DO.with()));
     }
-    long seconds = ReplacementTime.time(set.podObjects()).multipliedBy(set.pods()).toSeconds();
+    long seconds = set.rollOutTime().toSeconds();
     long minutes = Math.max(1, Math.round(seconds / 60.0));
     Set<StepReason> named = new HashSet<>();
     List<Plan.Step> steps = new ArrayList<>();
     for (TlsUse use : left) {
       TlsMode mode = use.mode();
       // Only a running mongod that prefers TLS logs who connects without it.
-      boolean isDue = steps.isEmpty() && set.status().healthy() && !isMoving(set);
+      boolean isDue = steps.isEmpty() && set.status().healthy() && !set.isRollingOut();
       List<StepReason> obstacles =
           new ArrayList<>(
               isDue
@@ -109,10 +108,7 @@ final class TlsProcedure implements SetProcedure {
     PodTemplate template = reader.template(set);
     ManualTlsSteps.requireNone(template, goal);
     List<TlsUse> present =
-        Stream.concat(
-                Stream.of(template),
-                set.podObjects().stream()
-                    .map(pod -> new PodTemplate(pod.path("spec"), ConfigMaps.NONE)))
+        Stream.concat(Stream.of(template), set.podSpecs(ConfigMaps.NONE))
             .map(it -> PodTls.of(it).use())
             .toList();
     TlsRollOut rollOut =
@@ -142,7 +138,7 @@ final class TlsProcedure implements SetProcedure {
             && goal.mode() == TlsMode.DISABLED
             && PodTls.of(template).use().mode() == TlsMode.DISABLED;
     List<StepReason> obstacles =
-        isMoving(set) || isOff ? List.of() : obstacles(set, template, use.mode());
+        set.isRollingOut() || isOff ? List.of() : obstacles(set, template, use.mode());
     if (!obstacles.isEmpty()) {
       return StepResult.Blocked.before(obstacles, it -> TlsReason.CANT_BEGIN.with(use.mode(), it));
     }
@@ -150,7 +146,7 @@ final class TlsProcedure implements SetProcedure {
       // The sidecars do not use TLS, and there is no Secret whose files they could get.
       return new StepResult.Done(summary(template));
     }
-    List<StepReason> warnings = isMoving(set) ? List.of() : reader.warnings(set);
+    List<StepReason> warnings = set.isRollingOut() ? List.of() : reader.warnings(set);
     if (use.mode() == TlsMode.DISABLED
         && !set.view().podAnnotation(CertificateRotation.MARK).isEmpty()) {
       // It names the CA that the pods have read. If TLS returns with another one, the first renewal
@@ -164,10 +160,6 @@ final class TlsProcedure implements SetProcedure {
   private List<StepReason> obstacles(ObservedSet set, PodTemplate template, TlsMode next) {
     return checks.obstacles(
         set, template, next, checks.dependsOnClients(next) ? reader.plainClients(set) : List.of());
-  }
-
-  private static boolean isMoving(ObservedSet set) {
-    return set.forPlan().rollOut().isPresent();
   }
 
   private List<StepReason> summary(PodTemplate template) {

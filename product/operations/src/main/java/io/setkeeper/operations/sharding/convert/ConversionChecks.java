@@ -15,7 +15,6 @@ import io.setkeeper.manifests.check.InitDataCheck;
 import io.setkeeper.manifests.drift.ChartValues;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
-import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.sharding.PartNames;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.SidecarContract;
@@ -61,9 +60,10 @@ record ConversionChecks(ObservedSet set, PodTemplate template) {
         .flatMap(InitDataCheck::cause)
         .map(ConversionReason.INIT_DATA::with)
         .ifPresent(found::add);
+    // The config servers get the same image, and their sidecar has to add the shard.
     named(
             ConversionReason.OLD_SIDECARS,
-            set.podObjects().stream().filter(ConversionChecks::hasOldSidecar).map(Json::name))
+            set.podsWithout(SidecarContract.COORDINATES_SHARDS).stream())
         .ifPresent(found::add);
     named(ConversionReason.ARBITERS, hosts(Member::arbiterOnly)).ifPresent(found::add);
     named(
@@ -124,12 +124,6 @@ record ConversionChecks(ObservedSet set, PodTemplate template) {
     return versions.isAt(versions.release())
         ? Optional.empty()
         : Optional.of(ConversionReason.OLD_FEATURES.with(versions.features(), versions.release()));
-  }
-
-  /** The config servers get the same image, and their sidecar has to add the shard. */
-  private static boolean hasOldSidecar(JsonNode pod) {
-    return new PodObject(pod).isReady()
-        && !new PodObject(pod).hasCapability(SidecarContract.COORDINATES_SHARDS);
   }
 
   /** Who would take the role away again. Setkeeper's chart stops instead. */

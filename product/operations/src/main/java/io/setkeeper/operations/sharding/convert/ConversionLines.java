@@ -5,7 +5,6 @@ import io.setkeeper.core.plan.sharding.ConversionStep;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Plural;
 import io.setkeeper.engine.ObservedSet;
-import io.setkeeper.engine.ReplacementTime;
 import io.setkeeper.engine.progress.ConversionReason;
 import io.setkeeper.manifests.drift.ChartValues;
 import io.setkeeper.manifests.sharding.ClusterParts;
@@ -32,7 +31,7 @@ record ConversionLines(ObservedConversion now, Path folder) {
               now.wanted().options().stream()
                   .flatMap(List::stream)
                   .collect(Collectors.joining(" ")),
-              ReplacementTime.time(set.podObjects()).multipliedBy(set.pods()));
+              set.rollOutTime());
       case ADMIT -> ConversionReason.ADMIT.with();
       case HAND_OVER ->
           (now.wanted().users().isAbsent()

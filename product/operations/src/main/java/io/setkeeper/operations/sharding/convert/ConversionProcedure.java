@@ -26,10 +26,17 @@ import io.setkeeper.mongodb.ShardCommands;
 import io.setkeeper.mongodb.connection.Credentials;
 import io.setkeeper.operations.inventory.OperationInventory;
 import io.setkeeper.status.ClusterStatus;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -120,9 +127,7 @@ public final class ConversionProcedure implements SetProcedure {
   }
 
   private static void requireNone(List<StepReason> obstacles) {
-    if (!obstacles.isEmpty()) {
-      throw new BlockedException(StepResult.Blocked.before(obstacles, UnaryOperator.identity()));
-    }
+    BlockedException.throwIfAny(obstacles, UnaryOperator.identity());
   }
 
   /** Once the pods get their role, going on is safer than stopping. */
@@ -248,5 +253,46 @@ public final class ConversionProcedure implements SetProcedure {
   @Override
   public void close() {
     client.close();
+  }
+
+  /** The directory for the manifests of a converted cluster. No file in it is overwritten. */
+  record ConversionFiles(Path path, List<PartFile> files) {
+    /** Why the files can't be written; empty if they can. */
+    Optional<StepReason> obstacle() {
+      Path existing = path.toAbsolutePath();
+      while (!Files.exists(existing, LinkOption.NOFOLLOW_LINKS)) {
+        existing = Objects.requireNonNull(existing.getParent());
+      }
+      if (!Files.isDirectory(existing) || !Files.isWritable(existing)) {
+        return Optional.of(ConversionReason.NOT_WRITABLE.with(existing));
+      }
+      return files.stream()
+          .filter(this::isTaken)
+          .findFirst()
+          .map(it -> ConversionReason.FILE_EXISTS.with(path.resolve(it.name())));
+    }
+
+    /** A call that was interrupted may have written the same text. */
+    private boolean isTaken(PartFile file) {
+      try {
+        return !Files.readString(path.resolve(file.name())).equals(file.text());
+      } catch (IOException e) {
+        return !(e instanceof NoSuchFileException);
+      }
+    }
+
+    void write() {
+      BlockedException.throwIfPresent(obstacle());
+      try {
+        Files.createDirectories(path);
+        for (PartFile file : files) {
+          Path whole = Files.writeString(path.resolve("." + file.name() + ".part"), file.text());
+          Files.move(whole, path.resolve(file.name()), StandardCopyOption.ATOMIC_MOVE);
+        }
+      } catch (IOException e) {
+        throw new BlockedException(
+            ConversionReason.NOT_WRITABLE.with("%s (%s)".formatted(path, e.getMessage())));
+      }
+    }
   }
 }

@@ -73,12 +73,7 @@ public final class FinishProcedure implements SetProcedure {
   @Override
   public Plan plan(ObservedSet set) {
     if (ConversionProgress.of(set).isEmpty()) {
-      return new Plan(
-          List.of(),
-          List.of(),
-          List.of(),
-          List.of(),
-          List.of(OperationReason.NOTHING_TO_DO.with()));
+      return Plan.withoutSteps(List.of(OperationReason.NOTHING_TO_DO.with()));
     }
     ClusterStatus cluster = client.cluster().read();
     ConversionEnd end = observe(set, cluster);
@@ -133,8 +128,7 @@ public final class FinishProcedure implements SetProcedure {
   }
 
   private static BlockedException notHealthy(String cause) {
-    return new BlockedException(
-        new StepResult.Blocked(ConversionReason.NOT_HEALTHY.with(cause), true, List.of()));
+    return BlockedException.unhealthy(ConversionReason.NOT_HEALTHY.with(cause));
   }
 
   private ConversionEnd observe(ObservedSet set, ClusterStatus cluster) {
@@ -148,12 +142,7 @@ public final class FinishProcedure implements SetProcedure {
           member.host().toString(),
           set.snapshot()
               .pod(member.host())
-              .flatMap(
-                  pod ->
-                      client
-                          .set()
-                          .observer()
-                          .send(pod, (mongods, at) -> mongods.shard(at).directClients()))
+              .flatMap(client.set()::directClients)
               .map(it -> named(it, pods)));
     }
     List<String> databases =

@@ -125,11 +125,7 @@ public final class DrainProcedure implements SetProcedure {
       throw new BlockedException(why);
     }
     if (drain.cluster().shard(drain.statefulSet()).isEmpty()) {
-      return new Plan(
-          List.of(),
-          List.of(),
-          List.of(),
-          List.of(),
+      return Plan.withoutSteps(
           next instanceof Next.Wait<Drain.Step>(StepReason why) ? List.of(why) : summary(set));
     }
     requireHoldSupport();

@@ -19,7 +19,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
@@ -38,7 +37,7 @@ record MemberObjects(ObservedSet set, int ordinal, List<JsonNode> claims, boolea
   static MemberObjects among(ObservedSet set, int ordinal, List<JsonNode> all) {
     List<String> names =
         set.view().claimTemplates().stream()
-            .map(it -> Json.name(it) + "-" + set.name() + "-" + ordinal)
+            .map(it -> Json.name(it) + "-" + set.podName(ordinal))
             .toList();
     return new MemberObjects(
         set, ordinal, all.stream().filter(it -> names.contains(Json.name(it))).toList(), false);
@@ -59,11 +58,11 @@ record MemberObjects(ObservedSet set, int ordinal, List<JsonNode> claims, boolea
 
   /** The name of the member's pod. */
   String name() {
-    return nameOf(ordinal);
+    return set.podName(ordinal);
   }
 
   Optional<JsonNode> pod() {
-    return podOf(ordinal);
+    return set.pod(name());
   }
 
   Optional<String> node() {
@@ -77,17 +76,17 @@ record MemberObjects(ObservedSet set, int ordinal, List<JsonNode> claims, boolea
   }
 
   boolean isWanted() {
-    return ordinals().anyMatch(wanted -> wanted == ordinal);
+    return set.ordinals().anyMatch(wanted -> wanted == ordinal);
   }
 
   /** A pod that keeps an ordered StatefulSet from creating this member's. */
   Optional<String> unreadyLowerPod() {
     boolean isOrdered =
         !Json.text(set.statefulSet(), "spec", "podManagementPolicy").equals("Parallel");
-    return ordinals()
+    return set.ordinals()
         .filter(lower -> isOrdered && lower < ordinal)
-        .filter(lower -> podOf(lower).filter(MemberObjects::isAvailable).isEmpty())
-        .mapToObj(this::nameOf)
+        .filter(lower -> set.pod(set.podName(lower)).filter(MemberObjects::isAvailable).isEmpty())
+        .mapToObj(set::podName)
         .findFirst();
   }
 
@@ -144,7 +143,7 @@ record MemberObjects(ObservedSet set, int ordinal, List<JsonNode> claims, boolea
         ordinal,
         name(),
         stage,
-        ordinals().filter(it -> VoteHold.isOn(set, it)).boxed().collect(toUnmodifiableSet()),
+        set.ordinals().filter(it -> VoteHold.isOn(set, it)).boxed().collect(toUnmodifiableSet()),
         isNodeSilent || isOverdue,
         Duration.between(withoutClaim.orElse(now), now));
   }
@@ -155,18 +154,5 @@ record MemberObjects(ObservedSet set, int ordinal, List<JsonNode> claims, boolea
 
   private Stream<JsonNode> objects() {
     return Stream.concat(claims.stream(), pod().stream());
-  }
-
-  private IntStream ordinals() {
-    int first = set.view().firstOrdinal();
-    return IntStream.range(first, first + set.pods());
-  }
-
-  private Optional<JsonNode> podOf(int wanted) {
-    return set.podObjects().stream().filter(it -> Json.name(it).equals(nameOf(wanted))).findFirst();
-  }
-
-  private String nameOf(int wanted) {
-    return Json.name(set.statefulSet()) + "-" + wanted;
   }
 }

@@ -129,12 +129,10 @@ public final class ReplaceProcedure implements SetProcedure {
     ReplaceState state = state(member);
     if (Replace.next(set.forPlan(), Replace.left(state), state)
         instanceof Next.Halt<ReplaceStep>(StepReason why)) {
-      throw new BlockedException(new StepResult.Blocked(why, true, List.of()));
+      throw BlockedException.unhealthy(why);
     }
     Plan plan = plan(set);
-    if (!plan.obstacles().isEmpty()) {
-      throw new BlockedException(plan.obstacles().getFirst());
-    }
+    BlockedException.throwIfPresent(plan.obstacles().stream().findFirst());
     if (state.stage() == Stage.NOT_BEGUN) {
       deletion.askForSuccessors(set.statefulSet(), member.name());
       ExpandedStorage.of(set.statefulSet()).ifPresent(it -> checkExpansion(member, it));
@@ -163,7 +161,7 @@ public final class ReplaceProcedure implements SetProcedure {
     if (state.stage() == Stage.NOT_BEGUN && reached != Stage.NOT_BEGUN) {
       return reached == Stage.RENEWED
           ? new StepResult.Done(summary(member))
-          : new StepResult.Blocked(OperationReason.TAKEN_BACK.with(), true, List.of());
+          : StepResult.Blocked.unhealthy(OperationReason.TAKEN_BACK.with());
     }
     reached = state.stage();
     Optional<StepResult> expansion = reached == Stage.RENEWED ? expand(member) : Optional.empty();

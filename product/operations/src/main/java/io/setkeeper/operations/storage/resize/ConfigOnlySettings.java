@@ -31,7 +31,7 @@ public final class ConfigOnlySettings {
     ObjectNode annotation = set.annotation(name).map(Json::parse).orElseGet(Json::object);
     ObjectNode complete = annotation.deepCopy();
     complete(complete, member);
-    String pod = Json.name(set.statefulSet()) + "-" + ordinal;
+    String pod = set.podName(ordinal);
     return complete.equals(annotation)
         ? Optional.empty()
         : Optional.of(VolumeReason.ONLY_IN_CONFIG.with(pod, name, complete.toString()));

@@ -60,7 +60,7 @@ public record InitialSync(StoredData data) {
     return set.status().members().stream()
         .filter(member -> member.state().equals(MemberState.STARTUP2.name()))
         .flatMap(member -> member.pod().stream())
-        .flatMap(name -> set.podObjects().stream().filter(pod -> Json.name(pod).equals(name)))
+        .flatMap(name -> set.pod(name).stream())
         .findFirst()
         .map(pod -> waitFor(Json.name(pod), Duration.between(Meta.created(pod), now)));
   }

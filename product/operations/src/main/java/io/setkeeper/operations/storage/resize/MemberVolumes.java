@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -46,12 +45,7 @@ record MemberVolumes(ObservedSet set, WantedVolume wanted, Map<String, JsonNode>
   }
 
   private List<Resize.Volume> volumes(Predicate<JsonNode> fits) {
-    return ordinals().mapToObj(ordinal -> volume(ordinal, fits)).toList();
-  }
-
-  private IntStream ordinals() {
-    int start = set.view().firstOrdinal();
-    return IntStream.range(start, start + set.pods());
+    return set.ordinals().mapToObj(ordinal -> volume(ordinal, fits)).toList();
   }
 
   /**
@@ -73,12 +67,11 @@ record MemberVolumes(ObservedSet set, WantedVolume wanted, Map<String, JsonNode>
   /** The members and pods, as the plan needs them. */
   ResizeState forPlan(Instant now) {
     return new ResizeState(
-        members(), ordinals().mapToObj(ordinal -> replica(ordinal, now)).toList());
+        members(), set.ordinals().mapToObj(ordinal -> replica(ordinal, now)).toList());
   }
 
   private ResizeState.Replica replica(int ordinal, Instant now) {
-    Optional<JsonNode> pod =
-        set.podObjects().stream().filter(it -> Json.name(it).equals(pod(ordinal))).findFirst();
+    Optional<JsonNode> pod = set.pod(pod(ordinal));
     Optional<Instant> fileSystemPending =
         claim(ordinal)
             .filter(claim -> WantedVolume.requested(claim).compareTo(wanted.size()) >= 0)
@@ -121,7 +114,7 @@ record MemberVolumes(ObservedSet set, WantedVolume wanted, Map<String, JsonNode>
 
   /** The PVCs of the pods that the StatefulSet wants. */
   List<JsonNode> ofPods() {
-    return ordinals().boxed().flatMap(ordinal -> claim(ordinal).stream()).toList();
+    return set.ordinals().boxed().flatMap(ordinal -> claim(ordinal).stream()).toList();
   }
 
   Optional<JsonNode> claim(int ordinal) {
@@ -134,6 +127,10 @@ record MemberVolumes(ObservedSet set, WantedVolume wanted, Map<String, JsonNode>
 
   /** The name of a pod. */
   String pod(int ordinal) {
-    return Json.name(set.statefulSet()) + "-" + ordinal;
+    return set.podName(ordinal);
+  }
+
+  boolean isPrimary(int ordinal) {
+    return renewing().stream().anyMatch(volume -> volume.ordinal() == ordinal && volume.primary());
   }
 }

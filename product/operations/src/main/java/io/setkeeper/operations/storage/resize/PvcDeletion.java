@@ -24,7 +24,7 @@ public record PvcDeletion(Kube kube, String namespace) {
       try {
         kube.askToCreate(claim(name), claim);
       } catch (ApiException e) {
-        throw Quotas.refusal(e);
+        throw PvcExpansion.quotaRefusal(e);
       }
     }
   }

@@ -66,7 +66,7 @@ public record PvcExpansion(JsonNode claim) {
       if (isUnsupported(e)) {
         throw new BlockedException(ResizeChecks.cantGrow(claim, forRemedy.asFact()));
       }
-      throw Quotas.refusal(e);
+      throw quotaRefusal(e);
     }
   }
 
@@ -89,7 +89,7 @@ public record PvcExpansion(JsonNode claim) {
       if (isUnsupported(e)) {
         return false;
       }
-      RuntimeException refusal = Quotas.refusal(e);
+      RuntimeException refusal = quotaRefusal(e);
       if (refusal instanceof BlockedException && size.bytes() <= requested) {
         return true; // the successor gets this PVC's share of the quota
       }
@@ -99,5 +99,19 @@ public record PvcExpansion(JsonNode claim) {
 
   private static boolean isUnsupported(ApiException e) {
     return String.valueOf(e.getMessage()).contains("must support resize");
+  }
+
+  /**
+   * The refusal of storage by a ResourceQuota or a LimitRange; the error itself if the API server
+   * refuses for another reason.
+   */
+  static RuntimeException quotaRefusal(ApiException e) {
+    String why = String.valueOf(e.getMessage());
+    if (why.contains("exceeded quota")) {
+      return new BlockedException(VolumeReason.QUOTA_EXCEEDED.with(why));
+    }
+    return why.contains("usage per PersistentVolumeClaim")
+        ? new BlockedException(VolumeReason.LIMIT_EXCEEDED.with(why))
+        : e;
   }
 }

@@ -19,15 +19,18 @@ import io.setkeeper.engine.SetClient;
 import io.setkeeper.engine.SetProcedure;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.status.problem.ProblemReader;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The change of the volumes of a set's members. {@link Resize} decides each step. */
@@ -86,13 +89,12 @@ public final class ResizeProcedure implements SetProcedure {
     MemberVolumes volumes = volumes(set);
     List<ResizeStep> left = left(volumes);
     if (left.isEmpty()) {
-      return new Plan(List.of(), List.of(), List.of(), List.of(), nothingToDo(volumes));
+      return Plan.withoutSteps(nothingToDo(volumes));
     }
     Optional<InitialSync> sync = sync(set);
-    ResizePlan plan = new ResizePlan(volumes, sync);
     return new Plan(
         List.of(),
-        left.stream().map(plan::of).map(Plan.Step::new).toList(),
+        left.stream().map(it -> describe(it, volumes, sync)).map(Plan.Step::new).toList(),
         obstacles(volumes, sync),
         rollbackFiles(volumes),
         List.of(VolumeReason.WHEN_STEPS_BEGIN.with()));
@@ -106,10 +108,7 @@ public final class ResizeProcedure implements SetProcedure {
       return List.of();
     }
     Optional<InitialSync> sync = sync(set);
-    List<StepReason> obstacles = obstacles(volumes, sync);
-    if (!obstacles.isEmpty()) {
-      throw new BlockedException(obstacles.getFirst());
-    }
+    BlockedException.throwIfPresent(obstacles(volumes, sync).stream().findFirst());
     return Stream.concat(rollbackFiles(volumes).stream(), sync.map(InitialSync::estimate).stream())
         .toList();
   }
@@ -183,15 +182,90 @@ public final class ResizeProcedure implements SetProcedure {
   }
 
   private StepResult apply(ResizeStep step, MemberVolumes volumes) {
-    VolumeReplacement renewal = new VolumeReplacement(target.patches(), volumes);
+    return switch (step) {
+      case ResizeStep.GrowVolume(int ordinal) -> grow(volumes, ordinal);
+      case ResizeStep.ReplaceStatefulSet() -> recreation.begin();
+      case ResizeStep.TakeVote(int ordinal) -> takeVote(volumes, ordinal);
+      case ResizeStep.RenewVolume(int ordinal) -> renew(volumes, ordinal);
+      case ResizeStep.ReturnVote(int ordinal) -> returnVote(volumes, ordinal);
+    };
+  }
+
+  /** What a step does. */
+  private static StepReason describe(
+      ResizeStep step, MemberVolumes volumes, Optional<InitialSync> sync) {
     return switch (step) {
       case ResizeStep.GrowVolume(int ordinal) ->
-          new VolumeGrowth(target, volumes, request).grow(ordinal);
-      case ResizeStep.ReplaceStatefulSet() -> recreation.begin();
-      case ResizeStep.TakeVote(int ordinal) -> renewal.takeVote(ordinal);
-      case ResizeStep.RenewVolume(int ordinal) -> renewal.renew(ordinal);
-      case ResizeStep.ReturnVote(int ordinal) -> renewal.returnVote(ordinal);
+          VolumeReason.GROW.with(
+              volumes.pod(ordinal),
+              volumes.claim(ordinal).map(WantedVolume::requested).orElseThrow(),
+              volumes.wanted().size());
+      case ResizeStep.ReplaceStatefulSet() -> VolumeReason.REPLACE.with(volumes.wanted().asFact());
+      case ResizeStep.TakeVote(int ordinal) ->
+          (volumes.isPrimary(ordinal) ? VolumeReason.TAKE_PRIMARY_VOTE : VolumeReason.TAKE_VOTE)
+              .with(volumes.pod(ordinal));
+      case ResizeStep.RenewVolume(int ordinal) ->
+          sync.map(it -> it.time().plus(volumes.set().podRestartTime()))
+              .map(time -> VolumeReason.RENEW_WITHIN.with(volumes.pod(ordinal), time))
+              .orElseGet(() -> VolumeReason.RENEW.with(volumes.pod(ordinal)));
+      case ResizeStep.ReturnVote(int ordinal) ->
+          VolumeReason.RETURN_VOTE.with(volumes.pod(ordinal));
     };
+  }
+
+  /**
+   * Asks for the storage, or returns what the volume waits for. The driver grows the volume, and
+   * the kubelet its file system, under the running member. This takes nothing from the set, so it
+   * also helps a member that has stopped because its volume is full.
+   */
+  private StepResult grow(MemberVolumes volumes, int ordinal) {
+    JsonNode claim = volumes.claim(ordinal).orElseThrow();
+    String pod = volumes.pod(ordinal);
+    Quantity size = volumes.wanted().size();
+    if (WantedVolume.requested(claim).compareTo(size) < 0) {
+      new PvcExpansion(claim)
+          .request(
+              target.kube(), target.set().namespace(), size, target.clock().instant(), request);
+      return new StepResult.Applied(
+          VolumeReason.GROWING.with(pod, WantedVolume.requested(claim), size));
+    }
+    return new StepResult.Waiting(
+        new ProblemReader(target.kube(), target.place(), target.set().namespace())
+            .ofGrowth(target.set().name(), claim)
+            .map(problem -> VolumeReason.GROWTH_PROBLEM.with(Json.name(claim), problem.cause()))
+            .orElseGet(() -> VolumeReason.GROWTH_PENDING.with(pod)));
+  }
+
+  /** Orders the sidecars to take a member's vote. A primary hands over first. */
+  private StepResult takeVote(MemberVolumes volumes, int ordinal) {
+    checkSettings(volumes);
+    target.patches().annotate(volumes.set(), VoteHold.begun(volumes.set(), ordinal));
+    return new StepResult.Applied(VolumeReason.TAKING_VOTE.with(volumes.pod(ordinal)));
+  }
+
+  /** Lets the sidecars give a member its vote, as soon as it is caught up. */
+  private StepResult returnVote(MemberVolumes volumes, int ordinal) {
+    target.patches().annotate(volumes.set(), VoteHold.ended(volumes.set(), ordinal));
+    return new StepResult.Applied(VolumeReason.RETURNING_VOTE.with(volumes.pod(ordinal)));
+  }
+
+  /**
+   * Deletes the PVC and then its pod, so that the StatefulSet makes both again. Kubernetes keeps
+   * the volume until the pod has ended.
+   */
+  private StepResult renew(MemberVolumes volumes, int ordinal) {
+    checkSettings(volumes);
+    JsonNode claim = volumes.claim(ordinal).orElseThrow();
+    String pod = volumes.pod(ordinal);
+    PvcDeletion deletion = new PvcDeletion(target.kube(), target.set().namespace());
+    deletion.askForSuccessors(volumes.set().statefulSet(), pod);
+    deletion.delete(List.of(claim), pod);
+    return new StepResult.Applied(VolumeReason.RENEWING.with(pod, volumes.wanted().asFact()));
+  }
+
+  /** Somebody may have changed the config since the operation began. */
+  private static void checkSettings(MemberVolumes volumes) {
+    BlockedException.throwIfPresent(ConfigOnlySettings.obstacle(volumes));
   }
 
   private static List<StepReason> nothingToDo(MemberVolumes volumes) {

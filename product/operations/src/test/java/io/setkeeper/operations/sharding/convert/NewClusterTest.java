@@ -11,6 +11,7 @@ import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.text.ParsedFile;
+import io.setkeeper.operations.sharding.convert.ConversionProcedure.ConversionFiles;
 import io.setkeeper.testkit.ExpectedFile;
 import java.io.IOException;
 import java.nio.file.Files;
