@@ -52,33 +52,17 @@ final class BackupFirstOption {
    *
    * @param offers whether a user who has not chosen is asked
    */
-  void before(MongoDeployment.ReplicaSet opened, boolean isDryRun, boolean offers)
-      throws InterruptedException {
-    if (isDue(opened, isDryRun, offers)) {
-      var _ = BackupNowCommand.run(opened, BackupNowCommand.TIMEOUT, streams);
-    }
-  }
-
-  /** Does the same for all sets of a sharded cluster. */
-  void before(MongoDeployment.Sharded opened, boolean isDryRun, boolean offers)
-      throws InterruptedException {
-    if (isDue(opened.open(opened.cluster().config().orElseThrow()), isDryRun, offers)) {
-      var _ = BackupNowCommand.run(opened, BackupNowCommand.TIMEOUT, streams);
-    }
-  }
-
-  private boolean isDue(MongoDeployment.ReplicaSet opened, boolean isDryRun, boolean offers)
+  void before(MongoDeployment opened, boolean isDryRun, boolean offers)
       throws InterruptedException {
     if (wanted && isDryRun) {
       streams.println("First: take a base backup, and run a restore test");
-      return false;
+    } else if (wanted || (offers && !declined && isAccepted(opened, isDryRun))) {
+      var _ = BackupNowCommand.run(opened, BackupNowCommand.TIMEOUT, streams);
     }
-    return wanted || (offers && !declined && isAccepted(opened, isDryRun));
   }
 
-  private boolean isAccepted(MongoDeployment.ReplicaSet opened, boolean isDryRun)
-      throws InterruptedException {
-    Optional<BackupReport> backups = BackupProcedure.backups(opened.kube(), opened.set());
+  private boolean isAccepted(MongoDeployment opened, boolean isDryRun) throws InterruptedException {
+    Optional<BackupReport> backups = BackupProcedure.backups(opened.kube(), opened.users());
     if (backups.isEmpty()) {
       return false;
     }

@@ -99,14 +99,9 @@ public final class UpgradeCommand implements Callable<Integer> {
     return steps.runAfter(
         Aspect.VERSION,
         (opened, isDryRun) -> backupFirst.before(opened, isDryRun, !back),
-        (cluster, isDryRun) -> backupFirst.before(cluster, isDryRun, !back),
         KubernetesPermissions.TO_UPGRADE,
         on ->
-            back ? UpgradeOperation.back(on, image) : UpgradeOperation.of(on, request(on, target)),
-        on ->
-            back
-                ? UpgradeOperation.back(on, image)
-                : UpgradeOperation.of(on, request(on.any(), target)));
+            back ? UpgradeOperation.back(on, image) : UpgradeOperation.of(on, request(on, target)));
   }
 
   private UpgradeTarget target(String version) {

@@ -7,8 +7,6 @@ import io.setkeeper.operations.writeback.LiveSets;
 import io.setkeeper.operations.writeback.PrintedChange;
 import io.setkeeper.operations.writeback.RemovedShard;
 import io.setkeeper.remote.cluster.MongoDeployment;
-import io.setkeeper.remote.cluster.MongoSet;
-import io.setkeeper.remote.cluster.ShardedCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -38,13 +36,8 @@ public final class ManifestOption {
     return paths.isEmpty() ? new PrintedChange(live) : new EditedFiles(paths, live);
   }
 
-  public ManifestSync of(MongoDeployment.ReplicaSet opened, Aspect... aspects) {
+  public ManifestSync of(MongoDeployment opened, Aspect... aspects) {
     return of(live(opened, aspects));
-  }
-
-  public ManifestSync of(MongoDeployment.Sharded opened, Aspect aspect) {
-    List<MongoSet> parts = opened.cluster().parts().stream().map(ShardedCluster.Part::set).toList();
-    return of(LiveSets.of(opened.kube(), opened.place(), parts, List.of(aspect)));
   }
 
   /** Removes a shard from the files when it has been drained. */
@@ -52,7 +45,7 @@ public final class ManifestOption {
     return paths.isEmpty() ? ManifestSync.NONE : new RemovedShard(paths, live(shard));
   }
 
-  private static LiveSets live(MongoDeployment.ReplicaSet opened, Aspect... aspects) {
-    return LiveSets.of(opened.kube(), opened.place(), List.of(opened.set()), List.of(aspects));
+  private static LiveSets live(MongoDeployment opened, Aspect... aspects) {
+    return LiveSets.of(opened.kube(), opened.place(), opened.statefulSets(), List.of(aspects));
   }
 }

@@ -31,32 +31,30 @@ public final class RunOptions {
   }
 
   /**
-   * Runs an operation on a set, or prints its plan.
+   * Runs an operation on a deployment, or prints its plan.
    *
    * @return the exit code
    */
   public int run(
-      MongoDeployment.ReplicaSet opened,
-      Function<OperationTarget, Operation> of,
-      ManifestSync manifests)
+      MongoDeployment opened, Function<OperationTarget, Operation> of, ManifestSync manifests)
       throws InterruptedException {
     return run(opened, of, (_, _) -> {}, manifests);
   }
 
   /** What precedes an operation that has steps left, and is not refused. */
   public interface Prelude {
-    void run(MongoDeployment.ReplicaSet opened, boolean isDryRun) throws InterruptedException;
+    void run(MongoDeployment opened, boolean isDryRun) throws InterruptedException;
   }
 
   /** Does the same after a prelude. */
   public int run(
-      MongoDeployment.ReplicaSet opened,
+      MongoDeployment opened,
       Function<OperationTarget, Operation> of,
       Prelude prelude,
       ManifestSync manifests)
       throws InterruptedException {
     return run(
-        new Wording(opened.place(), opened.set()),
+        Wording.about(opened),
         of.apply(SetOption.target(opened)),
         () -> prelude.run(opened, dryRun),
         manifests);

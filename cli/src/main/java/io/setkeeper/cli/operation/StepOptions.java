@@ -3,12 +3,8 @@ package io.setkeeper.cli.operation;
 import io.setkeeper.cli.option.SetOption;
 import io.setkeeper.engine.Operation;
 import io.setkeeper.engine.OperationTarget;
-import io.setkeeper.engine.cluster.ClusterTarget;
-import io.setkeeper.engine.wording.Wording;
 import io.setkeeper.manifests.drift.Aspect;
 import io.setkeeper.remote.cluster.KubeSession;
-import io.setkeeper.remote.cluster.MongoDeployment;
-import io.setkeeper.remote.cluster.ShardedCluster;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -44,41 +40,20 @@ public final class StepOptions {
         : set.with(rights, first, opened -> steps.run(opened, of, manifests.of(opened, aspect)));
   }
 
-  /** Runs one operation if the user means a set, and the other for a sharded cluster. */
-  public int runOnEither(
-      Aspect aspect,
-      String rights,
-      Function<OperationTarget, Operation> ofSet,
-      Function<ClusterTarget, Operation> ofCluster)
+  /** Runs an operation on the chosen replica set or sharded cluster. */
+  public int runOnDeployment(Aspect aspect, String rights, Function<OperationTarget, Operation> of)
       throws InterruptedException {
-    return runAfter(aspect, (_, _) -> {}, (_, _) -> {}, rights, ofSet, ofCluster);
-  }
-
-  /** The counterpart of {@link RunOptions.Prelude} for a sharded cluster. */
-  public interface ClusterPrelude {
-    void run(MongoDeployment.Sharded opened, boolean isDryRun) throws InterruptedException;
+    return runAfter(aspect, (_, _) -> {}, rights, of);
   }
 
   /** Does the same after a prelude. */
   public int runAfter(
       Aspect aspect,
       RunOptions.Prelude prelude,
-      ClusterPrelude ofAll,
       String rights,
-      Function<OperationTarget, Operation> ofSet,
-      Function<ClusterTarget, Operation> ofCluster)
+      Function<OperationTarget, Operation> of)
       throws InterruptedException {
-    return set.withEither(
-        rights,
-        opened -> steps.run(opened, ofSet, prelude, manifests.of(opened, aspect)),
-        opened -> {
-          ShardedCluster cluster = opened.cluster();
-          OperationTarget any = SetOption.target(opened.open(cluster.parts().getFirst().set()));
-          return steps.run(
-              Wording.ofCluster(opened.place(), cluster),
-              ofCluster.apply(new ClusterTarget(any, cluster)),
-              () -> ofAll.run(opened, steps.isDryRun()),
-              manifests.of(opened, aspect));
-        });
+    return set.withAny(
+        rights, opened -> steps.run(opened, of, prelude, manifests.of(opened, aspect)));
   }
 }

@@ -38,14 +38,9 @@ public final class SetOption {
     T with(D deployment) throws InterruptedException;
   }
 
-  /** The set for an operation, with the credentials and the clock of this process. */
-  public static OperationTarget target(MongoDeployment.ReplicaSet it) {
-    return new OperationTarget(
-        it.kube(),
-        it.place(),
-        it.set(),
-        () -> Access.of(Environment.ofProcess()),
-        InstantSource.system());
+  /** The target of an operation, with the credentials and the clock of this process. */
+  public static OperationTarget target(MongoDeployment it) {
+    return OperationTarget.of(it, () -> Access.of(Environment.ofProcess()), InstantSource.system());
   }
 
   /** Does the work with the selected replica set, as {@link TargetOptions#with} does. */

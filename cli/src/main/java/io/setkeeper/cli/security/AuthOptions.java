@@ -24,10 +24,9 @@ final class AuthOptions {
   int run(AuthRequest.Change change, Optional<String> secret, boolean shutOut)
       throws InterruptedException {
     AuthRequest request = new AuthRequest(change, secret, shutOut, acceptsDoubles);
-    return steps.runOnEither(
+    return steps.runOnDeployment(
         Aspect.AUTHENTICATION,
         KubernetesPermissions.TO_SWITCH_LOGIN,
-        set -> AuthOperation.of(set, request),
-        cluster -> AuthOperation.of(cluster, request));
+        it -> AuthOperation.of(it, request));
   }
 }

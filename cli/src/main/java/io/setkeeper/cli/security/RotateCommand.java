@@ -2,18 +2,22 @@ package io.setkeeper.cli.security;
 
 import io.setkeeper.cli.operation.StepOptions;
 import io.setkeeper.cli.option.KubernetesPermissions;
+import io.setkeeper.engine.Operation;
+import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.manifests.drift.Aspect;
 import io.setkeeper.manifests.text.Encoding;
+import io.setkeeper.operations.security.certificate.CertificateOperation;
 import io.setkeeper.operations.security.rotate.Rotation;
-import io.setkeeper.operations.security.rotate.RotationRequest;
-import io.setkeeper.operations.security.rotate.UserPasswordProcedure;
-import io.setkeeper.operations.security.rotate.UserPasswordRequest;
+import io.setkeeper.operations.security.rotate.SecretInput;
+import io.setkeeper.operations.security.user.UserPasswordProcedure;
+import io.setkeeper.operations.security.user.UserPasswordRequest;
 import io.setkeeper.remote.CommandException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -39,7 +43,7 @@ public final class RotateCommand {
           "Rotates the key with which the members authenticate to each other (mongod --keyFile)."
               + " The key must be in a Secret.")
   static final class KeyFile implements Callable<Integer> {
-    @Mixin private RotationOption rotation = new RotationOption();
+    @Mixin private StepOptions steps = new StepOptions();
 
     @Option(
         names = "--key-file",
@@ -49,11 +53,12 @@ public final class RotateCommand {
 
     @Override
     public Integer call() throws InterruptedException {
-      return rotation.run(new RotationRequest.KeyFile(keyFile.map(KeyFile::read)));
+      Optional<SecretInput> key = keyFile.map(KeyFile::read);
+      return run(steps, Aspect.KEY_FILE, it -> Rotation.ofKeyFile(it, key));
     }
 
-    private static RotationRequest.Content read(Path file) {
-      return RotationOption.read(
+    private static SecretInput read(Path file) {
+      return readFile(
           file, "The key file " + file, "Generate one: openssl rand -base64 756 > FILE");
     }
   }
@@ -63,7 +68,7 @@ public final class RotateCommand {
       description =
           "Replaces the password of the sidecars' user (MONGODB_PASSWORD), or of a declared user.")
   static final class Password implements Callable<Integer> {
-    @Mixin private RotationOption rotation = new RotationOption();
+    @Mixin private StepOptions steps = new StepOptions();
 
     @Option(
         names = "--password-stdin",
@@ -101,17 +106,18 @@ public final class RotateCommand {
             "Run the command with --password-stdin first, and with --finish when the clients have"
                 + " the new credentials");
       }
-      Optional<RotationRequest.Content> password =
-          fromInput ? Optional.of(read()) : Optional.empty();
-      return user.isPresent()
-          ? rotation.run(new UserPasswordRequest(user.get(), password, finish, force))
-          : rotation.run(new RotationRequest.Password(password));
+      Optional<SecretInput> password = fromInput ? Optional.of(read()) : Optional.empty();
+      if (user.isEmpty()) {
+        return run(steps, Aspect.PASSWORD, it -> Rotation.ofPassword(it, password));
+      }
+      UserPasswordRequest request = new UserPasswordRequest(user.get(), password, finish, force);
+      return run(steps, Aspect.USER_PASSWORDS, it -> UserPasswordProcedure.of(it, request));
     }
 
-    private static RotationRequest.Content read() {
+    private static SecretInput read() {
       try {
         byte[] bytes = System.in.readAllBytes();
-        return new RotationRequest.Content(
+        return new SecretInput(
             "standard input", Encoding.of(bytes).orElse(Encoding.UTF_8).decode(bytes));
       } catch (IOException e) {
         throw new CommandException(
@@ -127,7 +133,7 @@ public final class RotateCommand {
               + " renews a certificate that Setkeeper or its chart issued. With cert-manager, there"
               + " is nothing to do.")
   static final class Certificates implements Callable<Integer> {
-    @Mixin private RotationOption rotation = new RotationOption();
+    @Mixin private StepOptions steps = new StepOptions();
 
     @Option(
         names = "--certificate",
@@ -161,62 +167,40 @@ public final class RotateCommand {
     @Override
     public Integer call() throws InterruptedException {
       if (certificate.isEmpty() && key.isEmpty() && ca.isEmpty()) {
-        return rotation.run(new RotationRequest.OwnCertificates(newCa));
+        return run(steps, Aspect.CERTIFICATES, it -> CertificateOperation.renew(it, newCa));
       }
       if (newCa) {
         throw new CommandException(
             "--new-ca generates the CA and the certificate, so it takes no files",
             "Omit it, and specify your own CA: --ca FILE");
       }
-      return rotation.run(new RotationRequest.Certificates(read(certificate), read(key), read(ca)));
+      Optional<SecretInput> pem = read(certificate);
+      Optional<SecretInput> keyPem = read(key);
+      Optional<SecretInput> caPem = read(ca);
+      return run(
+          steps, Aspect.CERTIFICATES, it -> CertificateOperation.rotate(it, pem, keyPem, caPem));
     }
 
-    private static Optional<RotationRequest.Content> read(Optional<Path> file) {
-      return file.map(it -> RotationOption.read(it, it.toString(), "Specify a file in PEM format"));
+    private static Optional<SecretInput> read(Optional<Path> file) {
+      return file.map(it -> readFile(it, it.toString(), "Specify a file in PEM format"));
     }
   }
 
-  /** The options that all rotations have. */
-  static final class RotationOption {
+  private static int run(StepOptions steps, Aspect aspect, Function<OperationTarget, Operation> of)
+      throws InterruptedException {
+    return steps.runOnDeployment(aspect, KubernetesPermissions.TO_ROTATE, of);
+  }
 
-    @Mixin private StepOptions steps = new StepOptions();
-
-    /** Rotates a secret of the chosen set. */
-    int run(RotationRequest request) throws InterruptedException {
-      Aspect aspect =
-          switch (request) {
-            case RotationRequest.KeyFile _ -> Aspect.KEY_FILE;
-            case RotationRequest.Password _ -> Aspect.PASSWORD;
-            case RotationRequest.Certificates _, RotationRequest.OwnCertificates _ ->
-                Aspect.CERTIFICATES;
-          };
-      return steps.runOnEither(
-          aspect,
-          KubernetesPermissions.TO_ROTATE,
-          target -> Rotation.of(target, request),
-          cluster -> Rotation.of(cluster, request));
-    }
-
-    /** Rotates the password of one of its declared users. */
-    int run(UserPasswordRequest request) throws InterruptedException {
-      return steps.runOnEither(
-          Aspect.USER_PASSWORDS,
-          KubernetesPermissions.TO_ROTATE,
-          target -> UserPasswordProcedure.of(target, request),
-          cluster -> UserPasswordProcedure.of(cluster, request));
-    }
-
-    /**
-     * Reads a file that an option names.
-     *
-     * @param name the file in the message if it can't be read
-     */
-    static RotationRequest.Content read(Path file, String name, String remedy) {
-      try {
-        return new RotationRequest.Content(file.toString(), Files.readString(file));
-      } catch (IOException e) {
-        throw new CommandException("%s can't be read: %s".formatted(name, e), remedy);
-      }
+  /**
+   * Reads a file that an option names.
+   *
+   * @param name the file in the message if it can't be read
+   */
+  private static SecretInput readFile(Path file, String name, String remedy) {
+    try {
+      return new SecretInput(file.toString(), Files.readString(file));
+    } catch (IOException e) {
+      throw new CommandException("%s can't be read: %s".formatted(name, e), remedy);
     }
   }
 }

@@ -30,10 +30,7 @@ final class TlsOffCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     TlsRequest request = new TlsRequest.Off(forClients);
-    return steps.runOnEither(
-        Aspect.TLS,
-        KubernetesPermissions.TO_SWITCH_TLS,
-        set -> TlsOperation.of(set, request),
-        cluster -> TlsOperation.of(cluster, request));
+    return steps.runOnDeployment(
+        Aspect.TLS, KubernetesPermissions.TO_SWITCH_TLS, it -> TlsOperation.of(it, request));
   }
 }

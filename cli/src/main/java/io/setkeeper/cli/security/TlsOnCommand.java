@@ -85,12 +85,11 @@ final class TlsOnCommand implements Callable<Integer> {
                 new TlsSecret(
                     name, certificate.orElse(TlsSecret.CERTIFICATE), ca.orElse(TlsSecret.CA)));
     TlsRequest request = new TlsRequest.On(named, source, require, anyClient, shutOut);
-    return steps.runOnEither(
+    return steps.runOnDeployment(
         Aspect.TLS,
         secret.isPresent()
             ? KubernetesPermissions.TO_SWITCH_TLS
             : KubernetesPermissions.TO_GET_A_CERTIFICATE,
-        set -> TlsOperation.of(set, request),
-        cluster -> TlsOperation.of(cluster, request));
+        it -> TlsOperation.of(it, request));
   }
 }

@@ -11,7 +11,7 @@ import io.setkeeper.engine.OperationReason;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.engine.certificate.IssuanceReason;
 import io.setkeeper.engine.wording.Wording;
-import io.setkeeper.operations.security.rotate.RenewalReason;
+import io.setkeeper.operations.security.certificate.RenewalReason;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.MongoSet;

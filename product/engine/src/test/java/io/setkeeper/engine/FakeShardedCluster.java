@@ -1,7 +1,6 @@
 package io.setkeeper.engine;
 
 import io.setkeeper.core.sharding.ClusterAnnotations;
-import io.setkeeper.engine.cluster.ClusterTarget;
 import io.setkeeper.kubernetes.SetScopes;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
@@ -11,6 +10,7 @@ import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.ApiException;
+import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.remote.cluster.Ref;
@@ -98,9 +98,10 @@ public final class FakeShardedCluster implements AutoCloseable {
         InstantSource.system());
   }
 
-  public ClusterTarget target() {
-    return new ClusterTarget(
-        target("db-config"), ShardedCluster.find(fixture.kube(), "shop", "db").orElseThrow());
+  public OperationTarget target() {
+    OperationTarget config = target("db-config");
+    ShardedCluster cluster = ShardedCluster.find(fixture.kube(), "shop", "db").orElseThrow();
+    return config.of(new MongoDeployment.Sharded(config.kube(), config.place(), cluster));
   }
 
   public Map<String, String> annotations(String name) {

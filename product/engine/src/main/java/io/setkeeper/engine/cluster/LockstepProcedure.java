@@ -2,12 +2,16 @@ package io.setkeeper.engine.cluster;
 
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.sharding.ClusterPlanReason;
+import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.ClusterReason;
 import io.setkeeper.engine.ObservedSet;
+import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.engine.Plan;
 import io.setkeeper.engine.SetProcedure;
 import io.setkeeper.engine.StepResult;
+import io.setkeeper.mongodb.ClusterRegistry;
+import io.setkeeper.remote.cluster.ShardedCluster;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -70,6 +74,53 @@ public final class LockstepProcedure implements SetProcedure {
 
   public LockstepProcedure(Parts cluster) {
     this.cluster = cluster;
+  }
+
+  /** Opens a procedure for each StatefulSet, and joins those of a sharded cluster. */
+  public static SetProcedure of(
+      OperationTarget target, Function<OperationTarget, SetProcedure> open) {
+    return target.isSharded() ? new LockstepProcedure(parts(target, open)) : open.apply(target);
+  }
+
+  private static Parts parts(OperationTarget target, Function<OperationTarget, SetProcedure> open) {
+    Map<String, SetProcedure> opened = new HashMap<>();
+    return new Parts() {
+      private Optional<ClusterRegistry> registry = Optional.empty();
+
+      @Override
+      public List<Part> read() {
+        return target.parts().stream().map(it -> naming(it.name(), () -> read(it))).toList();
+      }
+
+      private Part read(ShardedCluster.Part part) {
+        SetProcedure procedure =
+            opened.computeIfAbsent(part.name(), _ -> open.apply(target.of(part)));
+        return new Part(
+            part.role() == ClusterRole.ROUTER
+                ? ObservedRouters.read(target.of(part))
+                : procedure.read(),
+            procedure);
+      }
+
+      @Override
+      public List<StepReason> unmanaged() {
+        try (DeploymentClient client = DeploymentClient.asUser(target)) {
+          UnmanagedParts others =
+              registry
+                  .map(client::unmanaged)
+                  .orElseGet(
+                      () ->
+                          client.unmanaged(client.client(target.parts().getFirst().set()).read()));
+          registry = Optional.of(others.registry());
+          return others.all();
+        }
+      }
+
+      @Override
+      public void close() {
+        opened.values().forEach(SetProcedure::close);
+      }
+    };
   }
 
   @Override
@@ -160,7 +211,7 @@ public final class LockstepProcedure implements SetProcedure {
   }
 
   /** Does some work for one part. A refusal names that part. */
-  static <T> T naming(String part, Supplier<T> work) {
+  private static <T> T naming(String part, Supplier<T> work) {
     try {
       return work.get();
     } catch (BlockedException e) {

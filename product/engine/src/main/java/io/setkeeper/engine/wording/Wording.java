@@ -7,6 +7,7 @@ import io.setkeeper.engine.ManifestSync;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.ShellWord;
+import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.remote.cluster.ShardedCluster;
@@ -44,6 +45,10 @@ public record Wording(Place place, MongoSet set, Optional<String> cluster, Strin
 
   public Wording(Place place, MongoSet set) {
     this(place, set, Optional.empty(), "");
+  }
+
+  public static Wording about(MongoDeployment it) {
+    return new Wording(it.place(), it.statefulSets().getFirst(), it.clusterName(), "");
   }
 
   /** The sentences about a whole sharded cluster. */

@@ -6,8 +6,7 @@ import io.setkeeper.core.vitals.DiskUse;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.engine.SetClient;
-import io.setkeeper.engine.cluster.ClusterClient;
-import io.setkeeper.engine.cluster.ClusterTarget;
+import io.setkeeper.engine.cluster.DeploymentClient;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.template.PodTemplate;
@@ -95,9 +94,8 @@ final class MaintenanceReader implements AutoCloseable {
         || deployment.users().replicas() == 0) {
       return List.of();
     }
-    try (ClusterClient client =
-        ClusterClient.asUser(
-            new ClusterTarget(targets.apply(deployment.users()), sharded.cluster()))) {
+    try (DeploymentClient client =
+        DeploymentClient.asUser(targets.apply(deployment.users()).of(sharded))) {
       return client.routerPods().stream()
           .map(pod -> new Served(pod, client.toRouter(pod, Mongods::servedCertificate)))
           .toList();

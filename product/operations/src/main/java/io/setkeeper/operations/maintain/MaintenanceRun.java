@@ -17,7 +17,7 @@ import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.MaintenanceAnnotations;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.mongodb.connection.MongodAccess;
-import io.setkeeper.operations.security.rotate.OwnCertificate;
+import io.setkeeper.operations.security.certificate.SelfIssuedCertificate;
 import io.setkeeper.operations.storage.replace.RebuildRecord;
 import io.setkeeper.operations.storage.replace.ReplaceProcedure;
 import io.setkeeper.operations.storage.replace.ReplaceReason;
@@ -163,9 +163,9 @@ public final class MaintenanceRun implements AutoCloseable {
     JsonNode object = deployment.kube().find(first.ref()).orElseThrow(first::gone);
     // The certificate of a shard belongs to its sharded cluster.
     boolean isWhole = new StatefulSetObject(object).cluster().equals(deployment.clusterName());
-    Optional<OwnCertificate> certificate =
+    Optional<SelfIssuedCertificate> certificate =
         isWhole
-            ? tryToRead(first, () -> OwnCertificate.read(target(first))).flatMap(it -> it)
+            ? tryToRead(first, () -> SelfIssuedCertificate.read(target(first))).flatMap(it -> it)
             : Optional.empty();
     List<MaintainedSet> sets =
         deployment.replicaSets().stream()

@@ -9,7 +9,7 @@ import io.setkeeper.manifests.model.MaintenanceAnnotations;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.mongodb.tls.CertificateView;
 import io.setkeeper.operations.maintain.MaintenanceReader.Served;
-import io.setkeeper.operations.security.rotate.OwnCertificate;
+import io.setkeeper.operations.security.certificate.SelfIssuedCertificate;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -26,7 +26,7 @@ import tools.jackson.databind.JsonNode;
  */
 record ObservedDeployment(
     JsonNode first,
-    Optional<OwnCertificate> certificate,
+    Optional<SelfIssuedCertificate> certificate,
     List<MaintainedSet> sets,
     List<Served> servers,
     boolean isComplete) {
@@ -42,7 +42,7 @@ record ObservedDeployment(
   }
 
   /** While the CA is being replaced, the rotation decides when a pod gets the new certificate. */
-  private Certificate state(OwnCertificate own) {
+  private Certificate state(SelfIssuedCertificate own) {
     CertificateView view = own.view();
     Optional<Instant> caUntil = own.caUntil();
     List<Server> outdated =

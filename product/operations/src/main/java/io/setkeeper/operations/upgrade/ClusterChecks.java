@@ -6,7 +6,7 @@ import io.setkeeper.core.sharding.ClusterAnnotations;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.ObservedSet;
-import io.setkeeper.engine.cluster.ClusterClient;
+import io.setkeeper.engine.cluster.DeploymentClient;
 import io.setkeeper.engine.cluster.UnmanagedParts;
 import io.setkeeper.manifests.template.ImageName;
 import io.setkeeper.remote.cluster.MongoSet;
@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 record ClusterChecks(List<ObservedSet> parts) {
   /** An upgrade that has not begun waits for nothing. */
   void requireHealth() {
-    ObservedSet part = ClusterClient.focus(parts);
+    ObservedSet part = DeploymentClient.focus(parts);
     if (!part.status().healthy()) {
       throw BlockedException.unhealthy(
           ClusterUpgradeReason.NOT_HEALTHY.with(part.name(), part.status().obstacle()));

@@ -7,11 +7,11 @@ import io.setkeeper.core.plan.sharding.ClusterRollback;
 import io.setkeeper.core.plan.sharding.ClusterStep;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.ObservedSet;
+import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.engine.Plan;
 import io.setkeeper.engine.RollOutChecks;
 import io.setkeeper.engine.SetProcedure;
 import io.setkeeper.engine.StepResult;
-import io.setkeeper.engine.cluster.ClusterTarget;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  */
 record ClusterRollbackProcedure(ClusterUpgradeClient cluster, Optional<String> named)
     implements SetProcedure {
-  ClusterRollbackProcedure(ClusterTarget target, Optional<String> named) {
+  ClusterRollbackProcedure(OperationTarget target, Optional<String> named) {
     this(
         new ClusterUpgradeClient(
             target, "upgrade --back" + named.map(" --image "::concat).orElse("")),

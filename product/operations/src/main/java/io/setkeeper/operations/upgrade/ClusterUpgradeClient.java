@@ -12,10 +12,10 @@ import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.ClusterReason;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.OperationReason;
+import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.engine.StatefulSetPatches;
 import io.setkeeper.engine.StepResult;
-import io.setkeeper.engine.cluster.ClusterClient;
-import io.setkeeper.engine.cluster.ClusterTarget;
+import io.setkeeper.engine.cluster.DeploymentClient;
 import io.setkeeper.engine.cluster.UnmanagedParts;
 import io.setkeeper.mongodb.ClusterRegistry;
 import io.setkeeper.mongodb.Mongods;
@@ -34,8 +34,8 @@ final class ClusterUpgradeClient implements AutoCloseable {
   /** The note on the config servers' StatefulSet that the balancer is to be started again. */
   private static final String BALANCER = "upgrade.setkeeper.io/balancer-was-on";
 
-  private final ClusterTarget target;
-  private final ClusterClient client;
+  private final OperationTarget target;
+  private final DeploymentClient client;
   private final String command;
   private Optional<ClusterRegistry> registry = Optional.empty();
   private List<ObservedSet> all = List.of();
@@ -44,16 +44,16 @@ final class ClusterUpgradeClient implements AutoCloseable {
   /**
    * @param command the operation, as the hold names it
    */
-  ClusterUpgradeClient(ClusterTarget target, String command) {
+  ClusterUpgradeClient(OperationTarget target, String command) {
     if (target.parts().stream().noneMatch(it -> it.role() == ClusterRole.ROUTER)) {
       throw new BlockedException(ClusterReason.NO_PART.with("routers"));
     }
     this.target = target;
     this.command = command;
-    this.client = ClusterClient.asUser(target);
+    this.client = DeploymentClient.asUser(target);
   }
 
-  ClusterClient client() {
+  DeploymentClient client() {
     return client;
   }
 
@@ -61,7 +61,7 @@ final class ClusterUpgradeClient implements AutoCloseable {
   ObservedSet read() {
     all = client.read();
     registry = client.registry(config()).or(() -> registry);
-    return ClusterClient.focus(parts());
+    return DeploymentClient.focus(parts());
   }
 
   ObservedSet config() {
@@ -91,7 +91,7 @@ final class ClusterUpgradeClient implements AutoCloseable {
     List<String> names = all.stream().filter(it -> !belongs(it)).map(ObservedSet::name).toList();
     return Stream.concat(
             Stream.of(ClusterUpgradeReason.LEFT_OUT.with(names)).filter(_ -> !names.isEmpty()),
-            new ClusterChecks(all).idleRouters(target.cluster().routers()).stream())
+            new ClusterChecks(all).idleRouters(target.cluster().orElseThrow().routers()).stream())
         .toList();
   }
 
@@ -101,14 +101,14 @@ final class ClusterUpgradeClient implements AutoCloseable {
   }
 
   StatefulSetPatches patches(ObservedSet part) {
-    return target.any().patches().of(part);
+    return target.patches().of(part);
   }
 
   /** The client with which a set's procedure works on a part. */
   UpgradeClient client(ObservedSet part) {
     return new UpgradeClient(
         () -> part,
-        set -> Preconditions.read(target.any(), set, client.warnings(set)),
+        set -> Preconditions.read(target, set, client.warnings(set)),
         patches(part),
         () -> {});
   }

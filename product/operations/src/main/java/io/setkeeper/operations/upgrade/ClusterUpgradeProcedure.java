@@ -11,10 +11,10 @@ import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.OperationReason;
+import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.engine.Plan;
 import io.setkeeper.engine.SetProcedure;
 import io.setkeeper.engine.StepResult;
-import io.setkeeper.engine.cluster.ClusterTarget;
 import io.setkeeper.mongodb.Mongods;
 import java.util.Collections;
 import java.util.Comparator;
@@ -37,7 +37,7 @@ final class ClusterUpgradeProcedure implements SetProcedure {
 
   private Optional<UpgradeTarget> target;
 
-  ClusterUpgradeProcedure(ClusterTarget on, UpgradeRequest request) {
+  ClusterUpgradeProcedure(OperationTarget on, UpgradeRequest request) {
     this.cluster = new ClusterUpgradeClient(on, request.command());
     this.request = request;
     this.target = request.target();

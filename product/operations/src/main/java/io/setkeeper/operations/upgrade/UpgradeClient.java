@@ -1,11 +1,9 @@
 package io.setkeeper.operations.upgrade;
 
-import io.setkeeper.engine.ClusterReason;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.engine.SetClient;
 import io.setkeeper.engine.StatefulSetPatches;
-import io.setkeeper.engine.cluster.ClusterTarget;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -21,7 +19,7 @@ record UpgradeClient(
     Runnable closer) {
 
   static UpgradeClient open(OperationTarget target) {
-    ClusterTarget.refusePart(target, ClusterReason.ONLY_TOGETHER, "upgrade");
+    target.refusePart("upgrade");
     SetClient client = target.openAsUser(target.access());
     return new UpgradeClient(
         client::read,

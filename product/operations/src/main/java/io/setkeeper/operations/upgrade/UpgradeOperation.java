@@ -4,28 +4,20 @@ import io.setkeeper.engine.Operation;
 import io.setkeeper.engine.OperationGuard;
 import io.setkeeper.engine.OperationKind;
 import io.setkeeper.engine.OperationTarget;
-import io.setkeeper.engine.cluster.ClusterTarget;
 import java.util.Optional;
 
 /** The operations that change the release of MongoDB. */
 public final class UpgradeOperation {
   private UpgradeOperation() {}
 
-  /** Upgrades a set. */
+  /** Upgrades a replica set or a sharded cluster. */
   public static Operation of(OperationTarget target, UpgradeRequest request) {
     return new Operation(
         () -> {
           OperationGuard.of(target).admit(OperationKind.UPGRADE, "upgrade");
-          return new UpgradeProcedure(UpgradeClient.open(target), request);
-        });
-  }
-
-  /** Upgrades a sharded cluster. */
-  public static Operation of(ClusterTarget target, UpgradeRequest request) {
-    return new Operation(
-        () -> {
-          OperationGuard.of(target.any()).admit(OperationKind.UPGRADE, "upgrade");
-          return new ClusterUpgradeProcedure(target, request);
+          return target.isSharded()
+              ? new ClusterUpgradeProcedure(target, request)
+              : new UpgradeProcedure(UpgradeClient.open(target), request);
         });
   }
 
@@ -38,16 +30,9 @@ public final class UpgradeOperation {
     return new Operation(
         () -> {
           OperationGuard.of(target).admit(OperationKind.ROLLBACK, "upgrade --back");
-          return new RollbackProcedure(UpgradeClient.open(target), image);
-        });
-  }
-
-  /** Does the same for a sharded cluster. */
-  public static Operation back(ClusterTarget target, Optional<String> image) {
-    return new Operation(
-        () -> {
-          OperationGuard.of(target.any()).admit(OperationKind.ROLLBACK, "upgrade --back");
-          return new ClusterRollbackProcedure(target, image);
+          return target.isSharded()
+              ? new ClusterRollbackProcedure(target, image)
+              : new RollbackProcedure(UpgradeClient.open(target), image);
         });
   }
 }

@@ -12,7 +12,7 @@ import io.setkeeper.manifests.drift.ObsoleteObjects;
 import io.setkeeper.manifests.model.Item;
 import io.setkeeper.operations.migrate.MigrateReason;
 import io.setkeeper.operations.security.rotate.RotationReason;
-import io.setkeeper.operations.security.rotate.UserPasswordReason;
+import io.setkeeper.operations.security.user.UserPasswordReason;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.ShellWord;
 import io.setkeeper.remote.cluster.ApiException;

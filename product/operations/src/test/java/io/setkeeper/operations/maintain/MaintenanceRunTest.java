@@ -14,7 +14,7 @@ import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.MaintenanceAnnotations;
 import io.setkeeper.mongodb.connection.MongodAccess;
-import io.setkeeper.operations.security.rotate.OwnCertificate;
+import io.setkeeper.operations.security.certificate.SelfIssuedCertificate;
 import io.setkeeper.operations.storage.resize.Scaling;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.KubeSession;
@@ -187,7 +187,7 @@ class MaintenanceRunTest {
   }
 
   private Instant expiry() {
-    return OwnCertificate.read(
+    return SelfIssuedCertificate.read(
             new OperationTarget(kube, session.place(), set, () -> MongodAccess.OPEN, () -> now))
         .orElseThrow()
         .view()

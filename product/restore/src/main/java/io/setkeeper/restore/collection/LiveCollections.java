@@ -1,11 +1,9 @@
 package io.setkeeper.restore.collection;
 
 import io.setkeeper.core.state.HostPort;
-import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.engine.SetClient;
-import io.setkeeper.engine.cluster.ClusterClient;
-import io.setkeeper.engine.cluster.ClusterTarget;
+import io.setkeeper.engine.cluster.DeploymentClient;
 import io.setkeeper.mongodb.Mongods;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.remote.cluster.MongoDeployment;
@@ -45,17 +43,13 @@ public interface LiveCollections {
           new OperationTarget(
               deployment.kube(), deployment.place(), deployment.users(), credentials, clock);
       if (deployment instanceof MongoDeployment.Sharded sharded) {
-        try (ClusterClient client =
-            ClusterClient.asUser(new ClusterTarget(target, sharded.cluster()))) {
+        try (DeploymentClient client = DeploymentClient.asUser(target.of(sharded))) {
           // The first request also opens the connection, and can time out.
           return client.toAnyRouter(request).or(() -> client.toAnyRouter(request));
         }
       }
       try (SetClient client = target.openAsUser(target.access())) {
-        ObservedSet seen = client.read();
-        return seen.primary()
-            .flatMap(_ -> seen.snapshot().selfPod())
-            .flatMap(pod -> client.observer().send(pod, request));
+        return client.toPrimary(client.read(), request);
       }
     }
   }

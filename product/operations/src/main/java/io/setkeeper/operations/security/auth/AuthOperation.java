@@ -8,8 +8,7 @@ import io.setkeeper.engine.Operation;
 import io.setkeeper.engine.OperationKind;
 import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.engine.SetProcedure;
-import io.setkeeper.engine.cluster.ClusterTarget;
-import io.setkeeper.engine.cluster.DeploymentTarget;
+import io.setkeeper.engine.cluster.LockstepProcedure;
 import io.setkeeper.manifests.pod.PodAuthentication;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.SecretEntry;
@@ -22,37 +21,34 @@ public final class AuthOperation {
   private AuthOperation() {}
 
   public static Operation of(OperationTarget target, AuthRequest request) {
-    String command = request.target(AuthMode.OFF) == AuthMode.OFF ? "auth off" : "auth on";
-    return new Operation(
-        () -> open(DeploymentTarget.of(target, OperationKind.AUTHENTICATION, command), request));
+    return new Operation(() -> open(target, request));
   }
 
-  public static Operation of(ClusterTarget target, AuthRequest request) {
-    return new Operation(() -> open(DeploymentTarget.of(target), request));
-  }
-
-  private static SetProcedure open(DeploymentTarget deployment, AuthRequest request) {
-    OperationTarget target = deployment.first();
+  private static SetProcedure open(OperationTarget target, AuthRequest request) {
+    target.admit(
+        OperationKind.AUTHENTICATION,
+        request.target(AuthMode.OFF) == AuthMode.OFF ? "auth off" : "auth on");
     List<List<PodTemplate>> parts =
-        deployment.all().stream().map(AuthClient::templateAndPods).toList();
+        target.statefulSets().stream().map(AuthClient::templateAndPods).toList();
     List<PodTemplate> present = parts.stream().flatMap(List::stream).toList();
     AuthSecret secret =
         new AuthSecret(
             target.kube(),
             target.set().namespace(),
-            secretName(present, request.secret()).orElse(deployment.name() + "-auth"));
+            secretName(present, request.secret()).orElse(target.deployment().name() + "-auth"));
     // A name of the user's may be mistyped, so only the usual Secret is created.
     if (request.secret().isPresent() && secret.read().isEmpty()) {
       throw new BlockedException(AuthReason.NO_SECRET.with(secret.name()));
     }
     AuthMode strictest = Collections.max(parts.stream().map(AuthOperation::mode).toList());
     if (strictest == AuthMode.REQUIRED && request.target(AuthMode.REQUIRED) != AuthMode.REQUIRED) {
-      deployment.all().forEach(it -> OpenServices.requireNone(it.kube(), it.set()));
+      target.statefulSets().forEach(it -> OpenServices.requireNone(it.kube(), it.set()));
     }
     if (request.target(strictest) != AuthMode.OFF && parts.size() > 1 && needsUnknownKey(present)) {
       throw new BlockedException(AuthReason.OPTIONS_ELSEWHERE.with());
     }
-    return deployment.inLockstep(
+    return LockstepProcedure.of(
+        target,
         it ->
             new AuthProcedure(
                 new AuthClient(it), it.patches(), secret, request, request.target(strictest)));

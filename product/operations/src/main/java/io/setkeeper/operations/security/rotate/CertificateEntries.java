@@ -21,18 +21,18 @@ import java.util.stream.Stream;
  *
  * @param isSeenBySidecar whether the sidecar has the same certificate, and so notices a new one
  */
-record CertificateEntries(
+public record CertificateEntries(
     Kube kube, String namespace, SecretEntry certificate, SecretEntry ca, boolean isSeenBySidecar) {
   private static final String[] CERTIFICATE = {"--tlsCertificateKeyFile", "--sslPEMKeyFile"};
   private static final String[] CA = {"--tlsCAFile", "--sslCAFile"};
 
   /** Both files as they are now. */
-  record Read(
-      SetSecret certificateSecret,
+  public record Read(
+      ObservedSecret certificateSecret,
       CertificateText certificate,
-      SetSecret caSecret,
+      ObservedSecret caSecret,
       CertificateText ca) {
-    CertificateView view() {
+    public CertificateView view() {
       return certificate.view(ca);
     }
   }
@@ -43,7 +43,7 @@ record CertificateEntries(
    * @throws BlockedException if the mongods do not use TLS, or if a file does not come from a
    *     Secret
    */
-  static CertificateEntries of(Kube kube, String namespace, PodTemplate template) {
+  public static CertificateEntries of(Kube kube, String namespace, PodTemplate template) {
     Mongod member =
         template
             .server()
@@ -59,7 +59,7 @@ record CertificateEntries(
   }
 
   /** Does the same; empty instead of a refusal. */
-  static Optional<CertificateEntries> find(OperationTarget target, PodTemplate template) {
+  public static Optional<CertificateEntries> find(OperationTarget target, PodTemplate template) {
     try {
       return Optional.of(of(target.kube(), target.set().namespace(), template));
     } catch (BlockedException fromElsewhere) {
@@ -101,22 +101,22 @@ record CertificateEntries(
             .anyMatch(certificate::equals);
   }
 
-  List<SecretEntry> both() {
+  public List<SecretEntry> both() {
     return List.of(certificate, ca);
   }
 
-  Read read() {
-    SetSecret first = SetSecret.read(kube, namespace, certificate.secret());
-    SetSecret second =
+  public Read read() {
+    ObservedSecret first = ObservedSecret.read(kube, namespace, certificate.secret());
+    ObservedSecret second =
         ca.secret().equals(certificate.secret())
             ? first
-            : SetSecret.read(kube, namespace, ca.secret());
+            : ObservedSecret.read(kube, namespace, ca.secret());
     return new Read(first, text(first, certificate), second, text(second, ca));
   }
 
   /** Writes the certificate. Entries that have the former one and its key apart follow it. */
-  void writeCertificate(Read now, CertificateText next) {
-    SetSecret secret = now.certificateSecret();
+  public void writeCertificate(Read now, CertificateText next) {
+    ObservedSecret secret = now.certificateSecret();
     Map<String, Optional<String>> texts = new HashMap<>();
     boolean hasCopy =
         Stream.of(CertificateSecrets.CERTIFICATE, CertificateSecrets.KEY)
@@ -133,7 +133,7 @@ record CertificateEntries(
     secret.write(texts, Map.of());
   }
 
-  private static CertificateText text(SetSecret secret, SecretEntry entry) {
+  private static CertificateText text(ObservedSecret secret, SecretEntry entry) {
     return new CertificateText(
         "The entry %s of Secret %s".formatted(entry.key(), entry.secret()),
         secret.required(entry.key()));

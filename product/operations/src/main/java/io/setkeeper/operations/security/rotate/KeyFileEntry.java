@@ -9,9 +9,9 @@ import io.setkeeper.mongodb.connection.Credentials;
 import io.setkeeper.remote.cluster.Kube;
 
 /** The entry of a Secret that is the mongods' key file. */
-record KeyFileEntry(Kube kube, String namespace, SecretEntry entry) {
+public record KeyFileEntry(Kube kube, String namespace, SecretEntry entry) {
   /** The key file as it is now. */
-  record Read(SetSecret secret, MemberKeys keys) {
+  record Read(ObservedSecret secret, MemberKeys keys) {
     /**
      * The members' own login with the first key. During a whole rotation, every member accepts it.
      */
@@ -47,7 +47,7 @@ record KeyFileEntry(Kube kube, String namespace, SecretEntry entry) {
    * @throws BlockedException if no mongod would start with it
    */
   Read read() {
-    SetSecret secret = SetSecret.read(kube, namespace, entry.secret());
+    ObservedSecret secret = ObservedSecret.read(kube, namespace, entry.secret());
     MemberKeys keys = MemberKeys.parse(secret.required(entry.key()));
     if (keys.keys().isEmpty() || keys.keys().size() > MemberKeys.MOST) {
       throw new BlockedException(

@@ -91,7 +91,7 @@ final class KeyRotator implements Rotator<KeyFileEntry.Read, KeyStep> {
 
   @Override
   public List<StepReason> obstacles(
-      KeyFileEntry.Read now, PodTemplate template, SecretReaders others) {
+      KeyFileEntry.Read now, PodTemplate template, SecretConsumers others) {
     List<StepReason> found = new ArrayList<>();
     SecretOwner.obstacle(now.secret(), RotationReason.KEY_BY_HAND.with()).ifPresent(found::add);
     List<String> sharing = others.asKeyFile(file.entry());

@@ -21,7 +21,7 @@ import java.util.Optional;
  * @param next the members' next certificate; empty if they keep theirs
  * @param folder has the trusted CAs, and the members' certificate
  */
-record MemberTlsCredentials(
+public record MemberTlsCredentials(
     MongodAccess given,
     Optional<CertificateEntries> files,
     Optional<CertificateText> next,
@@ -31,7 +31,8 @@ record MemberTlsCredentials(
   private static final String TRUSTED = "ca.pem";
 
   /** The access to members that keep their certificates. */
-  static MemberTlsCredentials of(OperationTarget target, PodTemplate template, MongodAccess given) {
+  public static MemberTlsCredentials of(
+      OperationTarget target, PodTemplate template, MongodAccess given) {
     return template
         .member()
         .map(Mongod::tlsMode)
@@ -53,7 +54,7 @@ record MemberTlsCredentials(
    *
    * @param cas the former and the new ones
    */
-  static MemberTlsCredentials of(
+  public static MemberTlsCredentials of(
       MongodAccess given,
       CertificateEntries files,
       CertificateText cas,

@@ -30,7 +30,7 @@ record PasswordEntry(Kube kube, String namespace, SecretEntry entry, String user
   static final String MARK = "rotate.setkeeper.io/password";
 
   /** The passwords in the Secret. */
-  record Read(SetSecret secret, String present, Optional<String> next) {
+  record Read(ObservedSecret secret, String present, Optional<String> next) {
     /** The time of the last rotation; empty if there was none. */
     String mark() {
       return secret.annotation(MARK).orElse("");
@@ -79,7 +79,8 @@ record PasswordEntry(Kube kube, String namespace, SecretEntry entry, String user
                 SecretEntry.ofVariable(sidecar, USER)
                     .map(
                         entry ->
-                            SetSecret.read(kube, namespace, entry.secret()).required(entry.key())))
+                            ObservedSecret.read(kube, namespace, entry.secret())
+                                .required(entry.key())))
         .orElseThrow(() -> new BlockedException(RotationReason.NO_USER.with(sidecar.name())));
   }
 
@@ -101,7 +102,7 @@ record PasswordEntry(Kube kube, String namespace, SecretEntry entry, String user
   }
 
   Read read() {
-    SetSecret secret = SetSecret.read(kube, namespace, entry.secret());
+    ObservedSecret secret = ObservedSecret.read(kube, namespace, entry.secret());
     return new Read(secret, secret.required(entry.key()), secret.text(nextKey()));
   }
 }

@@ -25,7 +25,7 @@ import java.util.function.Predicate;
 final class PasswordRotator implements Rotator<PasswordEntry.Read, PasswordStep> {
   private final PasswordEntry password;
   private final Optional<String> wanted;
-  private final Members members;
+  private final RotationMembers members;
   private final RollingRestart pods;
   private final InstantSource clock;
   private Predicate<String> isDue = _ -> false;
@@ -37,7 +37,7 @@ final class PasswordRotator implements Rotator<PasswordEntry.Read, PasswordStep>
   PasswordRotator(
       PasswordEntry password,
       Optional<String> wanted,
-      Members members,
+      RotationMembers members,
       StatefulSetPatches patches,
       InstantSource clock) {
     this.password = password;
@@ -108,13 +108,13 @@ final class PasswordRotator implements Rotator<PasswordEntry.Read, PasswordStep>
 
   @Override
   public List<StepReason> obstacles(
-      PasswordEntry.Read now, PodTemplate template, SecretReaders others) {
+      PasswordEntry.Read now, PodTemplate template, SecretConsumers others) {
     return SecretOwner.obstacle(now.secret(), RotationReason.PASSWORD_BY_HAND.with()).stream()
         .toList();
   }
 
   @Override
-  public List<StepReason> notes(List<PasswordStep> left, SecretReaders others) {
+  public List<StepReason> notes(List<PasswordStep> left, SecretConsumers others) {
     List<String> sharing = others.of(password.entry());
     return sharing.isEmpty() ? List.of() : List.of(RotationReason.PASSWORD_SHARED.with(sharing));
   }
@@ -136,7 +136,7 @@ final class PasswordRotator implements Rotator<PasswordEntry.Read, PasswordStep>
     };
   }
 
-  private StepResult changeUser(SetSecret stored, ObservedSet set, String next) {
+  private StepResult changeUser(ObservedSecret stored, ObservedSet set, String next) {
     return switch (members.changePassword(set, password.with(next))) {
       case Outcome.Done _ -> {
         stored.write(

@@ -11,26 +11,26 @@ import tools.jackson.databind.node.ObjectNode;
  * The replacement of pods that are to read a Secret again. An annotation of the pods marks what
  * they have read, and another mark makes Kubernetes replace them one by one.
  */
-record RollingRestart(StatefulSetPatches patches, String annotation) {
+public record RollingRestart(StatefulSetPatches patches, String annotation) {
   /** The step of a plan, with the time that it takes. */
-  static StepReason describe(ObservedSet set) {
+  public static StepReason describe(ObservedSet set) {
     return RotationReason.REPLACE_PODS.with(set.pods(), set.rollOutTime());
   }
 
   /** The mark that new pods get; empty if there is none. */
-  String mark(ObservedSet set) {
+  public String mark(ObservedSet set) {
     return set.view().podAnnotation(annotation);
   }
 
   /** Whether a replacement is in progress: some pods have another mark than new ones get. */
-  boolean isUnderWay(ObservedSet set) {
+  public boolean isUnderWay(ObservedSet set) {
     String mark = mark(set);
     return !mark.isEmpty()
         && set.podObjects().stream()
             .anyMatch(pod -> !Json.text(pod, "metadata", "annotations", annotation).equals(mark));
   }
 
-  void replace(ObservedSet set, String mark) {
+  public void replace(ObservedSet set, String mark) {
     ObjectNode template = Json.object();
     template.putObject("metadata").putObject("annotations").put(annotation, mark);
     patches.of(set).replacePods(set, template, Map.of());

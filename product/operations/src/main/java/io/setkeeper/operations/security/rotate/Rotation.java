@@ -1,197 +1,122 @@
 package io.setkeeper.operations.security.rotate;
 
+import io.setkeeper.core.plan.sharding.ClusterPlanReason;
+import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.ClusterReason;
 import io.setkeeper.engine.Operation;
-import io.setkeeper.engine.OperationGuard;
 import io.setkeeper.engine.OperationKind;
 import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.engine.SetProcedure;
-import io.setkeeper.engine.certificate.SetNames;
-import io.setkeeper.engine.cluster.ClusterTarget;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.connection.MongodAccess;
-import io.setkeeper.mongodb.tls.CertificateText;
-import io.setkeeper.remote.cluster.Access;
-import io.setkeeper.status.problem.RemedyCommands;
+import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.remote.cluster.ShardedCluster;
 import java.util.Optional;
+import java.util.function.Function;
 
-/** The operation that replaces a secret of a running set. */
-public final class Rotation {
-  private Rotation() {}
+/**
+ * The rotation of a secret that a replica set, or all parts of a sharded cluster, have in common.
+ * It finds the secret, and opens the {@link RotationProcedure}.
+ *
+ * @param template that of the replica set, or of the config servers
+ */
+public record Rotation(OperationTarget target, PodTemplate template) {
 
-  /** The rotation that a request asks for. */
-  public static Operation of(OperationTarget target, RotationRequest request) {
+  /**
+   * Rotates the key with which the members authenticate to each other.
+   *
+   * @param key a key file with the new key; empty for a random one
+   */
+  public static Operation ofKeyFile(OperationTarget target, Optional<SecretInput> key) {
     return new Operation(
         () -> {
-          ClusterTarget.refusePart(target, ClusterReason.ONLY_TOGETHER, verb(request));
-
-          return open(new RotationScope(target, Optional.empty()), request);
+          target.admit(OperationKind.KEY_ROTATION, "rotate key-file");
+          Optional<String> wanted = key.map(SecretInput::asKey);
+          return new Rotation(target, target.template()).toKey(wanted);
         });
   }
 
-  /** The same for all parts of a sharded cluster. */
-  public static Operation of(ClusterTarget cluster, RotationRequest request) {
+  /**
+   * Rotates the password of the sidecars' user.
+   *
+   * @param password the new one; empty for a random one
+   */
+  public static Operation ofPassword(OperationTarget target, Optional<SecretInput> password) {
     return new Operation(
         () -> {
-          cluster.refuseHalfConverted();
-          return open(new RotationScope(cluster.config(), Optional.of(cluster)), request);
+          target.admit(OperationKind.PASSWORD_ROTATION, "rotate password");
+          Optional<String> wanted = password.map(SecretInput::asPassword);
+          return new Rotation(target, target.template()).toPassword(wanted);
         });
   }
 
-  private static String verb(RotationRequest request) {
-    return switch (request) {
-      case RotationRequest.KeyFile _ -> "rotate key-file";
-      case RotationRequest.Password _ -> "rotate password";
-      case RotationRequest.Certificates _, RotationRequest.OwnCertificates _ ->
-          "rotate certificates";
-    };
-  }
-
-  private static OperationKind kind(RotationRequest request) {
-    return switch (request) {
-      case RotationRequest.KeyFile _ -> OperationKind.KEY_ROTATION;
-      case RotationRequest.Password _ -> OperationKind.PASSWORD_ROTATION;
-      case RotationRequest.Certificates _, RotationRequest.OwnCertificates _ ->
-          OperationKind.CERTIFICATE_ROTATION;
-    };
-  }
-
-  private static SetProcedure open(RotationScope scope, RotationRequest request) {
-    OperationGuard.of(scope.target()).admit(kind(request), verb(request));
-    return switch (request) {
-      case RotationRequest.KeyFile(var key) -> keyFile(scope, key.map(NewKey::of));
-      case RotationRequest.Password(var password) -> password(scope, password.map(NewPassword::of));
-      case RotationRequest.Certificates given -> certificates(scope, given);
-      case RotationRequest.OwnCertificates(boolean newCa) -> renewal(scope, newCa);
-    };
-  }
-
-  private static SetProcedure keyFile(RotationScope scope, Optional<String> wanted) {
-    OperationTarget target = scope.target();
-    PodTemplate template = target.template();
-    KeyFileEntry file = KeyFileEntry.of(target.kube(), target.set().namespace(), template);
-    scope.requireShared(it -> KeyFileEntry.of(file.kube(), file.namespace(), it), true);
+  private SetProcedure toKey(Optional<String> wanted) {
+    KeyFileEntry file = keyFile(template);
+    requireShared(this::keyFile, true);
     MongodAccess given = new MongodAccess(Optional.empty(), target.access().tls());
-    Members members =
-        scope.open(MemberTlsCredentials.of(target, template, given), Optional.of(file), _ -> false);
-    return new RotationProcedure<>(
-        target, template, members, new KeyRotator(file, wanted, target.patches()));
+    return procedure(
+        members(given, Optional.of(file)), new KeyRotator(file, wanted, target.patches()));
   }
 
-  private static SetProcedure password(RotationScope scope, Optional<String> wanted) {
-    OperationTarget target = scope.target();
-    PodTemplate template = target.template();
+  private SetProcedure toPassword(Optional<String> wanted) {
     PasswordEntry password = PasswordEntry.of(target.kube(), target.set().namespace(), template);
-    scope.requireShared(it -> PasswordEntry.of(password.kube(), password.namespace(), it), false);
+    requireShared(it -> PasswordEntry.of(password.kube(), password.namespace(), it), false);
     MongodAccess own = target.access();
     // The sidecars' own user gets another password meanwhile.
     MongodAccess given =
         new MongodAccess(
             own.credentials().filter(it -> !it.user().equals(password.user())), own.tls());
-    Optional<KeyFileEntry> keyFile = keyFileIf(scope.prefersKey(given), target, template);
-    Members members =
-        scope.open(MemberTlsCredentials.of(target, template, given), keyFile, _ -> false);
-    return new RotationProcedure<>(
-        target,
-        template,
-        members,
-        new PasswordRotator(password, wanted, members, target.patches(), target.clock()));
+    RotationMembers members = members(given, keyFileInsteadOf(given));
+    return procedure(
+        members, new PasswordRotator(password, wanted, members, target.patches(), target.clock()));
   }
 
-  private static SetProcedure certificates(
-      RotationScope scope, RotationRequest.Certificates given) {
-    OperationTarget target = scope.target();
-    if (given.certificate().isEmpty() && (given.ca().isEmpty() || given.key().isPresent())) {
-      throw new BlockedException(RotationReason.NO_NEW_CERTIFICATE.with());
-    }
-    PodTemplate template = target.template();
-    CertificateEntries files =
-        CertificateEntries.of(target.kube(), target.set().namespace(), template);
-    CertificateText ca =
-        given.ca().map(NewCertificate::authorities).orElseGet(() -> files.read().ca());
-    Optional<NewCertificate> certificate =
-        given.certificate().map(it -> NewCertificate.of(it, given.key(), ca));
-    return certificates(scope, template, files, ca, certificate);
+  private RotationMembers members(MongodAccess given, Optional<KeyFileEntry> keyFile) {
+    return new RotationClient(
+        target, MemberTlsCredentials.of(target, template, given), keyFile, _ -> false);
   }
 
-  private static RotationProcedure<?, ?> certificates(
-      RotationScope scope,
-      PodTemplate template,
-      CertificateEntries files,
-      CertificateText ca,
-      Optional<NewCertificate> certificate) {
-    OperationTarget target = scope.target();
-    scope.requireShared(
-        it -> CertificateEntries.of(files.kube(), files.namespace(), it).both(), true);
-    CertificateEntries.Read present = files.read();
-    if (!ca.text().equals(present.ca().text())) {
-      OperationGuard.of(target)
-          .admit(OperationKind.CA_ROTATION, "rotate certificates with another CA");
-    }
-    certificate.ifPresent(
-        it -> it.check(present.view(), scope.hostNames(), target.clock().instant()));
-    MongodAccess own = target.access();
-    boolean hasKeyFile = template.member().filter(it -> it.has("--keyFile")).isPresent();
-    Optional<KeyFileEntry> keyFile =
-        keyFileIf(scope.prefersKey(own) && hasKeyFile, target, template);
-    MemberTlsCredentials tls =
-        MemberTlsCredentials.of(
-            own,
-            files,
-            joined(present.ca(), ca),
-            certificate.map(NewCertificate::text),
-            target.clock());
-    Members members =
-        scope.open(
-            tls,
-            keyFile,
-            set -> !CertificateRotator.covers(present.view(), set.hostNames().getFirst()));
-    return new RotationProcedure<>(
-        target,
-        template,
-        members,
-        new CertificateRotator(files, ca, certificate, members, target.patches(), target.clock()));
+  public RotationProcedure<?, ?> procedure(RotationMembers members, Rotator<?, ?> rotator) {
+    return new RotationProcedure<>(target, template, members, rotator);
   }
 
-  private static SetProcedure renewal(RotationScope scope, boolean wantsNewCa) {
-    OperationTarget target = scope.target();
-    String namespace = target.set().namespace();
-    PodTemplate template = target.template();
-    CertificateEntries files = CertificateEntries.of(target.kube(), namespace, template);
-    Optional<SetProcedure> repair = wantsNewCa ? Optional.empty() : SecretRepair.of(scope, files);
-    if (repair.isPresent()) {
-      return repair.get();
-    }
-    CertificateEntries.Read present = files.read();
-    CaSecret stored = CaSecret.of(present.certificateSecret(), SetNames.of(target));
-    Renewal renewal =
-        Renewal.of(
-            present,
-            stored,
-            wantsNewCa,
-            target.policy().certificateLifetime(),
-            target.clock().instant());
-    return new RenewalProcedure(
-        renewal,
-        stored,
-        files,
-        certificates(scope, template, files, renewal.trusted(), renewal.certificate()),
-        new RemedyCommands(target.place(), namespace));
-  }
-
-  private static Optional<KeyFileEntry> keyFileIf(
-      boolean isNeeded, OperationTarget target, PodTemplate template) {
-    return isNeeded
-        ? Optional.of(KeyFileEntry.of(target.kube(), target.set().namespace(), template))
+  /**
+   * The key file, if the rotation authenticates with it. The users of a sharded cluster can't
+   * authenticate to its shards.
+   */
+  public Optional<KeyFileEntry> keyFileInsteadOf(MongodAccess given) {
+    return given.credentials().isEmpty() || target.isSharded()
+        ? Optional.of(keyFile(template))
         : Optional.empty();
   }
 
-  private static CertificateText joined(CertificateText one, CertificateText other) {
+  private KeyFileEntry keyFile(PodTemplate pod) {
+    return KeyFileEntry.of(target.kube(), target.set().namespace(), pod);
+  }
+
+  /**
+   * Checks that all parts have the secret from one place.
+   *
+   * @param place finds it in a template
+   * @param withRouters whether the routers have it, too
+   * @throws BlockedException if not
+   */
+  public void requireShared(Function<PodTemplate, Object> place, boolean withRouters) {
+    for (ShardedCluster.Part part : target.parts()) {
+      if ((withRouters || part.role() != ClusterRole.ROUTER)
+          && !placeIn(part, place).equals(place.apply(target.template()))) {
+        throw new BlockedException(
+            ClusterReason.OTHER_SECRET.with(part.name(), target.set().name()));
+      }
+    }
+  }
+
+  private Object placeIn(ShardedCluster.Part part, Function<PodTemplate, Object> place) {
     try {
-      return one.with(other);
-    } catch (IllegalArgumentException e) {
-      throw Access.unusable(e);
+      return place.apply(MongoSet.template(target.kube(), part.statefulSet()));
+    } catch (BlockedException e) {
+      throw new BlockedException(ClusterPlanReason.IN_PART.with(part.name(), e.blocked().why()));
     }
   }
 }

@@ -11,7 +11,7 @@ import io.setkeeper.engine.Plan;
 import io.setkeeper.engine.RollOutChecks;
 import io.setkeeper.engine.SetProcedure;
 import io.setkeeper.engine.StepResult;
-import io.setkeeper.engine.cluster.ClusterClient;
+import io.setkeeper.engine.cluster.DeploymentClient;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.template.PodTemplate;
@@ -30,10 +30,10 @@ import java.util.stream.Stream;
  * The course of every rotation, for one set or for the parts of a cluster in {@link Lockstep}. Its
  * {@link Rotator} knows the secret.
  */
-final class RotationProcedure<R, S> implements SetProcedure {
+public final class RotationProcedure<R, S> implements SetProcedure {
   private final OperationTarget target;
   private final PodTemplate template;
-  private final Members members;
+  private final RotationMembers members;
   private final Rotator<R, S> rotator;
   private Optional<Rotator.Start> start = Optional.empty();
   private List<ObservedSet> sets = List.of();
@@ -41,8 +41,11 @@ final class RotationProcedure<R, S> implements SetProcedure {
   /** A StatefulSet, and what the rotator has read for it. */
   private record Part<R>(ObservedSet set, R now) {}
 
-  RotationProcedure(
-      OperationTarget target, PodTemplate template, Members members, Rotator<R, S> rotator) {
+  public RotationProcedure(
+      OperationTarget target,
+      PodTemplate template,
+      RotationMembers members,
+      Rotator<R, S> rotator) {
     this.target = target;
     this.template = template;
     this.members = members;
@@ -52,7 +55,7 @@ final class RotationProcedure<R, S> implements SetProcedure {
   @Override
   public ObservedSet read() {
     sets = members.readParts();
-    ObservedSet set = ClusterClient.focus(sets);
+    ObservedSet set = DeploymentClient.focus(sets);
     if (set.status().mongodb().standIn()) {
       throw new BlockedException(RotationReason.STAND_IN.with());
     }
@@ -60,7 +63,7 @@ final class RotationProcedure<R, S> implements SetProcedure {
   }
 
   /** The names of all pods at the last read. */
-  List<String> pods() {
+  public List<String> pods() {
     return sets.stream().flatMap(it -> it.podObjects().stream()).map(Json::name).toList();
   }
 
@@ -101,8 +104,8 @@ final class RotationProcedure<R, S> implements SetProcedure {
     List<S> left = turns.stream().map(Lockstep.Turn::step).toList();
     Set<StepReason> obstacles = new LinkedHashSet<>();
     List<StepReason> notes = new ArrayList<>();
-    SecretReaders others =
-        new SecretReaders(
+    SecretConsumers others =
+        new SecretConsumers(
             target.set(),
             target.kube().list(Kind.POD, target.set().namespace()),
             set.view().cluster().flatMap(_ -> ShardedCluster.of(target.kube(), target.set())));

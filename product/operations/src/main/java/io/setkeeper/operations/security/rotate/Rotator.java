@@ -17,7 +17,7 @@ import java.util.Optional;
  * @param <R> what it reads before each step
  * @param <S> the type of its steps
  */
-interface Rotator<R, S> {
+public interface Rotator<R, S> {
   /**
    * What a rotation finds at its first read.
    *
@@ -60,10 +60,10 @@ interface Rotator<R, S> {
   boolean shutsOthersOut(List<S> left);
 
   /** What a person must do before the first step. */
-  List<StepReason> obstacles(R now, PodTemplate template, SecretReaders others);
+  List<StepReason> obstacles(R now, PodTemplate template, SecretConsumers others);
 
   /** What a person should know before. */
-  default List<StepReason> notes(List<S> left, SecretReaders others) {
+  default List<StepReason> notes(List<S> left, SecretConsumers others) {
     return List.of();
   }
 

@@ -13,7 +13,7 @@ import tools.jackson.databind.JsonNode;
  * What keeps a Secret's content elsewhere, and would write the former one back: a controller, Helm
  * or a GitOps tool. Pure.
  */
-final class SecretOwner {
+public final class SecretOwner {
   private static final String MANAGED_BY = "app.kubernetes.io/managed-by";
 
   /** The annotation of a Secret whose keys and passwords the chart writes only once. */
@@ -57,7 +57,7 @@ final class SecretOwner {
    *
    * @param byHand what to do where the content is kept
    */
-  static Optional<StepReason> obstacle(SetSecret secret, StepReason byHand) {
+  public static Optional<StepReason> obstacle(ObservedSecret secret, StepReason byHand) {
     return of(secret.object())
         .map(owner -> RotationReason.SECRET_OWNED.with(owner, secret.name(), byHand))
         .or(
@@ -67,7 +67,7 @@ final class SecretOwner {
   }
 
   /** The same for a Secret with a certificate or a CA. */
-  static Optional<StepReason> obstacleToCertificate(SetSecret secret) {
+  public static Optional<StepReason> obstacleToCertificate(ObservedSecret secret) {
     return obstacle(secret, RotationReason.CERTIFICATE_BY_HAND.with());
   }
 }

@@ -1,6 +1,6 @@
 /**
- * The {@link io.setkeeper.operations.security.rotate.Rotation} of the secrets by which the members,
- * and the sidecars, know each other. These are in Secrets, which this package reads and writes.
+ * The procedure that every rotation of a Secret shares, and the rotations of the key file and of
+ * the sidecars' password.
  */
 @NullMarked
 package io.setkeeper.operations.security.rotate;

@@ -15,8 +15,7 @@ import io.setkeeper.engine.certificate.CertificateAuthority;
 import io.setkeeper.engine.certificate.Issuance;
 import io.setkeeper.engine.certificate.IssuanceReason;
 import io.setkeeper.engine.certificate.SetNames;
-import io.setkeeper.engine.cluster.ClusterTarget;
-import io.setkeeper.engine.cluster.DeploymentTarget;
+import io.setkeeper.engine.cluster.LockstepProcedure;
 import io.setkeeper.manifests.pod.PodTls;
 import io.setkeeper.manifests.pod.TlsSecret;
 import io.setkeeper.manifests.template.PodTemplate;
@@ -37,29 +36,23 @@ public final class TlsOperation {
   private TlsOperation() {}
 
   public static Operation of(OperationTarget target, TlsRequest request) {
-    String command = request instanceof TlsRequest.On ? "tls on" : "tls off";
-    return new Operation(
-        () -> open(DeploymentTarget.of(target, OperationKind.TLS, command), request));
+    return new Operation(() -> open(target, request));
   }
 
-  public static Operation of(ClusterTarget target, TlsRequest request) {
-    return new Operation(() -> open(DeploymentTarget.of(target), request));
-  }
-
-  private static SetProcedure open(DeploymentTarget deployment, TlsRequest request) {
+  private static SetProcedure open(OperationTarget target, TlsRequest request) {
+    target.admit(OperationKind.TLS, request instanceof TlsRequest.On ? "tls on" : "tls off");
     PodTls strictest =
         Collections.max(
-            deployment.all().stream().map(it -> PodTls.of(it.template())).toList(),
+            target.statefulSets().stream().map(it -> PodTls.of(it.template())).toList(),
             Comparator.comparing(it -> it.use().mode()));
     return request instanceof TlsRequest.On on && on.secret().isEmpty()
-        ? withoutNamedSecret(deployment, strictest, on)
-        : openAll(deployment, strictest, request, List.of());
+        ? withoutNamedSecret(target, strictest, on)
+        : openAll(target, strictest, request, List.of());
   }
 
   /** A set keeps the files that it has. Any other gets a new certificate. */
   private static SetProcedure withoutNamedSecret(
-      DeploymentTarget deployment, PodTls now, TlsRequest.On request) {
-    OperationTarget target = deployment.first();
+      OperationTarget target, PodTls now, TlsRequest.On request) {
     SetNames names = SetNames.of(target);
     Issuance issuance = new Issuance(target.kube(), names, request.source(), target.clock());
     Optional<TlsSecret> made =
@@ -68,7 +61,7 @@ public final class TlsOperation {
       if (!issuance.isOwn() && !(now.secret().equals(made) && issuance.left().isEmpty())) {
         throw new BlockedException(TlsReason.HAS_CERTIFICATE.with());
       }
-      return openAll(deployment, now, request, List.of());
+      return openAll(target, now, request, List.of());
     }
     // No client has a certificate of the new CA.
     TlsRequest.On named =
@@ -78,7 +71,7 @@ public final class TlsOperation {
     ManualTlsSteps.requireNone(target.template(), goal, createSecret);
     if (issuance.left().isEmpty()) {
       return openAll(
-          deployment, now, named, List.of(IssuanceReason.SECRET_EXISTS.with(names.secret())));
+          target, now, named, List.of(IssuanceReason.SECRET_EXISTS.with(names.secret())));
     }
     List<StepReason> summary = new ArrayList<>();
     summary.add(
@@ -89,7 +82,8 @@ public final class TlsOperation {
       summary.add(IssuanceReason.RENEW.with(CertificateAuthority.CERTIFICATE_LIFE.toDays() / 365));
     }
     SetProcedure planner =
-        deployment.inLockstep(
+        LockstepProcedure.of(
+            target,
             it -> {
               ManualTlsSteps.requireNone(it.template(), goal, createSecret);
               return new TlsProcedure(
@@ -99,12 +93,12 @@ public final class TlsOperation {
                   List.of());
             });
     return new IssuingProcedure(
-        issuance, planner, () -> openAll(deployment, now, named, List.of()), summary);
+        issuance, planner, () -> openAll(target, now, named, List.of()), summary);
   }
 
   private static SetProcedure openAll(
-      DeploymentTarget deployment, PodTls strictest, TlsRequest request, List<StepReason> known) {
-    return deployment.inLockstep(it -> openOne(it, strictest, request, known));
+      OperationTarget target, PodTls strictest, TlsRequest request, List<StepReason> known) {
+    return LockstepProcedure.of(target, it -> openOne(it, strictest, request, known));
   }
 
   private static SetProcedure openOne(

@@ -6,7 +6,7 @@ import io.setkeeper.engine.certificate.SetNames;
 import io.setkeeper.engine.progress.ConversionReason;
 import io.setkeeper.manifests.sharding.ClusterParts;
 import io.setkeeper.manifests.sharding.PartNames;
-import io.setkeeper.operations.security.rotate.CertificateExtension;
+import io.setkeeper.operations.security.certificate.CertificateExtension;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
 import java.util.List;

@@ -30,18 +30,15 @@ final class ConversionClient implements AutoCloseable {
     this.target = target;
     this.own = target.openAsUser(target.access());
     this.cluster =
-        new ClusterStatusReader(
-            target.kube(),
-            target.place(),
+        target.reader(
             ShardedCluster.of(target.kube(), set)
                 .orElse(new ShardedCluster(set.namespace(), set.name(), List.of())),
-            this::access,
-            target.clock());
+            this::access);
   }
 
   /** New config servers know only the sidecar's user. */
   private MongodAccess access(MongoSet part) {
-    MongodAccess given = target.place().access(part, target.login());
+    MongodAccess given = target.access(part);
     return new MongodAccess(sidecarLogin().or(given::credentials), given.tls(), given.keyFile());
   }
 

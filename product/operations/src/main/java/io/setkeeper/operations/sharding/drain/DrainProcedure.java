@@ -64,13 +64,7 @@ public final class DrainProcedure implements SetProcedure {
     this.target = target;
     this.cluster = cluster;
     this.request = request;
-    this.reader =
-        new ClusterStatusReader(
-            target.kube(),
-            target.place(),
-            cluster,
-            set -> target.place().access(set, target.login()),
-            target.clock());
+    this.reader = target.reader(cluster, target::access);
   }
 
   /** The operation for the target, which is a shard of this cluster. */

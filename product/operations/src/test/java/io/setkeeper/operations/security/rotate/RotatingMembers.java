@@ -28,7 +28,7 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * The Secret {@code access}, and the one member of a {@link FakeSet} that reads it at its start.
  */
-final class RotatingMembers implements Members {
+public final class RotatingMembers implements RotationMembers {
   private static final String SECRET = "/api/v1/namespaces/shop/secrets/access";
 
   private final FakeSet set;
@@ -37,7 +37,7 @@ final class RotatingMembers implements Members {
   private Iterator<Outcome> outcomes = List.<Outcome>of().iterator();
   private Map<String, String> readByMongod;
 
-  RotatingMembers(ProcedureFixture fixture, Map<String, String> texts) {
+  public RotatingMembers(ProcedureFixture fixture, Map<String, String> texts) {
     set = new FakeSet(fixture, "db", 1);
     readByMongod = texts;
     texts.forEach(
@@ -57,7 +57,7 @@ final class RotatingMembers implements Members {
   }
 
   /** The entries of the certificate and its CA in that Secret. */
-  static CertificateEntries certificateEntries(Kube kube) {
+  public static CertificateEntries certificateEntries(Kube kube) {
     return new CertificateEntries(
         kube,
         "shop",
@@ -66,7 +66,7 @@ final class RotatingMembers implements Members {
         false);
   }
 
-  PodTemplate template() {
+  public PodTemplate template() {
     return PodTemplate.of(set.statefulSet);
   }
 
@@ -75,25 +75,25 @@ final class RotatingMembers implements Members {
     this.outcomes = List.of(outcomes).iterator();
   }
 
-  void fallIll() {
+  public void fallIll() {
     set.isHealthy = false;
   }
 
-  void labelSecret(String name, String value) {
+  public void labelSecret(String name, String value) {
     Json.with(secret, "metadata", "labels").put(name, value);
   }
 
-  void annotateSecret(String name, String value) {
+  public void annotateSecret(String name, String value) {
     Json.with(secret, "metadata", "annotations").put(name, value);
   }
 
   /** What was changed, in order: the Secret's texts, the user's password, and {@code pods}. */
-  List<String> history() {
+  public List<String> history() {
     return history;
   }
 
   /** The texts in the Secret. */
-  Map<String, String> texts() {
+  public Map<String, String> texts() {
     Map<String, String> texts = new TreeMap<>();
     Fields.strings(secret, "data")
         .forEach(

@@ -14,13 +14,10 @@ import io.setkeeper.engine.ProcedureFixture;
 import io.setkeeper.engine.SetProcedure;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.manifests.template.SecretEntry;
-import io.setkeeper.mongodb.tls.CertificateText;
-import io.setkeeper.testkit.TestCertificate;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -52,36 +49,6 @@ class RotationProcedureTest {
         objects,
         new PasswordRotator(
             password, Optional.of("staple"), objects, target.patches(), target.clock()));
-  }
-
-  private SetProcedure certificateRotation(
-      RotatingMembers objects, TestCertificate next, boolean isCaOnly) throws Exception {
-    CertificateEntries files = RotatingMembers.certificateEntries(fixture.kube());
-    CertificateText ca = new CertificateText("ca.pem", next.pem());
-    Optional<NewCertificate> certificate =
-        Optional.of(
-                new NewCertificate(new CertificateText("new.pem", next.pem() + next.keyPem()), ca))
-            .filter(_ -> !isCaOnly);
-    return new RotationProcedure<>(
-        target,
-        objects.template(),
-        objects,
-        new CertificateRotator(files, ca, certificate, objects, target.patches(), target.clock()));
-  }
-
-  private RotatingMembers withCertificate() throws Exception {
-    TestCertificate former = TestCertificate.of("db", "db");
-    return new RotatingMembers(
-        fixture, Map.of("tls.pem", former.pem() + former.keyPem(), "ca.crt", former.pem()));
-  }
-
-  private static Stream<StepReason.Code> applied(List<StepResult> results) {
-    return results.stream()
-        .flatMap(
-            it ->
-                it instanceof StepResult.Applied applied
-                    ? Stream.of(applied.what().code())
-                    : Stream.empty());
   }
 
   @Test
@@ -194,52 +161,5 @@ class RotationProcedureTest {
                 RotationReason.USER_REFUSED.with(
                     "keeper", "admin", "11 UserNotFound", "password-next", "access")));
     assertThat(objects.texts()).containsEntry("password", "old");
-  }
-
-  @Test
-  void theMembersTrustBothCasWhileTheyGetTheNewCertificate() throws Exception {
-    RotatingMembers objects = withCertificate();
-    TestCertificate next = TestCertificate.of("db", "db");
-
-    List<StepResult> results = ProcedureFixture.results(certificateRotation(objects, next, false));
-
-    assertThat(applied(results))
-        .containsExactly(
-            RotationReason.CA_ADDED,
-            RotationReason.PODS_GET_FILES,
-            RotationReason.CERTIFICATE_WRITTEN,
-            RotationReason.PODS_GET_FILES,
-            RotationReason.CA_REMOVED,
-            RotationReason.PODS_GET_FILES);
-    assertThat(objects.texts())
-        .isEqualTo(Map.of("tls.pem", next.pem() + next.keyPem(), "ca.crt", next.pem()));
-    assertThat(results.toString()).doesNotContain("-----BEGIN");
-  }
-
-  @Test
-  void aCaWithoutACertificateIsOnlyAdded() throws Exception {
-    List<StepResult> results =
-        ProcedureFixture.results(
-            certificateRotation(withCertificate(), TestCertificate.of("db", "db"), true));
-
-    assertThat(applied(results))
-        .containsExactly(RotationReason.CA_ADDED, RotationReason.PODS_GET_FILES);
-    assertThat(results.getLast())
-        .isInstanceOfSatisfying(
-            StepResult.Done.class,
-            done ->
-                assertThat(done.summary()).startsWith(RotationReason.CA_TRUSTED.with()).hasSize(2));
-  }
-
-  @Test
-  void aRequestWithoutACertificateOrACaHasNoPlan() throws Exception {
-    withCertificate();
-    RotationRequest request =
-        new RotationRequest.Certificates(Optional.empty(), Optional.empty(), Optional.empty());
-
-    try (Operation rotation = Rotation.of(target, request)) {
-      assertThat(rotation.plan().blocked())
-          .contains(StepResult.Blocked.refused(RotationReason.NO_NEW_CERTIFICATE.with()));
-    }
   }
 }
