@@ -7,9 +7,9 @@ import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.manifests.drift.Aspect;
 import io.setkeeper.manifests.template.ImageVersion;
+import io.setkeeper.operations.upgrade.TargetVersion;
 import io.setkeeper.operations.upgrade.UpgradeOperation;
 import io.setkeeper.operations.upgrade.UpgradeRequest;
-import io.setkeeper.operations.upgrade.UpgradeTarget;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.server.SandboxBinaries;
 import io.setkeeper.server.SandboxPlace;
@@ -94,7 +94,7 @@ public final class UpgradeCommand implements Callable<Integer> {
       throw new CommandException("--via needs --to", "Specify the target version, or omit --via");
     }
     backupFirst.check();
-    Optional<UpgradeTarget> target = to.map(this::target);
+    Optional<TargetVersion> target = to.map(this::target);
     target.ifPresent(UpgradeCommand::checkImages);
     return steps.runAfter(
         Aspect.VERSION,
@@ -104,10 +104,10 @@ public final class UpgradeCommand implements Callable<Integer> {
             back ? UpgradeOperation.back(on, image) : UpgradeOperation.of(on, request(on, target)));
   }
 
-  private UpgradeTarget target(String version) {
+  private TargetVersion target(String version) {
     return MongoVersion.parse(version)
         .filter(release -> version.matches("[0-9]+(\\.[0-9]+){1,2}"))
-        .map(release -> new UpgradeTarget(release, version, image, imagesBefore(release)))
+        .map(release -> new TargetVersion(release, version, image, imagesBefore(release)))
         .orElseThrow(
             () ->
                 new CommandException(
@@ -132,7 +132,7 @@ public final class UpgradeCommand implements Callable<Integer> {
                     "Write it as --via 7.0=IMAGE. For the target version, use --mongodb-image"));
   }
 
-  private static void checkImages(UpgradeTarget target) {
+  private static void checkImages(TargetVersion target) {
     target.image().ifPresent(named -> checkImage(named, target.release()));
     target.via().forEach((release, named) -> checkImage(named, release));
   }
@@ -149,7 +149,7 @@ public final class UpgradeCommand implements Callable<Integer> {
     }
   }
 
-  private UpgradeRequest request(OperationTarget on, Optional<UpgradeTarget> target) {
+  private UpgradeRequest request(OperationTarget on, Optional<TargetVersion> target) {
     return new UpgradeRequest(
         target,
         finish,

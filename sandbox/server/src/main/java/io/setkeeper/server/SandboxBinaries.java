@@ -3,8 +3,8 @@ package io.setkeeper.server;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.operations.upgrade.TargetVersion;
 import io.setkeeper.operations.upgrade.UpgradeReason;
-import io.setkeeper.operations.upgrade.UpgradeTarget;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
@@ -23,7 +23,7 @@ import java.util.function.Consumer;
  */
 public record SandboxBinaries(SandboxPlace sandbox, Optional<String> chosen, Consumer<String> out) {
   /** Provides the program of a release, beside the one that runs now. */
-  public void provide(MongoVersion release, UpgradeTarget target) {
+  public void provide(MongoVersion release, TargetVersion target) {
     Releases releases = Releases.of(sandbox.folder());
     releases.add(
         real(
@@ -43,7 +43,7 @@ public record SandboxBinaries(SandboxPlace sandbox, Optional<String> chosen, Con
     }
   }
 
-  private MongodProgram.Native program(MongoVersion release, UpgradeTarget target) {
+  private MongodProgram.Native program(MongoVersion release, TargetVersion target) {
     boolean isLast = release.equals(target.release());
     MongodProgram.Native program =
         real(resolve(isLast ? chosen.orElse(target.tag()) : release.toString()));

@@ -10,10 +10,10 @@ import io.setkeeper.engine.Plan;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.fixture.TestSet;
 import io.setkeeper.mongodb.connection.MongodAccess;
+import io.setkeeper.operations.upgrade.TargetVersion;
 import io.setkeeper.operations.upgrade.UpgradeOperation;
 import io.setkeeper.operations.upgrade.UpgradeReason;
 import io.setkeeper.operations.upgrade.UpgradeRequest;
-import io.setkeeper.operations.upgrade.UpgradeTarget;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
@@ -52,7 +52,7 @@ class OperationsAloneIT {
     SandboxPlace place = new SandboxPlace(state, new Environment(Map.of()));
     UpgradeRequest request =
         new UpgradeRequest(
-            Optional.of(new UpgradeTarget(next, next.toString(), Optional.empty())),
+            Optional.of(new TargetVersion(next, next.toString(), Optional.empty())),
             true,
             new SandboxBinaries(place, Optional.of(Cli.MONGOD), _ -> {})::provide);
 

@@ -2,7 +2,7 @@ package io.setkeeper.engine.certificate;
 
 import io.setkeeper.core.plan.StepReason;
 
-/** The reason codes of an {@link Issuance}. */
+/** The reason codes of an {@link CertificateIssuance}. */
 public enum IssuanceReason implements StepReason.Code {
   CREATE("kind name"),
   CREATED("kind name"),

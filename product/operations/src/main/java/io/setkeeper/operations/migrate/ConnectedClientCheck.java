@@ -74,7 +74,7 @@ final class ConnectedClientCheck {
    * successors.
    */
   Finding before(MigrationStep step, ObservedSet set) {
-    Sides sides = Sides.of(set.snapshot());
+    MigrationMembers sides = MigrationMembers.of(set.snapshot());
     List<Member> source = sides.source();
     List<Member> own = sides.own();
     // While the new members are hidden, the source's secondaries at least reveal direct
@@ -128,7 +128,7 @@ final class ConnectedClientCheck {
     }
     suspects.ifPresent(missing::retainAll);
     suspects = Optional.of(missing);
-    Sides sides = Sides.of(set.snapshot());
+    MigrationMembers sides = MigrationMembers.of(set.snapshot());
     StepReason note =
         removes
             ? MigrateReason.STILL_CONNECTED.with(sides.names(from), List.copyOf(all))

@@ -55,7 +55,7 @@ interface MigrateClient extends AutoCloseable {
             .send(pod.get(), (mongods, at) -> mongods.logins(at).clients())
             .orElseThrow(() -> new IOException("it does not answer $currentOp"));
       }
-      String sidecar = Sides.activePod(seen.snapshot());
+      String sidecar = MigrationMembers.activePod(seen.snapshot());
       int port =
           SidecarContract.httpPort(
               PodTemplate.of(seen.statefulSet()).allContainers().stream()

@@ -123,7 +123,7 @@ public final class MigrateProcedure implements SetProcedure {
       notes.addAll(found.notes());
       clients.reset();
     }
-    Sides sides = Sides.of(set.snapshot());
+    MigrationMembers sides = MigrationMembers.of(set.snapshot());
     return new Plan(
         sides
             .primary()
@@ -229,7 +229,7 @@ public final class MigrateProcedure implements SetProcedure {
   }
 
   private static Optional<StepResult> sidecarReport(ObservedSet set) {
-    String name = Sides.activePod(set.snapshot());
+    String name = MigrationMembers.activePod(set.snapshot());
     return set.pod(name)
         .filter(pod -> !Meta.annotation(pod, OwnPod.DECISION).isEmpty())
         .map(
@@ -330,7 +330,7 @@ public final class MigrateProcedure implements SetProcedure {
   }
 
   private List<StepReason> summary(ObservedSet set) {
-    String seeds = Sides.of(set.snapshot()).seeds();
+    String seeds = MigrationMembers.of(set.snapshot()).seeds();
     return switch (request.goal()) {
       case NEW_MEMBERS ->
           set.snapshot().join().isEmpty()

@@ -108,7 +108,7 @@ final class ClusterUpgradeClient implements AutoCloseable {
   UpgradeClient client(ObservedSet part) {
     return new UpgradeClient(
         () -> part,
-        set -> Preconditions.read(target, set, client.warnings(set)),
+        set -> UpgradeChecks.read(target, set, client.warnings(set)),
         patches(part),
         () -> {});
   }

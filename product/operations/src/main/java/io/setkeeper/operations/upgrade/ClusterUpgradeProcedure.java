@@ -35,7 +35,7 @@ final class ClusterUpgradeProcedure implements SetProcedure {
   /** The image that this command has given to a part. */
   private final Map<String, String> written = new HashMap<>();
 
-  private Optional<UpgradeTarget> target;
+  private Optional<TargetVersion> target;
 
   ClusterUpgradeProcedure(OperationTarget on, UpgradeRequest request) {
     this.cluster = new ClusterUpgradeClient(on, request.command());
@@ -223,11 +223,11 @@ final class ClusterUpgradeProcedure implements SetProcedure {
   }
 
   /** If the user names no target, it is the release of the config servers at the first read. */
-  private UpgradeTarget target() {
+  private TargetVersion target() {
     if (target.isEmpty()) {
       new ClusterChecks(cluster.parts()).requireHealth();
       MongoVersion release = UpgradeProcedure.versions(cluster.config()).release();
-      target = Optional.of(new UpgradeTarget(release, release.toString(), Optional.empty()));
+      target = Optional.of(new TargetVersion(release, release.toString(), Optional.empty()));
     }
     return target.orElseThrow();
   }

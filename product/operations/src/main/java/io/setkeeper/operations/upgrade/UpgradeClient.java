@@ -14,7 +14,7 @@ import java.util.function.Supplier;
  */
 record UpgradeClient(
     Supplier<ObservedSet> reader,
-    Function<ObservedSet, Preconditions> preconditions,
+    Function<ObservedSet, UpgradeChecks> preconditions,
     StatefulSetPatches patches,
     Runnable closer) {
 
@@ -23,7 +23,7 @@ record UpgradeClient(
     SetClient client = target.openAsUser(target.access());
     return new UpgradeClient(
         client::read,
-        set -> Preconditions.read(target, set, client.warnings(set)),
+        set -> UpgradeChecks.read(target, set, client.warnings(set)),
         target.patches(),
         client::close);
   }

@@ -25,7 +25,7 @@ import java.util.Optional;
 final class UpgradeProcedure implements SetProcedure {
   private final UpgradeClient client;
   private final UpgradeRequest request;
-  private Optional<UpgradeTarget> target;
+  private Optional<TargetVersion> target;
   private boolean isChecked;
 
   UpgradeProcedure(UpgradeClient client, UpgradeRequest request) {
@@ -73,14 +73,14 @@ final class UpgradeProcedure implements SetProcedure {
   }
 
   private Plan.Step describe(MongoVersion by, String image, ObservedSet set) {
-    Preconditions checks = client.preconditions().apply(set);
+    UpgradeChecks checks = client.preconditions().apply(set);
     return new Plan.Step(
         set.about(UpgradeReason.WILL_REPLACE_PODS.with(set.pods(), image, set.rollOutTime())),
         checks.obstacles(by).stream().map(set::about).toList(),
         warnings(checks, by, image));
   }
 
-  private List<StepReason> warnings(Preconditions checks, MongoVersion by, String image) {
+  private List<StepReason> warnings(UpgradeChecks checks, MongoVersion by, String image) {
     List<StepReason> found = new ArrayList<>(checks.warnings(by));
     if (target(checks.set()).named(by).isEmpty()) {
       checks.guess(image).ifPresent(found::add);
@@ -153,7 +153,7 @@ final class UpgradeProcedure implements SetProcedure {
       return StepResult.Blocked.refused(
           UpgradeReason.WRONG_IMAGE.with(image, versions(set).release(), by));
     }
-    Preconditions checks = client.preconditions().apply(set);
+    UpgradeChecks checks = client.preconditions().apply(set);
     List<StepReason> obstacles = checks.obstacles(by);
     if (!obstacles.isEmpty()) {
       return StepResult.Blocked.before(obstacles, it -> UpgradeReason.CANT_REPLACE.with(by, it));
@@ -209,11 +209,11 @@ final class UpgradeProcedure implements SetProcedure {
   }
 
   /** If the user names no target, it is the release that runs at the first read. */
-  private UpgradeTarget target(ObservedSet set) {
+  private TargetVersion target(ObservedSet set) {
     if (target.isEmpty()) {
       MongoVersion release = versions(set).release();
       target =
-          Optional.of(new UpgradeTarget(release, release.toString(), Optional.of(set.image())));
+          Optional.of(new TargetVersion(release, release.toString(), Optional.of(set.image())));
     }
     return target.orElseThrow();
   }

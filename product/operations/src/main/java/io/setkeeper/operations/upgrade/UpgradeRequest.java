@@ -15,9 +15,9 @@ import java.util.function.BiConsumer;
  * @param provide provides the program of a release, where no image is pulled
  */
 public record UpgradeRequest(
-    Optional<UpgradeTarget> target,
+    Optional<TargetVersion> target,
     boolean finish,
-    BiConsumer<MongoVersion, UpgradeTarget> provide) {
+    BiConsumer<MongoVersion, TargetVersion> provide) {
   /** The request as the words of a command, without the set. */
   String command() {
     List<String> words = new ArrayList<>(List.of("upgrade"));

@@ -19,7 +19,7 @@ class ClusterUpgradeProcedureTest {
   @AutoClose private final FakeShardedCluster cluster = new FakeShardedCluster().complete();
 
   private Operation upgrade(boolean finish) {
-    UpgradeTarget target = new UpgradeTarget(new MongoVersion(8, 0), "8.0", Optional.empty());
+    TargetVersion target = new TargetVersion(new MongoVersion(8, 0), "8.0", Optional.empty());
     return UpgradeOperation.of(
         cluster.target(), new UpgradeRequest(Optional.of(target), finish, (_, _) -> {}));
   }

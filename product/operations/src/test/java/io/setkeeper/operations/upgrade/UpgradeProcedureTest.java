@@ -40,8 +40,8 @@ class UpgradeProcedureTest {
   private Map<MongoVersion, String> via = Map.of();
 
   private UpgradeProcedure procedure(String to, boolean finish) {
-    Optional<UpgradeTarget> target =
-        MongoVersion.parse(to).map(it -> new UpgradeTarget(it, to, Optional.empty(), via));
+    Optional<TargetVersion> target =
+        MongoVersion.parse(to).map(it -> new TargetVersion(it, to, Optional.empty(), via));
     return new UpgradeProcedure(
         mongods.client(reader), new UpgradeRequest(target, finish, (_, _) -> {}));
   }

@@ -52,7 +52,7 @@ final class UpgradingSet {
     return new UpgradeClient(
         reader,
         seen ->
-            new Preconditions(
+            new UpgradeChecks(
                 seen,
                 seen.view().template(ConfigMaps.NONE),
                 false,

@@ -219,10 +219,10 @@ final class AuthProcedure implements SetProcedure {
     }
     return members
         .connections(now.set())
-        .map(all -> findings(new ConnectedClients(all, now.user().users().orElseThrow())));
+        .map(all -> findings(new ClientAccessCheck(all, now.user().users().orElseThrow())));
   }
 
-  private Findings findings(ConnectedClients clients) {
+  private Findings findings(ClientAccessCheck clients) {
     List<StepReason> notes = new ArrayList<>(clients.rights().stream().toList());
     if (request.shutOut()) {
       notes.addAll(clients.obstacles());

@@ -35,7 +35,7 @@ final class ManualTlsSteps {
         && steps.stream().allMatch(use -> goal.canEdit(template, use))) {
       return;
     }
-    TlsLines text = goal.lines(template);
+    TlsMessages text = goal.lines(template);
     List<StepReason> lines = new ArrayList<>();
     for (TlsUse use : steps) {
       String options = mongod.has("--config") ? text.section(use.mode()) : text.options(use.mode());

@@ -31,7 +31,7 @@ import tools.jackson.databind.JsonNode;
  * @param withTls empty if the files for TLS are not known, or not valid
  */
 record TlsClients(OperationTarget target, SetClient plain, Optional<SetClient> withTls)
-    implements TlsReader {
+    implements TlsMembers {
   /** More lines than a mongod writes in an hour in which nothing special happens. */
   private static final int LOG_LINES = 20_000;
 
@@ -39,7 +39,7 @@ record TlsClients(OperationTarget target, SetClient plain, Optional<SetClient> w
    * Opens the clients. The files of the Secret are those of the members, so they come before the
    * user's. The files are read at once, and not again if they are gone later.
    */
-  static TlsClients open(OperationTarget target, Optional<SecretContent> content) {
+  static TlsClients open(OperationTarget target, Optional<TlsSecretFiles> content) {
     MongodAccess user = target.access();
     Function<Optional<TlsSettings>, SetClient> client =
         tls -> target.open(new MongodAccess(user.credentials(), tls, user.keyFile()));

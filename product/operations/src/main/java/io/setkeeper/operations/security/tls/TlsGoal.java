@@ -57,8 +57,8 @@ record TlsGoal(TlsMode mode, Optional<TlsSecret> secret, boolean anyClient) {
     return new PodTls(use, secret, anyClient).patch(template);
   }
 
-  TlsLines lines(PodTemplate template) {
+  TlsMessages lines(PodTemplate template) {
     boolean hasBackups = template.allContainers().stream().anyMatch(Container::isBackup);
-    return new TlsLines(secret, anyClient, hasBackups);
+    return new TlsMessages(secret, anyClient, hasBackups);
   }
 }

@@ -12,7 +12,7 @@ import io.setkeeper.engine.Plan;
 import io.setkeeper.engine.SetProcedure;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.engine.certificate.CertificateAuthority;
-import io.setkeeper.engine.certificate.Issuance;
+import io.setkeeper.engine.certificate.CertificateIssuance;
 import io.setkeeper.engine.certificate.IssuanceReason;
 import io.setkeeper.engine.certificate.SetNames;
 import io.setkeeper.engine.cluster.LockstepProcedure;
@@ -54,7 +54,8 @@ public final class TlsOperation {
   private static SetProcedure withoutNamedSecret(
       OperationTarget target, PodTls now, TlsRequest.On request) {
     SetNames names = SetNames.of(target);
-    Issuance issuance = new Issuance(target.kube(), names, request.source(), target.clock());
+    CertificateIssuance issuance =
+        new CertificateIssuance(target.kube(), names, request.source(), target.clock());
     Optional<TlsSecret> made =
         Optional.of(new TlsSecret(names.secret(), TlsSecret.CERTIFICATE, TlsSecret.CA));
     if (now.secret().isPresent() || now.use().mode().connectsWithTls()) {
@@ -111,7 +112,7 @@ public final class TlsOperation {
       OpenServices.requireNone(target.kube(), target.set());
     }
     List<StepReason> notes = new ArrayList<>(known);
-    Optional<SecretContent> content =
+    Optional<TlsSecretFiles> content =
         goal.secret().flatMap(secret -> read(target, secret, goal.mode(), notes));
     List<String> faults =
         content
@@ -184,10 +185,10 @@ public final class TlsOperation {
    *
    * @param notes gets a note if the user may not read it
    */
-  private static Optional<SecretContent> read(
+  private static Optional<TlsSecretFiles> read(
       OperationTarget target, TlsSecret secret, TlsMode mode, List<StepReason> notes) {
     try {
-      return Optional.of(SecretContent.read(target.kube(), target.set().namespace(), secret));
+      return Optional.of(TlsSecretFiles.read(target.kube(), target.set().namespace(), secret));
     } catch (BlockedException missing) {
       if (mode != TlsMode.DISABLED) {
         throw missing;
@@ -203,7 +204,7 @@ public final class TlsOperation {
 
   /** The switch to TLS of a set that has no certificate yet. It gets one before any pod changes. */
   private static final class IssuingProcedure implements SetProcedure {
-    private final Issuance issuance;
+    private final CertificateIssuance issuance;
     private final Supplier<SetProcedure> withSecret;
     private final List<StepReason> summary;
     private SetProcedure rollOut;
@@ -215,7 +216,7 @@ public final class TlsOperation {
      * @param summary what a person should know about the certificate at the end
      */
     IssuingProcedure(
-        Issuance issuance,
+        CertificateIssuance issuance,
         SetProcedure withoutSecret,
         Supplier<SetProcedure> withSecret,
         List<StepReason> summary) {

@@ -31,7 +31,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** The change of a set to another use of TLS, as {@link TlsRollOut} decides it. */
 final class TlsProcedure implements SetProcedure {
-  private final TlsReader reader;
+  private final TlsMembers reader;
   private final StatefulSetPatches patches;
   private final TlsChecks checks;
   private final TlsGoal goal;
@@ -42,7 +42,7 @@ final class TlsProcedure implements SetProcedure {
    * @param notes what a person should know before the first step
    */
   TlsProcedure(
-      TlsReader reader, StatefulSetPatches patches, TlsChecks checks, List<StepReason> notes) {
+      TlsMembers reader, StatefulSetPatches patches, TlsChecks checks, List<StepReason> notes) {
     this.reader = reader;
     this.patches = patches;
     this.checks = checks;
@@ -96,7 +96,7 @@ final class TlsProcedure implements SetProcedure {
       if (!isDue && checks.dependsOnClients(mode)) {
         obstacles.add(TlsReason.CLIENTS_CHECKED_LATER.with());
       }
-      StepReason what = TlsReason.STEP.with(set.pods(), mode, minutes, TlsLines.meaning(mode));
+      StepReason what = TlsReason.STEP.with(set.pods(), mode, minutes, TlsMessages.meaning(mode));
       steps.add(new Plan.Step(what, obstacles.stream().filter(named::add).toList(), List.of()));
     }
     known.addAll(reader.warnings(set));

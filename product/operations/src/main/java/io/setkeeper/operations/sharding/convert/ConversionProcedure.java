@@ -107,7 +107,7 @@ public final class ConversionProcedure implements SetProcedure {
   @Override
   public Plan plan(ObservedSet set) {
     ObservedConversion now = observe(set);
-    ConversionLines lines = new ConversionLines(now, request.folder());
+    ConversionMessages lines = new ConversionMessages(now, request.folder());
     List<ConversionStep> left = now.forPlan().left();
     return new Plan(
         List.of(),
@@ -172,7 +172,7 @@ public final class ConversionProcedure implements SetProcedure {
   @Override
   public StepResult step(ObservedSet set) {
     ObservedConversion now = observe(set);
-    ConversionLines lines = new ConversionLines(now, request.folder());
+    ConversionMessages lines = new ConversionMessages(now, request.folder());
     Optional<Next<ConversionStep>> retry =
         isFirstStep && now.isDone(ConversionStep.GIVE_ROLE) && !now.isDone(ConversionStep.ADMIT)
             ? Next.retrying(set.forPlan())
@@ -186,7 +186,8 @@ public final class ConversionProcedure implements SetProcedure {
         lines::summary);
   }
 
-  private StepResult attempt(ConversionStep step, ObservedConversion now, ConversionLines lines) {
+  private StepResult attempt(
+      ConversionStep step, ObservedConversion now, ConversionMessages lines) {
     // The set may have had no primary to ask when the command began.
     requireNone(obstacles(now));
     boolean copies =

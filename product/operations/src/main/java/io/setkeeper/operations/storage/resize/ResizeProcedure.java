@@ -131,7 +131,8 @@ public final class ResizeProcedure implements SetProcedure {
     ObservedSet set = volumes.set();
     List<StepReason> found = new ArrayList<>();
     if (!volumes.wanted().isIn(set.statefulSet())) {
-      found.addAll(Ownership.obstacles(set.statefulSet(), request.suspended(), request.asFact()));
+      found.addAll(
+          StatefulSetOwners.obstacles(set.statefulSet(), request.suspended(), request.asFact()));
     }
     ResizeChecks requirements = new ResizeChecks(volumes, this::storageClass);
     found.addAll(

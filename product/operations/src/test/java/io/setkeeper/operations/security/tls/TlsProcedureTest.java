@@ -49,7 +49,7 @@ class TlsProcedureTest {
     set.afterPatch(_ -> history.add(PodTls.of(Template.read(template)).use().mode()));
   }
 
-  private final class Reader implements TlsReader {
+  private final class Reader implements TlsMembers {
     @Override
     public MongoSet set() {
       return SET;

@@ -21,7 +21,8 @@ import tools.jackson.databind.node.ObjectNode;
  * The way to the members' Secret in a cluster. It only creates objects that are missing, and never
  * changes one. So it can stop anywhere, and go on later.
  */
-public record Issuance(Kube kube, SetNames names, CertificateSource source, InstantSource clock) {
+public record CertificateIssuance(
+    Kube kube, SetNames names, CertificateSource source, InstantSource clock) {
 
   /**
    * The steps that are left; empty if the Secret is ready. It changes nothing.
@@ -125,7 +126,8 @@ public record Issuance(Kube kube, SetNames names, CertificateSource source, Inst
       }
       Optional<ObjectNode> acme = issuer(source).filter(it -> Json.has(it, "spec", "acme"));
       if (acme.isPresent()) {
-        throw new BlockedException(Issuance.about(IssuanceReason.PUBLIC_ISSUER, acme.get()));
+        throw new BlockedException(
+            CertificateIssuance.about(IssuanceReason.PUBLIC_ISSUER, acme.get()));
       }
       wanted.stream()
           .filter(it -> Json.text(it, "kind").equals(CERTIFICATE))
@@ -181,7 +183,7 @@ public record Issuance(Kube kube, SetNames names, CertificateSource source, Inst
           .or(() -> message(object, "Ready", "False"))
           .map(
               it -> IssuanceReason.NOT_READY.with(Json.text(object, "kind"), Json.name(object), it))
-          .or(() -> Optional.of(Issuance.about(IssuanceReason.NOT_SEEN, object)));
+          .or(() -> Optional.of(CertificateIssuance.about(IssuanceReason.NOT_SEEN, object)));
     }
 
     private static Optional<String> message(JsonNode object, String type, String status) {

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** What a person reads before and after a conversion. Pure. */
-record ConversionLines(ObservedConversion now, Path folder) {
+record ConversionMessages(ObservedConversion now, Path folder) {
   StepReason describe(ConversionStep step) {
     ObservedSet set = now.set();
     return switch (step) {

@@ -22,13 +22,13 @@ import tools.jackson.databind.node.ObjectNode;
  * @param certificate that of all members, with its key
  * @param ca the CAs that the members trust
  */
-record SecretContent(CertificateText certificate, CertificateText ca) {
+record TlsSecretFiles(CertificateText certificate, CertificateText ca) {
   /**
    * Reads the Secret.
    *
    * @throws BlockedException if it does not exist, or lacks a file
    */
-  static SecretContent read(Kube kube, String namespace, TlsSecret secret) {
+  static TlsSecretFiles read(Kube kube, String namespace, TlsSecret secret) {
     ObjectNode object =
         kube.find(Ref.to(Kind.SECRET, namespace, secret.name()))
             .orElseThrow(
@@ -37,7 +37,7 @@ record SecretContent(CertificateText certificate, CertificateText ca) {
                         TlsReason.NO_SECRET.with(
                             secret.name(), secret.certificate(), secret.ca())));
     Map<String, String> files = Fields.strings(object, "data");
-    return new SecretContent(
+    return new TlsSecretFiles(
         text(secret, files, secret.certificate()), text(secret, files, secret.ca()));
   }
 

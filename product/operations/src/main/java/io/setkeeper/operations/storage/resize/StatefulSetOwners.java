@@ -14,13 +14,13 @@ import tools.jackson.databind.JsonNode;
  * Who else changes a StatefulSet, as its metadata shows it. Such a program would create the old
  * StatefulSet again while there is none, or change the new one back. Pure.
  */
-final class Ownership {
+final class StatefulSetOwners {
   private static final String FLUX = ".toolkit.fluxcd.io/";
 
   /** Flux's own mark for an object that it leaves alone. */
   private static final String FLUX_OFF = "kustomize.toolkit.fluxcd.io/reconcile";
 
-  private Ownership() {}
+  private StatefulSetOwners() {}
 
   /**
    * What keeps a StatefulSet from being replaced.

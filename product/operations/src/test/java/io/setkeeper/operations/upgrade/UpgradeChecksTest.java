@@ -17,16 +17,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.node.ObjectNode;
 
 /** What is checked before a set of MongoDB 5.0 gets another release. */
-class PreconditionsTest {
+class UpgradeChecksTest {
   private static final MongoVersion V6 = new MongoVersion(6, 0);
   private static final MongoVersion V8 = new MongoVersion(8, 0);
 
   private final ObservedSet set = FakeSet.example();
   private final ObjectNode pod = set.statefulSet().withObject("/spec/template/spec");
 
-  private Preconditions on(String... kernels) {
+  private UpgradeChecks on(String... kernels) {
     PodTemplate template = new PodTemplate(pod, ConfigMaps.NONE);
-    return new Preconditions(set, template, false, List.of(), new Kernels(List.of(kernels)));
+    return new UpgradeChecks(set, template, false, List.of(), new Kernels(List.of(kernels)));
   }
 
   @Test

@@ -13,11 +13,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The source members and the new members of a migration. Pure. */
-record Sides(Snapshot snapshot, List<Member> source, List<Member> own, Optional<Member> primary) {
-  static Sides of(Snapshot snapshot) {
+record MigrationMembers(
+    Snapshot snapshot, List<Member> source, List<Member> own, Optional<Member> primary) {
+  static MigrationMembers of(Snapshot snapshot) {
     return JoinProgress.of(snapshot)
-        .map(it -> new Sides(snapshot, it.sourceMembers(), it.ownMembers(), it.primary()))
-        .orElseGet(() -> new Sides(snapshot, List.of(), List.of(), Optional.empty()));
+        .map(
+            it -> new MigrationMembers(snapshot, it.sourceMembers(), it.ownMembers(), it.primary()))
+        .orElseGet(() -> new MigrationMembers(snapshot, List.of(), List.of(), Optional.empty()));
   }
 
   /** The pod whose sidecar changes the set: the primary, or else the first available member. */

@@ -7,7 +7,7 @@ import io.setkeeper.remote.cluster.MongoSet;
 import java.util.List;
 
 /** What a {@link TlsProcedure} reads of its set. */
-interface TlsReader extends AutoCloseable {
+interface TlsMembers extends AutoCloseable {
   MongoSet set();
 
   ObservedSet read();

@@ -11,9 +11,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class OwnershipTest {
+class StatefulSetOwnersTest {
   private static List<StepReason> obstacles(String metadata, boolean isSuspended) {
-    return Ownership.obstacles(
+    return StatefulSetOwners.obstacles(
         Json.parse("{\"metadata\": {\"name\": \"db\", %s}}".formatted(metadata)),
         isSuspended,
         AnySet.REQUEST);

@@ -12,14 +12,14 @@ import java.util.Optional;
  * @param image the last image, if it does not follow from the present one
  * @param via the images of releases on the way, if they do not follow from the present one
  */
-public record UpgradeTarget(
+public record TargetVersion(
     MongoVersion release, String tag, Optional<String> image, Map<MongoVersion, String> via) {
-  public UpgradeTarget {
+  public TargetVersion {
     via = Map.copyOf(via);
   }
 
   /** A target for which the user names no image on the way. */
-  public UpgradeTarget(MongoVersion release, String tag, Optional<String> image) {
+  public TargetVersion(MongoVersion release, String tag, Optional<String> image) {
     this(release, tag, image, Map.of());
   }
 

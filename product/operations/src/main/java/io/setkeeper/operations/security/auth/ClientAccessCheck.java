@@ -15,8 +15,8 @@ import java.util.stream.Stream;
  * @param connections those to all members
  * @param roles the roles of each user
  */
-record ConnectedClients(List<ClientConnection> connections, Map<String, List<String>> roles) {
-  ConnectedClients {
+record ClientAccessCheck(List<ClientConnection> connections, Map<String, List<String>> roles) {
+  ClientAccessCheck {
     connections = connections.stream().filter(it -> !it.isSetkeepers()).toList();
   }
 

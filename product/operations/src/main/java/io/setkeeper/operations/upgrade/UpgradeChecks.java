@@ -23,7 +23,7 @@ import java.util.Optional;
  * @param dropsOptions whether options that a release refuses are left out, as in a sandbox
  * @param common what a person should know before any replacement of pods
  */
-record Preconditions(
+record UpgradeChecks(
     ObservedSet set,
     PodTemplate template,
     boolean dropsOptions,
@@ -31,8 +31,8 @@ record Preconditions(
     Kernels kernels) {
 
   /** Reads what the checks need beside the state of the set. */
-  static Preconditions read(OperationTarget target, ObservedSet set, List<StepReason> common) {
-    return new Preconditions(
+  static UpgradeChecks read(OperationTarget target, ObservedSet set, List<StepReason> common) {
+    return new UpgradeChecks(
         set,
         MongoSet.template(target.kube(), set.statefulSet()),
         target.place().isLocal(),

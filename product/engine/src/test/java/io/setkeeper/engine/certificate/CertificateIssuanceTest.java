@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The way to a certificate, with a fake API server whose conditions are those of cert-manager. */
-class IssuanceTest {
+class CertificateIssuanceTest {
   private static final SetNames NAMES =
       new SetNames("shop", "db", "members", "cluster.local", List.of("*.db.example.org"));
   private static final String SECRETS = "/api/v1/namespaces/shop/secrets";
@@ -34,8 +34,8 @@ class IssuanceTest {
   @AutoClose private final ProcedureFixture fixture = new ProcedureFixture();
 
   /** Each call has a new one, like a command that was killed after each step. */
-  private Issuance by(CertificateSource source) {
-    return new Issuance(fixture.kube(), NAMES, source, InstantSource.system());
+  private CertificateIssuance by(CertificateSource source) {
+    return new CertificateIssuance(fixture.kube(), NAMES, source, InstantSource.system());
   }
 
   private ObjectNode create(CertificateSource source) {

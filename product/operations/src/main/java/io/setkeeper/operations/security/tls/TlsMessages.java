@@ -19,7 +19,7 @@ import java.util.Optional;
  * @param anyClient whether clients need no certificate
  * @param hasBackups whether a container makes backups
  */
-record TlsLines(Optional<TlsSecret> secret, boolean anyClient, boolean hasBackups) {
+record TlsMessages(Optional<TlsSecret> secret, boolean anyClient, boolean hasBackups) {
   /** What a mode means for members and clients. */
   static StepReason meaning(TlsMode mode) {
     return switch (mode) {
