@@ -89,6 +89,7 @@
     <version.prometheus>1.7.0</version.prometheus>
     <version.protobuf>4.36.2</version.protobuf>
     <version.ratis>3.3.0</version.ratis>
+    <version.record-builder>52</version.record-builder>
     <version.selenium>4.53.0</version.selenium>
     <version.slf4j>2.0.18</version.slf4j>
     <version.snakeyaml-engine>3.1.1</version.snakeyaml-engine>
@@ -253,6 +254,13 @@
         <groupId>org.jspecify</groupId>
         <artifactId>jspecify</artifactId>
         <version>${version.jspecify}</version>
+      </dependency>
+      <dependency>
+        <!-- Only for compiling: its annotation does not reach the class files. -->
+        <groupId>io.soabase.record-builder</groupId>
+        <artifactId>record-builder-core</artifactId>
+        <version>${version.record-builder}</version>
+        <scope>provided</scope>
       </dependency>
       <dependency>
         <groupId>org.mongodb</groupId>
@@ -572,7 +580,7 @@
                 <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
                 <arg>-J--sun-misc-unsafe-memory-access=allow</arg>
               </compilerArgs>
-              <annotationProcessorPaths>
+              <annotationProcessorPaths combine.children="append">
                 <path>
                   <groupId>com.google.errorprone</groupId>
                   <artifactId>error_prone_core</artifactId>
@@ -777,6 +785,13 @@
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:+UseSerialGC</arg>
             </compilerArgs>
+            <annotationProcessorPaths>
+              <path>
+                <groupId>io.soabase.record-builder</groupId>
+                <artifactId>record-builder-processor</artifactId>
+                <version>${version.record-builder}</version>
+              </path>
+            </annotationProcessorPaths>
           </configuration>
         </plugin>
         <plugin>

@@ -482,6 +482,8 @@ class ModuleRulesTest {
     Map<String, Long> files =
         OURS.stream()
             .filter(type -> type.isTopLevelClass() && !OF_ONE_KIND.contains(type.getPackageName()))
+            // RecordBuilder generates these.
+            .filter(type -> !OURS.contain(type.getName() + "$With"))
             .collect(groupingBy(JavaClass::getPackageName, counting()));
 
     assertThat(files.entrySet()).filteredOn(it -> it.getValue() > 40).isEmpty();

@@ -54,7 +54,11 @@ class OperationRunnerTest {
               new LeaseView.Free(),
               Map.of());
       return new ObservedSet(
-          Json.object(), "mongo", nobody, SetStatus.unknown("rs0").with(problems), List.of());
+          Json.object(),
+          "mongo",
+          nobody,
+          SetStatus.unknown("rs0").withProblems(problems),
+          List.of());
     }
 
     @Override

@@ -49,7 +49,7 @@ class BackupEventsTest {
   private void lock(String builds) {
     report(Optional.empty());
     BaseBackupProgress.Lock lock = new BaseBackupProgress.Lock("mongo-2", BEGIN, now, true, builds);
-    latest = latest.map(it -> it.with(BaseBackupProgress.NONE.with(lock)));
+    latest = latest.map(it -> it.withProgress(BaseBackupProgress.NONE.with(lock)));
   }
 
   @Test
@@ -72,16 +72,8 @@ class BackupEventsTest {
   void aFailedSnapshotIsOneWarning() {
     latest =
         Optional.of(
-            new BackupReport(
-                now,
-                List.of(),
-                Optional.of(now),
-                Optional.empty(),
-                "",
-                List.of(),
-                "no class",
-                Optional.empty(),
-                BaseBackupProgress.NONE));
+            new BackupReport(now, List.of(), Optional.of(now), Optional.empty(), "")
+                .withSnapshotFault("no class"));
 
     check(Duration.ZERO);
     check(Duration.ofMinutes(1));
@@ -137,7 +129,7 @@ class BackupEventsTest {
 
   @Test
   void aDayWithoutACopyIsAWarningAlsoIfThereHasNeverBeenOne() {
-    latest = Optional.of(BackupReport.NONE.at(now));
+    latest = Optional.of(BackupReport.NONE.withAt(now));
     events.check();
     check(Duration.ofHours(25));
     assertThat(written).isEmpty();

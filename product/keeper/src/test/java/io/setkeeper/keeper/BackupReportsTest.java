@@ -11,7 +11,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class BackupReportsTest {
-  private static final BackupReport REPORT = BackupReport.NONE.at(Instant.ofEpochSecond(60));
+  private static final BackupReport REPORT = BackupReport.NONE.withAt(Instant.ofEpochSecond(60));
   private final List<String> written = new ArrayList<>();
   private final List<Optional<BackupReport>> shown = new ArrayList<>();
   private Outcome outcome = new Outcome.Done();

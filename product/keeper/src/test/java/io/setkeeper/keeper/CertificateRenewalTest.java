@@ -47,7 +47,8 @@ class CertificateRenewalTest {
 
   private void pass(StatefulSetView set) {
     renewal.taken(
-        Sets.rests(Sets.snapshot(Sets.pods(), Sets.inSet(0, PRIMARY)).with(set)), Instant.EPOCH);
+        Sets.rests(Sets.snapshot(Sets.pods(), Sets.inSet(0, PRIMARY)).withStatefulSet(set)),
+        Instant.EPOCH);
   }
 
   private void looksFor(Duration time) {
@@ -102,7 +103,7 @@ class CertificateRenewalTest {
 
   @Test
   void aSetThatIsPausedOrNotKnownKeepsItsCertificateUntilItMayBeChanged() {
-    AnnotationSpec paused = AnnotationSpec.NONE.pausing(true);
+    AnnotationSpec paused = AnnotationSpec.NONE.withPaused(true);
     inFile = NEW;
     looksFor(Duration.ofMinutes(5));
     pass(Sets.statefulSet().withAnnotations(paused));

@@ -34,7 +34,7 @@ class NodeReporterTest {
   }
 
   private void pass(Placement third, MemberState state) {
-    List<Pod> pods = List.of(Sets.pod(0), Sets.pod(1), Sets.pod(2).placed(third));
+    List<Pod> pods = List.of(Sets.pod(0), Sets.pod(1), Sets.pod(2).withPlacement(third));
     reporter.taken(Sets.rests(Sets.snapshot(pods, Sets.inSet(0, PRIMARY, SECONDARY, state))), now);
   }
 
@@ -83,7 +83,9 @@ class NodeReporterTest {
   void anotherMongodOnTheNodeShowsThatItRuns() {
     List<Pod> pods =
         List.of(
-            Sets.pod(0), Sets.pod(1).placed(unreported("c")), Sets.pod(2).placed(unreported("c")));
+            Sets.pod(0),
+            Sets.pod(1).withPlacement(unreported("c")),
+            Sets.pod(2).withPlacement(unreported("c")));
     reporter.taken(Sets.rests(Sets.snapshot(pods, Sets.inSet(0, PRIMARY, SECONDARY, DOWN))), now);
 
     assertThat(events).extracting(EventRecorder.Note::rule).containsOnly("node-cut-off");

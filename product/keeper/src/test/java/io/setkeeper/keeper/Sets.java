@@ -70,7 +70,7 @@ public final class Sets {
   /** A pod on each of these nodes. */
   public static List<Pod> podsOn(String... nodes) {
     return IntStream.range(0, nodes.length)
-        .mapToObj(i -> pod(i).placed(Placement.on(nodes[i])))
+        .mapToObj(i -> pod(i).withPlacement(Placement.on(nodes[i])))
         .toList();
   }
 

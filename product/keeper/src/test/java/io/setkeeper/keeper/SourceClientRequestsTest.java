@@ -24,8 +24,8 @@ class SourceClientRequestsTest {
     Mongod.InSet own = Sets.inSet(0, MemberState.PRIMARY);
     Member member = Member.newcomer(9, new HostPort("127.0.0.1", source.getLocalPort()));
     Snapshot snapshot =
-        Sets.snapshot(Sets.pods(), own.with(own.config().plus(List.of(member))))
-            .recorded(
+        Sets.snapshot(Sets.pods(), own.withConfig(own.config().plus(List.of(member))))
+            .withRecord(
                 new PersistedState.Initiated("1", "id", 9)
                     .with(new Join(phase, List.of(), List.of(), Set.of())));
     return new SourceClientRequests(() -> Optional.of(snapshot), MongodAccess.OPEN)

@@ -30,7 +30,7 @@ class UserCreationTest {
           events::add);
 
   private void pass(StatefulSetView set, Mongod own) {
-    creation.taken(Sets.rests(Sets.snapshot(Sets.pods(), own).with(set)), Instant.EPOCH);
+    creation.taken(Sets.rests(Sets.snapshot(Sets.pods(), own).withStatefulSet(set)), Instant.EPOCH);
   }
 
   /**
@@ -70,7 +70,7 @@ class UserCreationTest {
 
   @Test
   void aPausedSetGetsNoUser() {
-    AnnotationSpec paused = AnnotationSpec.NONE.pausing(true);
+    AnnotationSpec paused = AnnotationSpec.NONE.withPaused(true);
     pass(new StatefulSetView.Known("default", "mongo", 3, 0, false, false, paused), locked());
     pass(new StatefulSetView.Unknown("the API server is away"), locked());
     assertThat(created).isZero();

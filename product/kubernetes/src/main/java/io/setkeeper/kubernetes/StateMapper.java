@@ -93,7 +93,9 @@ final class StateMapper {
                 Zones.of(pod.tree()).or(() -> pod.node().flatMap(zoneOf)),
                 pod.isReady() && pod.label(OwnPod.ROLE).equals(PRIMARY),
                 Containers.mongod(pod),
-                Placements.of(pod))
+                Placements.of(pod),
+                scope.host(pod.name()),
+                Optional.empty())
             .withCondition(OwnPod.condition(pod)));
   }
 

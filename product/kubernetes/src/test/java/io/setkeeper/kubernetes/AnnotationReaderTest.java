@@ -53,7 +53,8 @@ class AnnotationReaderTest {
   void theStallTimeoutIsATimeOrOff() {
     assertThat(stallTimeout("1m30s").stallTimeout())
         .isEqualTo(new StallTimeout(Optional.of(Duration.ofSeconds(90)), true));
-    assertThat(stallTimeout("off")).isEqualTo(AnnotationSpec.NONE.with(StallTimeout.OFF));
+    assertThat(stallTimeout("off"))
+        .isEqualTo(AnnotationSpec.NONE.withStallTimeout(StallTimeout.OFF));
   }
 
   @Test

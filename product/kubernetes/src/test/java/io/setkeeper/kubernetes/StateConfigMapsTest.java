@@ -75,8 +75,7 @@ class StateConfigMapsTest {
   @Test
   void theNewestConfigIsReadAsItWasWritten() {
     PersistedState record =
-        new PersistedState.Initiated(
-            "7", "6b03c22a14e4d20dd11d7ab4", 4, Optional.empty(), List.of(), 17, Set.of());
+        new PersistedState.Initiated("7", "6b03c22a14e4d20dd11d7ab4", 4).withOldestVersion(17);
     assertThat(readBack(record)).isEqualTo(record);
   }
 
@@ -110,14 +109,9 @@ class StateConfigMapsTest {
     first.putObject("metadata").put("name", "mongo-setkeeper").put("resourceVersion", "7");
     assertThat(StateConfigMaps.read(first))
         .isEqualTo(
-            new PersistedState.Initiated(
-                "7",
-                "a",
-                6,
-                Optional.of(new PersistedState.SetApart(5, new ConfigVersion(3, 17))),
-                List.of("mongo-2@3/17 without mongo-0"),
-                0,
-                Set.of()));
+            new PersistedState.Initiated("7", "a", 6)
+                .withReserved(Optional.of(new PersistedState.SetApart(5, new ConfigVersion(3, 17))))
+                .withOrders(List.of("mongo-2@3/17 without mongo-0")));
   }
 
   @Test

@@ -54,7 +54,7 @@ class ReplSetCommandsTest {
     current.put(
         "settings", BsonDocument.parse("{chainingAllowed: false, catchUpTimeoutMillis: 60000}"));
     ReplicaSetConfig from = Replies.config(current, Set.of());
-    ReplicaSetConfig to = from.with(from.failover().waiting(Duration.ofSeconds(4)));
+    ReplicaSetConfig to = from.withFailover(from.failover().waiting(Duration.ofSeconds(4)));
 
     BsonDocument next = ConfigDocuments.next(current, from, to);
 

@@ -7,6 +7,7 @@ import io.setkeeper.status.migration.MigrationStatus;
 import io.setkeeper.status.problem.Problem;
 import io.setkeeper.status.risk.MissingSafeguard;
 import io.setkeeper.status.risk.Risks;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -30,6 +31,7 @@ import java.util.OptionalLong;
  * @param cluster the sharded cluster whose label it has
  * @param migration empty if the set is not being migrated, and never was
  */
+@RecordBuilder
 public record SetStatus(
     String set,
     boolean whole,
@@ -46,7 +48,8 @@ public record SetStatus(
     List<MissingSafeguard> open,
     List<UserStatus> users,
     Optional<String> cluster,
-    Optional<MigrationStatus> migration) {
+    Optional<MigrationStatus> migration)
+    implements SetStatusBuilder.With {
 
   public SetStatus {
     issues = List.copyOf(issues);
@@ -105,46 +108,9 @@ public record SetStatus(
         Optional.empty());
   }
 
-  /** The same status, with the version of MongoDB. */
-  public SetStatus with(MongodVersion version) {
-    return new SetStatus(
-        set, whole, issues, primary, config, members, keeper, processes, version, problems, backup,
-        risks, open, users, cluster, migration);
-  }
-
-  /** The same status, with the problems. */
-  public SetStatus with(List<Problem> found) {
-    return new SetStatus(
-        set, whole, issues, primary, config, members, keeper, processes, mongodb, found, backup,
-        risks, open, users, cluster, migration);
-  }
-
-  /** The same status, with the state of the backups. */
-  public SetStatus with(Optional<BackupStatus> backups) {
-    return new SetStatus(
-        set, whole, issues, primary, config, members, keeper, processes, mongodb, problems, backups,
-        risks, open, users, cluster, migration);
-  }
-
-  /** The same status, with the single points of failure. */
-  public SetStatus with(Risks found) {
-    return new SetStatus(
-        set, whole, issues, primary, config, members, keeper, processes, mongodb, problems, backup,
-        found, open, users, cluster, migration);
-  }
-
   /** The same status, with the protections that it lacks, its users and its sharded cluster. */
   SetStatus with(List<MissingSafeguard> lacks, List<UserStatus> declared, Optional<String> partOf) {
-    return new SetStatus(
-        set, whole, issues, primary, config, members, keeper, processes, mongodb, problems, backup,
-        risks, lacks, declared, partOf, migration);
-  }
-
-  /** The same status, with its migration. */
-  public SetStatus withMigration(Optional<MigrationStatus> found) {
-    return new SetStatus(
-        set, whole, issues, primary, config, members, keeper, processes, mongodb, problems, backup,
-        risks, open, users, cluster, found);
+    return with().open(lacks).users(declared).cluster(partOf).build();
   }
 
   /** The pod of the primary, or its host if it belongs to the source of a migration. */

@@ -133,8 +133,8 @@ public final class StatusReader implements DeploymentReader {
                 statefulSet.map(it -> exposures(it, own, snapshot)).orElse(List.of()),
                 UserStatus.of(snapshot.users()),
                 statefulSet.flatMap(it -> new StatefulSetObject(it).cluster()))
-            .with(MongodVersion.of(set, own, pod -> versions.of(snapshot, pod)))
-            .with(
+            .withMongodb(MongodVersion.of(set, own, pod -> versions.of(snapshot, pod)))
+            .withBackup(
                 statefulSet
                     .filter(it -> BackupContainer.in(it).isPresent())
                     .map(it -> backup(it, own, snapshot)));
@@ -145,7 +145,7 @@ public final class StatusReader implements DeploymentReader {
         pods,
         claims,
         withProblems(status, snapshot)
-            .with(risks(status, snapshot, own).withExternal(outside))
+            .withRisks(risks(status, snapshot, own).withExternal(outside))
             .withMigration(
                 MigrationStatus.of(
                     snapshot,
@@ -163,7 +163,7 @@ public final class StatusReader implements DeploymentReader {
         .with(
             state
                 .status()
-                .with(
+                .withProblems(
                     RootCauses.of(
                         Stream.concat(found.stream(), state.status().problems().stream()))));
   }
@@ -269,7 +269,7 @@ public final class StatusReader implements DeploymentReader {
       return status;
     }
     boolean formed = !status.members().isEmpty();
-    return status.with(
+    return status.withProblems(
         Stream.concat(
                 reader.lacksLogin() ? Stream.of(CredentialsProblem.of(set)) : Stream.empty(),
                 problems

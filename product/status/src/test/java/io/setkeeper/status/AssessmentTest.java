@@ -19,9 +19,7 @@ import io.setkeeper.status.explain.Snapshots;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -104,7 +102,7 @@ class AssessmentTest {
             new StatefulSetView.Known("shop", "db", 3, 0, false, true, AnnotationSpec.NONE),
             IntStream.range(0, 3).mapToObj(Snapshots::pod).toList(),
             List.of(),
-            new PersistedState.Initiated("1", "65aa", 2, Optional.empty(), List.of(), 7, Set.of()),
+            new PersistedState.Initiated("1", "65aa", 2).withOldestVersion(7),
             new LeaseView.Held("db-0", NOW.minusSeconds(60)),
             answers);
     return Assessment.of(

@@ -41,7 +41,7 @@ class BackupFaultsTest {
         new BackupStatus(report, "")
             .withWarnings(
                 new BackupFaults(report, List.of(), NOW).warnings("setkeeper backup now"));
-    return StatusJson.of(SetStatus.unknown("rs0").with(Optional.of(backup)))
+    return StatusJson.of(SetStatus.unknown("rs0").withBackup(Optional.of(backup)))
         .at("/backup/warnings")
         .findValuesAsString("cause");
   }

@@ -70,7 +70,8 @@ class BackupStatusTest {
         .asString()
         .contains("--into", "--service-account");
     assertThat(
-            StatusJson.of(SetStatus.unknown("rs0").with(Optional.of(status.withIdentity(true))))
+            StatusJson.of(
+                    SetStatus.unknown("rs0").withBackup(Optional.of(status.withIdentity(true))))
                 .at("/backup/restoreNeedsAccount")
                 .asBoolean(false))
         .isTrue();

@@ -186,8 +186,7 @@ class MigratingSetTest {
                 Optional.empty(),
                 Optional.empty())),
         List.of(),
-        new PersistedState.Initiated("1", "65aa", 1, Optional.empty(), List.of(), 7, Set.of())
-            .with(join),
+        new PersistedState.Initiated("1", "65aa", 1).withOldestVersion(7).with(join),
         new LeaseView.Free(),
         Map.of("db-0", own));
   }

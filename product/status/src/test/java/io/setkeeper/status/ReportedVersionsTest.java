@@ -29,16 +29,16 @@ class ReportedVersionsTest {
   private Optional<String> read(Mongod mongod, long startedAt) {
     Pod pod =
         new Pod(
-            "db-0",
-            0,
-            "uid",
-            new HostPort("db-0", 27017),
-            Optional.of("10.0.0.1"),
-            true,
-            Optional.empty(),
-            Optional.empty(),
-            false,
-            Optional.of(new MongodContainer("mongo", Instant.ofEpochSecond(startedAt))));
+                "db-0",
+                0,
+                "uid",
+                new HostPort("db-0", 27017),
+                Optional.of("10.0.0.1"),
+                true,
+                Optional.empty(),
+                Optional.empty())
+            .withMongod(
+                Optional.of(new MongodContainer("mongo", Instant.ofEpochSecond(startedAt))));
     return versions.of(
         new Snapshot(
             "db-0",

@@ -54,8 +54,10 @@ class StatusJsonTest {
   void theBackupsOfEarlierReplicaSetsAreListed() {
     List<EarlierSet> earlier = List.of(new EarlierSet("65aa", new Window(3, 9)));
     BackupReport report =
-        new BackupReport(Instant.EPOCH, List.of(), Optional.empty(), Optional.empty(), "", earlier);
-    SetStatus status = SetStatus.unknown("rs0").with(Optional.of(new BackupStatus(report, "")));
+        new BackupReport(Instant.EPOCH, List.of(), Optional.empty(), Optional.empty(), "")
+            .withEarlier(earlier);
+    SetStatus status =
+        SetStatus.unknown("rs0").withBackup(Optional.of(new BackupStatus(report, "")));
 
     assertThat(StatusJson.of(status).at("/backup/earlier"))
         .hasToString("[{\"id\":\"65aa\",\"from\":3,\"to\":9}]");
@@ -91,7 +93,8 @@ class StatusJsonTest {
         new Problem(
             "pod/mongo-0", Optional.of("mongo"), "it ends", "Correct it", List.of("why"), true);
 
-    assertThat(StatusJson.of(SetStatus.unknown("rs0").with(List.of(crash))).path("problems"))
+    assertThat(
+            StatusJson.of(SetStatus.unknown("rs0").withProblems(List.of(crash))).path("problems"))
         .hasToString(
             "[{\"object\":\"pod/mongo-0\",\"container\":\"mongo\",\"cause\":\"it ends\","
                 + "\"remedy\":\"Correct it\",\"log\":[\"why\"]}]");

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class SymptomsTest {
   private static Optional<String> obstacle(String podStatus, Problem problem) {
     List<PodInfo> pods = List.of(new PodInfo("db-0", 0, podStatus, List.of()));
-    SetStatus status = SetStatus.unknown("rs0").with(List.of(problem));
+    SetStatus status = SetStatus.unknown("rs0").withProblems(List.of(problem));
     return new Symptoms(new StatusSnapshot(1, pods, Map.of(), status, Optional.empty())).obstacle();
   }
 

@@ -5,7 +5,6 @@ import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.SizeText;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.mongodb.backup.BackupReport;
-import io.setkeeper.mongodb.backup.BaseBackupProgress;
 import io.setkeeper.mongodb.connection.Credentials;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Place;
@@ -97,15 +96,13 @@ public record ClusterDetail(
             .orElse(BackupReport.NONE);
     BackupReport common =
         new BackupReport(
-            status.at(),
-            status.backups().map(ClusterBackups::windows).orElse(List.of()),
-            own.copied(),
-            status.backups().flatMap(ClusterBackups::proof),
-            "",
-            own.earlier(),
-            "",
-            own.period(),
-            BaseBackupProgress.NONE);
+                status.at(),
+                status.backups().map(ClusterBackups::windows).orElse(List.of()),
+                own.copied(),
+                status.backups().flatMap(ClusterBackups::proof),
+                "")
+            .withEarlier(own.earlier())
+            .withPeriod(own.period());
     ObjectNode json = new RestorableTime(common, history.marks(), status.at()).json();
     json.putArray("lines").add(sentence);
     return json;

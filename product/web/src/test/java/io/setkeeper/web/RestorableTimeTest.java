@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.history.Mark;
 import io.setkeeper.mongodb.backup.BackupReport;
-import io.setkeeper.mongodb.backup.BaseBackupProgress;
 import io.setkeeper.mongodb.backup.Window;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,16 +16,8 @@ class RestorableTimeTest {
 
   private static RestorableTime keeping2000Seconds(List<Mark> marks, Window... windows) {
     return new RestorableTime(
-        new BackupReport(
-            NOW,
-            List.of(windows),
-            Optional.of(NOW),
-            Optional.empty(),
-            "",
-            List.of(),
-            "",
-            Optional.of(Duration.ofSeconds(2000)),
-            BaseBackupProgress.NONE),
+        new BackupReport(NOW, List.of(windows), Optional.of(NOW), Optional.empty(), "")
+            .withPeriod(Optional.of(Duration.ofSeconds(2000))),
         marks,
         NOW);
   }

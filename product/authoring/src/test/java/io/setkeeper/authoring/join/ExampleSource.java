@@ -19,7 +19,6 @@ import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.BackupOptions;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.ModernizeOptions;
-import io.setkeeper.manifests.model.NetworkSettings;
 import io.setkeeper.manifests.text.ParsedFile;
 import io.setkeeper.mongodb.survey.ServerSurvey;
 import io.setkeeper.mongodb.survey.StartupOptions;
@@ -201,15 +200,8 @@ final class ExampleSource {
             new CertificateSource.OwnCa(),
             List.of(),
             new ModernizeOptions(
-                "setkeeper/keeper:1",
-                true,
-                Optional.empty(),
-                Optional.empty(),
-                namespace,
-                backup,
-                Optional.empty(),
-                Optional.empty(),
-                NetworkSettings.NONE),
+                    "setkeeper/keeper:1", true, Optional.empty(), Optional.empty(), namespace)
+                .withBackup(backup),
             Optional.empty()),
         "",
         now);

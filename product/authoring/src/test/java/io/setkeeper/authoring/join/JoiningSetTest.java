@@ -221,7 +221,7 @@ class JoiningSetTest {
     "[2001:db8::1], --member-names"
   })
   void theNamesOfTheSourcesMembersShowAMissingOption(String host, String option) {
-    source.members.replaceAll(it -> it.at(new HostPort(host, 27017 + it.id())));
+    source.members.replaceAll(it -> it.withHost(new HostPort(host, 27017 + it.id())));
     assertRefused(option);
 
     source.acceptsRisks = true;
@@ -234,7 +234,7 @@ class JoiningSetTest {
   void everyFormOfAPodsNameIsAccepted(String suffix) {
     source.namespace = "legacy";
     source.members.replaceAll(
-        it -> it.at(HostPort.parse("old-%d.old-headless%s".formatted(it.id(), suffix))));
+        it -> it.withHost(HostPort.parse("old-%d.old-headless%s".formatted(it.id(), suffix))));
 
     assertThat(source.join().join()).isPresent();
   }

@@ -65,7 +65,8 @@ class SetkeeperSourceTest {
   void aSourceInAnotherKubernetesClusterIsNotMistakenForALocalWorkload() {
     source.context = Optional.of("east");
     source.acceptsRisks = true;
-    source.members.replaceAll(it -> it.at(HostPort.parse("old-%d.example.org".formatted(it.id()))));
+    source.members.replaceAll(
+        it -> it.withHost(HostPort.parse("old-%d.example.org".formatted(it.id()))));
 
     JoinSettings join = source.join().join().orElseThrow();
 

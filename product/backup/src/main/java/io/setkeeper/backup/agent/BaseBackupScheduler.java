@@ -130,7 +130,7 @@ final class BaseBackupScheduler {
         catalog.hasProgress(
             it ->
                 it.withStep("")
-                    .with(order.map(at -> new BaseBackupProgress.Failure(at, reported))));
+                    .withFailure(order.map(at -> new BaseBackupProgress.Failure(at, reported))));
         pausedUntil = Instant.now().plus(retries.afterFailure());
       }
     }
@@ -180,7 +180,7 @@ final class BaseBackupScheduler {
       reported = "";
       catalog.hasStep("Deleting old backups");
       retention.afterCopy(set, now);
-      catalog.hasProgress(it -> it.withStep("").with(Optional.empty()));
+      catalog.hasProgress(it -> it.withStep("").withFailure(Optional.empty()));
     }
   }
 

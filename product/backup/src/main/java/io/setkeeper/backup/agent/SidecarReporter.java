@@ -43,7 +43,7 @@ final class SidecarReporter {
   synchronized void report(Optional<BackupReport> next) {
     if (!next.equals(content)) {
       content = next;
-      report = next.map(it -> it.at(Instant.now()));
+      report = next.map(it -> it.withAt(Instant.now()));
       news.release();
     }
   }

@@ -155,7 +155,7 @@ class BackupCatalogTest {
   }
 
   private List<String> faultsOnThePod() {
-    return BackupReport.parse(reported.orElseThrow().at(PROOF.ended()).json())
+    return BackupReport.parse(reported.orElseThrow().withAt(PROOF.ended()).json())
         .orElseThrow()
         .maintenanceFaults();
   }

@@ -121,7 +121,7 @@ public record DryRun(
   private static Decision next(Reconciliation.Plan plan, Policy policy, Instant now) {
     return plan.decision() instanceof Decision.Act(Action.WriteRecord write, var reason)
             && MemberIdReservation.isReservation(write)
-        ? Reconciler.decide(plan.snapshot().recorded(write.to()), policy, now)
+        ? Reconciler.decide(plan.snapshot().withRecord(write.to()), policy, now)
         : plan.decision();
   }
 

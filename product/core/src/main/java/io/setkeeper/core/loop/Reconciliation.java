@@ -50,8 +50,10 @@ public record Reconciliation(
   /** Decides on a snapshot: the part of a pass between reading and acting. */
   public static Plan plan(Snapshot read, SidecarMemory memory, Policy policy, Instant now) {
     Snapshot snapshot =
-        read.remembering(
-            memory.having(read, now).with(StallRecovery.remember(memory.stalls(), read, now)));
+        read.withMemory(
+            memory
+                .having(read, now)
+                .withStalls(StallRecovery.remember(memory.stalls(), read, now)));
     return new Plan(snapshot, Reconciler.decide(snapshot, policy, now));
   }
 
@@ -74,11 +76,12 @@ public record Reconciliation(
       SidecarMemory memory =
           switch (action().orElse(null)) {
             case Action.StepUp(long term) -> snapshot.memory().havingRun(term);
-            case Action.FailOver _ -> snapshot.memory().with(stalls.havingRequestedElection());
+            case Action.FailOver _ ->
+                snapshot.memory().withStalls(stalls.havingRequestedElection());
             case Action.RestartMongod(var reason) when isDone(outcome) ->
-                snapshot.memory().with(stalls.havingRestarted(reason));
+                snapshot.memory().withStalls(stalls.havingRestarted(reason));
             case Action.Freeze(var period, Instant until) when isProbation && isDone(outcome) ->
-                snapshot.memory().with(stalls.havingHeld(Optional.of(until)));
+                snapshot.memory().withStalls(stalls.havingHeld(Optional.of(until)));
             case Action.Freeze(var period, Instant until) when isDone(outcome) ->
                 snapshot.memory().havingFrozen(until);
             case null, default -> snapshot.memory();

@@ -39,7 +39,7 @@ public record DesiredMembers(List<Wanted> members) {
                 snapshot, set, withEverybodyWanted(new PrimaryView(snapshot, set, own, policy)))
             .desired();
     // The same set, as if it had all these members already. The rules decide the rest.
-    PrimaryView end = new PrimaryView(snapshot, set, own.with(config), policy);
+    PrimaryView end = new PrimaryView(snapshot, set, own.withConfig(config), policy);
     List<Member> holders = VoteAssignment.holders(end, VoteAssignment.managed(end));
     return new DesiredMembers(
         config.members().stream().map(m -> wanted(end, holders.contains(m), m)).toList());

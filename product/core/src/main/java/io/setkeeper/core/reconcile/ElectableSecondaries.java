@@ -91,6 +91,6 @@ final class ElectableSecondaries {
   /** The same set, as if this member were its primary. */
   private static PrimaryView withPrimary(PrimaryView view, Member member) {
     return new PrimaryView(
-        view.snapshot(), view.wanted(), view.own().by(member.id()), view.policy());
+        view.snapshot(), view.wanted(), view.own().withSelfId(member.id()), view.policy());
   }
 }

@@ -140,7 +140,7 @@ record JoinRecording(PrimaryView view, PersistedState.Initiated record, Join joi
   /** The record without a reservation for an earlier config, so that a removal counts once. */
   private PersistedState.Initiated withoutUsedReservation() {
     return record.reserved().filter(it -> configsSince(it) > 0).isPresent()
-        ? record.withHighestId(record.highestId())
+        ? record.havingUsedIds(record.highestId())
         : record;
   }
 

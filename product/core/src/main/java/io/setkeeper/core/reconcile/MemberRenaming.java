@@ -109,7 +109,7 @@ final class MemberRenaming {
       Optional<Member> member =
           view.config().member(pod.host()).isPresent() ? Optional.empty() : memberOf(view, pod);
       if (member.isPresent()) {
-        config = config.change(member.get().id(), m -> m.at(pod.host()));
+        config = config.change(member.get().id(), m -> m.withHost(pod.host()));
       }
     }
     return config;
@@ -143,7 +143,7 @@ final class MemberRenaming {
     // In a sandbox. mongod refuses a config in which only some members have a loopback address.
     boolean isTogether = member.host().hasAddress(LOOPBACK) != pod.host().hasAddress(LOOPBACK);
     ReplicaSetConfig next =
-        isTogether ? allOf(view) : view.config().change(member.id(), m -> m.at(pod.host()));
+        isTogether ? allOf(view) : view.config().change(member.id(), m -> m.withHost(pod.host()));
     return new Decision.Act(
         new Action.Reconfig(view.config(), next),
         Reason.of(

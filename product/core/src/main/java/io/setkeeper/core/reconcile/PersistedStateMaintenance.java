@@ -96,7 +96,7 @@ final class PersistedStateMaintenance {
     int highest = view.config().highestId();
     return Optional.of(
         new Decision.Act(
-            new Action.WriteRecord(from, known.withHighestId(highest)),
+            new Action.WriteRecord(from, known.havingUsedIds(highest)),
             Reason.of(
                 RULE,
                 "Recording set %s, highest _id %d".formatted(known.replicaSetId(), highest),

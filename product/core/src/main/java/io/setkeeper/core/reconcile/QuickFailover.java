@@ -82,7 +82,7 @@ final class QuickFailover {
   }
 
   private static Optional<Decision> change(PrimaryView view, Duration timeout, String why) {
-    ReplicaSetConfig next = view.config().with(view.config().failover().waiting(timeout));
+    ReplicaSetConfig next = view.config().withFailover(view.config().failover().waiting(timeout));
     return next.equals(view.config())
         ? Optional.empty()
         : Optional.of(

@@ -1,5 +1,6 @@
 package io.setkeeper.core.stall;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -15,6 +16,7 @@ import java.util.Optional;
  * @param restartedFor the last condition for which the kubelet was asked to restart mongod
  * @param heldUntil until when mongod is frozen, to keep it from a priority takeover
  */
+@RecordBuilder
 public record StallMemory(
     Optional<Instant> neededAt,
     Optional<Instant> replaceableAt,
@@ -23,7 +25,8 @@ public record StallMemory(
     Optional<Instant> secondaryAt,
     int elections,
     Optional<MemberCondition> restartedFor,
-    Optional<Instant> heldUntil) {
+    Optional<Instant> heldUntil)
+    implements StallMemoryBuilder.With {
   /** The memory of a sidecar that has just started. */
   public static final StallMemory NONE =
       new StallMemory(
@@ -38,30 +41,21 @@ public record StallMemory(
 
   /** The memory after a pass in which the member had a fault. */
   public StallMemory havingFault(boolean isReplaceable, Instant now) {
-    return new StallMemory(
-        isReplaceable ? neededAt : Optional.of(now),
-        isReplaceable ? Optional.of(now) : replaceableAt,
-        primarySince,
-        primaryAt,
-        secondaryAt,
-        elections,
-        restartedFor,
-        heldUntil);
+    return with()
+        .neededAt(isReplaceable ? neededAt : Optional.of(now))
+        .replaceableAt(isReplaceable ? Optional.of(now) : replaceableAt)
+        .build();
   }
 
   /** The memory after a pass in which the member was primary, or else secondary. */
   public StallMemory havingRole(boolean isPrimary, Instant now) {
     boolean isElected =
         isPrimary && secondaryAt.filter(it -> primaryAt.filter(it::isBefore).isEmpty()).isPresent();
-    return new StallMemory(
-        neededAt,
-        replaceableAt,
-        isElected ? Optional.of(now) : primarySince,
-        isPrimary ? Optional.of(now) : primaryAt,
-        isPrimary ? secondaryAt : Optional.of(now),
-        elections,
-        restartedFor,
-        heldUntil);
+    return with()
+        .primarySince(isElected ? Optional.of(now) : primarySince)
+        .primaryAt(isPrimary ? Optional.of(now) : primaryAt)
+        .secondaryAt(isPrimary ? secondaryAt : Optional.of(now))
+        .build();
   }
 
   /** The memory after another member was asked to run for election. */
@@ -80,7 +74,6 @@ public record StallMemory(
   }
 
   private StallMemory after(int count, Optional<MemberCondition> reason, Optional<Instant> until) {
-    return new StallMemory(
-        neededAt, replaceableAt, primarySince, primaryAt, secondaryAt, count, reason, until);
+    return with().elections(count).restartedFor(reason).heldUntil(until).build();
   }
 }

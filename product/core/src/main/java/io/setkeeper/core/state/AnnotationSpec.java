@@ -1,6 +1,7 @@
 package io.setkeeper.core.state;
 
 import io.setkeeper.core.stall.StallTimeout;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,7 @@ import java.util.Set;
  * @param faults annotations that can't be understood, each with the reason and the remedy. Their
  *     meaning is not guessed: see {@link #sizeIsKnown} and {@link #isKnown}
  */
+@RecordBuilder
 public record AnnotationSpec(
     boolean paused,
     OptionalInt size,
@@ -40,7 +42,8 @@ public record AnnotationSpec(
     Join.Request join,
     Optional<AddressPattern> memberNames,
     StallTimeout stallTimeout,
-    List<Fault> faults) {
+    List<Fault> faults)
+    implements AnnotationSpecBuilder.With {
 
   /** No annotations. */
   public static final AnnotationSpec NONE =
@@ -71,87 +74,6 @@ public record AnnotationSpec(
     members = Map.copyOf(members);
     removals = Set.copyOf(removals);
     faults = List.copyOf(faults);
-  }
-
-  /** Annotations that ask for no FCV and no election timeout. */
-  public AnnotationSpec(
-      boolean paused,
-      OptionalInt size,
-      Map<Integer, MemberSpec> members,
-      Optional<RecoveryRequest> recoverFrom,
-      Optional<String> startAfresh,
-      Set<HostPort> removals,
-      List<Fault> faults) {
-    this(
-        paused,
-        size,
-        members,
-        recoverFrom,
-        startAfresh,
-        removals,
-        new CompatibilityRequest.Unasked(),
-        Optional.empty(),
-        Optional.empty(),
-        Join.Request.NONE,
-        Optional.empty(),
-        StallTimeout.DEFAULT,
-        faults);
-  }
-
-  /** The same annotations, except for the one that pauses the set. */
-  public AnnotationSpec pausing(boolean pause) {
-    return copy(pause, compatibility, electionTimeout, external);
-  }
-
-  /** The same annotations with another order for the FCV. */
-  public AnnotationSpec with(CompatibilityRequest order) {
-    return copy(paused, order, electionTimeout, external);
-  }
-
-  /** The same annotations with another election timeout, or without one. */
-  public AnnotationSpec withElectionTimeout(Optional<Duration> timeout) {
-    return copy(paused, compatibility, timeout, external);
-  }
-
-  /** The same annotations with other horizons, or without that annotation. */
-  public AnnotationSpec withExternal(Optional<ExternalAccess> access) {
-    return copy(paused, compatibility, electionTimeout, access);
-  }
-
-  /** The same annotations with another request to join. */
-  public AnnotationSpec with(Join.Request request) {
-    return new AnnotationSpec(
-        paused,
-        size,
-        members,
-        recoverFrom,
-        startAfresh,
-        removals,
-        compatibility,
-        electionTimeout,
-        external,
-        request,
-        memberNames,
-        stallTimeout,
-        faults);
-  }
-
-  /** The same annotations with another stall timeout. */
-  public AnnotationSpec with(StallTimeout timeout) {
-    return new AnnotationSpec(
-        paused,
-        size,
-        members,
-        recoverFrom,
-        startAfresh,
-        removals,
-        compatibility,
-        electionTimeout,
-        external,
-        join,
-        memberNames,
-        timeout,
-        faults);
   }
 
   /** Whether the pods are meant to join a running set, even if its seeds are invalid. */
@@ -191,26 +113,5 @@ public record AnnotationSpec(
       }
     }
     return true;
-  }
-
-  private AnnotationSpec copy(
-      boolean pause,
-      CompatibilityRequest order,
-      Optional<Duration> timeout,
-      Optional<ExternalAccess> access) {
-    return new AnnotationSpec(
-        pause,
-        size,
-        members,
-        recoverFrom,
-        startAfresh,
-        removals,
-        order,
-        timeout,
-        access,
-        join,
-        memberNames,
-        stallTimeout,
-        faults);
   }
 }

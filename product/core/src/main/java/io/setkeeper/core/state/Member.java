@@ -1,5 +1,6 @@
 package io.setkeeper.core.state;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Map;
 
 /**
@@ -14,6 +15,7 @@ import java.util.Map;
  *     local.system.replset, and never written.
  * @param horizons its addresses for clients outside, by the name of the horizon
  */
+@RecordBuilder
 public record Member(
     int id,
     HostPort host,
@@ -24,7 +26,8 @@ public record Member(
     boolean arbiterOnly,
     boolean newlyAdded,
     Map<String, String> tags,
-    Map<String, HostPort> horizons) {
+    Map<String, HostPort> horizons)
+    implements MemberBuilder.With {
 
   public Member {
     tags = Map.copyOf(tags);
@@ -65,30 +68,8 @@ public record Member(
     return votes > 0 && !newlyAdded;
   }
 
-  /** This member with another host. */
-  public Member at(HostPort newHost) {
-    return new Member(
-        id, newHost, votes, priority, hidden, delaySecs, arbiterOnly, newlyAdded, tags, horizons);
-  }
-
   /** This member with other votes and priority. */
   public Member with(int newVotes, double newPriority) {
-    return new Member(
-        id,
-        host,
-        newVotes,
-        newPriority,
-        hidden,
-        delaySecs,
-        arbiterOnly,
-        newlyAdded,
-        tags,
-        horizons);
-  }
-
-  /** This member with other horizons. */
-  public Member withHorizons(Map<String, HostPort> others) {
-    return new Member(
-        id, host, votes, priority, hidden, delaySecs, arbiterOnly, newlyAdded, tags, others);
+    return with().votes(newVotes).priority(newPriority).build();
   }
 }

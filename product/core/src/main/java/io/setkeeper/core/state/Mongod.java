@@ -1,5 +1,6 @@
 package io.setkeeper.core.state;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -76,6 +77,7 @@ public sealed interface Mongod {
    * @param defaultWriteConcern what decides the default write concern, as a primary reports it
    * @param compatibility the release and the FCV, as a primary reports them; else empty
    */
+  @RecordBuilder
   record InSet(
       int selfId,
       MemberState state,
@@ -87,37 +89,13 @@ public sealed interface Mongod {
       Duration heartbeatInterval,
       DefaultWriteConcern defaultWriteConcern,
       Optional<Compatibility> compatibility)
-      implements Mongod {
+      implements Mongod, MongodInSetBuilder.With {
 
     /** MongoDB's default of {@code heartbeatIntervalMillis}. */
     public static final Duration DEFAULT_HEARTBEAT_INTERVAL = Duration.ofSeconds(2);
 
     public InSet {
       peers = List.copyOf(peers);
-    }
-
-    /** A member that has not reported its release. */
-    public InSet(
-        int selfId,
-        MemberState state,
-        boolean writable,
-        long term,
-        ReplicaSetConfig config,
-        boolean committed,
-        List<PeerView> peers,
-        Duration heartbeatInterval,
-        DefaultWriteConcern defaultWriteConcern) {
-      this(
-          selfId,
-          state,
-          writable,
-          term,
-          config,
-          committed,
-          peers,
-          heartbeatInterval,
-          defaultWriteConcern,
-          Optional.empty());
     }
 
     /**
@@ -147,27 +125,18 @@ public sealed interface Mongod {
           DefaultWriteConcern.of(
               writeConcernSet
                   ? DefaultWriteConcern.Source.FIXED
-                  : DefaultWriteConcern.Source.CONFIG));
-    }
-
-    /** The same answer with another config. */
-    public InSet with(ReplicaSetConfig other) {
-      return copy(selfId, other, committed, compatibility);
-    }
-
-    /** The same answer, as if another member had given it. */
-    public InSet by(int member) {
-      return copy(member, config, committed, compatibility);
+                  : DefaultWriteConcern.Source.CONFIG),
+          Optional.empty());
     }
 
     /** The same answer with a committed config. */
     public InSet withCommittedConfig() {
-      return copy(selfId, config, true, compatibility);
+      return withCommitted(true);
     }
 
     /** The same answer with another release and FCV. */
     public InSet with(Compatibility other) {
-      return copy(selfId, config, committed, Optional.of(other));
+      return withCompatibility(Optional.of(other));
     }
 
     /** The same answer, in which these members are {@linkplain PeerView#stalled stalled}. */
@@ -176,35 +145,7 @@ public sealed interface Mongod {
           peers.stream()
               .map(it -> config.member(it.id()).filter(isStalled).isPresent() ? it.asStalled() : it)
               .toList();
-      return new InSet(
-          selfId,
-          state,
-          writable,
-          term,
-          config,
-          committed,
-          marked,
-          heartbeatInterval,
-          defaultWriteConcern,
-          compatibility);
-    }
-
-    private InSet copy(
-        int selfId,
-        ReplicaSetConfig config,
-        boolean committed,
-        Optional<Compatibility> compatibility) {
-      return new InSet(
-          selfId,
-          state,
-          writable,
-          term,
-          config,
-          committed,
-          peers,
-          heartbeatInterval,
-          defaultWriteConcern,
-          compatibility);
+      return withPeers(marked);
     }
 
     /** How it sees a member; empty if its status does not list the member. */

@@ -1,5 +1,6 @@
 package io.setkeeper.core.state;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -62,6 +63,7 @@ public sealed interface PersistedState {
    * @param departures the pods whose mongods may end, or have ended, and are not back yet
    * @param join the migration by which the pods have joined the set; empty if they initiated it
    */
+  @RecordBuilder
   record Initiated(
       String resourceVersion,
       String replicaSetId,
@@ -71,78 +73,38 @@ public sealed interface PersistedState {
       long oldestVersion,
       Set<String> departures,
       Optional<Join> join)
-      implements PersistedState {
+      implements PersistedState, PersistedStateInitiatedBuilder.With {
     public Initiated {
       orders = List.copyOf(orders);
       departures = Set.copyOf(departures);
     }
 
-    /** The persisted state of a set that was not migrated. */
-    public Initiated(
-        String resourceVersion,
-        String replicaSetId,
-        int highestId,
-        Optional<SetApart> reserved,
-        List<String> orders,
-        long oldestVersion,
-        Set<String> departures) {
+    /** A record without orders and without reserved {@code _id}s. */
+    public Initiated(String resourceVersion, String replicaSetId, int highestId) {
       this(
           resourceVersion,
           replicaSetId,
           highestId,
-          reserved,
-          orders,
-          oldestVersion,
-          departures,
+          Optional.empty(),
+          List.of(),
+          0,
+          Set.of(),
           Optional.empty());
-    }
-
-    /** A record without orders and without reserved {@code _id}s. */
-    public Initiated(String resourceVersion, String replicaSetId, int highestId) {
-      this(resourceVersion, replicaSetId, highestId, Optional.empty(), List.of(), 0, Set.of());
     }
 
     /** This record with another state of the migration. */
     public Initiated with(Join other) {
-      return new Initiated(
-          resourceVersion,
-          replicaSetId,
-          highestId,
-          reserved,
-          orders,
-          oldestVersion,
-          departures,
-          Optional.of(other));
-    }
-
-    /** This record with another {@code resourceVersion}. */
-    public Initiated withResourceVersion(String version) {
-      return new Initiated(
-          version, replicaSetId, highestId, reserved, orders, oldestVersion, departures, join);
+      return withJoin(Optional.of(other));
     }
 
     /** This record with another highest {@code _id}, and without reserved ones. */
-    public Initiated withHighestId(int highest) {
-      return new Initiated(
-          resourceVersion,
-          replicaSetId,
-          highest,
-          Optional.empty(),
-          orders,
-          oldestVersion,
-          departures,
-          join);
+    public Initiated havingUsedIds(int highest) {
+      return with().highestId(highest).reserved(Optional.empty()).build();
     }
 
     /** This record after a majority has installed the config. */
     public Initiated havingCommitted(ReplicaSetConfig config) {
       return withOldestVersion(Math.max(oldestVersion, config.version().version()));
-    }
-
-    /** This record with another version below which all configs have been replaced. */
-    public Initiated withOldestVersion(long version) {
-      return new Initiated(
-          resourceVersion, replicaSetId, highestId, reserved, orders, version, departures, join);
     }
 
     /** Whether the config belongs to this set, and a majority has had a newer one. */
@@ -165,15 +127,10 @@ public sealed interface PersistedState {
 
     /** This record with all {@code _id}s up to this one reserved for a reconfig of this base. */
     public Initiated reserving(int upTo, ConfigVersion base) {
-      return new Initiated(
-          resourceVersion,
-          replicaSetId,
-          Math.max(highestId, upTo),
-          Optional.of(new SetApart(highestIdBefore(base) + 1, base)),
-          orders,
-          oldestVersion,
-          departures,
-          join);
+      return with()
+          .highestId(Math.max(highestId, upTo))
+          .reserved(Optional.of(new SetApart(highestIdBefore(base) + 1, base)))
+          .build();
     }
 
     /** Whether a reconfig of this base may use all {@code _id}s up to this one. */
@@ -209,18 +166,6 @@ public sealed interface PersistedState {
       return Math.max(oldestVersion, lastOrder().map(StartedRecovery::oldestVersion).orElse(0L));
     }
 
-    private Initiated withOrders(List<String> others) {
-      return new Initiated(
-          resourceVersion,
-          replicaSetId,
-          highestId,
-          reserved,
-          others,
-          oldestVersion,
-          departures,
-          join);
-    }
-
     /** This record after the mongod of this pod got permission to end. */
     public Initiated departing(String pod) {
       Set<String> all = new HashSet<>(departures);
@@ -233,11 +178,6 @@ public sealed interface PersistedState {
       Set<String> all = new HashSet<>(departures);
       all.remove(pod);
       return withDepartures(all);
-    }
-
-    private Initiated withDepartures(Set<String> others) {
-      return new Initiated(
-          resourceVersion, replicaSetId, highestId, reserved, orders, oldestVersion, others, join);
     }
   }
 

@@ -1,6 +1,7 @@
 package io.setkeeper.core.state;
 
 import io.setkeeper.core.stall.MemberCondition;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -24,6 +25,7 @@ import java.util.Optional;
  * @param clusterHost the DNS name under the governing Service, and the port that mongod listens on
  * @param condition what its sidecar reports against its running mongod
  */
+@RecordBuilder
 public record Pod(
     String name,
     int ordinal,
@@ -37,78 +39,10 @@ public record Pod(
     Optional<MongodContainer> mongod,
     Placement placement,
     HostPort clusterHost,
-    Optional<MemberCondition> condition) {
+    Optional<MemberCondition> condition)
+    implements PodBuilder.With {
 
-  /** A pod without a routable name. */
-  public Pod(
-      String name,
-      int ordinal,
-      String uid,
-      HostPort host,
-      Optional<String> address,
-      boolean running,
-      Optional<Duration> grace,
-      Optional<String> zone,
-      boolean isPrimary,
-      Optional<MongodContainer> mongod,
-      Placement placement) {
-    this(
-        name,
-        ordinal,
-        uid,
-        host,
-        address,
-        running,
-        grace,
-        zone,
-        isPrimary,
-        mongod,
-        placement,
-        host,
-        Optional.empty());
-  }
-
-  /** A pod whose node is not known. */
-  public Pod(
-      String name,
-      int ordinal,
-      String uid,
-      HostPort host,
-      Optional<String> address,
-      boolean running,
-      Optional<Duration> grace,
-      Optional<String> zone,
-      boolean isPrimary,
-      Optional<MongodContainer> mongod) {
-    this(
-        name,
-        ordinal,
-        uid,
-        host,
-        address,
-        running,
-        grace,
-        zone,
-        isPrimary,
-        mongod,
-        Placement.UNKNOWN);
-  }
-
-  /** A pod whose mongod container is not known. */
-  public Pod(
-      String name,
-      int ordinal,
-      String uid,
-      HostPort host,
-      Optional<String> address,
-      boolean running,
-      Optional<Duration> grace,
-      Optional<String> zone,
-      boolean isPrimary) {
-    this(name, ordinal, uid, host, address, running, grace, zone, isPrimary, Optional.empty());
-  }
-
-  /** A pod that is not known to have the primary. */
+  /** A pod without a routable name, whose role, mongod container and node are not known. */
   public Pod(
       String name,
       int ordinal,
@@ -118,135 +52,30 @@ public record Pod(
       boolean running,
       Optional<Duration> grace,
       Optional<String> zone) {
-    this(name, ordinal, uid, host, address, running, grace, zone, false);
+    this(
+        name,
+        ordinal,
+        uid,
+        host,
+        address,
+        running,
+        grace,
+        zone,
+        false,
+        Optional.empty(),
+        Placement.UNKNOWN,
+        host,
+        Optional.empty());
   }
 
   /** This pod, terminating with this grace period. */
   public Pod ending(Duration time) {
-    Optional<Duration> left = Optional.of(time);
-    return new Pod(
-        name,
-        ordinal,
-        uid,
-        host,
-        address,
-        running,
-        left,
-        zone,
-        isPrimary,
-        mongod,
-        placement,
-        clusterHost,
-        condition);
-  }
-
-  /** The same pod, with this role of its mongod. */
-  public Pod as(boolean primary) {
-    return new Pod(
-        name,
-        ordinal,
-        uid,
-        host,
-        address,
-        running,
-        grace,
-        zone,
-        primary,
-        mongod,
-        placement,
-        clusterHost,
-        condition);
-  }
-
-  /** The same pod, with another mongod container. */
-  public Pod with(Optional<MongodContainer> container) {
-    return new Pod(
-        name,
-        ordinal,
-        uid,
-        host,
-        address,
-        running,
-        grace,
-        zone,
-        isPrimary,
-        container,
-        placement,
-        clusterHost,
-        condition);
-  }
-
-  /** The same pod, in this zone. */
-  public Pod in(Optional<String> other) {
-    return new Pod(
-        name,
-        ordinal,
-        uid,
-        host,
-        address,
-        running,
-        grace,
-        other,
-        isPrimary,
-        mongod,
-        placement,
-        clusterHost,
-        condition);
-  }
-
-  /** The same pod, with another placement. */
-  public Pod placed(Placement other) {
-    return new Pod(
-        name,
-        ordinal,
-        uid,
-        host,
-        address,
-        running,
-        grace,
-        zone,
-        isPrimary,
-        mongod,
-        other,
-        clusterHost,
-        condition);
+    return withGrace(Optional.of(time));
   }
 
   /** The same pod, whose member has the routable name that a pattern gives it, if any. */
   public Pod namedBy(AddressPattern names) {
-    HostPort routable = names.address(ordinal).orElse(clusterHost);
-    return new Pod(
-        name,
-        ordinal,
-        uid,
-        routable,
-        address,
-        running,
-        grace,
-        zone,
-        isPrimary,
-        mongod,
-        placement,
-        clusterHost,
-        condition);
-  }
-
-  /** The same pod, with another condition or none. */
-  public Pod withCondition(Optional<MemberCondition> other) {
-    return new Pod(
-        name,
-        ordinal,
-        uid,
-        host,
-        address,
-        running,
-        grace,
-        zone,
-        isPrimary,
-        mongod,
-        placement,
-        clusterHost,
-        other);
+    return withHost(names.address(ordinal).orElse(clusterHost));
   }
 
   /** Whether its mongod runs, but makes no write durable. */

@@ -1,5 +1,6 @@
 package io.setkeeper.core.state;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,12 +19,14 @@ import java.util.stream.Stream;
  * @param replicaSetId {@code settings.replicaSetId}, in hex; empty before the initiation
  * @param failover the settings that decide how long the set waits for a silent member
  */
+@RecordBuilder
 public record ReplicaSetConfig(
     String setName,
     ConfigVersion version,
     List<Member> members,
     Optional<String> replicaSetId,
-    FailoverSettings failover) {
+    FailoverSettings failover)
+    implements ReplicaSetConfigBuilder.With {
 
   public ReplicaSetConfig {
     members = List.copyOf(members);
@@ -125,21 +128,6 @@ public record ReplicaSetConfig(
 
   /** This config with another version and the same term. */
   public ReplicaSetConfig withVersion(long number) {
-    return with(new ConfigVersion(version.term(), number));
-  }
-
-  /** This config with another term and version. */
-  public ReplicaSetConfig with(ConfigVersion other) {
-    return new ReplicaSetConfig(setName, other, members, replicaSetId, failover);
-  }
-
-  /** This config with other settings. */
-  public ReplicaSetConfig with(FailoverSettings other) {
-    return new ReplicaSetConfig(setName, version, members, replicaSetId, other);
-  }
-
-  /** This config with other members. */
-  public ReplicaSetConfig withMembers(List<Member> changed) {
-    return new ReplicaSetConfig(setName, version, changed, replicaSetId, failover);
+    return withVersion(new ConfigVersion(version.term(), number));
   }
 }

@@ -1,6 +1,7 @@
 package io.setkeeper.core.state;
 
 import io.setkeeper.core.stall.StallMemory;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -26,6 +27,7 @@ import java.util.OptionalLong;
  *     it does not
  * @param stalls what it remembers of its own member's stalls
  */
+@RecordBuilder
 public record SidecarMemory(
     OptionalLong ranInTerm,
     Optional<SeenPrimary> lastPrimary,
@@ -34,7 +36,8 @@ public record SidecarMemory(
     Optional<Instant> frozenUntil,
     Optional<Instant> unreadSince,
     Optional<Instant> terminatingSince,
-    StallMemory stalls) {
+    StallMemory stalls)
+    implements SidecarMemoryBuilder.With {
   /** The memory of a sidecar that has just started. */
   public static final SidecarMemory NONE =
       new SidecarMemory(
@@ -44,27 +47,8 @@ public record SidecarMemory(
           false,
           Optional.empty(),
           Optional.empty(),
-          Optional.empty());
-
-  /** A memory without any stall. */
-  public SidecarMemory(
-      OptionalLong ranInTerm,
-      Optional<SeenPrimary> lastPrimary,
-      Optional<Vacancy> vacancy,
-      boolean ordersKnown,
-      Optional<Instant> frozenUntil,
-      Optional<Instant> unreadSince,
-      Optional<Instant> terminatingSince) {
-    this(
-        ranInTerm,
-        lastPrimary,
-        vacancy,
-        ordersKnown,
-        frozenUntil,
-        unreadSince,
-        terminatingSince,
-        StallMemory.NONE);
-  }
+          Optional.empty(),
+          StallMemory.NONE);
 
   /**
    * A primary that was seen.
@@ -108,8 +92,7 @@ public record SidecarMemory(
             : Optional.empty();
     Optional<Instant> terminating =
         snapshot.selfPod().filter(Pod::terminating).map(_ -> terminatingSince.orElse(now));
-    return new SidecarMemory(
-        ranInTerm, lastPrimary, vacancy, ordersKnown, frozenUntil, unread, terminating, stalls);
+    return with().unreadSince(unread).terminatingSince(terminating).build();
   }
 
   private SidecarMemory withOrdersKnown(Snapshot snapshot, Mongod.InSet own) {
@@ -121,17 +104,7 @@ public record SidecarMemory(
         };
     boolean wasRead = isUpToDate && !(snapshot.record() instanceof PersistedState.Unknown);
     boolean known = own.seesMajority() && (ordersKnown || wasRead || own.primary().isPresent());
-    return known == ordersKnown
-        ? this
-        : new SidecarMemory(
-            ranInTerm,
-            lastPrimary,
-            vacancy,
-            known,
-            frozenUntil,
-            unreadSince,
-            terminatingSince,
-            stalls);
+    return known == ordersKnown ? this : withOrdersKnown(known);
   }
 
   /**
@@ -142,25 +115,11 @@ public record SidecarMemory(
   SidecarMemory having(Mongod.InSet own, long latest, Instant now) {
     Optional<SeenPrimary> seen = own.primary().map(p -> seen(p.id(), own));
     return seen.isPresent()
-        ? new SidecarMemory(
-            ranInTerm,
-            seen,
-            Optional.empty(),
-            ordersKnown,
-            frozenUntil,
-            unreadSince,
-            terminatingSince)
-        : new SidecarMemory(
-            ranInTerm,
-            lastPrimary,
+        ? with().lastPrimary(seen).vacancy(Optional.empty()).build()
+        : withVacancy(
             vacancy
                 .filter(known -> known.term() == latest)
-                .or(() -> Optional.of(new Vacancy(latest, now))),
-            ordersKnown,
-            frozenUntil,
-            unreadSince,
-            terminatingSince,
-            stalls);
+                .or(() -> Optional.of(new Vacancy(latest, now))));
   }
 
   /**
@@ -177,37 +136,11 @@ public record SidecarMemory(
 
   /** The memory after this sidecar asked its mongod to run for election. */
   public SidecarMemory havingRun(long term) {
-    return new SidecarMemory(
-        OptionalLong.of(term),
-        lastPrimary,
-        vacancy,
-        ordersKnown,
-        frozenUntil,
-        unreadSince,
-        terminatingSince,
-        stalls);
+    return withRanInTerm(OptionalLong.of(term));
   }
 
   /** The memory after this sidecar froze its mongod. */
   public SidecarMemory havingFrozen(Instant until) {
     return withFrozenUntil(Optional.of(until));
-  }
-
-  private SidecarMemory withFrozenUntil(Optional<Instant> until) {
-    return new SidecarMemory(
-        ranInTerm, lastPrimary, vacancy, ordersKnown, until, unreadSince, terminatingSince, stalls);
-  }
-
-  /** The same memory with another one of stalls. */
-  public SidecarMemory with(StallMemory other) {
-    return new SidecarMemory(
-        ranInTerm,
-        lastPrimary,
-        vacancy,
-        ordersKnown,
-        frozenUntil,
-        unreadSince,
-        terminatingSince,
-        other);
   }
 }

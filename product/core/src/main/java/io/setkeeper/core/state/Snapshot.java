@@ -1,6 +1,7 @@
 package io.setkeeper.core.state;
 
 import io.setkeeper.core.users.UsersView;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -24,6 +25,7 @@ import java.util.stream.Stream;
  * @param journalSyncs how long the mongods took to make a test write durable, by pod name. They are
  *     tested only while this pod's disk is stalled or slow; one that is missing has not passed.
  */
+@RecordBuilder
 public record Snapshot(
     String self,
     StatefulSetView statefulSet,
@@ -36,7 +38,8 @@ public record Snapshot(
     Map<String, Protection> protections,
     UsersView users,
     Map<HostPort, Mongod> sources,
-    Map<String, Duration> journalSyncs) {
+    Map<String, Duration> journalSyncs)
+    implements SnapshotBuilder.With {
   private static final Mongod NOT_ASKED = new Mongod.Unknown("it was not asked yet", false);
 
   public Snapshot {
@@ -48,31 +51,6 @@ public record Snapshot(
     sources = Map.copyOf(sources);
   }
 
-  /** A snapshot for which no mongod was asked for its protection. */
-  public Snapshot(
-      String self,
-      StatefulSetView statefulSet,
-      List<Pod> pods,
-      List<Pvc> claims,
-      PersistedState record,
-      LeaseView lease,
-      Map<String, Mongod> mongods,
-      SidecarMemory memory) {
-    this(
-        self,
-        statefulSet,
-        pods,
-        claims,
-        record,
-        lease,
-        mongods,
-        memory,
-        Map.of(),
-        UsersView.NONE,
-        Map.of(),
-        Map.of());
-  }
-
   /** A snapshot without a history, as it is read. */
   public Snapshot(
       String self,
@@ -82,12 +60,7 @@ public record Snapshot(
       PersistedState record,
       LeaseView lease,
       Map<String, Mongod> mongods) {
-    this(self, statefulSet, pods, claims, record, lease, mongods, SidecarMemory.NONE);
-  }
-
-  /** This snapshot with what the sidecar remembers. */
-  public Snapshot remembering(SidecarMemory known) {
-    return new Snapshot(
+    this(
         self,
         statefulSet,
         pods,
@@ -95,147 +68,16 @@ public record Snapshot(
         record,
         lease,
         mongods,
-        known,
-        protections,
-        users,
-        sources,
-        journalSyncs);
+        SidecarMemory.NONE,
+        Map.of(),
+        UsersView.NONE,
+        Map.of(),
+        Map.of());
   }
 
   /** The same snapshot as the sidecar of another pod would take it. */
   public Snapshot seenFrom(String pod) {
-    return new Snapshot(
-        pod,
-        statefulSet,
-        pods,
-        claims,
-        record,
-        lease,
-        mongods,
-        memory,
-        protections,
-        users,
-        sources,
-        journalSyncs);
-  }
-
-  /** The same snapshot with another StatefulSet. */
-  public Snapshot with(StatefulSetView other) {
-    return new Snapshot(
-        self,
-        other,
-        pods,
-        claims,
-        record,
-        lease,
-        mongods,
-        memory,
-        protections,
-        users,
-        sources,
-        journalSyncs);
-  }
-
-  /** The same snapshot with these users. */
-  public Snapshot withUsers(UsersView known) {
-    return new Snapshot(
-        self,
-        statefulSet,
-        pods,
-        claims,
-        record,
-        lease,
-        mongods,
-        memory,
-        protections,
-        known,
-        sources,
-        journalSyncs);
-  }
-
-  /** The same snapshot with other pods. */
-  public Snapshot withPods(List<Pod> others) {
-    return new Snapshot(
-        self,
-        statefulSet,
-        others,
-        claims,
-        record,
-        lease,
-        mongods,
-        memory,
-        protections,
-        users,
-        sources,
-        journalSyncs);
-  }
-
-  /** The same snapshot with other answers of the mongods, by pod name. */
-  public Snapshot withMongods(Map<String, Mongod> answers) {
-    return new Snapshot(
-        self,
-        statefulSet,
-        pods,
-        claims,
-        record,
-        lease,
-        answers,
-        memory,
-        protections,
-        users,
-        sources,
-        journalSyncs);
-  }
-
-  /** The same snapshot with the protections of the mongods, by pod name. */
-  public Snapshot withProtections(Map<String, Protection> answers) {
-    return new Snapshot(
-        self,
-        statefulSet,
-        pods,
-        claims,
-        record,
-        lease,
-        mongods,
-        memory,
-        answers,
-        users,
-        sources,
-        journalSyncs);
-  }
-
-  /** The same snapshot with other answers of the source's members. */
-  public Snapshot withSources(Map<HostPort, Mongod> answers) {
-    return new Snapshot(
-        self,
-        statefulSet,
-        pods,
-        claims,
-        record,
-        lease,
-        mongods,
-        memory,
-        protections,
-        users,
-        answers,
-        journalSyncs);
-  }
-
-  /** The same snapshot with the results of the test writes, by pod name. */
-  public Snapshot withJournalSyncs(Map<String, Duration> results) {
-    return new Snapshot(
-        self,
-        statefulSet,
-        pods,
-        claims,
-        record,
-        lease,
-        mongods,
-        memory,
-        protections,
-        users,
-        sources,
-        results);
+    return withSelf(pod);
   }
 
   /** Marks the stalled pods' members in every answer, so that no quorum counts on them. */
@@ -268,23 +110,6 @@ public record Snapshot(
         ? Optional.of(
             new Join(Join.Phase.FOLLOW, set.annotations().join().seeds(), List.of(), Set.of()))
         : Optional.empty();
-  }
-
-  /** This snapshot with another record. */
-  public Snapshot recorded(PersistedState other) {
-    return new Snapshot(
-        self,
-        statefulSet,
-        pods,
-        claims,
-        other,
-        lease,
-        mongods,
-        memory,
-        protections,
-        users,
-        sources,
-        journalSyncs);
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.setkeeper.core.state;
 
 import io.setkeeper.core.users.UserAnnotations;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -31,6 +32,7 @@ public sealed interface StatefulSetView {
    * @param unfinished the commands that have begun to change the set, and have not ended
    * @param users its annotations about users and roles
    */
+  @RecordBuilder
   record Known(
       String namespace,
       String name,
@@ -41,7 +43,7 @@ public sealed interface StatefulSetView {
       AnnotationSpec annotations,
       Set<String> unfinished,
       UserAnnotations users)
-      implements StatefulSetView {
+      implements StatefulSetView, StatefulSetViewKnownBuilder.With {
     public Known {
       unfinished = Set.copyOf(unfinished);
     }
@@ -69,28 +71,7 @@ public sealed interface StatefulSetView {
 
     /** This StatefulSet with another {@code spec.replicas}. */
     public Known scaledTo(int count) {
-      return new Known(
-          namespace, name, count, firstOrdinal, deleting, fresh, annotations, unfinished, users);
-    }
-
-    /** This StatefulSet, read from the API server itself or from a cache. */
-    public Known read(boolean afresh) {
-      return new Known(
-          namespace,
-          name,
-          replicas,
-          firstOrdinal,
-          deleting,
-          afresh,
-          annotations,
-          unfinished,
-          users);
-    }
-
-    /** This StatefulSet with other annotations. */
-    public Known withAnnotations(AnnotationSpec others) {
-      return new Known(
-          namespace, name, replicas, firstOrdinal, deleting, fresh, others, unfinished, users);
+      return withReplicas(count);
     }
 
     @Override

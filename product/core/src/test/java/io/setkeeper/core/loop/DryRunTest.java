@@ -73,7 +73,7 @@ class DryRunTest {
   void aRenameSaysBothNames() {
     Member old = Member.voter(1, HostPort.parse("10.0.0.1:27017"));
     var before = Scene.wholeSetOf(1).member(old).config();
-    assertThat(ConfigDiff.between(before, before.change(1, m -> m.at(Scene.host(1)))))
+    assertThat(ConfigDiff.between(before, before.change(1, m -> m.withHost(Scene.host(1)))))
         .containsExactly("%s: host 10.0.0.1:27017 -> %s".formatted(Scene.host(1), Scene.host(1)));
   }
 
@@ -146,7 +146,7 @@ class DryRunTest {
         Scene.wholeSetOf(3).down(0).withoutPod(0).sees(0, MemberState.DOWN, OpTime.NONE).self(1);
     DryRun dryRun =
         DryRun.ofSet(
-            electing.snapshot().remembering(SidecarMemory.NONE), Policy.of("rs0"), Scene.NOW);
+            electing.snapshot().withMemory(SidecarMemory.NONE), Policy.of("rs0"), Scene.NOW);
     assertThat(dryRun.decision().reason().rule()).isNotEqualTo(Fencing.RULE);
   }
 }

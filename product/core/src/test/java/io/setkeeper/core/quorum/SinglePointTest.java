@@ -16,7 +16,8 @@ class SinglePointTest {
     Snapshot snapshot = scene.snapshot();
     return snapshot.withPods(
         snapshot.pods().stream()
-            .map(pod -> pod.placed(Placement.on(String.valueOf(nodes.charAt(pod.ordinal())))))
+            .map(
+                pod -> pod.withPlacement(Placement.on(String.valueOf(nodes.charAt(pod.ordinal())))))
             .toList());
   }
 

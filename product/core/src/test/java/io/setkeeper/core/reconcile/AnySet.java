@@ -168,14 +168,14 @@ final class AnySet {
     List<Pvc> claims =
         pods.stream().map(p -> new Pvc("data-" + p.name(), p.ordinal(), "claim")).toList();
     return new Snapshot(
-        "mongo-" + ownOrdinal,
-        statefulSet(),
-        pods,
-        claims,
-        record(),
-        new LeaseView.Free(),
-        mongods,
-        memory());
+            "mongo-" + ownOrdinal,
+            statefulSet(),
+            pods,
+            claims,
+            record(),
+            new LeaseView.Free(),
+            mongods)
+        .withMemory(memory());
   }
 
   private Pod pod(int ordinal) {
@@ -239,14 +239,10 @@ final class AnySet {
       case 3 -> new PersistedState.Initiated("1", Scene.SET_ID, highest - 1);
       case 4 -> new PersistedState.Initiated("1", "000000000000000000000000", highest);
       case 5, 6, 7, 8 ->
-          new PersistedState.Initiated(
-              "1",
-              Scene.SET_ID,
-              highest,
-              Optional.empty(),
-              orders(),
-              random.nextInt(7),
-              departures());
+          new PersistedState.Initiated("1", Scene.SET_ID, highest)
+              .withOrders(orders())
+              .withOldestVersion(random.nextInt(7))
+              .withDepartures(departures());
       case 9, 10, 11, 12, 13, 14, 15, 16, 17 ->
           new PersistedState.Initiated("1", Scene.SET_ID, highest)
               .reserving(highest + 1 + random.nextInt(5), new ConfigVersion(1, chance(8) ? 4 : 5));
@@ -290,18 +286,22 @@ final class AnySet {
         settings.put(ordinal, settings(ordinal));
       }
     }
-    return new AnnotationSpec(
-        chance(25),
-        chance(6) ? OptionalInt.of(1 + random.nextInt(PODS)) : OptionalInt.empty(),
-        settings,
-        ordered,
-        chance(10) ? Optional.of(Scene.SET_ID) : Optional.empty(),
-        chance(4) ? Set.of(HostPort.parse("10.0.0." + random.nextInt(PODS) + ":27017")) : Set.of(),
-        chance(10)
-            ? List.of(
-                new AnnotationSpec.Fault(
-                    chance(2) ? Annotations.SIZE : Annotations.MEMBER + 1, "?"))
-            : List.of());
+    return AnnotationSpec.NONE
+        .withPaused(chance(25))
+        .withSize(chance(6) ? OptionalInt.of(1 + random.nextInt(PODS)) : OptionalInt.empty())
+        .withMembers(settings)
+        .withRecoverFrom(ordered)
+        .withStartAfresh(chance(10) ? Optional.of(Scene.SET_ID) : Optional.empty())
+        .withRemovals(
+            chance(4)
+                ? Set.of(HostPort.parse("10.0.0." + random.nextInt(PODS) + ":27017"))
+                : Set.of())
+        .withFaults(
+            chance(10)
+                ? List.of(
+                    new AnnotationSpec.Fault(
+                        chance(2) ? Annotations.SIZE : Annotations.MEMBER + 1, "?"))
+                : List.of());
   }
 
   private MemberSpec settings(int ordinal) {
@@ -328,16 +328,21 @@ final class AnySet {
   }
 
   private SidecarMemory memory() {
-    return new SidecarMemory(
-        chance(4) ? OptionalLong.of(1) : OptionalLong.empty(),
-        chance(2)
-            ? Optional.of(new SidecarMemory.SeenPrimary(random.nextInt(PODS), random.nextInt(2)))
-            : Optional.empty(),
-        chance(2) ? Optional.of(vacancy()) : Optional.empty(),
-        !chance(4),
-        chance(6) ? Optional.of(Scene.NOW.plusSeconds(random.nextInt(90))) : Optional.empty(),
-        chance(8) ? Optional.of(Scene.NOW.minusSeconds(random.nextInt(6))) : Optional.empty(),
-        chance(2) ? Optional.of(Scene.NOW.minusSeconds(random.nextInt(4))) : Optional.empty());
+    return SidecarMemory.NONE
+        .withRanInTerm(chance(4) ? OptionalLong.of(1) : OptionalLong.empty())
+        .withLastPrimary(
+            chance(2)
+                ? Optional.of(
+                    new SidecarMemory.SeenPrimary(random.nextInt(PODS), random.nextInt(2)))
+                : Optional.empty())
+        .withVacancy(chance(2) ? Optional.of(vacancy()) : Optional.empty())
+        .withOrdersKnown(!chance(4))
+        .withFrozenUntil(
+            chance(6) ? Optional.of(Scene.NOW.plusSeconds(random.nextInt(90))) : Optional.empty())
+        .withUnreadSince(
+            chance(8) ? Optional.of(Scene.NOW.minusSeconds(random.nextInt(6))) : Optional.empty())
+        .withTerminatingSince(
+            chance(2) ? Optional.of(Scene.NOW.minusSeconds(random.nextInt(4))) : Optional.empty());
   }
 
   private SidecarMemory.Vacancy vacancy() {

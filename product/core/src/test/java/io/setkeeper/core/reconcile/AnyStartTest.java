@@ -17,7 +17,6 @@ import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Random;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -68,14 +67,7 @@ class AnyStartTest {
         settings.put(ordinal, settings(random));
       }
     }
-    return new AnnotationSpec(
-        false,
-        OptionalInt.empty(),
-        settings,
-        Optional.empty(),
-        Optional.empty(),
-        Set.of(),
-        List.of());
+    return AnnotationSpec.NONE.withMembers(settings);
   }
 
   private static MemberSpec settings(Random random) {

@@ -92,24 +92,13 @@ public final class Asked {
   }
 
   static AnnotationSpec removalOfArbiter(int ordinal, String host) {
-    return new AnnotationSpec(
-        false,
-        OptionalInt.empty(),
-        arbiter(ordinal).members(),
-        Optional.empty(),
-        Optional.empty(),
-        Set.of(HostPort.parse(host)),
-        List.of());
+    return AnnotationSpec.NONE
+        .withMembers(arbiter(ordinal).members())
+        .withRemovals(Set.of(HostPort.parse(host)));
   }
 
   public static AnnotationSpec unreadable(String annotation) {
-    return new AnnotationSpec(
-        false,
-        OptionalInt.empty(),
-        Map.of(),
-        Optional.empty(),
-        Optional.empty(),
-        Set.of(),
+    return AnnotationSpec.NONE.withFaults(
         List.of(new AnnotationSpec.Fault(annotation, "it is no JSON")));
   }
 
@@ -120,13 +109,14 @@ public final class Asked {
 
   private static AnnotationSpec annotations(
       boolean paused, OptionalInt size, Map<Integer, MemberSpec> members) {
-    return new AnnotationSpec(
-        paused, size, members, Optional.empty(), Optional.empty(), Set.of(), List.of());
+    return AnnotationSpec.NONE.withPaused(paused).withSize(size).withMembers(members);
   }
 
   private static AnnotationSpec orders(
       Optional<RecoveryRequest> recover, Optional<String> afresh, Set<HostPort> removals) {
-    return new AnnotationSpec(
-        false, OptionalInt.empty(), Map.of(), recover, afresh, removals, List.of());
+    return AnnotationSpec.NONE
+        .withRecoverFrom(recover)
+        .withStartAfresh(afresh)
+        .withRemovals(removals);
   }
 }

@@ -35,7 +35,7 @@ class DeclaredUsersTest {
             Scene.wholeSetOf(3).terminating(0),
             Scene.wholeSetOf(3).terminating(0).down(1).down(2),
             Scene.wholeSetOf(3).uncommitted(),
-            Scene.wholeSetOf(3).annotations(AnnotationSpec.NONE.pausing(true)))) {
+            Scene.wholeSetOf(3).annotations(AnnotationSpec.NONE.withPaused(true)))) {
       assertThat(Stream.of(DUE, BAD, UNREAD).map(users -> decide(scene, users)))
           .containsOnly(scene.decision());
     }

@@ -31,7 +31,7 @@ class FeatureCompatibilityTest {
   }
 
   private static AnnotationSpec asked(CompatibilityRequest order) {
-    return AnnotationSpec.NONE.with(order);
+    return AnnotationSpec.NONE.withCompatibility(order);
   }
 
   @Test

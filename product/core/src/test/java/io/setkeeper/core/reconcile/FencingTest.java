@@ -19,7 +19,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -37,8 +36,9 @@ class FencingTest {
   }
 
   private static PersistedState recorded(long newestConfig, String... orders) {
-    return new PersistedState.Initiated(
-        "7", Scene.SET_ID, 2, Optional.empty(), List.of(orders), newestConfig, Set.of());
+    return new PersistedState.Initiated("7", Scene.SET_ID, 2)
+        .withOrders(List.of(orders))
+        .withOldestVersion(newestConfig);
   }
 
   /**

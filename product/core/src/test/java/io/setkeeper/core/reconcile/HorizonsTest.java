@@ -208,7 +208,7 @@ class HorizonsTest {
   void otherRulesKeepTheHorizons() {
     assertHave(members(having(TWO).annotations(Asked.priority(1, 2)), SAFE), 3, TWO);
     Member member = having(TWO).config().members().getFirst();
-    assertThat(Recovery.Survivor.electable(member.at(Scene.host(7))).horizons())
+    assertThat(Recovery.Survivor.electable(member.withHost(Scene.host(7))).horizons())
         .isEqualTo(member.horizons());
   }
 

@@ -74,7 +74,8 @@ final class JoinWorld {
 
   void request(Optional<Join.Phase> phase, OptionalInt retry) {
     annotations =
-        annotations.with(new Join.Request(List.of(old(0), old(1)), Optional.empty(), phase, retry));
+        annotations.withJoin(
+            new Join.Request(List.of(old(0), old(1)), Optional.empty(), phase, retry));
   }
 
   Decision reach(Join.Phase phase) {

@@ -93,7 +93,7 @@ class JoiningTest {
     world.down.addAll(List.of(JoinWorld.old(0), JoinWorld.old(1)));
     assertThat(world.settle().reason().why()).contains("mongo-0.old:27017 can't be asked");
     world.annotations =
-        world.annotations.with(
+        world.annotations.withJoin(
             new Join.Request(
                 List.of(JoinWorld.old(1)),
                 Optional.of(Scene.SET_ID),
@@ -109,7 +109,7 @@ class JoiningTest {
 
   @Test
   void aSourceMemberWithAPodsNameIsNotRemovedAsScaledDown() {
-    world.install(world.config.change(2, it -> it.at(Scene.host(5))));
+    world.install(world.config.change(2, it -> it.withHost(Scene.host(5))));
     assertThat(world.settle().reason().why()).contains(Scene.host(5) + " has a name that a pod");
     assertThat(world.changes).isEmpty();
   }

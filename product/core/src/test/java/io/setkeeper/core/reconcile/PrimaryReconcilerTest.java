@@ -65,7 +65,7 @@ class PrimaryReconcilerTest {
     var before = new PersistedState.Initiated("7", Scene.SET_ID, 1);
     Scene scene = Scene.wholeSetOf(3).replicas(1).record(before);
     assertThat(Expect.action(scene, Action.WriteRecord.class).to())
-        .isEqualTo(before.withHighestId(2));
+        .isEqualTo(before.havingUsedIds(2));
   }
 
   @Test

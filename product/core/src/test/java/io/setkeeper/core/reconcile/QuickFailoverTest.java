@@ -21,7 +21,7 @@ class QuickFailoverTest {
   void aSetOnSeveralNodesWaitsFourSecondsAndKeepsItsMembers() {
     Scene scene = spread();
 
-    assertThat(Expect.reconfig(scene)).isEqualTo(scene.config().with(QUICK));
+    assertThat(Expect.reconfig(scene)).isEqualTo(scene.config().withFailover(QUICK));
     Expect.rests(scene.failover(QUICK));
   }
 

@@ -84,14 +84,14 @@ class ReconcilerPropertiesTest {
           Snapshot snapshot = anybody(any);
           Snapshot unknown =
               new Snapshot(
-                  snapshot.self(),
-                  new StatefulSetView.Unknown("the API server is away"),
-                  snapshot.pods(),
-                  snapshot.claims(),
-                  snapshot.record(),
-                  snapshot.lease(),
-                  snapshot.mongods(),
-                  snapshot.memory());
+                      snapshot.self(),
+                      new StatefulSetView.Unknown("the API server is away"),
+                      snapshot.pods(),
+                      snapshot.claims(),
+                      snapshot.record(),
+                      snapshot.lease(),
+                      snapshot.mongods())
+                  .withMemory(snapshot.memory());
           Decision decision = decision(unknown);
           boolean isFenced = decision.reason().rule().equals(Fencing.RULE);
           assertThat(decision instanceof Decision.Wait || isFenced).as("%s", decision).isTrue();

@@ -15,7 +15,6 @@ import io.setkeeper.core.state.ReplicaSetConfig;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -32,14 +31,9 @@ class RecoveryTest {
    * version 1000005 or higher.
    */
   private static PersistedState.Initiated noting(int highestId, String... orders) {
-    return new PersistedState.Initiated(
-        "7",
-        Scene.SET_ID,
-        highestId,
-        Optional.empty(),
-        Stream.of(orders).map(order -> order + "; configs from 1000005").toList(),
-        5,
-        Set.of());
+    return new PersistedState.Initiated("7", Scene.SET_ID, highestId)
+        .withOrders(Stream.of(orders).map(order -> order + "; configs from 1000005").toList())
+        .withOldestVersion(5);
   }
 
   private static Scene ordered() {

@@ -33,7 +33,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.UnaryOperator;
 
 /**
@@ -62,15 +61,7 @@ public final class Scene {
   private PersistedState record = new PersistedState.None();
   private LeaseView lease = new LeaseView.Free();
   private Optional<StatefulSetView> statefulSet = Optional.empty();
-  private SidecarMemory memory =
-      new SidecarMemory(
-          OptionalLong.empty(),
-          Optional.empty(),
-          Optional.empty(),
-          true,
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty());
+  private SidecarMemory memory = SidecarMemory.NONE.withOrdersKnown(true);
   private DefaultWriteConcern writeConcern =
       DefaultWriteConcern.of(DefaultWriteConcern.Source.CONFIG);
   private Optional<Compatibility> versions = Optional.empty();
@@ -130,13 +121,13 @@ public final class Scene {
 
   /** The pod is Ready, and its sidecar reports its mongod as primary. */
   public Scene isPrimary(int ordinal) {
-    return change(ordinal, pod -> pod.as(true));
+    return change(ordinal, pod -> pod.withIsPrimary(true));
   }
 
   /** The pod's mongod container has run this image for this time. */
   Scene runs(int ordinal, String image, Duration time) {
     MongodContainer container = new MongodContainer(image, NOW.minus(time));
-    return change(ordinal, pod -> pod.with(Optional.of(container)));
+    return change(ordinal, pod -> pod.withMongod(Optional.of(container)));
   }
 
   /** The release of the primary, and the FCV. */
@@ -154,11 +145,11 @@ public final class Scene {
   }
 
   public Scene zone(int ordinal, String zone) {
-    return change(ordinal, p -> p.in(Optional.of(zone)));
+    return change(ordinal, p -> p.withZone(Optional.of(zone)));
   }
 
   Scene onNodes(String... nodes) {
-    pods.replaceAll(p -> p.placed(Placement.on(nodes[p.ordinal()])));
+    pods.replaceAll(p -> p.withPlacement(Placement.on(nodes[p.ordinal()])));
     return this;
   }
 
@@ -327,14 +318,14 @@ public final class Scene {
   /** The last primary that the sidecar saw is this member, in this term. */
   Scene sawPrimary(int id, long inTerm) {
     memory =
-        new SidecarMemory(
-            memory.ranInTerm(),
-            Optional.of(new SidecarMemory.SeenPrimary(id, inTerm)),
-            memory.vacancy(),
-            memory.ordersKnown(),
-            memory.frozenUntil(),
-            memory.unreadSince(),
-            memory.terminatingSince());
+        SidecarMemory.NONE
+            .withRanInTerm(memory.ranInTerm())
+            .withLastPrimary(Optional.of(new SidecarMemory.SeenPrimary(id, inTerm)))
+            .withVacancy(memory.vacancy())
+            .withOrdersKnown(memory.ordersKnown())
+            .withFrozenUntil(memory.frozenUntil())
+            .withUnreadSince(memory.unreadSince())
+            .withTerminatingSince(memory.terminatingSince());
     return this;
   }
 
@@ -342,28 +333,28 @@ public final class Scene {
   Scene noneFor(Duration time) {
     SidecarMemory.Vacancy vacancy = new SidecarMemory.Vacancy(term, NOW.minus(time));
     memory =
-        new SidecarMemory(
-            memory.ranInTerm(),
-            memory.lastPrimary(),
-            Optional.of(vacancy),
-            memory.ordersKnown(),
-            memory.frozenUntil(),
-            memory.unreadSince(),
-            memory.terminatingSince());
+        SidecarMemory.NONE
+            .withRanInTerm(memory.ranInTerm())
+            .withLastPrimary(memory.lastPrimary())
+            .withVacancy(Optional.of(vacancy))
+            .withOrdersKnown(memory.ordersKnown())
+            .withFrozenUntil(memory.frozenUntil())
+            .withUnreadSince(memory.unreadSince())
+            .withTerminatingSince(memory.terminatingSince());
     return this;
   }
 
   /** The StatefulSet could not be read for this time. */
   Scene unreadFor(Duration time) {
     memory =
-        new SidecarMemory(
-            memory.ranInTerm(),
-            memory.lastPrimary(),
-            memory.vacancy(),
-            memory.ordersKnown(),
-            memory.frozenUntil(),
-            Optional.of(NOW.minus(time)),
-            memory.terminatingSince());
+        SidecarMemory.NONE
+            .withRanInTerm(memory.ranInTerm())
+            .withLastPrimary(memory.lastPrimary())
+            .withVacancy(memory.vacancy())
+            .withOrdersKnown(memory.ordersKnown())
+            .withFrozenUntil(memory.frozenUntil())
+            .withUnreadSince(Optional.of(NOW.minus(time)))
+            .withTerminatingSince(memory.terminatingSince());
     return statefulSet(new StatefulSetView.Unknown("no answer in time"));
   }
 
@@ -381,14 +372,13 @@ public final class Scene {
   /** The sidecar has just started, or its member had no majority lately. */
   Scene ordersUnknown() {
     memory =
-        new SidecarMemory(
-            memory.ranInTerm(),
-            memory.lastPrimary(),
-            memory.vacancy(),
-            false,
-            memory.frozenUntil(),
-            memory.unreadSince(),
-            memory.terminatingSince());
+        SidecarMemory.NONE
+            .withRanInTerm(memory.ranInTerm())
+            .withLastPrimary(memory.lastPrimary())
+            .withVacancy(memory.vacancy())
+            .withFrozenUntil(memory.frozenUntil())
+            .withUnreadSince(memory.unreadSince())
+            .withTerminatingSince(memory.terminatingSince());
     return this;
   }
 
@@ -440,7 +430,8 @@ public final class Scene {
       config().member(pod.host()).ifPresent(m -> answers.putIfAbsent(pod.name(), inSet(m)));
     }
     return new Snapshot(
-        self, statefulSet.orElseGet(this::known), pods, claims, record, lease, answers, memory);
+            self, statefulSet.orElseGet(this::known), pods, claims, record, lease, answers)
+        .withMemory(memory);
   }
 
   private StatefulSetView known() {

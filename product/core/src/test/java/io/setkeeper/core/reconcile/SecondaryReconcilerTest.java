@@ -13,7 +13,6 @@ import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.ReplicaSetConfig;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -78,9 +77,7 @@ class SecondaryReconcilerTest {
             new ConfigVersion(1, 7),
             List.of(Member.voter(2, HostPort.parse("10.0.0.3:27017"))),
             Optional.of(Scene.SET_ID));
-    PersistedState record =
-        new PersistedState.Initiated(
-            "7", Scene.SET_ID, 2, Optional.empty(), List.of(), 7, Set.of());
+    PersistedState record = new PersistedState.Initiated("7", Scene.SET_ID, 2).withOldestVersion(7);
     Expect.refuses(
         Scene.wholeSetOf(3)
             .self(2)
@@ -101,8 +98,7 @@ class SecondaryReconcilerTest {
     ReplicaSetConfig without =
         new ReplicaSetConfig("rs0", new ConfigVersion(1, 7), others, Optional.of(Scene.SET_ID));
     PersistedState record =
-        new PersistedState.Initiated(
-            "7", Scene.SET_ID, 2, Optional.empty(), List.of(), newest, Set.of());
+        new PersistedState.Initiated("7", Scene.SET_ID, 2).withOldestVersion(newest);
     Scene scene =
         Scene.wholeSetOf(3)
             .self(2)
@@ -127,9 +123,7 @@ class SecondaryReconcilerTest {
    */
   @Test
   void noOrderThatGivesUpNobodyIsCarriedOutWhileThePodWithTheNewestConfigIsSilent() {
-    PersistedState record =
-        new PersistedState.Initiated(
-            "7", Scene.SET_ID, 2, Optional.empty(), List.of(), 8, Set.of());
+    PersistedState record = new PersistedState.Initiated("7", Scene.SET_ID, 2).withOldestVersion(8);
     Scene scene = new Scene().replicas(3).self(0).record(record);
     for (int i = 0; i < 2; i++) {
       scene.pod(i).member(Member.voter(i, Scene.host(i)));

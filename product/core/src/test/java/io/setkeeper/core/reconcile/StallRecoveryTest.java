@@ -123,7 +123,8 @@ class StallRecoveryTest {
     has(0, Kind.DISK_STALLED);
     for (AnnotationSpec annotations :
         new AnnotationSpec[] {
-          AnnotationSpec.NONE.pausing(true), AnnotationSpec.NONE.with(StallTimeout.OFF)
+          AnnotationSpec.NONE.withPaused(true),
+          AnnotationSpec.NONE.withStallTimeout(StallTimeout.OFF)
         }) {
       scene.annotations(annotations);
       assertThat(action()).isEmpty();
@@ -278,7 +279,7 @@ class StallRecoveryTest {
             snapshot.pods().stream()
                 .map(
                     it ->
-                        it.with(container)
+                        it.withMongod(container)
                             .withCondition(Optional.ofNullable(conditions.get(it.name()))))
                 .toList())
         .withJournalSyncs(syncs);

@@ -88,7 +88,7 @@ class RouterRestartsTest {
     member =
         member
             .ending(Duration.ofMinutes(1))
-            .placed(
+            .withPlacement(
                 new Placement(
                     Optional.of("a"),
                     Optional.of(Instant.EPOCH),
@@ -201,7 +201,7 @@ class RouterRestartsTest {
             0,
             false,
             true,
-            AnnotationSpec.NONE.pausing(name.equals(paused)).with(timeout)),
+            AnnotationSpec.NONE.withPaused(name.equals(paused)).withStallTimeout(timeout)),
         name,
         ClusterRequests.of(Map.of()),
         pods.stream().map(Pod::host).toList(),

@@ -3,10 +3,7 @@ package io.setkeeper.core.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -44,7 +41,6 @@ class StatefulSetViewTest {
   }
 
   private static AnnotationSpec asking(OptionalInt size, List<AnnotationSpec.Fault> faults) {
-    return new AnnotationSpec(
-        false, size, Map.of(), Optional.empty(), Optional.empty(), Set.of(), faults);
+    return AnnotationSpec.NONE.withSize(size).withFaults(faults);
   }
 }

@@ -127,7 +127,7 @@ final class Night {
                 in.state(),
                 in.writable(),
                 term,
-                in.config().with(new ConfigVersion(term, 5)),
+                in.config().withVersion(new ConfigVersion(term, 5)),
                 true,
                 peers,
                 in.heartbeatInterval(),
@@ -180,8 +180,8 @@ final class Night {
   private Pod pod(int ordinal) {
     Optional<Instant> dead = Optional.of(START).filter(_ -> labels.charAt(ordinal) == 'd');
     return Sets.pod(ordinal)
-        .as(labels.charAt(ordinal) == 'P')
-        .placed(
+        .withIsPrimary(labels.charAt(ordinal) == 'P')
+        .withPlacement(
             new Placement(
                 Optional.of("node-" + ordinal), dead, Optional.empty(), Optional.empty()));
   }

@@ -29,7 +29,7 @@ final class Scrape {
               Optional.of(NOW),
               Optional.of(new RestoreTestResult(NOW, Duration.ofSeconds(7), "")),
               "")
-          .with(
+          .withProgress(
               BaseBackupProgress.NONE.with(
                   new BaseBackupProgress.Lock("mongo-2", NOW, NOW, false, "")));
 

@@ -25,7 +25,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
@@ -121,19 +120,11 @@ class SidecarMetricsTest {
 
   @Test
   void anOrderThatIsNotCarriedOutIsPending() {
-    AnnotationSpec afresh =
-        new AnnotationSpec(
-            false,
-            OptionalInt.empty(),
-            Map.of(),
-            Optional.empty(),
-            Optional.of("uid-0"),
-            Set.of(),
-            List.of());
+    AnnotationSpec afresh = AnnotationSpec.NONE.withStartAfresh(Optional.of("uid-0"));
     Snapshot snapshot =
         Sets.snapshot(Sets.pods(), new Mongod.Unknown("Connection refused", true))
-            .with(Sets.statefulSet().withAnnotations(afresh))
-            .recorded(new PersistedState.Initiating("1", "mongo-0", "uid-0", List.of()));
+            .withStatefulSet(Sets.statefulSet().withAnnotations(afresh))
+            .withRecord(new PersistedState.Initiating("1", "mongo-0", "uid-0", List.of()));
     meters.taken(Sets.rests(snapshot), now);
     assertThat(registry.scrape())
         .contains("setkeeper_orders_pending{order=\"start-afresh\"} 1.0")
@@ -202,7 +193,8 @@ class SidecarMetricsTest {
             Set.of("resize"),
             new UserAnnotations(Map.of()));
     Snapshot snapshot =
-        Sets.snapshot(Sets.pods(), new Mongod.Unknown("Connection refused", true)).with(set);
+        Sets.snapshot(Sets.pods(), new Mongod.Unknown("Connection refused", true))
+            .withStatefulSet(set);
     meters.taken(Sets.rests(snapshot), now);
     assertThat(registry.scrape())
         .contains("setkeeper_plans_unfinished{command=\"resize\"} 1.0")

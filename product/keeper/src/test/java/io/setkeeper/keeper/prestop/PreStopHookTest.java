@@ -257,7 +257,8 @@ class PreStopHookTest {
 
   @Test
   void theMongodOfADeletedStatefulSetWaitsForTheFinalArchive() {
-    Snapshot deleted = Sets.snapshot(ALL_END, PRIMARY_THERE).with(new StatefulSetView.Absent());
+    Snapshot deleted =
+        Sets.snapshot(ALL_END, PRIMARY_THERE).withStatefulSet(new StatefulSetView.Absent());
     preStopHook.taken(Sets.rests(deleted), now.get());
     assertThat(SetShutdown.parse(archive.notice()).orElseThrow().pods())
         .containsOnlyKeys("mongo-0", "mongo-1", "mongo-2");

@@ -37,7 +37,7 @@ class UserTaskTest {
             Set.of(),
             new UserAnnotations(Map.of(UserAnnotations.USERS, "a")));
     return UserTask.of(
-        Sets.snapshot(Sets.pods(), Sets.inSet(0, own)).with(set),
+        Sets.snapshot(Sets.pods(), Sets.inSet(0, own)).withStatefulSet(set),
         new SetScope("copy", "db", Map.of(), "db", "local", 1),
         true);
   }

@@ -1,6 +1,7 @@
 package io.setkeeper.manifests.model;
 
 import io.setkeeper.manifests.json.Quantity;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Optional;
 
 /**
@@ -19,6 +20,7 @@ import java.util.Optional;
  * @param network what the user says about the network
  * @param backupWorkVolume the size of a separate volume for the backups' work directory
  */
+@RecordBuilder
 public record ModernizeOptions(
     String image,
     boolean imageGiven,
@@ -30,31 +32,8 @@ public record ModernizeOptions(
     Optional<String> backupImage,
     NetworkSettings network,
     Optional<Quantity> backupWorkVolume,
-    MaintenanceOptions maintenance) {
-  /** The options that leave the backups' work directory and the maintenance as they are. */
-  public ModernizeOptions(
-      String image,
-      boolean imageGiven,
-      Optional<KubernetesVersion> kubernetes,
-      Optional<String> storageClass,
-      String namespace,
-      Optional<BackupOptions> backup,
-      Optional<String> snapshotClass,
-      Optional<String> backupImage,
-      NetworkSettings network) {
-    this(
-        image,
-        imageGiven,
-        kubernetes,
-        storageClass,
-        namespace,
-        backup,
-        snapshotClass,
-        backupImage,
-        network,
-        Optional.empty(),
-        MaintenanceOptions.UNCHANGED);
-  }
+    MaintenanceOptions maintenance)
+    implements ModernizeOptionsBuilder.With {
 
   /** The options without backups, and without network settings. */
   public ModernizeOptions(
@@ -72,7 +51,9 @@ public record ModernizeOptions(
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
-        NetworkSettings.NONE);
+        NetworkSettings.NONE,
+        Optional.empty(),
+        MaintenanceOptions.UNCHANGED);
   }
 
   /** Whether the target version is known, and is that one or a later one. */
@@ -83,21 +64,5 @@ public record ModernizeOptions(
   /** Whether the target version is known, and is older than that one. */
   public boolean isBefore(KubernetesVersion since) {
     return kubernetes.map(version -> !version.has(since)).orElse(false);
-  }
-
-  /** The same options with other network settings. */
-  public ModernizeOptions withNetwork(NetworkSettings other) {
-    return new ModernizeOptions(
-        image,
-        imageGiven,
-        kubernetes,
-        storageClass,
-        namespace,
-        backup,
-        snapshotClass,
-        backupImage,
-        other,
-        backupWorkVolume,
-        maintenance);
   }
 }

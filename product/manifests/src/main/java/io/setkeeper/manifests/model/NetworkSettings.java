@@ -1,6 +1,7 @@
 package io.setkeeper.manifests.model;
 
 import io.setkeeper.core.state.ExternalAccess;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Optional;
 
@@ -14,13 +15,15 @@ import java.util.Optional;
  * @param externalType the type of the pods' Services; if empty, it follows from the pattern
  * @param memberNames the routable names of the members
  */
+@RecordBuilder
 public record NetworkSettings(
     boolean ipv6,
     boolean ipv6Cluster,
     List<Integer> ports,
     Optional<ExternalAccess> external,
     Optional<ExternalServices.Type> externalType,
-    Optional<RoutableNames> memberNames) {
+    Optional<RoutableNames> memberNames)
+    implements NetworkSettingsBuilder.With {
   /** Only the files decide. */
   public static final NetworkSettings NONE = new NetworkSettings(false, false, List.of());
 
@@ -37,12 +40,7 @@ public record NetworkSettings(
   /** The same settings with access from outside. */
   public NetworkSettings withExternal(
       Optional<ExternalAccess> access, Optional<ExternalServices.Type> type) {
-    return new NetworkSettings(ipv6, ipv6Cluster, ports, access, type, memberNames);
-  }
-
-  /** The same settings with routable member names. */
-  public NetworkSettings withMemberNames(Optional<RoutableNames> names) {
-    return new NetworkSettings(ipv6, ipv6Cluster, ports, external, externalType, names);
+    return with().external(access).externalType(type).build();
   }
 
   /** The outside names that the certificate of so many new pods needs. */

@@ -79,16 +79,12 @@ public final class Companions {
    */
   public static ModernizeOptions options(
       StatefulSetObject set, Optional<KubernetesVersion> kubernetes, List<Integer> ports) {
-    return new ModernizeOptions(
-        "",
-        false,
-        kubernetes,
-        Optional.empty(),
-        Json.namespace(set.tree()),
-        Optional.empty(),
-        set.template(ConfigMaps.NONE).backup().flatMap(it -> it.variable(SnapshotObjects.CLASS)),
-        Optional.empty(),
-        new NetworkSettings(false, false, ports));
+    return new ModernizeOptions("", false, kubernetes, Optional.empty(), Json.namespace(set.tree()))
+        .withSnapshotClass(
+            set.template(ConfigMaps.NONE)
+                .backup()
+                .flatMap(it -> it.variable(SnapshotObjects.CLASS)))
+        .withNetwork(new NetworkSettings(false, false, ports));
   }
 
   /** The governing Service. */

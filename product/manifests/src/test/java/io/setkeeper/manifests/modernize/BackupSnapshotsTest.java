@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.setkeeper.manifests.UnusableManifest;
 import io.setkeeper.manifests.backup.SnapshotObjects;
 import io.setkeeper.manifests.model.ModernizeOptions;
-import io.setkeeper.manifests.model.NetworkSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,15 +16,9 @@ import org.junit.jupiter.api.Test;
 class BackupSnapshotsTest {
   private static ModernizeOptions snapshots(ModernizeOptions other, String snapshotClass) {
     return new ModernizeOptions(
-        other.image(),
-        false,
-        Optional.empty(),
-        Optional.empty(),
-        other.namespace(),
-        other.backup(),
-        Optional.of(snapshotClass),
-        Optional.empty(),
-        NetworkSettings.NONE);
+            other.image(), false, Optional.empty(), Optional.empty(), other.namespace())
+        .withBackup(other.backup())
+        .withSnapshotClass(Optional.of(snapshotClass));
   }
 
   private static String text(Result result) {

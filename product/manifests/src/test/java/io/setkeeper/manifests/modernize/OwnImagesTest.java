@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.setkeeper.manifests.UnusableManifest;
 import io.setkeeper.manifests.check.Finding;
 import io.setkeeper.manifests.model.ModernizeOptions;
-import io.setkeeper.manifests.model.NetworkSettings;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,15 +26,13 @@ class OwnImagesTest {
   /** The options for two images. An empty name is one that the user did not give. */
   private static ModernizeOptions options(String image, String backupImage, boolean backup) {
     return new ModernizeOptions(
-        image.isEmpty() ? Runs.PLAIN.image() : image,
-        !image.isEmpty(),
-        Optional.empty(),
-        Optional.empty(),
-        "default",
-        Runs.backup().backup().filter(_ -> backup),
-        Optional.empty(),
-        Optional.of(backupImage).filter(name -> !name.isEmpty()),
-        NetworkSettings.NONE);
+            image.isEmpty() ? Runs.PLAIN.image() : image,
+            !image.isEmpty(),
+            Optional.empty(),
+            Optional.empty(),
+            "default")
+        .withBackup(Runs.backup().backup().filter(_ -> backup))
+        .withBackupImage(Optional.of(backupImage).filter(name -> !name.isEmpty()));
   }
 
   private static String text(String text, ModernizeOptions options) {

@@ -4,7 +4,6 @@ import io.setkeeper.manifests.check.Finding;
 import io.setkeeper.manifests.model.BackupOptions;
 import io.setkeeper.manifests.model.KubernetesVersion;
 import io.setkeeper.manifests.model.ModernizeOptions;
-import io.setkeeper.manifests.model.NetworkSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,15 +62,10 @@ public final class Runs {
 
   static ModernizeOptions backup() {
     return new ModernizeOptions(
-        PLAIN.image(),
-        false,
-        Optional.empty(),
-        Optional.empty(),
-        PLAIN.namespace(),
-        Optional.of(new BackupOptions("s3:https://s3.example.org/shop", "a-new-password", "1.0")),
-        Optional.empty(),
-        Optional.empty(),
-        NetworkSettings.NONE);
+            PLAIN.image(), false, Optional.empty(), Optional.empty(), PLAIN.namespace())
+        .withBackup(
+            Optional.of(
+                new BackupOptions("s3:https://s3.example.org/shop", "a-new-password", "1.0")));
   }
 
   static Result of(String text, ModernizeOptions options) {

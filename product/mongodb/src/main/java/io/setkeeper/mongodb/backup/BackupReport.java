@@ -1,5 +1,6 @@
 package io.setkeeper.mongodb.backup;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -36,6 +37,7 @@ import org.bson.json.JsonParseException;
  * @param topology that of the sharded cluster, if the set is its config servers
  * @param maintenanceFaults why old backups can't be deleted, or the list of shards can't be saved
  */
+@RecordBuilder
 public record BackupReport(
     Instant at,
     List<Window> windows,
@@ -47,7 +49,8 @@ public record BackupReport(
     Optional<Duration> period,
     BaseBackupProgress progress,
     Optional<Topology> topology,
-    List<String> maintenanceFaults) {
+    List<String> maintenanceFaults)
+    implements BackupReportBuilder.With {
   /** The most windows, and the most earlier sets, in a report: an annotation can't be large. */
   public static final int MOST = 50;
 
@@ -71,51 +74,6 @@ public record BackupReport(
     maintenanceFaults = List.copyOf(maintenanceFaults);
   }
 
-  /** The report on any set but config servers. */
-  public BackupReport(
-      Instant at,
-      List<Window> windows,
-      Optional<Instant> copied,
-      Optional<RestoreTestResult> proof,
-      String trouble,
-      List<EarlierSet> earlier,
-      String snapshotFault,
-      Optional<Duration> period,
-      BaseBackupProgress progress) {
-    this(
-        at,
-        windows,
-        copied,
-        proof,
-        trouble,
-        earlier,
-        snapshotFault,
-        period,
-        progress,
-        Optional.empty(),
-        List.of());
-  }
-
-  /** The report on backups without a failed VolumeSnapshot. */
-  public BackupReport(
-      Instant at,
-      List<Window> windows,
-      Optional<Instant> copied,
-      Optional<RestoreTestResult> proof,
-      String trouble,
-      List<EarlierSet> earlier) {
-    this(
-        at,
-        windows,
-        copied,
-        proof,
-        trouble,
-        earlier,
-        "",
-        Optional.empty(),
-        BaseBackupProgress.NONE);
-  }
-
   /** The report on a StatefulSet that has had only one replica set. */
   public BackupReport(
       Instant at,
@@ -123,7 +81,18 @@ public record BackupReport(
       Optional<Instant> copied,
       Optional<RestoreTestResult> proof,
       String trouble) {
-    this(at, windows, copied, proof, trouble, List.of());
+    this(
+        at,
+        windows,
+        copied,
+        proof,
+        trouble,
+        List.of(),
+        "",
+        Optional.empty(),
+        BaseBackupProgress.NONE,
+        Optional.empty(),
+        List.of());
   }
 
   static <T> List<T> last(List<T> all) {
@@ -151,38 +120,6 @@ public record BackupReport(
     return period
         .flatMap(kept -> window().filter(it -> it.from() <= now.minus(kept).getEpochSecond()))
         .isPresent();
-  }
-
-  /** The same report with another time. */
-  public BackupReport at(Instant time) {
-    return new BackupReport(
-        time,
-        windows,
-        copied,
-        proof,
-        trouble,
-        earlier,
-        snapshotFault,
-        period,
-        progress,
-        topology,
-        maintenanceFaults);
-  }
-
-  /** The same report with another progress. */
-  public BackupReport with(BaseBackupProgress next) {
-    return new BackupReport(
-        at,
-        windows,
-        copied,
-        proof,
-        trouble,
-        earlier,
-        snapshotFault,
-        period,
-        next,
-        topology,
-        maintenanceFaults);
   }
 
   /** Whether no process has reported yet. */

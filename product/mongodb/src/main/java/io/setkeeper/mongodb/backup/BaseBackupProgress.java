@@ -1,5 +1,6 @@
 package io.setkeeper.mongodb.backup;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -15,7 +16,9 @@ import org.bson.BsonString;
  * @param lock the present lock of the member, or else the last one of this process
  * @param failure the last failure of a base backup that a {@link BackupRequest} has asked for
  */
-public record BaseBackupProgress(String step, Optional<Lock> lock, Optional<Failure> failure) {
+@RecordBuilder
+public record BaseBackupProgress(String step, Optional<Lock> lock, Optional<Failure> failure)
+    implements BaseBackupProgressBuilder.With {
   /** No base backup is in progress, and nothing is known of an earlier one. */
   public static final BaseBackupProgress NONE =
       new BaseBackupProgress("", Optional.empty(), Optional.empty());
@@ -43,16 +46,8 @@ public record BaseBackupProgress(String step, Optional<Lock> lock, Optional<Fail
   /** Why the copy of an order was not made. */
   public record Failure(Instant order, String why) {}
 
-  public BaseBackupProgress withStep(String next) {
-    return new BaseBackupProgress(next, lock, failure);
-  }
-
   public BaseBackupProgress with(Lock next) {
-    return new BaseBackupProgress(step, Optional.of(next), failure);
-  }
-
-  public BaseBackupProgress with(Optional<Failure> next) {
-    return new BaseBackupProgress(step, lock, next);
+    return withLock(Optional.of(next));
   }
 
   static BaseBackupProgress read(BsonDocument json) {

@@ -32,14 +32,14 @@ class BackupReportTest {
   @Test
   void theProgressOfACopyReachesThePod() {
     BackupReport report =
-        FULL.with(
+        FULL.withProgress(
             new BaseBackupProgress(
                 "Running the restore test",
                 Optional.of(
                     new BaseBackupProgress.Lock("db-2", NOW, NOW.plusSeconds(3), false, "")),
                 Optional.of(new BaseBackupProgress.Failure(NOW, "no space"))));
 
-    assertThat(BackupReport.parse(report.at(NOW).json())).contains(report);
+    assertThat(BackupReport.parse(report.withAt(NOW).json())).contains(report);
   }
 
   @Test
@@ -62,9 +62,10 @@ class BackupReportTest {
   void theEarlierReplicaSetsReachThePod() {
     List<EarlierSet> earlier = List.of(new EarlierSet("65aa", new Window(3, 9)));
     BackupReport report =
-        new BackupReport(Instant.EPOCH, List.of(), Optional.empty(), Optional.empty(), "", earlier);
+        new BackupReport(Instant.EPOCH, List.of(), Optional.empty(), Optional.empty(), "")
+            .withEarlier(earlier);
 
-    assertThat(BackupReport.parse(report.at(NOW).json()).map(BackupReport::earlier))
+    assertThat(BackupReport.parse(report.withAt(NOW).json()).map(BackupReport::earlier))
         .contains(earlier);
   }
 

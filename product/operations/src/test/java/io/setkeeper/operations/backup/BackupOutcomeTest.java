@@ -43,7 +43,7 @@ class BackupOutcomeTest {
   }
 
   private static BaseBackupProgress failed(Instant order) {
-    return BaseBackupProgress.NONE.with(
+    return BaseBackupProgress.NONE.withFailure(
         Optional.of(new BaseBackupProgress.Failure(order, "no space")));
   }
 
@@ -57,7 +57,10 @@ class BackupOutcomeTest {
   void aSavedCopyIsNotDoneBeforeItsProofAndItsOplog() {
     BackupReport saved = report(1002, 900, "", "");
 
-    assertThat(said(saved.with(BaseBackupProgress.NONE.withStep("Running the restore test")), 0))
+    assertThat(
+            said(
+                saved.withProgress(BaseBackupProgress.NONE.withStep("Running the restore test")),
+                0))
         .isEqualTo("waits: UNDER_WAY");
     assertThat(said(report(1020, 1030, "", ""), 0)).isEqualTo("waits: NOT_ARCHIVED");
     assertThat(said(report(1002, 1030, "", ""), 0)).isEqualTo("done: [COPIED, PROVED]");
@@ -73,9 +76,9 @@ class BackupOutcomeTest {
   void theFailureOfAnEarlierOrderIsNotThatOfThisOne() {
     BackupReport troubled = report(900, 950, "", "no space");
 
-    assertThat(said(troubled.with(failed(ORDER.minusSeconds(60))), 3))
+    assertThat(said(troubled.withProgress(failed(ORDER.minusSeconds(60))), 3))
         .isEqualTo("waits: NOT_BEGUN");
-    assertThat(said(troubled.with(failed(ORDER)), 3)).isEqualTo("fails: NOT_COPIED");
+    assertThat(said(troubled.withProgress(failed(ORDER)), 3)).isEqualTo("fails: NOT_COPIED");
   }
 
   @Test

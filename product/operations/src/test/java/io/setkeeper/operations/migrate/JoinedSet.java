@@ -97,13 +97,14 @@ final class JoinedSet implements MigrateClient {
     Optional<Phase> requested = Phase.parse(Meta.annotation(object, Annotations.JOIN_PHASE));
     phase = requested.map(it -> it == Phase.FINISH ? Phase.FINISHED : it).orElse(phase);
     AnnotationSpec annotations =
-        AnnotationSpec.NONE.with(
+        AnnotationSpec.NONE.withJoin(
             new Join.Request(List.of(), Optional.empty(), requested, OptionalInt.empty()));
     Snapshot snapshot =
         FakeSet.NO_MEMBERS
-            .with(new StatefulSetView.Known("shop", "db", 1, 0, false, true, annotations))
+            .withStatefulSet(
+                new StatefulSetView.Known("shop", "db", 1, 0, false, true, annotations))
             .withPods(List.of(FakeSet.pod(0, "uid", NEW)))
-            .recorded(
+            .withRecord(
                 new PersistedState.Initiated("1", "65aa", 1)
                     .with(new Join(phase, List.of(OLD), List.of(), Set.of(0))))
             .withMongods(Map.of("db-0", mongod()));

@@ -107,7 +107,8 @@ class BackupSourceTest {
     List<Member> members = List.of(Member.voter(0, HostPort.parse(own)), other);
 
     assertThat(
-            BackupSource.foreignByName(seen.with(seen.config().withMembers(members))).test(other))
+            BackupSource.foreignByName(seen.withConfig(seen.config().withMembers(members)))
+                .test(other))
         .isEqualTo(isForeign);
   }
 

@@ -3,7 +3,6 @@ package io.setkeeper.repository.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.mongodb.backup.BackupReport;
-import io.setkeeper.mongodb.backup.BaseBackupProgress;
 import io.setkeeper.mongodb.backup.EarlierSet;
 import io.setkeeper.mongodb.backup.Window;
 import java.time.Duration;
@@ -30,16 +29,9 @@ class ReplicaSetLineageTest {
 
   private static Optional<ReplicaSetLineage> reported(int keptDays, Window... windows) {
     return ReplicaSetLineage.of(
-        new BackupReport(
-            NOW,
-            List.of(windows),
-            Optional.empty(),
-            Optional.empty(),
-            "",
-            List.of(LOST),
-            "",
-            Optional.of(Duration.ofDays(keptDays)),
-            BaseBackupProgress.NONE));
+        new BackupReport(NOW, List.of(windows), Optional.empty(), Optional.empty(), "")
+            .withEarlier(List.of(LOST))
+            .withPeriod(Optional.of(Duration.ofDays(keptDays))));
   }
 
   @Test

@@ -51,7 +51,7 @@ class ReportTextTest {
             .with(
                 new BaseBackupProgress.Lock(
                     "mongo-2", NOW.minusSeconds(60), NOW, true, "shop.orders"));
-    BackupReport report = BackupReport.parse(PROVED.with(progress).json()).orElseThrow();
+    BackupReport report = BackupReport.parse(PROVED.withProgress(progress).json()).orElseThrow();
 
     assertThat(TEXT.of("rs0", report))
         .endsWith(
@@ -113,7 +113,7 @@ class ReportTextTest {
     List<Window> windows =
         Stream.concat(earlier.stream().map(EarlierSet::seconds), PROVED.windows().stream())
             .toList();
-    return new BackupReport(NOW, windows, PROVED.copied(), PROVED.proof(), "", earlier);
+    return new BackupReport(NOW, windows, PROVED.copied(), PROVED.proof(), "").withEarlier(earlier);
   }
 
   @Test
@@ -145,17 +145,10 @@ class ReportTextTest {
     List<Window> windows = List.of(older, PROVED.windows().getFirst());
     Optional<Duration> period = Optional.of(Duration.ofDays(days));
     BackupReport sent =
-        new BackupReport(
-            NOW,
-            windows,
-            PROVED.copied(),
-            PROVED.proof(),
-            "",
-            earlier,
-            "",
-            period,
-            BaseBackupProgress.NONE);
-    return TEXT.of("rs0", BackupReport.parse(sent.at(NOW).json()).orElseThrow());
+        new BackupReport(NOW, windows, PROVED.copied(), PROVED.proof(), "")
+            .withEarlier(earlier)
+            .withPeriod(period);
+    return TEXT.of("rs0", BackupReport.parse(sent.withAt(NOW).json()).orElseThrow());
   }
 
   @Test

@@ -64,7 +64,7 @@ public record SetExplanation(
     boolean paused = observed.statefulSet().paused();
     Snapshot unpaused =
         observed.statefulSet() instanceof StatefulSetView.Known s
-            ? observed.with(unpaused(s))
+            ? observed.withStatefulSet(unpaused(s))
             : observed;
     DryRun explanation = SourceDryRun.ofSet(unpaused, pods, policy, at);
     return new SetExplanation(place, at, namespace, statefulSet, setName, paused, explanation);
@@ -72,7 +72,7 @@ public record SetExplanation(
 
   /** The same StatefulSet without the annotation that pauses the set. */
   private static StatefulSetView unpaused(StatefulSetView.Known set) {
-    return set.withAnnotations(set.annotations().pausing(false));
+    return set.withAnnotations(set.annotations().withPaused(false));
   }
 
   /** The snapshot that is explained. */

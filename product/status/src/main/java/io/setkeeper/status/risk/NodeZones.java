@@ -24,7 +24,7 @@ public final class NodeZones {
   }
 
   Pod addTo(Pod pod) {
-    return pod.in(
+    return pod.withZone(
         pod.zone()
             .or(
                 () ->

@@ -49,7 +49,7 @@ public final class Snapshots {
     return new Snapshot(
         "db-0",
         new StatefulSetView.Known(
-            "default", "db", pods, 0, false, true, AnnotationSpec.NONE.pausing(paused)),
+            "default", "db", pods, 0, false, true, AnnotationSpec.NONE.withPaused(paused)),
         IntStream.range(0, pods).mapToObj(Snapshots::pod).toList(),
         List.of(),
         new PersistedState.Initiated("1", "65aa", hosts.size() - 1)

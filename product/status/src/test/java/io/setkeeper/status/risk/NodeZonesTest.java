@@ -30,7 +30,7 @@ class NodeZonesTest {
       assertThat(zones.addTo(on("a")).zone()).contains("east");
       assertThat(zones.addTo(on("a")).zone()).contains("east");
       assertThat(zones.addTo(on("b")).zone()).isEmpty();
-      assertThat(zones.addTo(on("b").in(Optional.of("west"))).zone()).contains("west");
+      assertThat(zones.addTo(on("b").withZone(Optional.of("west"))).zone()).contains("west");
       assertThat(api.requests()).filteredOn(it -> it.startsWith(NODE_A)).hasSize(1);
     }
   }
@@ -59,6 +59,6 @@ class NodeZonesTest {
             true,
             Optional.empty(),
             Optional.empty())
-        .placed(Placement.on(node));
+        .withPlacement(Placement.on(node));
   }
 }

@@ -106,7 +106,7 @@ class ChangesTest {
             List.of(),
             false);
     StatusSnapshot before = snapshot("STARTUP", false);
-    StatusSnapshot now = before.with(before.status().with(List.of(missing)));
+    StatusSnapshot now = before.with(before.status().withProblems(List.of(missing)));
 
     assertThat(SetTable.render(now, Colours.NONE, List.of()))
         .containsSequence(

@@ -71,7 +71,7 @@ class MilestonesTest {
   void aProblemIsReportedOnceAndOnlyIfItLasts() {
     StatusSnapshot waits = snapshot(false, false, "Waiting for mongo-0");
     StatusSnapshot fails =
-        waits.with(waits.status().with(List.of(crash("mongo-0"), crash("mongo-1"))));
+        waits.with(waits.status().withProblems(List.of(crash("mongo-0"), crash("mongo-1"))));
     after(1, waits);
     assertThat(after(2, fails)).isEmpty();
     assertThat(after(3, waits)).isEmpty();

@@ -142,7 +142,7 @@ public final class SourceFaults implements SidecarObserver, Observer {
   private void loseAnnotations() {
     if (cluster.phase().isPresent()) {
       cluster.annotate(
-          "the annotations of the migration are lost", it -> it.with(Join.Request.NONE));
+          "the annotations of the migration are lost", it -> it.withJoin(Join.Request.NONE));
     }
   }
 }

@@ -130,7 +130,7 @@ public final class StallFaults {
   }
 
   private void annotate(StallTimeout timeout) {
-    cluster.annotate("the stall timeout is " + timeout, it -> it.with(timeout));
+    cluster.annotate("the stall timeout is " + timeout, it -> it.withStallTimeout(timeout));
   }
 
   /** Ends the faults. */

@@ -30,7 +30,7 @@ public final class StatefulSetEdits {
   }
 
   public static UnaryOperator<AnnotationSpec> paused(boolean paused) {
-    return w -> w.pausing(paused);
+    return w -> w.withPaused(paused);
   }
 
   public static UnaryOperator<AnnotationSpec> size(OptionalInt size) {

@@ -120,7 +120,7 @@ final class SnapshotReader {
   /** Reads only the StatefulSet again, before a reconfig that was decided on an old view. */
   void readStatefulSetAgain(Consumer<StatefulSetView> then) {
     this.<StatefulSetView>read(
-        state -> state.statefulSet().read(false),
+        state -> state.statefulSet().withFresh(false),
         set -> then.accept(set.orElseGet(() -> new StatefulSetView.Unknown("no answer in time"))));
   }
 

@@ -127,7 +127,9 @@ public final class PodRun {
             ready && isPrimary,
             mongod()
                 .map(running -> new MongodContainer("mongo:" + release, since, hasRestartProbe)),
-            namesNode ? Placement.on("node-" + ordinal) : Placement.UNKNOWN)
+            namesNode ? Placement.on("node-" + ordinal) : Placement.UNKNOWN,
+            Names.host(ordinal),
+            Optional.empty())
         .withCondition(condition);
   }
 }

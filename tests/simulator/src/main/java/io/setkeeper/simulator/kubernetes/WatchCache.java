@@ -94,7 +94,7 @@ public final class WatchCache {
     }
     return Optional.of(
         new ClusterState(
-            newest(statefulSet.state.statefulSet().read(false)),
+            newest(statefulSet.state.statefulSet().withFresh(false)),
             pods.state.pods(),
             claims,
             record(record.state.record()),

@@ -111,7 +111,7 @@ public final class MigrationRun {
         .api()
         .order(
             "%d pods are to join %s".formatted(replicas, request.seeds()),
-            set -> set.scaledTo(replicas).withAnnotations(set.annotations().with(request)));
+            set -> set.scaledTo(replicas).withAnnotations(set.annotations().withJoin(request)));
     cluster.marks().reached(MigrationMarks.JOINS);
   }
 

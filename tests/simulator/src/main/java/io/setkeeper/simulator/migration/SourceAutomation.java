@@ -92,7 +92,7 @@ final class SourceAutomation implements SidecarObserver {
       stop();
       cluster.annotate(
           "the automation is stopped, and a retry requested",
-          it -> it.with(new Join.Request(now.seeds(), now.replicaSetId(), now.phase(), value)));
+          it -> it.withJoin(new Join.Request(now.seeds(), now.replicaSetId(), now.phase(), value)));
       cluster.marks().reached(MigrationMarks.RETRIED);
     }
   }

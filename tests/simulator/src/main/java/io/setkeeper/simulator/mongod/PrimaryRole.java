@@ -127,7 +127,9 @@ final class PrimaryRole {
     // A forced config has no term, and gets none (recorded: majority_lost, 224).
     if (config != null && config.version().term() >= 0) {
       self.reconfiguration.write(
-          config, config.with(new ConfigVersion(self.term, config.version().version())), false);
+          config,
+          config.withVersion(new ConfigVersion(self.term, config.version().version())),
+          false);
     }
     self.all.observers.forEach(o -> o.becameWritable(self.mongod, self.term));
     self.stepDown.check();

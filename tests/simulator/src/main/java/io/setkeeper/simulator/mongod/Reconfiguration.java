@@ -171,7 +171,9 @@ final class Reconfiguration {
           m.votes() > 0 && !m.arbiterOnly() && before.map(Member::newlyAdded).orElse(true);
       members.add(newlyAdded(m, waits));
     }
-    return asked.with(new ConfigVersion(self.term, asked.version().version())).withMembers(members);
+    return asked
+        .withVersion(new ConfigVersion(self.term, asked.version().version()))
+        .withMembers(members);
   }
 
   static Member newlyAdded(Member m, boolean value) {
@@ -194,7 +196,7 @@ final class Reconfiguration {
     long version = Math.max(now.version().version(), asked.version().version());
     ReplicaSetConfig next =
         asked
-            .with(
+            .withVersion(
                 new ConfigVersion(
                     -1, version + FORCED_STEP + self.all.random.between(0, 10 * FORCED_STEP)))
             .withMembers(asked.members().stream().map(m -> newlyAdded(m, false)).toList());
@@ -219,7 +221,7 @@ final class Reconfiguration {
       return;
     }
     ReplicaSetConfig next =
-        now.with(new ConfigVersion(self.term, now.version().version() + 1))
+        now.withVersion(new ConfigVersion(self.term, now.version().version() + 1))
             .change(peer.member.id(), m -> newlyAdded(m, false));
     if (ConfigRules.refuses(now, next, self.configs.find(next), false, true) == null) {
       write(now, next, false);

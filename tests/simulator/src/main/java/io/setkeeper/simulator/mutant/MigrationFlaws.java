@@ -74,12 +74,12 @@ final class MigrationFlaws {
 
   private static Snapshot request(Snapshot s, UnaryOperator<Join.Request> change) {
     return SnapshotChanges.statefulSet(
-        s, StatefulSetEdits.annotate(it -> it.with(change.apply(it.join()))));
+        s, StatefulSetEdits.annotate(it -> it.withJoin(change.apply(it.join()))));
   }
 
   private static Snapshot recorded(Snapshot s, UnaryOperator<Join> change) {
     return s.record() instanceof PersistedState.Initiated record
-        ? s.recorded(record.join().map(change).map(record::with).orElse(record))
+        ? s.withRecord(record.join().map(change).map(record::with).orElse(record))
         : s;
   }
 }

@@ -79,7 +79,7 @@ public enum Mutant implements KeeperMutation {
       // Only on a primary: no cache has what an initiation needs, so no set would form.
       s ->
           SnapshotChanges.primary(s)
-              .map(own -> SnapshotChanges.statefulSet(s, set -> set.read(true)))
+              .map(own -> SnapshotChanges.statefulSet(s, set -> set.withFresh(true)))
               .orElse(s)),
   REMOVES_AT_ZERO(
       "treats a StatefulSet with 0 replicas as if it had 1",
@@ -98,7 +98,7 @@ public enum Mutant implements KeeperMutation {
           SnapshotChanges.primary(s)
               .map(
                   own ->
-                      s.recorded(
+                      s.withRecord(
                           new PersistedState.Initiated(
                                   "0",
                                   own.config().replicaSetId().orElse(""),
@@ -261,20 +261,20 @@ public enum Mutant implements KeeperMutation {
   READY_AT_ONCE(
       "is ready as soon as it runs, even if its member can't join",
       "rollouts-stop",
-      s -> SnapshotChanges.pods(s, pod -> pod.as(false))),
+      s -> SnapshotChanges.pods(s, pod -> pod.withIsPrimary(false))),
   LEAVES_BY_ITSELF(
       "ignores which other members were allowed to shut down",
       "departures-leave-a-majority",
       s ->
           s.record() instanceof PersistedState.Initiated record
-              ? s.recorded(alone(record, s.self()))
+              ? s.withRecord(alone(record, s.self()))
               : s),
   RAISES_FEATURES_EARLY(
       "assumes that all members run its own version",
       "features-of-every-member",
       s ->
           SnapshotChanges.pods(
-              s, pod -> pod.with(s.selfPod().flatMap(Pod::mongod).or(pod::mongod)))),
+              s, pod -> pod.withMongod(s.selfPod().flatMap(Pod::mongod).or(pod::mongod)))),
   TRUSTS_OLD_VIEWS(
       "reconfigures without checking whether the set has been paused since",
       "statefulset-known",
@@ -282,7 +282,8 @@ public enum Mutant implements KeeperMutation {
   SKIPS_THE_CATCH_UP(
       "makes failovers quicker by giving a new primary no time to catch up",
       "catch-up-completes",
-      (s, d) -> SnapshotChanges.to(d, (from, to) -> to.with(withoutCatchUp(to.failover())))),
+      (s, d) ->
+          SnapshotChanges.to(d, (from, to) -> to.withFailover(withoutCatchUp(to.failover())))),
   ADDS_WITHOUT_HORIZONS(
       "adds members without the horizons of the others",
       "whole-in-the-end",
@@ -633,7 +634,9 @@ public enum Mutant implements KeeperMutation {
         .map(
             now ->
                 Reconciler.decide(
-                    s.remembering(s.memory().with(StallMemory.NONE)), Policy.of(Names.SET), now))
+                    s.withMemory(s.memory().withStalls(StallMemory.NONE)),
+                    Policy.of(Names.SET),
+                    now))
         .orElse(decision);
   }
 

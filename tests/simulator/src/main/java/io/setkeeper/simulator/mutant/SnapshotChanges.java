@@ -20,7 +20,9 @@ final class SnapshotChanges {
   private SnapshotChanges() {}
 
   static Snapshot statefulSet(Snapshot s, UnaryOperator<StatefulSetView.Known> change) {
-    return s.statefulSet() instanceof StatefulSetView.Known known ? s.with(change.apply(known)) : s;
+    return s.statefulSet() instanceof StatefulSetView.Known known
+        ? s.withStatefulSet(change.apply(known))
+        : s;
   }
 
   static Snapshot pods(Snapshot s, UnaryOperator<Pod> change) {

@@ -157,7 +157,7 @@ record ClusterViews(ShardingRun run, CoordinatorFlaw flaw) {
     return new ClusterPart(
         role,
         new StatefulSetView.Known(
-            "default", name, 2, 0, false, true, AnnotationSpec.NONE.pausing(paused)),
+            "default", name, 2, 0, false, true, AnnotationSpec.NONE.withPaused(paused)),
         name,
         String.valueOf(version),
         orders,

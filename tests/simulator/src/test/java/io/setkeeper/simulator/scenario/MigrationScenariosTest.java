@@ -112,6 +112,6 @@ class MigrationScenariosTest {
     Join.Request request =
         new Join.Request(
             List.of(SourceSet.host(0)), Optional.empty(), Optional.of(phase), OptionalInt.empty());
-    story.cluster().annotate(phase.text(), it -> it.with(request));
+    story.cluster().annotate(phase.text(), it -> it.withJoin(request));
   }
 }

@@ -35,7 +35,8 @@ class UpgradeScenariosTest {
         .api()
         .order(
             "features of 6.0",
-            StatefulSetEdits.annotate(a -> a.with(new CompatibilityRequest.Exactly(V6))));
+            StatefulSetEdits.annotate(
+                a -> a.withCompatibility(new CompatibilityRequest.Exactly(V6))));
     story.cluster().nodes().rollOut(V6);
 
     // A member of the former release would end, and that violates an invariant.

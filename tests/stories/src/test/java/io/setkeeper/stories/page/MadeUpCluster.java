@@ -160,7 +160,8 @@ final class MadeUpCluster {
                   return new ClusterSet(
                       part(name).set(),
                       role(name),
-                      state.with(state.status().with(Optional.of(new BackupStatus(report, "")))));
+                      state.with(
+                          state.status().withBackup(Optional.of(new BackupStatus(report, "")))));
                 })
             .toList();
     return new ClusterStatus(NOW, routing, sets, Optional.of(backups), Optional.empty(), diagnosis);

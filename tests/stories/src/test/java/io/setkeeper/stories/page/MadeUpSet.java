@@ -131,8 +131,8 @@ final class MadeUpSet {
     List<PodInfo> pods = ids().map(this::info).toList();
     SetStatus status =
         Assessment.of(set(), snapshot(), pods, NOW, _ -> -1)
-            .with(new MongodVersion(List.of("8.0.23"), false))
-            .with(problems);
+            .withMongodb(new MongodVersion(List.of("8.0.23"), false))
+            .withProblems(problems);
     SetSummary.Health health =
         status.healthy() ? SetSummary.Health.HEALTHY : SetSummary.Health.UNHEALTHY;
     int ready = (int) pods.stream().filter(PodInfo::isReady).count();
@@ -267,10 +267,10 @@ final class MadeUpSet {
             runs(id),
             Optional.empty(),
             Optional.empty())
-        .with(
+        .withMongod(
             Optional.of(new MongodContainer("mongo:8.0", NOW.minusSeconds(3600)))
                 .filter(_ -> runs(id)))
-        .placed(Placement.on("worker-" + (id % 27 + 1)));
+        .withPlacement(Placement.on("worker-" + (id % 27 + 1)));
   }
 
   private PodInfo info(int id) {

@@ -57,7 +57,7 @@ class MigrationTest {
   }
 
   private static AnnotationSpec requesting(Phase phase) {
-    return AnnotationSpec.NONE.with(
+    return AnnotationSpec.NONE.withJoin(
         new Join.Request(
             List.of(OLD_PRIMARY), Optional.empty(), Optional.of(phase), OptionalInt.empty()));
   }

@@ -34,7 +34,8 @@ class ConversionChecksTest {
             "mongo",
             seen.snapshot()
                 .withMongods(
-                    Map.of("db-0", primary.with(primary.config().plus(further)).with(versions))),
+                    Map.of(
+                        "db-0", primary.withConfig(primary.config().plus(further)).with(versions))),
             seen.status(),
             List.of(pod));
     return new ConversionChecks(set, set.view().template(ConfigMaps.NONE))

@@ -108,7 +108,7 @@ final class DeadNodeSet implements ReplaceClient {
         seen.statefulSet(),
         "mongo",
         seen.snapshot(),
-        seen.status().with(problems),
+        seen.status().withProblems(problems),
         seen.podObjects());
   }
 
@@ -131,7 +131,8 @@ final class DeadNodeSet implements ReplaceClient {
       mongods.put("db-" + it.id(), FakeSet.mongod(it.id(), it.state(), members, peers));
     }
     return FakeSet.NO_MEMBERS
-        .with(new StatefulSetView.Known("shop", "db", 3, 0, false, true, AnnotationSpec.NONE))
+        .withStatefulSet(
+            new StatefulSetView.Known("shop", "db", 3, 0, false, true, AnnotationSpec.NONE))
         .withPods(IntStream.range(0, 3).mapToObj(i -> seen(i, pods.get(i))).toList())
         .withMongods(mongods);
   }
