@@ -4,11 +4,11 @@ import io.setkeeper.cli.option.ExitCode;
 import io.setkeeper.cli.option.StoppedSandbox;
 import io.setkeeper.cli.option.TargetOptions;
 import io.setkeeper.manifests.UnusableManifest;
+import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.mongodb.tls.CipherSuites;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.ErrorLog;
-import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.system.ShutdownSignal;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -85,7 +85,7 @@ public final class Main {
   static Exception explained(Exception thrown) {
     return switch (thrown) {
       case StoppedSandbox stopped -> stopped.refusal();
-      case ApiException silence when silence.code() == 0 ->
+      case ApiException silence when silence.isUnanswered() ->
           new CommandException(
               "The API server does not answer: " + silence.getMessage(),
               "The machine may be too busy. Run the same command again");

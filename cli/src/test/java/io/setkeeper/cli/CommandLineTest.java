@@ -3,8 +3,8 @@ package io.setkeeper.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.cli.option.ExitCode;
+import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.remote.CommandException;
-import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.sandbox.Sandbox;
 import io.setkeeper.sandbox.SandboxSettings;
 import java.io.PrintWriter;

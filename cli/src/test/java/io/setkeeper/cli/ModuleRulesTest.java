@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -203,6 +204,7 @@ class ModuleRulesTest {
               Map.entry(
                   "maintenance",
                   List.of(
+                      "io.setkeeper.manifests.model.ApiException",
                       "io.setkeeper.mongodb.",
                       "io.setkeeper.remote.",
                       "io.setkeeper.engine.",
@@ -415,6 +417,36 @@ class ModuleRulesTest {
       }
     }
     assertThat(found).containsExactlyInAnyOrder("PodEditor.java", "PodPaths.java");
+  }
+
+  /** A sentence or a YAML template may contain a key. GlusterFS does not depend on core. */
+  @Test
+  void annotationAndLabelKeysAreDefinedOnce() throws IOException {
+    Pattern key = Pattern.compile("\"([\\w.-]+\\.(?:io|sh)/(?!v\\d)[\\w.%=-]*)\"");
+    Map<String, Set<Path>> definitions = new TreeMap<>();
+    List<String> modules = new ArrayList<>(List.of("cli"));
+    productModules().forEach(it -> modules.add("product/" + it));
+    modules.remove("product/glusterfs");
+    for (String module : modules) {
+      try (Stream<Path> files = Files.walk(Path.of("..", module, "src/main/java"))) {
+        for (Path file : files.filter(Files::isRegularFile).toList()) {
+          for (var match : key.matcher(Files.readString(file)).results().toList()) {
+            definitions.computeIfAbsent(match.group(1), _ -> new TreeSet<>()).add(file);
+          }
+        }
+      }
+    }
+
+    assertThat(definitions).containsKeys("setkeeper.io/paused", "app.kubernetes.io/name");
+    assertThat(definitions.entrySet())
+        .filteredOn(it -> it.getValue().size() > 1)
+        .as("A key that several classes use belongs in core's package keys")
+        .isEmpty();
+    assertThat(definitions.entrySet())
+        .filteredOn(it -> it.getKey().contains("setkeeper.io/"))
+        .as("Setkeeper's own keys belong in Annotations or Labels")
+        .flatMap(Map.Entry::getValue)
+        .allMatch(it -> it.toString().contains("/core/keys/"));
   }
 
   /** {@code TlsApi} has no objects and no routes: it records how a client connects. */

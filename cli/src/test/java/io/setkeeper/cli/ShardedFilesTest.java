@@ -3,7 +3,7 @@ package io.setkeeper.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.authoring.files.SourceReader;
-import io.setkeeper.core.sharding.ClusterAnnotations;
+import io.setkeeper.core.keys.Labels;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.text.ParsedFile;
@@ -108,8 +108,7 @@ class ShardedFilesTest {
                   .filter(rule -> rule.path("ports").toString().contains("27017"))
                   .flatMap(rule -> rule.findValues("podSelector").stream())
                   .map(it -> Fields.strings(it, "matchLabels")))
-          .containsExactly(
-              name.equals("router") ? Map.of() : Map.of(ClusterAnnotations.LABEL, "shop"));
+          .containsExactly(name.equals("router") ? Map.of() : Map.of(Labels.CLUSTER, "shop"));
     }
   }
 

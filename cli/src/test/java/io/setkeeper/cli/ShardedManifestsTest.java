@@ -2,7 +2,7 @@ package io.setkeeper.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.setkeeper.core.sharding.ClusterAnnotations;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.manifests.drift.Aspect;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.operations.writeback.EditedFiles;
@@ -52,7 +52,7 @@ class ShardedManifestsTest {
     RemovedShard removal = new RemovedShard(shop.paths(), shop.live("shop-shard-1"));
     shop.change(
         "StatefulSet shop-shard-1",
-        it -> Json.with(it, "metadata", "annotations").put(ClusterAnnotations.DRAIN, "true"));
+        it -> Json.with(it, "metadata", "annotations").put(Annotations.DRAIN, "true"));
 
     removal.changed();
     assertThat(file).exists();

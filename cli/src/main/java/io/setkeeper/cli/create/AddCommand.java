@@ -10,6 +10,7 @@ import io.setkeeper.cli.option.ExitCode;
 import io.setkeeper.cli.option.KubernetesPermissions;
 import io.setkeeper.cli.option.Streams;
 import io.setkeeper.cli.option.TargetOptions;
+import io.setkeeper.core.keys.WellKnownKeys;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.remote.CommandException;
@@ -104,7 +105,7 @@ public final class AddCommand {
       if (cluster
           .config()
           .flatMap(it -> cluster.part(it.name()))
-          .filter(it -> !Meta.annotation(it.statefulSet(), "meta.helm.sh/release-name").isEmpty())
+          .filter(it -> !Meta.annotation(it.statefulSet(), WellKnownKeys.HELM_RELEASE).isEmpty())
           .isPresent()) {
         throw new CommandException(
             "%s belongs to a Helm release, which would not manage this shard".formatted(cluster),

@@ -7,6 +7,7 @@ import io.setkeeper.authoring.create.ManifestDirectory;
 import io.setkeeper.authoring.files.SourceFile;
 import io.setkeeper.authoring.files.SourceReader;
 import io.setkeeper.cli.option.ExitCode;
+import io.setkeeper.core.keys.Labels;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.StatefulSetObject;
@@ -103,7 +104,7 @@ class CreateCommandTest {
         .isNotEmpty()
         .allMatch(it -> ActiveTlsSecret.of(PodTemplate.of(it)).isPresent());
     assertThat(objects(folder))
-        .filteredOn(it -> Meta.labels(it).containsKey(ActiveTlsSecret.LABEL))
+        .filteredOn(it -> Meta.labels(it).containsKey(Labels.ACTIVE_TLS_FOR))
         .map(Meta::kind)
         .containsExactlyInAnyOrder("Role", "RoleBinding", "Secret");
   }

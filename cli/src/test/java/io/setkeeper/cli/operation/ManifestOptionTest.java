@@ -4,9 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.setkeeper.cli.AppliedFiles;
-import io.setkeeper.core.sharding.ClusterAnnotations;
-import io.setkeeper.core.state.Annotations;
-import io.setkeeper.core.users.UserAnnotations;
+import io.setkeeper.core.keys.Annotations;
+import io.setkeeper.core.keys.Labels;
 import io.setkeeper.manifests.drift.Aspect;
 import io.setkeeper.manifests.drift.ChartValues;
 import io.setkeeper.manifests.json.Json;
@@ -332,8 +331,8 @@ class ManifestOptionTest {
     shop.change(
         "StatefulSet shop",
         it -> {
-          Json.with(it, "metadata", "labels").put(ClusterAnnotations.LABEL, "shop");
-          Json.with(it, "metadata", "annotations").remove(UserAnnotations.USERS);
+          Json.with(it, "metadata", "labels").put(Labels.CLUSTER, "shop");
+          Json.with(it, "metadata", "annotations").remove(Annotations.USERS);
         });
     Files.writeString(
         shop.directory.resolve("shop-config.yaml"),

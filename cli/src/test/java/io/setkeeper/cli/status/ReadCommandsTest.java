@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.setkeeper.cli.Main;
 import io.setkeeper.cli.option.ExitCode;
-import io.setkeeper.core.plan.UnfinishedPlans;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.live.ServerFields;
 import io.setkeeper.mongodb.connection.MongodAccess;
@@ -159,7 +159,7 @@ class ReadCommandsTest {
       ObjectNode set = Json.parse(sets.get(i));
       if (Json.name(set).equals(part)) {
         set.withObject("/spec/template/metadata/annotations")
-            .put(UnfinishedPlans.KEY_FILE, "b-and-former");
+            .put(Annotations.KEY_FILE_MARK, "b-and-former");
         sets.set(i, set.toString());
         api.with(SETS + "/" + part, set.toString()).with(SETS, list(sets));
       }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.cli.Main;
 import io.setkeeper.cli.option.ExitCode;
-import io.setkeeper.kubernetes.OwnPod;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.mongodb.backup.BackupReport;
@@ -69,7 +69,7 @@ class StatusOfAllTest {
         .put("name", "db-0")
         .putObject("annotations")
         .put(
-            OwnPod.BACKUP,
+            Annotations.BACKUP_REPORT,
             new BackupReport(ended, List.of(), Optional.empty(), Optional.of(proof), "").json());
     api.with("GET /api/v1/namespaces/%s/pods".formatted(namespace), list.toString());
   }

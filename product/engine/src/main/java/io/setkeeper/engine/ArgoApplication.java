@@ -1,5 +1,6 @@
 package io.setkeeper.engine;
 
+import io.setkeeper.core.keys.WellKnownKeys;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import java.util.List;
@@ -11,9 +12,6 @@ import tools.jackson.databind.node.ObjectNode;
 public final class ArgoApplication {
   private static final String ID = "argocd.argoproj.io/tracking-id";
   private static final String OWN_LABEL = "argocd.argoproj.io/instance";
-
-  /** Argo CD's default before its release 3.0. Charts and people set this label, too. */
-  private static final String COMMON_LABEL = "app.kubernetes.io/instance";
 
   private ArgoApplication() {}
 
@@ -32,7 +30,7 @@ public final class ArgoApplication {
         .or(() -> Fields.optional(object, "metadata", "labels", OWN_LABEL))
         .or(
             () ->
-                Fields.optional(object, "metadata", "labels", COMMON_LABEL)
+                Fields.optional(object, "metadata", "labels", WellKnownKeys.APP_INSTANCE)
                     .filter(_ -> isWrittenByArgo(object) || mayBeArgos(object)))
         // The marks of an application outside Argo CD's own namespace have NAMESPACE_NAME.
         .map(name -> name.replace('_', '/'));
@@ -49,8 +47,8 @@ public final class ArgoApplication {
    */
   private static boolean mayBeArgos(JsonNode object) {
     return writers(object).isEmpty()
-        && !Json.has(object, "metadata", "annotations", "meta.helm.sh/release-name")
-        && !Json.has(object, "metadata", "labels", "app.kubernetes.io/name");
+        && !Json.has(object, "metadata", "annotations", WellKnownKeys.HELM_RELEASE)
+        && !Json.has(object, "metadata", "labels", WellKnownKeys.APP_NAME);
   }
 
   private static List<ObjectNode> writers(JsonNode object) {

@@ -1,12 +1,11 @@
 package io.setkeeper.engine;
 
+import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.ExternalServices;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
-import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
-import java.net.HttpURLConnection;
 import java.util.List;
 
 /** The check that no Service leads to a set from outside, before it loses its login or its TLS. */
@@ -28,7 +27,7 @@ public final class OpenServices {
         throw new BlockedException(OperationReason.OPEN_SERVICES.with(String.join(" ", open)));
       }
     } catch (ApiException e) {
-      if (e.code() != HttpURLConnection.HTTP_FORBIDDEN) {
+      if (!e.isForbidden()) {
         throw e;
       }
       if (pods.isAnnotated()) {

@@ -1,10 +1,9 @@
 package io.setkeeper.engine;
 
 import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.remote.CommandException;
-import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.status.problem.Problem;
-import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -44,7 +43,7 @@ public final class Operation implements AutoCloseable {
       return orBlocked(this::nextStep, blocked -> blocked);
     } catch (ApiException e) {
       // Another client has changed an object since it was read. Then the change is not made.
-      if (e.code() == HttpURLConnection.HTTP_CONFLICT) {
+      if (e.isConflict()) {
         return new StepResult.Waiting(OperationReason.CONFLICT.with());
       }
       throw e;

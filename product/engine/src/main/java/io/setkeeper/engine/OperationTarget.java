@@ -1,8 +1,8 @@
 package io.setkeeper.engine;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.maintenance.MaintenancePolicy;
 import io.setkeeper.core.plan.StepReason;
-import io.setkeeper.core.plan.sharding.Conversion;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
@@ -145,7 +145,8 @@ public record OperationTarget(
   /** The new parts have the set's image, login and TLS before the set has their label. */
   static Optional<StepReason> halfConverted(JsonNode statefulSet) {
     StatefulSetObject set = new StatefulSetObject(statefulSet);
-    return set.cluster().isEmpty() && !Meta.annotation(statefulSet, Conversion.MARK).isEmpty()
+    return set.cluster().isEmpty()
+            && !Meta.annotation(statefulSet, Annotations.CONVERSION).isEmpty()
         ? Optional.of(ClusterReason.CONVERTING.with(set.name()))
         : Optional.empty();
   }

@@ -3,12 +3,11 @@ package io.setkeeper.engine;
 import io.setkeeper.manifests.drift.ChartValues;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.pod.PodEditor;
-import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Ref;
-import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -66,7 +65,7 @@ public record StatefulSetPatches(Kube kube, Ref statefulSet) {
             .ifPresent(it -> kube.patch(statefulSet, it));
         return;
       } catch (ApiException refusal) {
-        if (refusal.code() != HttpURLConnection.HTTP_CONFLICT) {
+        if (!refusal.isConflict()) {
           return;
         }
       }

@@ -1,15 +1,15 @@
 package io.setkeeper.engine;
 
-import io.setkeeper.core.sharding.ClusterAnnotations;
+import io.setkeeper.core.keys.Labels;
 import io.setkeeper.kubernetes.SetScopes;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.remote.CommandException;
-import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Place;
@@ -84,7 +84,7 @@ public final class FakeShardedCluster implements AutoCloseable {
     set.mongod().put("image", "mongo:7.0").putObject("readinessProbe");
     set.command(command);
     if (PodTemplate.of(set.statefulSet).role().isPresent()) {
-      set.statefulSet.withObject("/metadata/labels").put(ClusterAnnotations.LABEL, "db");
+      set.statefulSet.withObject("/metadata/labels").put(Labels.CLUSTER, "db");
     }
     start(name);
   }

@@ -2,8 +2,8 @@ package io.setkeeper.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.setkeeper.core.plan.sharding.Conversion;
-import io.setkeeper.core.sharding.ClusterAnnotations;
+import io.setkeeper.core.keys.Annotations;
+import io.setkeeper.core.keys.Labels;
 import io.setkeeper.manifests.json.Json;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.ObjectNode;
@@ -15,10 +15,10 @@ class OperationTargetTest {
     Json.with(set, "metadata").put("name", "db");
     assertThat(OperationTarget.refusal(set, "tls")).isEmpty();
 
-    Json.with(set, "metadata", "annotations").put(Conversion.MARK, "2");
+    Json.with(set, "metadata", "annotations").put(Annotations.CONVERSION, "2");
     assertThat(OperationTarget.refusal(set, "tls")).contains(ClusterReason.CONVERTING.with("db"));
 
-    Json.with(set, "metadata", "labels").put(ClusterAnnotations.LABEL, "db");
+    Json.with(set, "metadata", "labels").put(Labels.CLUSTER, "db");
     assertThat(OperationTarget.refusal(set, "tls"))
         .contains(ClusterReason.ONLY_TOGETHER.with("db", "tls"));
     assertThat(OperationTarget.halfConverted(set)).isEmpty();

@@ -3,8 +3,8 @@ package io.setkeeper.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.remote.CommandException;
-import io.setkeeper.remote.cluster.ApiException;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;

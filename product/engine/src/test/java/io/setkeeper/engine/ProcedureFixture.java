@@ -1,8 +1,8 @@
 package io.setkeeper.engine;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
-import io.setkeeper.manifests.template.SidecarContract;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.remote.cluster.ClusterPlace;
 import io.setkeeper.remote.cluster.Kube;
@@ -50,7 +50,7 @@ public final class ProcedureFixture implements AutoCloseable {
     controller.admitting(
         pod -> {
           Json.with(pod, "metadata", "annotations")
-              .put(SidecarContract.CAPABILITIES, "drain-writes,shards");
+              .put(Annotations.CAPABILITIES, "drain-writes,shards");
           return true;
         });
   }

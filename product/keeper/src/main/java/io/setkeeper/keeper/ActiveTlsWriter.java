@@ -2,6 +2,7 @@ package io.setkeeper.keeper;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.setkeeper.core.decision.Outcome;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.keeper.settings.SidecarSettings;
 import io.setkeeper.kubernetes.SecretCache;
@@ -148,7 +149,7 @@ final class ActiveTlsWriter {
     ObjectNode issued = read(secret.issued());
     CaTransition transition =
         new CaTransition(
-            files(issued), files(active), Meta.annotation(active, ActiveTlsSecret.SWITCH_AT), host);
+            files(issued), files(active), Meta.annotation(active, Annotations.TLS_SWITCH_AT), host);
     return switch (transition.next(peer -> probe(set, peer), clock.instant())) {
       case CaTransition.Rest _ -> Optional.empty();
       case CaTransition.Blocked(String why) -> Optional.of(why);
@@ -189,7 +190,7 @@ final class ActiveTlsWriter {
     ObjectNode metadata = Json.object();
     metadata
         .putObject("annotations")
-        .put(ActiveTlsSecret.SWITCH_AT, write.switchAt().map(Instant::toString).orElse(null));
+        .put(Annotations.TLS_SWITCH_AT, write.switchAt().map(Instant::toString).orElse(null));
     Map<String, String> data =
         Map.of(
             TlsSecret.CERTIFICATE,

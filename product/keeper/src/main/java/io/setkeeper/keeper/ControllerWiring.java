@@ -2,6 +2,7 @@ package io.setkeeper.keeper;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.setkeeper.core.decision.Policy;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.loop.Reconciliation;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.SidecarMemory;
@@ -38,7 +39,6 @@ import io.setkeeper.kubernetes.SetScope;
 import io.setkeeper.kubernetes.StateWriter;
 import io.setkeeper.kubernetes.history.RollbackAnnotation;
 import io.setkeeper.mongodb.Mongods;
-import io.setkeeper.mongodb.backup.BackupRequest;
 import io.setkeeper.mongodb.connection.Timeouts;
 import io.setkeeper.mongodb.settings.UnusableSettings;
 import java.time.Duration;
@@ -108,7 +108,7 @@ record ControllerWiring(
       meters.commitAge(stalls::commitAge);
       shutdown.onHalt(stalls.start(shutdown::checkpoint)::interrupt);
       arbiterRule.learn(() -> mongods.isArbiter(settings.ownMongod()));
-      copyOrder.readWith(() -> cluster.annotation(BackupRequest.ANNOTATION));
+      copyOrder.readWith(() -> cluster.annotation(Annotations.BACKUP_REQUEST));
       Events events = new Events(client, scope.namespace(), settings.pod(), clock);
       EventRecorder setEvents = setEvents(events);
       finalArchive.reportTo(result -> setEvents.record(BackupEvents.atShutdown(result)));

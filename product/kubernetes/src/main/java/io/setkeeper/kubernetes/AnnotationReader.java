@@ -1,10 +1,9 @@
 package io.setkeeper.kubernetes;
 
-import io.setkeeper.core.sharding.ClusterAnnotations;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.stall.StallTimeout;
 import io.setkeeper.core.state.AddressPattern;
 import io.setkeeper.core.state.AnnotationSpec;
-import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.state.CompatibilityRequest;
 import io.setkeeper.core.state.Durations;
 import io.setkeeper.core.state.ExternalAccess;
@@ -13,7 +12,6 @@ import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.MemberSpec;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.core.state.RecoveryRequest;
-import io.setkeeper.core.users.UserAnnotations;
 import io.setkeeper.manifests.model.RoutableNames;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import java.time.Duration;
@@ -39,16 +37,15 @@ public final class AnnotationReader {
           Annotations.START_AFRESH,
           Annotations.REMOVE_MEMBERS,
           Annotations.COMPATIBILITY,
-          UserAnnotations.USERS,
-          UserAnnotations.ROLES,
-          UserAnnotations.DROP_USERS,
-          UserAnnotations.DROP_ROLES,
-          ClusterAnnotations.DRAIN,
-          ClusterAnnotations.DIRECT_CLIENTS,
-          ClusterAnnotations.HOLD,
+          Annotations.USERS,
+          Annotations.ROLES,
+          Annotations.DROP_USERS,
+          Annotations.DROP_ROLES,
+          Annotations.DRAIN,
+          Annotations.DIRECT_CLIENTS,
+          Annotations.CLUSTER_HOLD,
           Annotations.EXTERNAL,
           Annotations.ELECTION_TIMEOUT);
-  private static final String PREFIX = "setkeeper.io/";
 
   /** A time as in {@code after 24h}. */
   private static final Pattern AFTER = Pattern.compile("after +(\\d{1,4})([mhd])");
@@ -116,7 +113,7 @@ public final class AnnotationReader {
   }
 
   private void clusterOrders() {
-    for (String key : List.of(ClusterAnnotations.DRAIN, ClusterAnnotations.DIRECT_CLIENTS)) {
+    for (String key : List.of(Annotations.DRAIN, Annotations.DIRECT_CLIENTS)) {
       text(key)
           .filter(text -> !text.matches("true|false"))
           .ifPresent(text -> fault(key, "'" + text + "' is not true or false; write one of them"));
@@ -320,7 +317,7 @@ public final class AnnotationReader {
    */
   private void unknownNames() {
     annotations.keySet().stream()
-        .filter(key -> key.startsWith(PREFIX))
+        .filter(key -> key.startsWith(Annotations.PREFIX))
         .filter(key -> !KNOWN.contains(key) && !key.startsWith(Annotations.MEMBER))
         .forEach(
             key ->

@@ -1,7 +1,7 @@
 package io.setkeeper.kubernetes;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.setkeeper.core.sharding.ClusterAnnotations;
+import io.setkeeper.core.keys.Labels;
 import io.setkeeper.core.sharding.ClusterLayout;
 import io.setkeeper.core.sharding.ClusterPart;
 import io.setkeeper.core.sharding.ClusterRequests;
@@ -10,6 +10,7 @@ import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.template.PodTemplate;
@@ -41,8 +42,8 @@ public final class ClusterLayouts {
           .findFirst()
           .map(config -> layout.with(ShardReport.failures(api, config.name())))
           .orElse(layout);
-    } catch (ApiFailure e) {
-      return ClusterLayout.unreadable(name, e.words());
+    } catch (ApiException e) {
+      return ClusterLayout.unreadable(name, e.getMessage());
     }
   }
 
@@ -74,11 +75,11 @@ public final class ClusterLayouts {
   }
 
   private static Selection labelled(Kind kind, String cluster) {
-    return new Selection(kind, Map.of(ClusterAnnotations.LABEL, cluster), _ -> true, false);
+    return new Selection(kind, Map.of(Labels.CLUSTER, cluster), _ -> true, false);
   }
 
   private static Optional<ClusterPart> part(
-      NamespacedApi api, StatefulSetObject object, List<ObjectNode> labelled) throws ApiFailure {
+      NamespacedApi api, StatefulSetObject object, List<ObjectNode> labelled) throws ApiException {
     Map<String, Optional<ObjectNode>> files = new HashMap<>();
     PodTemplate template =
         object.template(name -> files.computeIfAbsent(name, _ -> configMap(api, name)));
@@ -126,7 +127,7 @@ public final class ClusterLayouts {
   private static Optional<ObjectNode> configMap(NamespacedApi api, String name) {
     try {
       return api.get(Kind.CONFIG_MAP, name);
-    } catch (ApiFailure e) {
+    } catch (ApiException e) {
       return Optional.empty();
     }
   }

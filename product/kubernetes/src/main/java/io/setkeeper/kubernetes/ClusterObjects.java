@@ -1,10 +1,12 @@
 package io.setkeeper.kubernetes;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.setkeeper.core.sharding.ClusterAnnotations;
+import io.setkeeper.core.keys.Annotations;
+import io.setkeeper.core.keys.Labels;
 import io.setkeeper.core.sharding.ShardState;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
@@ -31,7 +33,7 @@ public record ClusterObjects(List<SetObjects> parts, JsonNode report) {
       throws IOException {
     NamespacedApi api = new NamespacedApi(client, namespace);
     Selection labelled =
-        new Selection(Kind.STATEFUL_SET, Map.of(ClusterAnnotations.LABEL, name), _ -> true, false);
+        new Selection(Kind.STATEFUL_SET, Map.of(Labels.CLUSTER, name), _ -> true, false);
     try {
       List<SetObjects> parts = new ArrayList<>();
       for (JsonNode statefulSet : api.list(labelled)) {
@@ -39,11 +41,11 @@ public record ClusterObjects(List<SetObjects> parts, JsonNode report) {
       }
       String report =
           api.get(Kind.LEASE, DeclaredSet.recordName(new PartNames(name).config()))
-              .map(it -> Meta.annotation(it, ShardReport.ANNOTATION))
+              .map(it -> Meta.annotation(it, Annotations.SHARDS_REPORT))
               .orElse("");
       return new ClusterObjects(parts, Json.MAPPER.readTree(report));
-    } catch (ApiFailure e) {
-      throw new IOException(e.words(), e);
+    } catch (ApiException e) {
+      throw new IOException(e.getMessage(), e);
     }
   }
 

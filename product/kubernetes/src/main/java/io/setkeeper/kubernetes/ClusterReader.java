@@ -5,6 +5,7 @@ import io.setkeeper.core.state.LeaseView;
 import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Pvc;
 import io.setkeeper.core.state.StatefulSetView;
+import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import java.util.List;
@@ -51,8 +52,8 @@ public final class ClusterReader {
           record(),
           lease(),
           UserReport.ofPods(pods));
-    } catch (ApiFailure e) {
-      return unknown(e.words());
+    } catch (ApiException e) {
+      return unknown(e.getMessage());
     }
   }
 
@@ -62,8 +63,8 @@ public final class ClusterReader {
   StatefulSetView statefulSet() {
     try {
       return StateMapper.statefulSet(api.get(Kind.STATEFUL_SET, scope.statefulSet()), false);
-    } catch (ApiFailure e) {
-      return new StatefulSetView.Unknown(e.words());
+    } catch (ApiException e) {
+      return new StatefulSetView.Unknown(e.getMessage());
     }
   }
 
@@ -75,8 +76,8 @@ public final class ClusterReader {
   private List<Pvc> claims(StatefulSetObject statefulSet) {
     try {
       return StateMapper.claims(api.list(Selection.claims(statefulSet)), statefulSet);
-    } catch (ApiFailure e) {
-      return List.of(Pvc.unlisted(e.words()));
+    } catch (ApiException e) {
+      return List.of(Pvc.unlisted(e.getMessage()));
     }
   }
 
@@ -85,16 +86,16 @@ public final class ClusterReader {
       return api.get(Kind.CONFIG_MAP, scope.recordName())
           .map(StateConfigMaps::read)
           .orElseGet(PersistedState.None::new);
-    } catch (ApiFailure e) {
-      return new PersistedState.Unknown(e.words());
+    } catch (ApiException e) {
+      return new PersistedState.Unknown(e.getMessage());
     }
   }
 
   private LeaseView lease() {
     try {
       return Leases.read(api.get(Kind.LEASE, scope.recordName()));
-    } catch (ApiFailure e) {
-      return new LeaseView.Unknown(e.words());
+    } catch (ApiException e) {
+      return new LeaseView.Unknown(e.getMessage());
     }
   }
 

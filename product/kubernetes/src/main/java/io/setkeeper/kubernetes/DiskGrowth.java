@@ -1,5 +1,6 @@
 package io.setkeeper.kubernetes;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.vitals.DiskUse;
 import io.setkeeper.manifests.json.Json;
 import java.time.Duration;
@@ -11,7 +12,6 @@ import tools.jackson.databind.JsonNode;
  * annotation exists only while the volume is filling up, so an idle sidecar writes nothing.
  */
 public final class DiskGrowth {
-  public static final String ANNOTATION = "setkeeper.io/disk-growth";
 
   private static final Duration REPORTED_WITHIN = Duration.ofDays(30);
   private static final Duration KEPT_WITHIN = Duration.ofDays(45);
@@ -33,7 +33,7 @@ public final class DiskGrowth {
 
   /** The growth; empty if it is slow or unknown. */
   public static OptionalLong of(JsonNode pod) {
-    String text = Json.text(pod, "metadata", "annotations", ANNOTATION);
+    String text = Json.text(pod, "metadata", "annotations", Annotations.DISK_GROWTH);
     return text.matches("[0-9]{1,18}")
         ? OptionalLong.of(Long.parseLong(text))
         : OptionalLong.empty();

@@ -5,6 +5,7 @@ import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Kind;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -91,9 +92,9 @@ public final class Events {
         createOrCount(name, event(kind, about, name, type, reason, text));
       }
       return new Outcome.Done();
-    } catch (ApiFailure e) {
-      if (loggedFailures.add(e.words())) {
-        log.warn("Can't write an Event: {}", e.words());
+    } catch (ApiException e) {
+      if (loggedFailures.add(e.getMessage())) {
+        log.warn("Can't write an Event: {}", e.getMessage());
       }
       return e.outcome();
     }
@@ -103,10 +104,10 @@ public final class Events {
    * Creates the Event. If another sidecar creates the same one at the same moment, counts it
    * instead.
    */
-  private void createOrCount(String name, ObjectNode event) throws ApiFailure {
+  private void createOrCount(String name, ObjectNode event) throws ApiException {
     try {
       api.create(Kind.EVENT, event);
-    } catch (ApiFailure e) {
+    } catch (ApiException e) {
       if (!e.isConflict()) {
         throw e;
       }
@@ -114,14 +115,14 @@ public final class Events {
     }
   }
 
-  private void again(String name, ObjectNode before) throws ApiFailure {
+  private void again(String name, ObjectNode before) throws ApiException {
     int count = Fields.number(before, 1, "count") + 1;
     api.merge(Kind.EVENT, name, Map.of("count", count, "lastTimestamp", now()));
   }
 
   private ObjectNode event(
       Kind kind, String about, String name, Type type, String reason, String message)
-      throws ApiFailure {
+      throws ApiException {
     ObjectNode event =
         Meta.create(Kind.EVENT.apiVersion(), Kind.EVENT.kind(), api.namespace(), name);
     event.set("involvedObject", reference(kind, about));
@@ -135,7 +136,7 @@ public final class Events {
   /**
    * A reference to the object. Without the UID, {@code kubectl describe} does not find the Event.
    */
-  private ObjectNode reference(Kind kind, String name) throws ApiFailure {
+  private ObjectNode reference(Kind kind, String name) throws ApiException {
     ObjectNode reference =
         Json.object().put("apiVersion", kind.apiVersion()).put("kind", kind.kind());
     reference.put("namespace", api.namespace()).put("name", name);

@@ -3,10 +3,12 @@ package io.setkeeper.kubernetes;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.core.history.History;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.kubernetes.history.HistoryAnnotation;
 import io.setkeeper.kubernetes.history.StoredHistory;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Kind;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -52,25 +54,25 @@ public final class HistoryStore {
                   () ->
                       Meta.create(
                           Kind.LEASE.apiVersion(), Kind.LEASE.kind(), api.namespace(), name));
-      StoredHistory stored = HistoryAnnotation.read(Meta.annotation(lease, HistoryAnnotation.KEY));
+      StoredHistory stored = HistoryAnnotation.read(Meta.annotation(lease, Annotations.HISTORY));
       if (stored instanceof StoredHistory.Newer(int format)) {
         return new Outcome.Refused(
             "it has format %d of a newer version. To begin a new one: kubectl annotate -n %s lease/%s %s-"
-                .formatted(format, api.namespace(), name, HistoryAnnotation.KEY));
+                .formatted(format, api.namespace(), name, Annotations.HISTORY));
       }
       Optional<History> next =
           change.of(stored instanceof StoredHistory.Valid(History it) ? it : History.EMPTY, now);
       if (next.isPresent()) {
         Json.with(lease, "spec");
         Json.with(lease, "metadata", "annotations")
-            .put(HistoryAnnotation.KEY, HistoryAnnotation.write(next.get(), now));
+            .put(Annotations.HISTORY, HistoryAnnotation.write(next.get(), now));
         var _ =
             answer.object().isPresent()
                 ? api.replace(Kind.LEASE, lease)
                 : api.create(Kind.LEASE, lease);
       }
       return new Outcome.Done();
-    } catch (ApiFailure e) {
+    } catch (ApiException e) {
       return e.outcome();
     }
   }

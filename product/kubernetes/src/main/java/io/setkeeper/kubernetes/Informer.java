@@ -107,7 +107,7 @@ final class Informer implements AutoCloseable {
     for (Throwable cause = e; cause != null; cause = cause.getCause()) {
       // An informer wraps the original exception.
       if (cause instanceof KubernetesClientException refused) {
-        return ApiFailure.message("list and watch", kind, namespace, "", refused);
+        return ApiErrors.message("list and watch", kind, namespace, "", refused);
       }
     }
     return "%s of namespace %s can't be watched: %s".formatted(kind.resource(), namespace, e);

@@ -1,8 +1,8 @@
 package io.setkeeper.kubernetes;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.loop.LeaseAge;
 import io.setkeeper.core.state.LeaseView;
-import io.setkeeper.kubernetes.history.HistoryAnnotation;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
@@ -51,9 +51,8 @@ final class Leases {
             Json.with(lease, "metadata")
                 .put("resourceVersion", Json.text(it, "metadata", "resourceVersion")));
     before
-        .flatMap(it -> Fields.optional(it, "metadata", "annotations", HistoryAnnotation.KEY))
-        .ifPresent(
-            it -> Json.with(lease, "metadata", "annotations").put(HistoryAnnotation.KEY, it));
+        .flatMap(it -> Fields.optional(it, "metadata", "annotations", Annotations.HISTORY))
+        .ifPresent(it -> Json.with(lease, "metadata", "annotations").put(Annotations.HISTORY, it));
     lease
         .putObject("spec")
         .put("holderIdentity", pod)

@@ -4,11 +4,14 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.setkeeper.core.decision.Decision;
 import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.core.decision.Reason;
+import io.setkeeper.core.keys.Annotations;
+import io.setkeeper.core.keys.Labels;
 import io.setkeeper.core.stall.MemberCondition;
 import io.setkeeper.core.vitals.VolumeRollbacks;
 import io.setkeeper.kubernetes.history.RollbackAnnotation;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.template.ConfigMaps;
@@ -23,22 +26,7 @@ public final class OwnPod {
   /**
    * The label for the member's role. A Service that selects {@code primary} follows the primary.
    */
-  public static final String ROLE = SidecarContract.ROLE;
-
-  /** The annotation for what the sidecar does or waits for. */
-  public static final String DECISION = "setkeeper.io/decision";
-
-  /** The annotation for the reason. */
-  public static final String REASON = "setkeeper.io/reason";
-
-  /** The annotation for the {@link Decision#kind}. */
-  public static final String DECISION_KIND = "setkeeper.io/decision-kind";
-
-  /** The annotation for the rule that made the decision. */
-  public static final String RULE = "setkeeper.io/rule";
-
-  /** The annotation for the state of the backups, beside the process that makes them. */
-  public static final String BACKUP = "setkeeper.io/backup";
+  public static final String ROLE = Labels.ROLE;
 
   private final NamespacedApi api;
   private final String name;
@@ -71,8 +59,8 @@ public final class OwnPod {
           .map(PodObject::new)
           .map(pod -> StateMapper.grace(pod).<Fate>map(Fate.Ends::new).orElseGet(Fate.Stays::new))
           .orElseGet(() -> new Fate.Ends(Duration.ZERO));
-    } catch (ApiFailure e) {
-      return new Fate.Unknown(e.words());
+    } catch (ApiException e) {
+      return new Fate.Unknown(e.getMessage());
     }
   }
 
@@ -96,7 +84,7 @@ public final class OwnPod {
 
   /** The condition on a pod. It is out of date while the sidecar that would remove it is down. */
   public static Optional<MemberCondition> condition(PodObject pod) {
-    return MemberCondition.parse(Meta.annotation(pod.tree(), MemberCondition.ANNOTATION))
+    return MemberCondition.parse(Meta.annotation(pod.tree(), Annotations.CONDITION))
         .filter(
             _ ->
                 pod.template(ConfigMaps.NONE).sidecars().stream()
@@ -112,15 +100,15 @@ public final class OwnPod {
             Map.of(ROLE, status.role()),
             "annotations",
             Json.object()
-                .put(DECISION, status.what())
-                .put(REASON, status.why())
-                .put(DECISION_KIND, status.kind())
-                .put(RULE, status.rule())
+                .put(Annotations.DECISION, status.what())
+                .put(Annotations.REASON, status.why())
+                .put(Annotations.DECISION_KIND, status.kind())
+                .put(Annotations.RULE, status.rule())
                 .put(
-                    MemberCondition.ANNOTATION,
+                    Annotations.CONDITION,
                     status.condition().map(MemberCondition::text).orElse(null))
                 .put(
-                    SidecarContract.CAPABILITIES,
+                    Annotations.CAPABILITIES,
                     SidecarContract.DRAINS_WRITES
                         + ","
                         + SidecarContract.COORDINATES_SHARDS
@@ -130,31 +118,31 @@ public final class OwnPod {
 
   /** Writes the state of the backups on the pod. */
   public Outcome publishBackup(String report) {
-    return merge(Map.of("annotations", Map.of(BACKUP, report)));
+    return merge(Map.of("annotations", Map.of(Annotations.BACKUP_REPORT, report)));
   }
 
   /** Writes the growth of the volume on the pod, or removes it. */
   public Outcome publishDiskGrowth(OptionalLong bytesPerDay) {
     String value = bytesPerDay.isPresent() ? Long.toString(bytesPerDay.getAsLong()) : null;
-    return merge(Map.of("annotations", Json.object().put(DiskGrowth.ANNOTATION, value)));
+    return merge(Map.of("annotations", Json.object().put(Annotations.DISK_GROWTH, value)));
   }
 
   /** Writes the member's rollbacks on the pod, or removes them. */
   public Outcome publishRollbacks(VolumeRollbacks rollbacks) {
     String value = RollbackAnnotation.text(rollbacks).orElse(null);
-    return merge(Map.of("annotations", Json.object().put(RollbackAnnotation.KEY, value)));
+    return merge(Map.of("annotations", Json.object().put(Annotations.ROLLBACKS, value)));
   }
 
   /** Writes the state of the declared users on the pod. */
   public Outcome publishUsers(UserReport report) {
-    return merge(Map.of("annotations", Map.of(UserReport.ANNOTATION, report.text())));
+    return merge(Map.of("annotations", Map.of(Annotations.USERS_REPORT, report.text())));
   }
 
   private Outcome merge(Map<String, ?> metadata) {
     try {
       api.merge(Kind.POD, name, Map.of("metadata", metadata));
       return new Outcome.Done();
-    } catch (ApiFailure e) {
+    } catch (ApiException e) {
       return e.outcome();
     }
   }

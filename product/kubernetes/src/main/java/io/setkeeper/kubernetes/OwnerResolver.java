@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.setkeeper.kubernetes.exit.MongodTermination;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.template.SidecarContract;
@@ -61,8 +62,8 @@ public sealed interface OwnerResolver {
                       "there is no pod %s in namespace %s: HOSTNAME must be the pod's own name, as"
                               .formatted(pod, namespace)
                           + " Kubernetes sets it (without hostNetwork)"));
-    } catch (ApiFailure e) {
-      return new NotYet(e.words());
+    } catch (ApiException e) {
+      return new NotYet(e.getMessage());
     }
   }
 

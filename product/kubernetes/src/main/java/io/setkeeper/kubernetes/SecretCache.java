@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Kind;
 import java.io.IOException;
 import java.util.Base64;
@@ -48,7 +49,7 @@ public final class SecretCache implements AutoCloseable {
       try {
         api.get(Kind.SECRET, name)
             .ifPresentOrElse(it -> secrets.put(name, it), () -> secrets.remove(name));
-      } catch (ApiFailure e) {
+      } catch (ApiException e) {
         invalidate(name);
         throw new IOException(words(e, "read", name), e);
       }
@@ -89,7 +90,7 @@ public final class SecretCache implements AutoCloseable {
               "data",
               entries));
       return new Outcome.Done();
-    } catch (ApiFailure e) {
+    } catch (ApiException e) {
       return e.outcome() instanceof Outcome.Refused
           ? new Outcome.Refused(words(e, "write", name))
           : e.outcome();
@@ -97,13 +98,13 @@ public final class SecretCache implements AutoCloseable {
   }
 
   /** The usual words would advise a right for all Secrets, and may quote the data of a patch. */
-  private static String words(ApiFailure e, String verb, String name) {
+  private static String words(ApiException e, String verb, String name) {
     if (e.isForbidden()) {
       return "the sidecar may not %s Secret %s. Run setkeeper modernize on the manifests and apply them, or add the name to its Role (docs/security/rbac.md#sidecar-permissions)"
           .formatted(verb, name);
     }
     return verb.equals("read")
-        ? e.words()
+        ? e.getMessage()
         : "the API server refuses to change Secret %s. Check that it is not immutable, and that no admission policy forbids it"
             .formatted(name);
   }

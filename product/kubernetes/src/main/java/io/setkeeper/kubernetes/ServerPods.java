@@ -1,8 +1,9 @@
 package io.setkeeper.kubernetes;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.setkeeper.core.sharding.ClusterAnnotations;
+import io.setkeeper.core.keys.Labels;
 import io.setkeeper.core.state.HostPort;
+import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.model.StatefulSetObject;
@@ -23,9 +24,7 @@ public record ServerPods(KubernetesClient client, SetScope scope) {
     Selection selection =
         new StatefulSetObject(statefulSet)
             .cluster()
-            .map(
-                it ->
-                    new Selection(Kind.POD, Map.of(ClusterAnnotations.LABEL, it), _ -> true, false))
+            .map(it -> new Selection(Kind.POD, Map.of(Labels.CLUSTER, it), _ -> true, false))
             .orElseGet(scope::pods);
     try {
       Map<String, Optional<HostPort>> addresses = new TreeMap<>();
@@ -40,7 +39,7 @@ public record ServerPods(KubernetesClient client, SetScope scope) {
         }
       }
       return addresses;
-    } catch (ApiFailure e) {
+    } catch (ApiException e) {
       return Map.of();
     }
   }

@@ -1,6 +1,7 @@
 package io.setkeeper.kubernetes;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.model.StatefulSetObject;
@@ -27,8 +28,8 @@ public record SetObjects(StatefulSetObject statefulSet, List<PodObject> pods) {
       Selection pods = Selection.pods(name, set.get().selector());
       return Optional.of(
           new SetObjects(set.get(), api.list(pods).stream().map(PodObject::new).toList()));
-    } catch (ApiFailure e) {
-      throw new IOException(e.words(), e);
+    } catch (ApiException e) {
+      throw new IOException(e.getMessage(), e);
     }
   }
 }

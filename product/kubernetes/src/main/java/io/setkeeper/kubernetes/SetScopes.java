@@ -3,6 +3,7 @@ package io.setkeeper.kubernetes;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.template.ConfigMaps;
@@ -43,8 +44,8 @@ public final class SetScopes {
       return new NamespacedApi(client, namespace)
           .get(Kind.STATEFUL_SET, statefulSet)
           .map(StatefulSetObject::new);
-    } catch (ApiFailure e) {
-      throw new IllegalStateException(e.words(), e);
+    } catch (ApiException e) {
+      throw new IllegalStateException(e.getMessage(), e);
     }
   }
 

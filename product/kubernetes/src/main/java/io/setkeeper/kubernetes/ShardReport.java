@@ -3,6 +3,7 @@ package io.setkeeper.kubernetes;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.core.history.MarkText;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.sharding.ClusterPart;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.core.sharding.ClusterSnapshot;
@@ -10,6 +11,7 @@ import io.setkeeper.core.sharding.CommandFailure;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Kind;
 import java.util.HashMap;
@@ -24,8 +26,6 @@ import tools.jackson.databind.node.ObjectNode;
  * "active"}}}. No command depends on it.
  */
 public final class ShardReport {
-  /** The key of the annotation. */
-  public static final String ANNOTATION = "setkeeper.io/shards";
 
   private ShardReport() {}
 
@@ -43,13 +43,13 @@ public final class ShardReport {
                       Kind.LEASE.kind(),
                       config.namespace(),
                       config.recordName()));
-      if (!Meta.annotation(lease, ANNOTATION).equals(text)) {
+      if (!Meta.annotation(lease, Annotations.SHARDS_REPORT).equals(text)) {
         Json.with(lease, "spec");
-        Json.with(lease, "metadata", "annotations").put(ANNOTATION, text);
+        Json.with(lease, "metadata", "annotations").put(Annotations.SHARDS_REPORT, text);
         var _ = found.isPresent() ? api.replace(Kind.LEASE, lease) : api.create(Kind.LEASE, lease);
       }
       return new Outcome.Done();
-    } catch (ApiFailure e) {
+    } catch (ApiException e) {
       return e.outcome();
     }
   }
@@ -80,7 +80,7 @@ public final class ShardReport {
     try {
       String text =
           api.get(Kind.LEASE, DeclaredSet.recordName(configStatefulSet))
-              .map(it -> Meta.annotation(it, ANNOTATION))
+              .map(it -> Meta.annotation(it, Annotations.SHARDS_REPORT))
               .orElse("");
       Json.MAPPER
           .readTree(text)
@@ -97,7 +97,7 @@ public final class ShardReport {
                                       MarkText.line(Json.text(it, "why")),
                                       Fields.number(it, 1, "times")))));
       return failures;
-    } catch (ApiFailure | JacksonException e) {
+    } catch (ApiException | JacksonException e) {
       return Map.of();
     }
   }

@@ -1,5 +1,7 @@
 package io.setkeeper.kubernetes;
 
+import io.setkeeper.core.keys.Annotations;
+import io.setkeeper.core.keys.WellKnownKeys;
 import io.setkeeper.core.state.ConfigVersion;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Join;
@@ -52,12 +54,6 @@ public final class StateConfigMaps {
 
   /** The recovery orders, one per line. */
   private static final String ORDERS = "orders";
-
-  /**
-   * The annotation with the resourceVersion that a write replaces. It makes every write a change:
-   * the API server keeps the resourceVersion of an object that is replaced by an equal one.
-   */
-  private static final String REPLACES = "setkeeper.io/replaces";
 
   /** The phase of a migration. The other keys of a migration exist only with this one. */
   private static final String JOIN = "join";
@@ -213,9 +209,13 @@ public final class StateConfigMaps {
             scope.namespace(),
             scope.recordName());
     ObjectNode metadata = Json.with(configMap, "metadata");
-    metadata.putObject("labels").put("app.kubernetes.io/managed-by", "setkeeper");
+    metadata.putObject("labels").put(WellKnownKeys.MANAGED_BY, "setkeeper");
     replaced.ifPresent(
-        it -> metadata.put("resourceVersion", it).putObject("annotations").put(REPLACES, it));
+        it ->
+            metadata
+                .put("resourceVersion", it)
+                .putObject("annotations")
+                .put(Annotations.REPLACES, it));
     ObjectNode data = configMap.putObject("data");
     new TreeMap<>(data(record)).forEach(data::put);
     return configMap;

@@ -1,5 +1,6 @@
 package io.setkeeper.kubernetes;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.UnfinishedPlans;
 import io.setkeeper.core.reconcile.PreStopCheck;
 import io.setkeeper.core.sharding.ClusterRole;
@@ -41,7 +42,7 @@ final class StateMapper {
   static StatefulSetView statefulSet(JsonNode object, boolean fresh) {
     StatefulSetObject statefulSet = new StatefulSetObject(object);
     Map<String, String> annotations = Fields.strings(object, "metadata", "annotations");
-    String keyFile = statefulSet.podAnnotation(UnfinishedPlans.KEY_FILE);
+    String keyFile = statefulSet.podAnnotation(Annotations.KEY_FILE_MARK);
     return new StatefulSetView.Known(
         Json.namespace(object),
         statefulSet.name(),

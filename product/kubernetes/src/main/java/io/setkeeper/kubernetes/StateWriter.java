@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.core.state.LeaseView;
 import io.setkeeper.core.state.PersistedState;
+import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Kind;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -56,7 +57,7 @@ public final class StateWriter {
           };
       cluster.wrote(StateConfigMaps.read(written));
       return new Outcome.Done();
-    } catch (ApiFailure e) {
+    } catch (ApiException e) {
       return e.outcome();
     }
   }
@@ -71,7 +72,7 @@ public final class StateWriter {
     };
   }
 
-  private ObjectNode replace(String resourceVersion, PersistedState to) throws ApiFailure {
+  private ObjectNode replace(String resourceVersion, PersistedState to) throws ApiException {
     return api.replace(
         Kind.CONFIG_MAP, StateConfigMaps.write(scope, to, Optional.of(resourceVersion)));
   }
@@ -92,7 +93,7 @@ public final class StateWriter {
         api.create(Kind.LEASE, lease);
       }
       return new Outcome.Done();
-    } catch (ApiFailure e) {
+    } catch (ApiException e) {
       return e.outcome();
     }
   }

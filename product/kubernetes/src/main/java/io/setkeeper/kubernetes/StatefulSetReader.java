@@ -7,6 +7,7 @@ import io.setkeeper.core.users.UserAnnotations;
 import io.setkeeper.manifests.backup.KeptStatefulSet;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.sharding.PartNames;
@@ -27,7 +28,7 @@ public record StatefulSetReader(KubernetesClient client, SetScope scope) {
           .get(Kind.STATEFUL_SET, scope.statefulSet())
           .flatMap(KeptStatefulSet::of)
           .map(ObjectNode::toString);
-    } catch (ApiFailure reportedByTheControlLoop) {
+    } catch (ApiException reportedByTheControlLoop) {
       return Optional.empty();
     }
   }
@@ -60,16 +61,16 @@ public record StatefulSetReader(KubernetesClient client, SetScope scope) {
             .ifPresent(related::add);
       }
       return Optional.of(related.toString());
-    } catch (ApiFailure reportedByTheControlLoop) {
+    } catch (ApiException reportedByTheControlLoop) {
       return Optional.empty();
     }
   }
 
   private static Optional<ObjectNode> getIfAllowed(NamespacedApi api, Kind kind, String name)
-      throws ApiFailure {
+      throws ApiException {
     try {
       return api.get(kind, name);
-    } catch (ApiFailure e) {
+    } catch (ApiException e) {
       if (e.isForbidden()) {
         return Optional.empty();
       }

@@ -1,5 +1,6 @@
 package io.setkeeper.kubernetes;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
@@ -27,8 +28,6 @@ import tools.jackson.databind.node.ObjectNode;
  * @param term the election term in which it was made
  */
 public record UserReport(UserAnnotations annotations, long term, UsersView view) {
-  /** The annotation of the pod. */
-  public static final String ANNOTATION = "setkeeper.io/users-report";
 
   /** The report as JSON. */
   public String text() {
@@ -90,7 +89,7 @@ public record UserReport(UserAnnotations annotations, long term, UsersView view)
     Map<String, UserReport> reports = new HashMap<>();
     pods.forEach(
         pod ->
-            Fields.optional(pod, "metadata", "annotations", ANNOTATION)
+            Fields.optional(pod, "metadata", "annotations", Annotations.USERS_REPORT)
                 .flatMap(UserReport::parse)
                 .ifPresent(it -> reports.put(Json.name(pod), it)));
     return reports;

@@ -1,6 +1,7 @@
 package io.setkeeper.kubernetes;
 
 import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Kind;
 import java.util.Map;
 import java.util.Optional;
@@ -62,11 +63,11 @@ public final class Zones {
       Optional<String> zone = api.get(Kind.NODE, node).flatMap(Zones::of);
       known.put(node, zone);
       return zone;
-    } catch (ApiFailure e) {
+    } catch (ApiException e) {
       failed = true;
       if (e.isForbidden()) {
         stopAsking();
-        log.warn("Zone tags are not set: {}", e.words());
+        log.warn("Zone tags are not set: {}", e.getMessage());
       }
       return Optional.empty();
     }

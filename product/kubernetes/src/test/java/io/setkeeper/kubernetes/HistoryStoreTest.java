@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.core.history.History;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.state.LeaseView;
 import io.setkeeper.kubernetes.history.HistoryAnnotation;
 import io.setkeeper.kubernetes.history.StoredHistory;
@@ -41,7 +42,7 @@ class HistoryStoreTest {
     Json.with(lease, "metadata")
         .put("resourceVersion", "7")
         .putObject("annotations")
-        .put(HistoryAnnotation.KEY, value);
+        .put(Annotations.HISTORY, value);
     api.has(LEASE, lease.toString());
   }
 
@@ -53,8 +54,7 @@ class HistoryStoreTest {
 
     assertThat(Leases.read(Optional.of(api.objects().get(LEASE)))).isEqualTo(new LeaseView.Free());
     assertThat(
-            HistoryAnnotation.read(
-                Meta.annotation(api.objects().get(LEASE), HistoryAnnotation.KEY)))
+            HistoryAnnotation.read(Meta.annotation(api.objects().get(LEASE), Annotations.HISTORY)))
         .isInstanceOfSatisfying(
             StoredHistory.Valid.class, it -> assertThat(it.history().until()).isAfter(before));
   }
@@ -90,6 +90,6 @@ class HistoryStoreTest {
     ObjectNode taken =
         Leases.taken(SCOPE, Optional.of(api.objects().get(LEASE)), "mongo-0", Instant.EPOCH);
 
-    assertThat(Meta.annotation(taken, HistoryAnnotation.KEY)).isEqualTo("1:kept");
+    assertThat(Meta.annotation(taken, Annotations.HISTORY)).isEqualTo("1:kept");
   }
 }

@@ -11,6 +11,7 @@ import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.Pvc;
 import io.setkeeper.core.state.StatefulSetView;
+import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.testkit.FakeApi;
 import io.setkeeper.testkit.kubernetes.ApiResponse;
@@ -262,7 +263,7 @@ class RightsTest {
   }
 
   @Test
-  void withTheRightToPatchThePodItsDiskGrowthIsWrittenAndRemoved() throws ApiFailure {
+  void withTheRightToPatchThePodItsDiskGrowthIsWrittenAndRemoved() throws ApiException {
     OwnPod pod = new OwnPod(client, "default", "mongo-0");
     for (OptionalLong growth : List.of(OptionalLong.of(5_000_000_000L), OptionalLong.empty())) {
       assertThat(pod.publishDiskGrowth(growth)).isEqualTo(new Outcome.Done());

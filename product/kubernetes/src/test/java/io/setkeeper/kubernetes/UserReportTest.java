@@ -2,6 +2,7 @@ package io.setkeeper.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.state.LeaseView;
 import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Snapshot;
@@ -18,8 +19,7 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.ObjectNode;
 
 class UserReportTest {
-  private static final UserAnnotations NAMED =
-      new UserAnnotations(Map.of(UserAnnotations.USERS, "a"));
+  private static final UserAnnotations NAMED = new UserAnnotations(Map.of(Annotations.USERS, "a"));
 
   @Test
   void aCommandReadsWhatTheSidecarHasWritten() {
@@ -74,7 +74,7 @@ class UserReportTest {
 
   private static Snapshot withUsers(String names) {
     ObjectNode set = Json.object();
-    Json.with(set, "metadata", "annotations").put(UserAnnotations.USERS, names);
+    Json.with(set, "metadata", "annotations").put(Annotations.USERS, names);
     return new Snapshot(
         "db-0",
         StateMapper.statefulSet(set, true),

@@ -1,10 +1,10 @@
 package io.setkeeper.maintenance;
 
+import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.mongodb.tls.CipherSuites;
 import io.setkeeper.operations.maintain.MaintenanceRun;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.DeploymentSelector;
 import io.setkeeper.remote.cluster.KubeContext;
 import io.setkeeper.remote.cluster.KubeSession;

@@ -1,8 +1,8 @@
 package io.setkeeper.status;
 
 import io.setkeeper.core.decision.Reason;
+import io.setkeeper.core.keys.Labels;
 import io.setkeeper.core.sharding.Catalog;
-import io.setkeeper.core.sharding.ClusterAnnotations;
 import io.setkeeper.core.sharding.ClusterDecision;
 import io.setkeeper.core.sharding.ClusterLayout;
 import io.setkeeper.core.sharding.ClusterReconciler;
@@ -176,7 +176,7 @@ record ClusterProblems(Routing routing) {
 
   private String apply(String what) {
     return "Apply %s, with the label %s=%s"
-        .formatted(what, ClusterAnnotations.LABEL, routing.cluster().name());
+        .formatted(what, Labels.CLUSTER, routing.cluster().name());
   }
 
   private String log(MongoSet routers) {

@@ -1,12 +1,12 @@
 package io.setkeeper.web;
 
 import io.setkeeper.core.history.History;
+import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.mongodb.Mongods;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.operations.inventory.OperationInventory;
 import io.setkeeper.remote.CommandException;
-import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Ref;

@@ -1,5 +1,6 @@
 package io.setkeeper.web;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.mongodb.backup.BackupReport;
@@ -156,7 +157,7 @@ public record SetDetail(
   private static ObjectNode annotations(JsonNode statefulSet) {
     ObjectNode json = Json.object();
     Json.at(statefulSet, "metadata", "annotations").properties().stream()
-        .filter(it -> it.getKey().startsWith("setkeeper.io/"))
+        .filter(it -> it.getKey().startsWith(Annotations.PREFIX))
         .forEach(it -> json.set(it.getKey(), it.getValue()));
     return json;
   }

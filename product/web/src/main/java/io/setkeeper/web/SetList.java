@@ -1,9 +1,9 @@
 package io.setkeeper.web;
 
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.remote.CommandException;
-import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.ClusterPlace;
 import io.setkeeper.remote.cluster.KubeContext;
 import io.setkeeper.remote.cluster.Ref;
@@ -14,7 +14,6 @@ import io.setkeeper.status.overview.ClusterRow;
 import io.setkeeper.status.overview.Overview;
 import io.setkeeper.status.overview.ReaderCache;
 import io.setkeeper.status.overview.SetRow;
-import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -116,7 +115,7 @@ public final class SetList implements AutoCloseable {
           at.kube().list(Kind.STATEFUL_SET, site.namespace().orElse("")),
           site.namespace().map("This list has only the namespace %s."::formatted).orElse(""));
     } catch (ApiException e) {
-      if (e.code() != HttpURLConnection.HTTP_FORBIDDEN
+      if (!e.isForbidden()
           || site.namespace().isPresent()
           || !(at.place() instanceof ClusterPlace cluster)) {
         throw e;

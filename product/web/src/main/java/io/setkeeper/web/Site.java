@@ -1,7 +1,7 @@
 package io.setkeeper.web;
 
+import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.mongodb.connection.MongodAccess;
-import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.KubeContext;
 import io.setkeeper.remote.cluster.KubeSession;
@@ -78,7 +78,7 @@ public final class Site implements AutoCloseable {
     try {
       return work.apply(at);
     } catch (ApiException e) {
-      boolean isBroken = e.code() == 0 || e.code() == HttpURLConnection.HTTP_UNAUTHORIZED;
+      boolean isBroken = e.isUnanswered() || e.code() == HttpURLConnection.HTTP_UNAUTHORIZED;
       if (isBroken && open.compareAndSet(at, null)) {
         at.kube().close();
       }

@@ -1,5 +1,6 @@
 package io.setkeeper.server;
 
+import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.mongodb.tls.TlsSettings;
 import io.setkeeper.proxy.ConnectionString;
@@ -7,7 +8,6 @@ import io.setkeeper.proxy.MemberAddress;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.ShellWord;
-import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Place;

@@ -3,7 +3,7 @@ package io.setkeeper.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
-import io.setkeeper.core.users.UserAnnotations;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.fixture.Access;
 import io.setkeeper.fixture.Mongods;
 import io.setkeeper.fixture.Route;
@@ -62,7 +62,7 @@ class RotationIT {
     Cli setkeeper = set.cli();
     Declared declared = new Declared(set, folder);
     declared.user("shop-app", "shop", "sesame :/?#[]@%2F+&$ äⅨ密", "readWrite");
-    set.annotate(UserAnnotations.USERS, "shop-app");
+    set.annotate(Annotations.USERS, "shop-app");
     declared.applyCompanions();
 
     try (Writer former = loggingIn(declared.awaitRoute("shop-app", "shop"), "former")) {

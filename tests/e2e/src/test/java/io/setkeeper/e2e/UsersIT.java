@@ -2,8 +2,7 @@ package io.setkeeper.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.setkeeper.core.state.Annotations;
-import io.setkeeper.core.users.UserAnnotations;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.fixture.Mongods;
 import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Cli;
@@ -56,8 +55,8 @@ class UsersIT {
     administrator("ops", "clerk");
     declared.user("newline", "newline", PASSWORD + "\n", "read");
     declared.user("unknown", "unknown", PASSWORD, "readwrite");
-    set.annotate(UserAnnotations.ROLES, "typo,hers,clerk");
-    set.annotate(UserAnnotations.USERS, "missing,newline,unknown,ann,ops");
+    set.annotate(Annotations.ROLES, "typo,hers,clerk");
+    set.annotate(Annotations.USERS, "missing,newline,unknown,ann,ops");
     declared.applyCompanions();
     declared.awaitRoute("ops", "ops");
 
@@ -128,17 +127,17 @@ class UsersIT {
   }
 
   private void anOrderDropsOnce() {
-    set.annotate(UserAnnotations.USERS, "");
-    set.annotate(UserAnnotations.ROLES, "clerk");
+    set.annotate(Annotations.USERS, "");
+    set.annotate(Annotations.ROLES, "clerk");
     String first = awaitOrder("ops");
-    set.annotate(UserAnnotations.DROP_ROLES, awaitOrder("typo"));
-    set.annotate(UserAnnotations.DROP_USERS, first);
+    set.annotate(Annotations.DROP_ROLES, awaitOrder("typo"));
+    set.annotate(Annotations.DROP_USERS, first);
     TestSet.patiently("both are dropped")
         .until(() -> ops().isEmpty() && !declared.stored("system.roles").containsKey("admin.typo"));
 
-    set.annotate(UserAnnotations.USERS, "ops");
+    set.annotate(Annotations.USERS, "ops");
     TestSet.patiently("the user is back").until(() -> !ops().isEmpty());
-    set.annotate(UserAnnotations.USERS, "");
+    set.annotate(Annotations.USERS, "");
 
     assertThat(awaitOrder("ops")).isNotEqualTo(first);
   }

@@ -5,9 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import com.mongodb.client.MongoClient;
 import io.setkeeper.core.decision.Outcome;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.sharding.Catalog;
 import io.setkeeper.core.sharding.ClusterAction;
-import io.setkeeper.core.sharding.ClusterAnnotations;
 import io.setkeeper.core.sharding.ClusterDecision;
 import io.setkeeper.core.sharding.ClusterLayout;
 import io.setkeeper.core.sharding.ClusterPart;
@@ -190,8 +190,7 @@ class RouterIT {
             role,
             new StatefulSetView.Known("default", name, 1, 0, false, true, AnnotationSpec.NONE),
             name,
-            ClusterRequests.of(
-                Map.of(ClusterAnnotations.DRAIN, String.valueOf(name.equals("leaving")))),
+            ClusterRequests.of(Map.of(Annotations.DRAIN, String.valueOf(name.equals("leaving")))),
             List.of(host),
             List.of(
                 new Pod(

@@ -1,9 +1,9 @@
 package io.setkeeper.authoring.create;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.AuthMode;
 import io.setkeeper.core.plan.TlsUse;
 import io.setkeeper.engine.certificate.CertificateSource;
-import io.setkeeper.manifests.model.ToolAnnotations;
 import io.setkeeper.manifests.pod.KeyDelivery;
 import io.setkeeper.manifests.pod.PodAuthentication;
 import io.setkeeper.manifests.pod.PodEditor;
@@ -188,14 +188,14 @@ record BaseManifest(NewSet set) {
             name ->
                 edits.add(
                     annotation(
-                        ToolAnnotations.STORAGE_CLASS,
+                        Annotations.STORAGE_CLASS,
                         name,
                         "The cluster has this StorageClass, so setkeeper check does not look for"
                             + " it in these files.")));
     // Also without backups, because modernize may add them later.
     edits.add(
         annotation(
-            ToolAnnotations.SANDBOX_BACKUPS,
+            Annotations.SANDBOX_BACKUPS,
             "false",
             "setkeeper up disables backups, so that a local sandbox never writes to their"
                 + " repository."));

@@ -1,8 +1,8 @@
 package io.setkeeper.authoring.create;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.AuthMode;
 import io.setkeeper.core.plan.TlsMode;
-import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.MemberKeys;
 import io.setkeeper.core.users.Principal;

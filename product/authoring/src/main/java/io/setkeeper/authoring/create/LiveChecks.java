@@ -1,6 +1,7 @@
 package io.setkeeper.authoring.create;
 
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.Item;
 import io.setkeeper.manifests.model.Kind;
@@ -9,7 +10,6 @@ import io.setkeeper.manifests.modernize.Source;
 import io.setkeeper.manifests.rule.ExternalRoutes;
 import io.setkeeper.manifests.text.ParsedFile;
 import io.setkeeper.remote.CommandException;
-import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.KubeContext;
 import io.setkeeper.remote.cluster.MongoSet;

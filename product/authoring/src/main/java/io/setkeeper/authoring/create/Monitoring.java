@@ -1,6 +1,7 @@
 package io.setkeeper.authoring.create;
 
-import io.setkeeper.core.sharding.ClusterAnnotations;
+import io.setkeeper.core.keys.Labels;
+import io.setkeeper.core.keys.WellKnownKeys;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
@@ -56,7 +57,7 @@ public record Monitoring(
   /** The label of a sharded cluster also selects the shards that are added later. */
   private Source own(NewSet set) {
     Map<String, String> pods =
-        set.sharding().isPresent() ? Map.of(ClusterAnnotations.LABEL, set.name()) : set.podLabels();
+        set.sharding().isPresent() ? Map.of(Labels.CLUSTER, set.name()) : set.podLabels();
     return new Source(
         OWN_FILE,
         """
@@ -86,7 +87,7 @@ public record Monitoring(
                 head(OPERATOR, "PodMonitor", set, "", labels),
                 head(Kind.NETWORK_POLICY.apiVersion(), "NetworkPolicy", set, "-metrics", Map.of()),
                 Yaml.inline(new TreeMap<>(pods)),
-                Yaml.inline(Map.of("kubernetes.io/metadata.name", namespace))));
+                Yaml.inline(Map.of(WellKnownKeys.NAMESPACE_NAME, namespace))));
   }
 
   private Source shared(NewSet set) {

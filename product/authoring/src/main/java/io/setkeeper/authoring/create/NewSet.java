@@ -1,5 +1,6 @@
 package io.setkeeper.authoring.create;
 
+import io.setkeeper.core.keys.WellKnownKeys;
 import io.setkeeper.core.plan.AuthMode;
 import io.setkeeper.core.plan.TlsMode;
 import io.setkeeper.core.users.UserAnnotations;
@@ -92,7 +93,7 @@ public record NewSet(
   /** The labels that select the pods of a replica set. */
   public Map<String, String> podLabels() {
     return new TreeMap<>(
-        Map.of("app.kubernetes.io/name", "mongodb", "app.kubernetes.io/instance", name));
+        Map.of(WellKnownKeys.APP_NAME, "mongodb", WellKnownKeys.APP_INSTANCE, name));
   }
 
   AuthMode loginMode() {

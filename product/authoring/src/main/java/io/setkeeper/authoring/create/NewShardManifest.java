@@ -1,6 +1,6 @@
 package io.setkeeper.authoring.create;
 
-import io.setkeeper.core.sharding.ClusterAnnotations;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.engine.certificate.SetNames;
 import io.setkeeper.manifests.json.Meta;
@@ -65,7 +65,7 @@ public record NewShardManifest(
   /** During an upgrade, a copy could get the release that the cluster is leaving. */
   private static ShardedCluster.Part model(ShardedCluster cluster) {
     for (ShardedCluster.Part config : cluster.parts(ClusterRole.CONFIG)) {
-      String hold = Meta.annotation(config.statefulSet(), ClusterAnnotations.HOLD);
+      String hold = Meta.annotation(config.statefulSet(), Annotations.CLUSTER_HOLD);
       if (!hold.isEmpty()) {
         throw new CommandException(
             "An operation is in progress in %s: %s".formatted(cluster, hold), "Finish it first");

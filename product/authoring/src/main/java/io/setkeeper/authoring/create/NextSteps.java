@@ -1,6 +1,6 @@
 package io.setkeeper.authoring.create;
 
-import io.setkeeper.core.state.Annotations;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.state.Plural;
 import io.setkeeper.engine.certificate.CertificateSource;
 import io.setkeeper.manifests.model.MaintenanceAnnotations;

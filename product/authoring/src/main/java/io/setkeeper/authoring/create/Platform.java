@@ -1,9 +1,9 @@
 package io.setkeeper.authoring.create;
 
 import io.setkeeper.engine.Kernels;
+import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.template.ImageVersion;
 import io.setkeeper.manifests.template.Mongod;
-import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.KubeContext;
 import java.util.Collections;

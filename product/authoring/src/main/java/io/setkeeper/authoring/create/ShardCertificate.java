@@ -1,8 +1,9 @@
 package io.setkeeper.authoring.create;
 
+import io.setkeeper.core.keys.Annotations;
+import io.setkeeper.core.keys.WellKnownKeys;
 import io.setkeeper.core.plan.TlsMode;
 import io.setkeeper.core.state.Protection;
-import io.setkeeper.engine.certificate.CertificateSecrets;
 import io.setkeeper.manifests.UnusableManifest;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
@@ -82,11 +83,11 @@ public sealed interface ShardCertificate {
     } catch (IllegalArgumentException | UnusableManifest mayBeEncrypted) {
       return new Unknown();
     }
-    String managed = Meta.annotation(secret, "cert-manager.io/certificate-name");
+    String managed = Meta.annotation(secret, WellKnownKeys.CERTIFICATE_NAME);
     if (!managed.isEmpty()) {
       return new OfCertManager(managed, Optional.empty());
     }
-    return Meta.annotation(secret, CertificateSecrets.CA_SECRET).isEmpty()
+    return Meta.annotation(secret, Annotations.CA_SECRET).isEmpty()
         ? new OfAnother()
         : new OfOwnCa();
   }

@@ -1,6 +1,6 @@
 package io.setkeeper.authoring.create;
 
-import io.setkeeper.core.sharding.ClusterAnnotations;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.state.Plural;
 import io.setkeeper.engine.certificate.SetNames;
 import io.setkeeper.manifests.json.Json;
@@ -98,9 +98,7 @@ public record ShardSteps(
   private String directClients() {
     return cluster.parts().stream()
             .anyMatch(
-                it ->
-                    Meta.annotation(it.statefulSet(), ClusterAnnotations.DIRECT_CLIENTS)
-                        .equals("true"))
+                it -> Meta.annotation(it.statefulSet(), Annotations.DIRECT_CLIENTS).equals("true"))
         ? "No second shard joins until all clients use the routers, and you have run:\n  %s --finish"
             .formatted(setkeeper("shard"))
         : "";

@@ -1,6 +1,7 @@
 package io.setkeeper.authoring.join;
 
 import io.setkeeper.authoring.create.NewSet;
+import io.setkeeper.core.keys.WellKnownKeys;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.manifests.drift.JoinObjects;
@@ -27,7 +28,6 @@ import tools.jackson.databind.node.ObjectNode;
  * other. Pure.
  */
 record JoinNetwork(NewSet set, Optional<SourceWorkload> workload, ReplicaSetConfig config) {
-  private static final String NAMESPACE_LABEL = "kubernetes.io/metadata.name";
   private static final Pattern SERVICE_NAME =
       Pattern.compile(".+\\.([-a-z0-9]+)\\.svc(?:\\.(.+?))?\\.?");
 
@@ -142,7 +142,8 @@ record JoinNetwork(NewSet set, Optional<SourceWorkload> workload, ReplicaSetConf
 
   private static ObjectNode peer(String namespace, Map<String, String> labels) {
     ObjectNode peer = Json.object();
-    Json.with(peer, "namespaceSelector", "matchLabels").put(NAMESPACE_LABEL, namespace);
+    Json.with(peer, "namespaceSelector", "matchLabels")
+        .put(WellKnownKeys.NAMESPACE_NAME, namespace);
     labels.forEach((key, value) -> Json.with(peer, "podSelector", "matchLabels").put(key, value));
     return peer;
   }
@@ -209,7 +210,8 @@ record JoinNetwork(NewSet set, Optional<SourceWorkload> workload, ReplicaSetConf
             || PodSelector.matches(peer.path("podSelector"), set.podLabels()))
         && (peer.has("namespaceSelector")
             ? PodSelector.matches(
-                peer.path("namespaceSelector"), Map.of(NAMESPACE_LABEL, set.namespace()))
+                peer.path("namespaceSelector"),
+                Map.of(WellKnownKeys.NAMESPACE_NAME, set.namespace()))
             : namespace.equals(set.namespace()));
   }
 }

@@ -1,8 +1,8 @@
 package io.setkeeper.authoring.join;
 
 import io.setkeeper.authoring.create.NewSet;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.UnfinishedPlans;
-import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.users.Principal;
 import io.setkeeper.core.users.UserAnnotations;
 import io.setkeeper.kubernetes.AnnotationReader;
@@ -44,7 +44,7 @@ record SetkeeperSource(SourceWorkload workload) {
   List<Obstacle> obstacles(NewSet set, String cluster) {
     List<Obstacle> found = new ArrayList<>();
     String keyFile =
-        new StatefulSetObject(workload.object()).podAnnotation(UnfinishedPlans.KEY_FILE);
+        new StatefulSetObject(workload.object()).podAnnotation(Annotations.KEY_FILE_MARK);
     Set<String> unfinished = UnfinishedPlans.of(annotations().keySet(), keyFile);
     if (!unfinished.isEmpty()) {
       found.add(

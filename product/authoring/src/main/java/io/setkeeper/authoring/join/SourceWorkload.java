@@ -1,7 +1,7 @@
 package io.setkeeper.authoring.join;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.state.HostPort;
-import io.setkeeper.engine.certificate.CertificateSecrets;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
@@ -171,8 +171,7 @@ record SourceWorkload(
                         .flatMap(
                             found ->
                                 entries(
-                                    Kind.SECRET,
-                                    Meta.annotation(found, CertificateSecrets.CA_SECRET)))))
+                                    Kind.SECRET, Meta.annotation(found, Annotations.CA_SECRET)))))
         .filter(it -> it.contains("-----BEGIN "))
         .distinct()
         .toList();

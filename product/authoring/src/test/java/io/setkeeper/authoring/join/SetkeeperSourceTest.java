@@ -5,10 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.setkeeper.authoring.create.JoinSettings;
 import io.setkeeper.authoring.create.SetFiles;
-import io.setkeeper.core.state.Annotations;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.users.Principal;
-import io.setkeeper.core.users.UserAnnotations;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.modernize.Source;
 import java.util.Optional;
@@ -39,7 +38,7 @@ class SetkeeperSourceTest {
 
   @Test
   void itsDeclaredUsersMoveWithTheirPasswords() {
-    annotations.put(UserAnnotations.USERS, "old");
+    annotations.put(Annotations.USERS, "old");
     Json.with(source.secret, "stringData")
         .put("username", "ann")
         .put("database", "shop")
@@ -77,7 +76,7 @@ class SetkeeperSourceTest {
 
   @Test
   void inItsOwnNamespaceTheCopiedSecretsGetOtherNames() {
-    annotations.put(UserAnnotations.USERS, "old");
+    annotations.put(Annotations.USERS, "old");
     source.namespace = "legacy";
 
     assertThat(source.join().join().orElseThrow().declarations().get(Principal.Kind.USER))

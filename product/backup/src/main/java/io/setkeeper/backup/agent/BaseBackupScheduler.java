@@ -7,6 +7,7 @@ import io.setkeeper.backup.mongod.StorageOptions;
 import io.setkeeper.backup.mongod.Versions;
 import io.setkeeper.backup.task.FailureReason;
 import io.setkeeper.backup.task.Interruption;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.mongodb.backup.BackupRequest;
 import io.setkeeper.mongodb.backup.BaseBackupProgress;
 import io.setkeeper.mongodb.backup.SidecarPaths;
@@ -246,7 +247,7 @@ final class BaseBackupScheduler {
       if (order.isEmpty() && !now.isEmpty() && !now.equals(text)) {
         LOG.warn(
             "The annotation {} is ignored: write a time such as 2026-12-17T14:03:07Z",
-            BackupRequest.ANNOTATION);
+            Annotations.BACKUP_REQUEST);
       }
       text = now;
       return order;

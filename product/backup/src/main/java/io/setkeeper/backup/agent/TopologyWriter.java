@@ -8,7 +8,7 @@ import io.setkeeper.backup.mongod.StorageOptions;
 import io.setkeeper.backup.oplog.OplogTail;
 import io.setkeeper.backup.task.FailureReason;
 import io.setkeeper.backup.task.Interruption;
-import io.setkeeper.core.sharding.ClusterAnnotations;
+import io.setkeeper.core.keys.Labels;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.mongodb.backup.Topology;
 import io.setkeeper.mongodb.backup.Window;
@@ -180,7 +180,7 @@ final class TopologyWriter {
     return statefulSet
         .getDocument("metadata", none)
         .getDocument("labels", none)
-        .getString(ClusterAnnotations.LABEL, new BsonString(own(List.of()).name()))
+        .getString(Labels.CLUSTER, new BsonString(own(List.of()).name()))
         .getValue();
   }
 }

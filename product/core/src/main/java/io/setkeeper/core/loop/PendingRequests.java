@@ -1,9 +1,9 @@
 package io.setkeeper.core.loop;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.quorum.MemberNames;
 import io.setkeeper.core.reconcile.Initiation;
 import io.setkeeper.core.reconcile.Recovery;
-import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;

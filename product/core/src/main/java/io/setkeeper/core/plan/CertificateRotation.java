@@ -25,9 +25,6 @@ public final class CertificateRotation {
   public static final Lockstep<CertificateStep> ORDER =
       new Lockstep<>(List.of(CertificateStep.REPLACE_PODS::equals, CertificateStep.LOAD::equals));
 
-  /** The annotation of the pods with their {@link #mark}. */
-  public static final String MARK = "rotate.setkeeper.io/certificates";
-
   private CertificateRotation() {}
 
   /** The mark of pods that are started with the files that have these hashes. */

@@ -1,5 +1,6 @@
 package io.setkeeper.core.plan;
 
+import io.setkeeper.core.keys.Annotations;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -10,14 +11,6 @@ import java.util.Set;
  * a key that was to be replaced.
  */
 public final class UnfinishedPlans {
-  /** The annotation of the StatefulSet while a member moves. Its ordinal follows. */
-  public static final String HELD_MEMBER = "resize.setkeeper.io/former-member-";
-
-  /** The annotation of the StatefulSet while a member is replaced. Its ordinal follows. */
-  public static final String REPLACED_MEMBER = "replace.setkeeper.io/old-uids-";
-
-  /** The annotation of the pods with the {@linkplain KeyRotation#mark mark} of their key file. */
-  public static final String KEY_FILE = "rotate.setkeeper.io/key-file";
 
   private static final String RESIZE = "resize";
   private static final String REPLACE = "replace";
@@ -37,10 +30,11 @@ public final class UnfinishedPlans {
   public static Set<String> of(Set<String> annotations, String keyFile) {
     Set<String> commands = new HashSet<>();
     for (String name : annotations) {
-      if (name.startsWith(REPLACED_MEMBER)) {
+      if (name.startsWith(Annotations.REPLACED_MEMBER)) {
         commands.add(REPLACE);
-      } else if (name.startsWith(HELD_MEMBER)
-          && !annotations.contains(REPLACED_MEMBER + name.substring(HELD_MEMBER.length()))) {
+      } else if (name.startsWith(Annotations.HELD_MEMBER)
+          && !annotations.contains(
+              Annotations.REPLACED_MEMBER + name.substring(Annotations.HELD_MEMBER.length()))) {
         commands.add(RESIZE);
       }
     }

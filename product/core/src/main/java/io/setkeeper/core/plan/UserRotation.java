@@ -1,5 +1,6 @@
 package io.setkeeper.core.plan;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.users.Principal;
 import io.setkeeper.core.users.UserAnnotations;
 import io.setkeeper.core.users.UserStatus;
@@ -27,7 +28,7 @@ import java.util.Optional;
  *
  * @param user the user that the Secret declares now
  * @param mark the name that an unfinished rotation has written into the Secret
- * @param orders the entries of {@link UserAnnotations#DROP_USERS}
+ * @param orders the entries of {@link Annotations#DROP_USERS}
  * @param force whether a login may end although clients may use it
  */
 public record UserRotation(
@@ -38,8 +39,6 @@ public record UserRotation(
     UsersView view,
     UserCensus census,
     boolean force) {
-  /** The annotation of the Secret with the mark. */
-  public static final String MARK = "rotate.setkeeper.io/user";
 
   private static final String SUFFIX = "-alt";
 

@@ -4,7 +4,7 @@ import io.setkeeper.core.decision.Action;
 import io.setkeeper.core.decision.Decision;
 import io.setkeeper.core.decision.KubectlCommands;
 import io.setkeeper.core.decision.Reason;
-import io.setkeeper.core.state.Annotations;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.state.Compatibility;
 import io.setkeeper.core.state.CompatibilityRequest;
 import io.setkeeper.core.state.Member;

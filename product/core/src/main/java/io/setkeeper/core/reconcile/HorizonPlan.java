@@ -1,9 +1,9 @@
 package io.setkeeper.core.reconcile;
 
 import io.setkeeper.core.decision.KubectlCommands;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.quorum.MemberNames;
 import io.setkeeper.core.state.AddressPattern;
-import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.Mongod;

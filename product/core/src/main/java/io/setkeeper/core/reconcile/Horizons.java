@@ -2,9 +2,9 @@ package io.setkeeper.core.reconcile;
 
 import io.setkeeper.core.decision.Decision;
 import io.setkeeper.core.decision.Reason;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.quorum.MemberNames;
 import io.setkeeper.core.quorum.Quorum;
-import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.Mongod;

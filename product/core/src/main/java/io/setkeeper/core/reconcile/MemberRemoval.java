@@ -3,7 +3,7 @@ package io.setkeeper.core.reconcile;
 import io.setkeeper.core.decision.Decision;
 import io.setkeeper.core.decision.Policy;
 import io.setkeeper.core.decision.Reason;
-import io.setkeeper.core.state.Annotations;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.Plural;
 import io.setkeeper.core.state.ReplicaSetConfig;

@@ -1,8 +1,8 @@
 package io.setkeeper.core.reconcile;
 
 import io.setkeeper.core.decision.Decision;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.state.AnnotationSpec;
-import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.state.FailoverSettings;
 import io.setkeeper.core.state.ReplicaSetConfig;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package io.setkeeper.core.reconcile;
 
 import io.setkeeper.core.decision.KubectlCommands;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.quorum.MemberNames;
 import io.setkeeper.core.quorum.MemberPods;
 import io.setkeeper.core.quorum.Quorum;
-import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.OpTime;

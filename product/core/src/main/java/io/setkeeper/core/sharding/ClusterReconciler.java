@@ -1,6 +1,7 @@
 package io.setkeeper.core.sharding;
 
-import io.setkeeper.core.state.Annotations;
+import io.setkeeper.core.keys.Annotations;
+import io.setkeeper.core.keys.Labels;
 import io.setkeeper.core.state.Plural;
 import java.util.Comparator;
 import java.util.List;
@@ -137,7 +138,7 @@ public final class ClusterReconciler {
           what,
           ("an operation is in progress (%s); finish it, which removes the annotation %s from"
                   + " statefulset/%s")
-              .formatted(config.orders().hold().get(), ClusterAnnotations.HOLD, config.name()));
+              .formatted(config.orders().hold().get(), Annotations.CLUSTER_HOLD, config.name()));
     }
     return Optional.ofNullable(layout.failures().get(part.name()))
         .filter(failure -> failure.what().equals(act.reason().what()))
@@ -162,6 +163,6 @@ public final class ClusterReconciler {
   }
 
   private static String label(ClusterLayout layout) {
-    return ClusterAnnotations.LABEL + "=" + layout.name();
+    return Labels.CLUSTER + "=" + layout.name();
   }
 }

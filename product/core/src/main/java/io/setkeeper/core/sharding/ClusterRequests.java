@@ -1,11 +1,12 @@
 package io.setkeeper.core.sharding;
 
+import io.setkeeper.core.keys.Annotations;
 import java.util.Map;
 import java.util.Optional;
 
 /**
- * What the {@link ClusterAnnotations} of one StatefulSet ask for. A value that can't be understood
- * starts nothing, and holds back whatever it might have meant to.
+ * What the sharding annotations of one StatefulSet ask for. A value that can't be understood starts
+ * nothing, and holds back whatever it might have meant to.
  *
  * @param drain whether the shard is to be drained and removed
  * @param staysOut whether it must not be added: any value for a drain but "false"
@@ -23,13 +24,13 @@ public record ClusterRequests(
 
   /** Reads the annotations of a StatefulSet. */
   public static ClusterRequests of(Map<String, String> annotations) {
-    String drain = annotations.getOrDefault(ClusterAnnotations.DRAIN, "false").strip();
+    String drain = annotations.getOrDefault(Annotations.DRAIN, "false").strip();
     return new ClusterRequests(
         drain.equals("true"),
-        isNotFalse(annotations, ClusterAnnotations.DRAIN),
-        isNotFalse(annotations, ClusterAnnotations.HOLD_REMOVAL),
-        isNotFalse(annotations, ClusterAnnotations.DIRECT_CLIENTS),
-        Optional.ofNullable(annotations.get(ClusterAnnotations.HOLD)));
+        isNotFalse(annotations, Annotations.DRAIN),
+        isNotFalse(annotations, Annotations.HOLD_REMOVAL),
+        isNotFalse(annotations, Annotations.DIRECT_CLIENTS),
+        Optional.ofNullable(annotations.get(Annotations.CLUSTER_HOLD)));
   }
 
   private static boolean isNotFalse(Map<String, String> annotations, String key) {

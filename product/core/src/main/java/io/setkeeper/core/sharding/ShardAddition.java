@@ -1,6 +1,8 @@
 package io.setkeeper.core.sharding;
 
 import io.setkeeper.core.decision.Reason;
+import io.setkeeper.core.keys.Annotations;
+import io.setkeeper.core.keys.Labels;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.ReplicaSetConfig;
@@ -44,7 +46,7 @@ record ShardAddition(ClusterLayout layout, Catalog.Known catalog, ClusterPart pa
           new ClusterDecision.Converged(
               "shard-outside",
               "leave statefulset/%s out of the cluster".formatted(part.name()),
-              "it is not a shard, and has the annotation " + ClusterAnnotations.DRAIN);
+              "it is not a shard, and has the annotation " + Annotations.DRAIN);
       case Candidate.Unknown(String why) -> await(RULE, why);
       case Candidate.New set ->
           directClients()
@@ -60,7 +62,7 @@ record ShardAddition(ClusterLayout layout, Catalog.Known catalog, ClusterPart pa
           refuse(
               DIRECT,
               "a set with direct clients can only be the first shard; remove its label %s, and copy its data through a router"
-                  .formatted(ClusterAnnotations.LABEL)));
+                  .formatted(Labels.CLUSTER)));
     }
     if (shards.size() == 1 && layout.partOf(shards.getFirst()).isEmpty()) {
       return Optional.of(

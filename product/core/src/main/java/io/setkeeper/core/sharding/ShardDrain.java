@@ -1,6 +1,7 @@
 package io.setkeeper.core.sharding;
 
 import io.setkeeper.core.decision.Reason;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.state.Plural;
 import java.util.List;
 import java.util.Optional;
@@ -96,7 +97,7 @@ public record ShardDrain(
               "drain-unordered",
               ("MongoDB is draining it, but statefulset/%s has no annotation %s; to continue, run"
                       + " setkeeper drain shard %s; %s")
-                  .formatted(part.name(), ClusterAnnotations.DRAIN, shard.name(), cancellation()))
+                  .formatted(part.name(), Annotations.DRAIN, shard.name(), cancellation()))
           : new ClusterDecision.Converged(
               "cluster-converged", "nothing to do", shard.name() + " is a shard");
     }
@@ -112,7 +113,7 @@ public record ShardDrain(
           new ClusterAction.StartDrain(shard.name()),
           RULE,
           "drain shard " + shard.name(),
-          "statefulset/%s has the annotation %s".formatted(part.name(), ClusterAnnotations.DRAIN));
+          "statefulset/%s has the annotation %s".formatted(part.name(), Annotations.DRAIN));
     }
     if (shard.chunks() > 0 && !catalog.balancer().on()) {
       return act(
@@ -178,8 +179,7 @@ public record ShardDrain(
           HELD_RULE,
           "wait to remove shard " + shard.name(),
           "it is empty, but has the annotation %s; to remove it, run setkeeper drain shard %s --remove -n %s"
-              .formatted(
-                  ClusterAnnotations.HOLD_REMOVAL, part.name(), part.statefulSet().namespace()));
+              .formatted(Annotations.HOLD_REMOVAL, part.name(), part.statefulSet().namespace()));
     }
     return act(
         new ClusterAction.RemoveShard(shard.name()),

@@ -14,8 +14,6 @@ import java.util.Optional;
  * @param since when it began, in whole seconds, by the clock of that sidecar
  */
 public record MemberCondition(Kind kind, Instant since) {
-  /** The pod's annotation, such as {@code disk-stalled since 2026-01-01T00:00:00Z}. */
-  public static final String ANNOTATION = "setkeeper.io/condition";
 
   private static final String SINCE = " since ";
 

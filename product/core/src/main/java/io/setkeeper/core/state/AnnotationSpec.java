@@ -1,5 +1,6 @@
 package io.setkeeper.core.state;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.stall.StallTimeout;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;

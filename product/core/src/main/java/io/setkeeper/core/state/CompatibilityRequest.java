@@ -1,5 +1,6 @@
 package io.setkeeper.core.state;
 
+import io.setkeeper.core.keys.Annotations;
 import java.time.Duration;
 
 /** What the annotation {@link Annotations#COMPATIBILITY} asks for. */

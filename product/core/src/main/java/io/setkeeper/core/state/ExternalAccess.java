@@ -1,5 +1,6 @@
 package io.setkeeper.core.state;
 
+import io.setkeeper.core.keys.Annotations;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

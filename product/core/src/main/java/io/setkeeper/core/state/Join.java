@@ -1,5 +1,6 @@
 package io.setkeeper.core.state;
 
+import io.setkeeper.core.keys.Annotations;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

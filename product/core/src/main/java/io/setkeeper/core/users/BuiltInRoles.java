@@ -1,5 +1,6 @@
 package io.setkeeper.core.users;
 
+import io.setkeeper.core.keys.Annotations;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -43,6 +44,6 @@ public final class BuiltInRoles {
         .map(meant -> "Write " + meant)
         .orElse(
             "Name a role such as read, readWrite or dbOwner, or declare this one in a Secret that %s names"
-                .formatted(UserAnnotations.ROLES));
+                .formatted(Annotations.ROLES));
   }
 }

@@ -1,5 +1,6 @@
 package io.setkeeper.core.users;
 
+import io.setkeeper.core.keys.Annotations;
 import java.util.Locale;
 
 /** A user or a role of MongoDB. Each belongs to a database, and is written as {@code app@shop}. */
@@ -7,8 +8,8 @@ public record Principal(Kind kind, String name, String database) {
 
   /** Whether a principal is a user or a role. Roles come first, because users have them. */
   public enum Kind {
-    ROLE(UserAnnotations.ROLES, UserAnnotations.DROP_ROLES),
-    USER(UserAnnotations.USERS, UserAnnotations.DROP_USERS);
+    ROLE(Annotations.ROLES, Annotations.DROP_ROLES),
+    USER(Annotations.USERS, Annotations.DROP_USERS);
 
     private final String declaredBy;
     private final String droppedBy;

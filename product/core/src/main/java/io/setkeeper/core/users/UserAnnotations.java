@@ -1,5 +1,6 @@
 package io.setkeeper.core.users;
 
+import io.setkeeper.core.keys.Annotations;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,19 +14,9 @@ import java.util.stream.Stream;
  * @param texts the values of those that the StatefulSet has
  */
 public record UserAnnotations(Map<String, String> texts) {
-  /** The names of the Secrets that declare users. */
-  public static final String USERS = "setkeeper.io/users";
 
-  /** The names of the Secrets that declare roles. */
-  public static final String ROLES = "setkeeper.io/roles";
-
-  /** The order to drop users that are no longer declared: {@code NAME@DATABASE/ID}. */
-  public static final String DROP_USERS = "setkeeper.io/drop-users";
-
-  /** The same for roles. */
-  public static final String DROP_ROLES = "setkeeper.io/drop-roles";
-
-  private static final List<String> KEYS = List.of(USERS, ROLES, DROP_USERS, DROP_ROLES);
+  private static final List<String> KEYS =
+      List.of(Annotations.USERS, Annotations.ROLES, Annotations.DROP_USERS, Annotations.DROP_ROLES);
   private static final Pattern SEPARATOR = Pattern.compile("[,\\s]+");
   private static final Pattern SECRET = Pattern.compile("[a-z0-9]([a-z0-9.-]{0,240}[a-z0-9])?");
 

@@ -2,10 +2,10 @@ package io.setkeeper.core.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.reconcile.Asked;
 import io.setkeeper.core.reconcile.Scene;
 import io.setkeeper.core.state.AnnotationSpec;
-import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.StatefulSetView;

@@ -1,8 +1,8 @@
 package io.setkeeper.core.reconcile;
 
 import io.setkeeper.core.decision.Policy;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.state.AnnotationSpec;
-import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.state.ConfigVersion;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.LeaseView;

@@ -2,7 +2,7 @@ package io.setkeeper.core.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.setkeeper.core.state.Annotations;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.state.ConfigVersion;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Member;

@@ -4,9 +4,9 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.loop.DryRun;
 import io.setkeeper.core.state.AnnotationSpec;
-import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.state.FailoverSettings;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -3,6 +3,7 @@ package io.setkeeper.core.sharding;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.decision.Outcome;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Member;
@@ -29,7 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the simulator does not check: the choices and the remedies. */
 class ClusterReconcilerTest {
-  private static final Map<String, String> DRAIN = Map.of(ClusterAnnotations.DRAIN, "true");
+  private static final Map<String, String> DRAIN = Map.of(Annotations.DRAIN, "true");
 
   private final List<ClusterPart> parts =
       new ArrayList<>(
@@ -67,7 +68,7 @@ class ClusterReconcilerTest {
 
   @Test
   void aMistypedOrderNeitherDrainsNorAdds() {
-    Map<String, String> mistyped = Map.of(ClusterAnnotations.DRAIN, "yes");
+    Map<String, String> mistyped = Map.of(Annotations.DRAIN, "yes");
     shard("a", mistyped, false, 0);
     shard("b", Map.of(), false, 0);
     parts.add(part(ClusterRole.SHARD, "new", mistyped));

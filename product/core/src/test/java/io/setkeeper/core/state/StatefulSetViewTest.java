@@ -2,6 +2,7 @@ package io.setkeeper.core.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.keys.Annotations;
 import java.util.List;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;

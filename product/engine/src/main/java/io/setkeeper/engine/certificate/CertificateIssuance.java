@@ -1,5 +1,6 @@
 package io.setkeeper.engine.certificate;
 
+import io.setkeeper.core.keys.WellKnownKeys;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.StepResult;
@@ -147,9 +148,7 @@ public record CertificateIssuance(
       }
       boolean isTaken =
           kube.find(Ref.to(Kind.SECRET, namespace, name))
-              .map(
-                  it ->
-                      Json.text(it, "metadata", "annotations", "cert-manager.io/certificate-name"))
+              .map(it -> Json.text(it, "metadata", "annotations", WellKnownKeys.CERTIFICATE_NAME))
               .filter(owner -> !owner.equals(name))
               .isPresent();
       if (isTaken) {

@@ -1,5 +1,6 @@
 package io.setkeeper.engine.certificate;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.pod.TlsSecret;
 import io.setkeeper.mongodb.tls.CertificateText;
@@ -15,11 +16,6 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** The two Secrets of a set with its own CA. They have the same entries as cert-manager's. */
 public final class CertificateSecrets {
-  /** The annotation of the members' Secret that names the Secret of its CA. */
-  public static final String CA_SECRET = "setkeeper.io/ca-secret";
-
-  /** The annotation of a CA's Secret that names the StatefulSet for which it was made. */
-  public static final String CA_OF = "setkeeper.io/ca-of";
 
   public static final String TYPE = "kubernetes.io/tls";
   public static final String CERTIFICATE = "tls.crt";
@@ -32,13 +28,14 @@ public final class CertificateSecrets {
   /** The Secret of a CA. */
   public static ObjectNode ofCa(SetNames names, CertificateAuthority ca) {
     ObjectNode secret = secret(names, names.caSecret(), apart(ca.text()));
-    Json.with(secret, "metadata", "annotations").put(CA_OF, names.statefulSet());
+    Json.with(secret, "metadata", "annotations").put(Annotations.CA_OF, names.statefulSet());
     return secret;
   }
 
   /** Whether Setkeeper has made a Secret as the CA of this set. */
   public static boolean isCaOf(SetNames names, JsonNode secret) {
-    return Json.text(secret, "metadata", "annotations", CA_OF).equals(names.statefulSet());
+    return Json.text(secret, "metadata", "annotations", Annotations.CA_OF)
+        .equals(names.statefulSet());
   }
 
   /** The members' Secret, with a new certificate. */
@@ -50,7 +47,7 @@ public final class CertificateSecrets {
   public static ObjectNode ofMembers(
       SetNames names, CertificateAuthority ca, CertificateText certificate) {
     ObjectNode secret = secret(names, names.secret(), entries(certificate, ca.certificate()));
-    Json.with(secret, "metadata", "annotations").put(CA_SECRET, names.caSecret());
+    Json.with(secret, "metadata", "annotations").put(Annotations.CA_SECRET, names.caSecret());
     return secret;
   }
 

@@ -1,6 +1,6 @@
 package io.setkeeper.engine.progress;
 
-import io.setkeeper.core.plan.sharding.Conversion;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.sharding.ClusterRequests;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.OperationKind;
@@ -17,7 +17,7 @@ public final class ConversionProgress {
     boolean hasRole =
         ClusterRequests.of(Fields.strings(set.statefulSet(), "metadata", "annotations"))
             .directClients();
-    if (set.annotation(Conversion.MARK).isEmpty()) {
+    if (set.annotation(Annotations.CONVERSION).isEmpty()) {
       return hasRole
           ? Optional.of(after(3, false).settled().continuedBy("shard", "--finish"))
           : Optional.empty();

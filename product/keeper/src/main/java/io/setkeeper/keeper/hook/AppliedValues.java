@@ -1,7 +1,7 @@
 package io.setkeeper.keeper.hook;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.TlsMode;
-import io.setkeeper.core.sharding.ClusterAnnotations;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.StatefulSetObject;
@@ -10,12 +10,12 @@ import tools.jackson.databind.JsonNode;
 
 /** What the chart has recorded in a StatefulSet about the values of the last upgrade. */
 record AppliedValues(JsonNode fields) {
-  private static final String ANNOTATION = "chart.setkeeper.io/applied-values";
 
   static AppliedValues of(StatefulSetObject set) {
     return new AppliedValues(
         Json.parse(
-            Fields.optional(set.tree(), "metadata", "annotations", ANNOTATION).orElse("{}")));
+            Fields.optional(set.tree(), "metadata", "annotations", Annotations.APPLIED_VALUES)
+                .orElse("{}")));
   }
 
   /** The values before that upgrade. */
@@ -38,6 +38,6 @@ record AppliedValues(JsonNode fields) {
   }
 
   boolean drains() {
-    return fields.has(ClusterAnnotations.DRAIN);
+    return fields.has(Annotations.DRAIN);
   }
 }

@@ -1,6 +1,7 @@
 package io.setkeeper.keeper.hook;
 
-import io.setkeeper.core.sharding.ClusterAnnotations;
+import io.setkeeper.core.keys.Annotations;
+import io.setkeeper.core.keys.WellKnownKeys;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.core.sharding.ShardState;
 import io.setkeeper.kubernetes.ClusterObjects;
@@ -47,7 +48,7 @@ record ClusterRollbackCheck(ClusterObjects cluster, Map<String, Revision> revisi
   }
 
   private List<String> ofDeleted(StatefulSetObject shard) {
-    boolean isHelms = Meta.annotation(shard.tree(), "meta.helm.sh/release-name").equals(release());
+    boolean isHelms = Meta.annotation(shard.tree(), WellKnownKeys.HELM_RELEASE).equals(release());
     return isHelms && cluster.state(shard) != ShardState.REMOVED
         ? List.of("It would delete a shard that is not drained and removed.")
         : List.of();
@@ -59,7 +60,7 @@ record ClusterRollbackCheck(ClusterObjects cluster, Map<String, Revision> revisi
     }
     StatefulSetObject set = part.statefulSet();
     List<String> objections = new ArrayList<>(new RollbackCheck(part, revision).objections());
-    boolean drains = Meta.annotation(set.tree(), ClusterAnnotations.DRAIN).equals("true");
+    boolean drains = Meta.annotation(set.tree(), Annotations.DRAIN).equals("true");
     if (revision.drains() && !drains) {
       objections.add("It would drain the shard.");
     }
@@ -67,7 +68,7 @@ record ClusterRollbackCheck(ClusterObjects cluster, Map<String, Revision> revisi
     if (drains && !revision.drains() && AppliedValues.of(set).drains()) {
       objections.add("It can't undo the drain.");
     }
-    String hold = Meta.annotation(set.tree(), ClusterAnnotations.HOLD);
+    String hold = Meta.annotation(set.tree(), Annotations.CLUSTER_HOLD);
     if (!hold.isEmpty()) {
       objections.add(
           "It could restart pods in the wrong order for the operation in progress (%s)."

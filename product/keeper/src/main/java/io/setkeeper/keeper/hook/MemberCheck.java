@@ -1,7 +1,7 @@
 package io.setkeeper.keeper.hook;
 
+import io.setkeeper.core.keys.Labels;
 import io.setkeeper.kubernetes.SetObjects;
-import io.setkeeper.manifests.template.SidecarContract;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +19,7 @@ record MemberCheck(SetObjects set, String domain, Predicate<String> answers) {
   /** A sentence for each fault; empty if the set works. */
   List<String> faults() {
     List<String> faults = new ArrayList<>(podFaults());
-    if (set.pods().stream().noneMatch(pod -> "primary".equals(pod.label(SidecarContract.ROLE)))) {
+    if (set.pods().stream().noneMatch(pod -> "primary".equals(pod.label(Labels.ROLE)))) {
       faults.add("No pod is the primary.");
     }
     return faults;

@@ -1,10 +1,9 @@
 package io.setkeeper.keeper.hook;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.AuthMode;
 import io.setkeeper.core.plan.TlsMode;
-import io.setkeeper.core.sharding.ClusterAnnotations;
 import io.setkeeper.core.sharding.ClusterRole;
-import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.state.ExternalAccess;
 import io.setkeeper.core.users.UserAnnotations;
 import io.setkeeper.manifests.json.Fields;
@@ -52,7 +51,7 @@ record Revision(
         Json.text(fields, "storageClass"),
         Json.text(fields, "issuer", "name"),
         Json.text(fields, "role"),
-        fields.has(ClusterAnnotations.DRAIN),
+        fields.has(Annotations.DRAIN),
         declaredIn(fields));
   }
 
@@ -80,7 +79,7 @@ record Revision(
    */
   static Set<String> declaredIn(JsonNode fields) {
     Set<String> declared = new TreeSet<>();
-    new UserAnnotations(Map.of(UserAnnotations.USERS, Json.text(fields, UserAnnotations.USERS)))
+    new UserAnnotations(Map.of(Annotations.USERS, Json.text(fields, Annotations.USERS)))
         .connections()
         .forEach(it -> declared.add("the Secret " + it));
     if (!List.of("", ExternalAccess.NONE).contains(Json.text(fields, Annotations.EXTERNAL))) {

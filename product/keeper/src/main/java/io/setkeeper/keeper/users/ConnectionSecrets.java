@@ -3,6 +3,7 @@ package io.setkeeper.keeper.users;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.setkeeper.core.decision.Outcome;
+import io.setkeeper.core.keys.Labels;
 import io.setkeeper.core.state.SetAddress;
 import io.setkeeper.core.users.ConnectionOptions;
 import io.setkeeper.core.users.Declaration;
@@ -54,11 +55,11 @@ record ConnectionSecrets(
               .formatted(Json.name(secret), UserObjects.CONNECTION_TYPE, user.secret()));
     }
     String owner =
-        Fields.optional(secret, "metadata", "labels", UserObjects.LABEL).orElse(statefulSet);
+        Fields.optional(secret, "metadata", "labels", Labels.USERS_OF).orElse(statefulSet);
     if (!owner.equals(statefulSet)) {
       return new Binding.Unwritable(
           "Secret %s belongs to StatefulSet %s, by its label %s. Give each set its own Secrets"
-              .formatted(Json.name(secret), owner, UserObjects.LABEL));
+              .formatted(Json.name(secret), owner, Labels.USERS_OF));
     }
     SecretData data = new SecretData(secret);
     Map<String, String> present = new HashMap<>();
@@ -72,7 +73,7 @@ record ConnectionSecrets(
   Outcome write(Declaration.User user) {
     return secrets.write(
         UserAnnotations.connectionOf(user.secret()),
-        Json.object().set("labels", Json.object().put(UserObjects.LABEL, statefulSet)),
+        Json.object().set("labels", Json.object().put(Labels.USERS_OF, statefulSet)),
         address.connection(user, ca),
         SetAddress.KEYS);
   }

@@ -3,6 +3,7 @@ package io.setkeeper.keeper.users;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.decision.Outcome;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.users.Principal;
 import io.setkeeper.core.users.UserAnnotations;
 import io.setkeeper.core.users.UserStatus;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class UserReporterTest {
   @Test
   void aKeyWithoutEffectGetsOneEventAndItsUserStaysReady() {
-    UserAnnotations named = new UserAnnotations(Map.of(UserAnnotations.USERS, "a"));
+    UserAnnotations named = new UserAnnotations(Map.of(Annotations.USERS, "a"));
     Principal user = Principal.user("ann", "shop");
     String warning = "the key mechanisms of Secret a has no effect";
     UsersView view =

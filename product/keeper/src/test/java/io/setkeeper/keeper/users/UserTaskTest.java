@@ -2,6 +2,7 @@ package io.setkeeper.keeper.users;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.MemberState;
@@ -35,7 +36,7 @@ class UserTaskTest {
             true,
             AnnotationSpec.NONE,
             Set.of(),
-            new UserAnnotations(Map.of(UserAnnotations.USERS, "a")));
+            new UserAnnotations(Map.of(Annotations.USERS, "a")));
     return UserTask.of(
         Sets.snapshot(Sets.pods(), Sets.inSet(0, own)).withStatefulSet(set),
         new SetScope("copy", "db", Map.of(), "db", "local", 1),

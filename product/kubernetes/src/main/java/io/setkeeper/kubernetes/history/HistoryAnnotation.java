@@ -26,8 +26,6 @@ import tools.jackson.core.JacksonException;
  * sidecars and fails a compare-and-set that is in progress. Its writers also drop unknown keys.
  */
 public final class HistoryAnnotation {
-  /** The annotation's key. */
-  public static final String KEY = "setkeeper.io/history";
 
   /** The longest value. Kubernetes allows 256 KiB for all annotations of an object. */
   static final int LONGEST = 48 * 1024;

@@ -1,5 +1,6 @@
 package io.setkeeper.kubernetes.history;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.vitals.RolledBackWrites;
 import io.setkeeper.core.vitals.VolumeRollbacks;
 import io.setkeeper.manifests.json.Fields;
@@ -15,7 +16,6 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** A member's rollbacks as JSON, in an annotation that only a pod with a rollback has. */
 public final class RollbackAnnotation {
-  public static final String KEY = "setkeeper.io/rollbacks";
 
   private RollbackAnnotation() {}
 
@@ -36,7 +36,7 @@ public final class RollbackAnnotation {
 
   /** The rollbacks that a pod reports. */
   public static VolumeRollbacks of(JsonNode pod) {
-    return parse(Meta.annotation(pod, KEY));
+    return parse(Meta.annotation(pod, Annotations.ROLLBACKS));
   }
 
   /** The rollbacks that the pod of this name reports. */

@@ -1,9 +1,9 @@
 package io.setkeeper.kubernetes.history;
 
 import io.setkeeper.core.history.Mark;
+import io.setkeeper.core.keys.Annotations;
+import io.setkeeper.core.keys.Labels;
 import io.setkeeper.core.plan.AuthMode;
-import io.setkeeper.core.plan.UnfinishedPlans;
-import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.state.Join;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
@@ -13,7 +13,6 @@ import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.Mongod;
 import io.setkeeper.manifests.template.PodTemplate;
-import io.setkeeper.manifests.template.SidecarContract;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -30,15 +29,13 @@ import tools.jackson.databind.JsonNode;
  * Helm or GitOps. They quote no variable and no command line. Pure.
  */
 public final class StatefulSetMarks {
-  private static final String ROTATION = "rotate.setkeeper.io/";
   private static final String RESTART = "kubectl.kubernetes.io/restartedAt";
 
   private StatefulSetMarks() {}
 
   /** The mark of a set that a restore has made. */
   public static List<Mark> atFirstSight(JsonNode statefulSet) {
-    return Fields.optional(statefulSet, "metadata", "labels", SidecarContract.RESTORED_FROM)
-        .stream()
+    return Fields.optional(statefulSet, "metadata", "labels", Labels.RESTORED_FROM).stream()
         .map(
             from ->
                 mark(
@@ -85,8 +82,8 @@ public final class StatefulSetMarks {
               }
             });
     for (String key : changedAnnotations(template(old.tree()), template(set.tree()))) {
-      if (key.startsWith(ROTATION)) {
-        changes.add("rotate " + key.substring(ROTATION.length()));
+      if (key.startsWith(Annotations.ROTATE_PREFIX)) {
+        changes.add("rotate " + key.substring(Annotations.ROTATE_PREFIX.length()));
       } else if (key.equals(RESTART)) {
         changes.add("kubectl rollout restart");
       }
@@ -129,9 +126,9 @@ public final class StatefulSetMarks {
           .map(it -> mark(at, "Migration: %s requested".formatted(it.text()), ""));
     }
     String ordinal = key.substring(key.lastIndexOf('-') + 1);
-    String replaced = UnfinishedPlans.REPLACED_MEMBER + ordinal;
+    String replaced = Annotations.REPLACED_MEMBER + ordinal;
     boolean isMove =
-        key.equals(UnfinishedPlans.HELD_MEMBER + ordinal)
+        key.equals(Annotations.HELD_MEMBER + ordinal)
             && !annotations(before).containsKey(replaced)
             && !annotations(after).containsKey(replaced);
     boolean isThere = annotations(after).containsKey(key);

@@ -1,11 +1,11 @@
 package io.setkeeper.kubernetes.history;
 
+import io.setkeeper.core.keys.Labels;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.Container;
-import io.setkeeper.manifests.template.SidecarContract;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -41,7 +41,7 @@ public record WatchedObjects(
   /** The pods' role labels, by pod; empty if they may be out of date. */
   public Optional<Map<String, String>> roles() {
     Map<String, String> roles = new HashMap<>();
-    pods.forEach(pod -> roles.put(Json.name(pod), new PodObject(pod).label(SidecarContract.ROLE)));
+    pods.forEach(pod -> roles.put(Json.name(pod), new PodObject(pod).label(Labels.ROLE)));
     return isCurrent ? Optional.of(roles) : Optional.empty();
   }
 }

@@ -1,21 +1,18 @@
 package io.setkeeper.kubernetes.snapshot;
 
-import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.setkeeper.kubernetes.ApiRequests;
 import io.setkeeper.manifests.backup.SnapshotObjects;
-import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
-import java.net.HttpURLConnection;
+import io.setkeeper.manifests.model.ApiException;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The requests to the API server for snapshots, their PVCs and their pods. They name paths, because
- * the cluster may not know the kind VolumeSnapshot. Each can throw {@link
- * KubernetesClientException}.
+ * the cluster may not know the kind VolumeSnapshot. Each can throw {@link ApiException}.
  */
-record SnapshotApi(KubernetesClient client, String namespace) {
+record SnapshotApi(ApiRequests api, String namespace) {
   private static final int LOG_LINES = 100;
   private static final int LOG_BYTES = 32 * 1024;
 
@@ -40,49 +37,36 @@ record SnapshotApi(KubernetesClient client, String namespace) {
   }
 
   Optional<ObjectNode> get(Resource resource, String name) {
-    return read(path(resource) + "/" + name).map(Json::parse);
+    return api.get(path(resource) + "/" + name).map(Json::parse);
   }
 
   /** Finds a member's PVC. The sidecar may list claims, and may not get them. */
   Optional<ObjectNode> findClaim(String name) {
-    return read(path(Resource.CLAIM) + "?fieldSelector=metadata.name%3D" + name).stream()
-        .flatMap(list -> Fields.objects(Json.parse(list), "items").stream())
+    return api.list(path(Resource.CLAIM) + "?fieldSelector=metadata.name%3D" + name).stream()
         .filter(claim -> Json.name(claim).equals(name))
         .findFirst();
   }
 
   void create(Resource resource, ObjectNode object) {
-    var _ = client.raw(path(resource), "POST", object.toString());
+    api.send(path(resource), "POST", object.toString());
   }
 
   /** Has permissions, quotas and admission checked, and creates nothing. */
   void tryOut(Resource resource, ObjectNode object) {
-    var _ = client.raw(path(resource) + "?dryRun=All", "POST", object.toString());
+    api.send(path(resource) + "?dryRun=All", "POST", object.toString());
   }
 
   /** Deletes this object, and no other one that has taken its name. */
   void delete(Resource resource, JsonNode object) {
-    ObjectNode options = Json.object().put("apiVersion", "v1").put("kind", "DeleteOptions");
-    options.putObject("preconditions").put("uid", Json.uid(object));
-    try {
-      var _ = client.raw(path(resource) + "/" + Json.name(object), "DELETE", options.toString());
-    } catch (KubernetesClientException e) {
-      if (e.getCode() != HttpURLConnection.HTTP_NOT_FOUND
-          && e.getCode() != HttpURLConnection.HTTP_CONFLICT) {
-        throw e;
-      }
-    }
+    api.deleteIfSame(path(resource) + "/" + Json.name(object), object);
   }
 
   /** The end of a container's log. */
   String log(String pod, String container) {
-    return read("%s/%s/log?container=%s&tailLines=%d&limitBytes=%d"
-            .formatted(path(Resource.POD), pod, container, LOG_LINES, LOG_BYTES))
+    return api.get(
+            "%s/%s/log?container=%s&tailLines=%d&limitBytes=%d"
+                .formatted(path(Resource.POD), pod, container, LOG_LINES, LOG_BYTES))
         .orElse("");
-  }
-
-  private Optional<String> read(String path) {
-    return Optional.ofNullable(client.raw(path));
   }
 
   private String path(Resource resource) {

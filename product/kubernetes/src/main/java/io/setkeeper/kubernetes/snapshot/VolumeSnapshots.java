@@ -1,14 +1,15 @@
 package io.setkeeper.kubernetes.snapshot;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.setkeeper.core.backup.SnapshotAnswer;
 import io.setkeeper.core.backup.SnapshotRequest;
+import io.setkeeper.kubernetes.ApiErrors;
+import io.setkeeper.kubernetes.ApiRequests;
 import io.setkeeper.kubernetes.snapshot.SnapshotApi.Resource;
 import io.setkeeper.manifests.backup.SnapshotObjects;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Quantity;
-import java.net.HttpURLConnection;
+import io.setkeeper.manifests.model.ApiException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -26,8 +27,6 @@ import tools.jackson.databind.node.ObjectNode;
  * for this one.
  */
 public final class VolumeSnapshots {
-  private static final int TOO_MANY_REQUESTS = 429;
-
   private final SnapshotApi api;
   private final String pod;
 
@@ -35,7 +34,7 @@ public final class VolumeSnapshots {
    * @param pod the name of the sidecar's own pod
    */
   public VolumeSnapshots(KubernetesClient client, String namespace, String pod) {
-    this.api = new SnapshotApi(client, namespace);
+    this.api = new SnapshotApi(new ApiRequests(client, ApiErrors::brief), namespace);
     this.pod = pod;
   }
 
@@ -45,7 +44,7 @@ public final class VolumeSnapshots {
       return api.get(Resource.POD, pod)
           .map(member -> take(request, new SnapshotObjects(member, request.attempt())))
           .orElseGet(() -> deleted(Resource.POD, pod));
-    } catch (KubernetesClientException e) {
+    } catch (ApiException e) {
       return answer(e);
     }
   }
@@ -169,23 +168,16 @@ public final class VolumeSnapshots {
     return SnapshotAnswer.deleted(resource.named(name));
   }
 
-  private static SnapshotAnswer answer(KubernetesClientException e) {
-    int code = e.getCode();
-    String said =
-        Optional.ofNullable(e.getStatus()).map(it -> it.getMessage()).orElse("status " + code);
-    if (code <= 0) {
+  private static SnapshotAnswer answer(ApiException e) {
+    if (e.isUnanswered()) {
       return SnapshotAnswer.troubled("the API server can't be reached");
     }
-    if (code == HttpURLConnection.HTTP_NOT_FOUND) {
+    if (e.isNotFound()) {
       return SnapshotAnswer.failed(
           "the Kubernetes cluster has no VolumeSnapshots of %s/v1: install their CRDs and the snapshot controller"
               .formatted(SnapshotObjects.GROUP));
     }
-    boolean mayPass =
-        code == HttpURLConnection.HTTP_CONFLICT
-            || code == TOO_MANY_REQUESTS
-            || code >= HttpURLConnection.HTTP_INTERNAL_ERROR;
-    String why = "the API server refuses: " + said;
-    return mayPass ? SnapshotAnswer.troubled(why) : SnapshotAnswer.failed(why);
+    String why = "the API server refuses: " + e.getMessage();
+    return e.isTransient() ? SnapshotAnswer.troubled(why) : SnapshotAnswer.failed(why);
   }
 }

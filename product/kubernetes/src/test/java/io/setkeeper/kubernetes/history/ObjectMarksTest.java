@@ -4,8 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.setkeeper.core.history.Mark;
-import io.setkeeper.core.plan.UnfinishedPlans;
-import io.setkeeper.core.state.Annotations;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.manifests.json.Json;
 import java.time.Instant;
 import java.util.List;
@@ -114,7 +113,7 @@ class ObjectMarksTest {
         .put("image", "mongo:8.0")
         .withArray("command")
         .add("--tlsMode=allowTLS");
-    next.withObject("/spec/template/metadata/annotations").put(UnfinishedPlans.KEY_FILE, "hash");
+    next.withObject("/spec/template/metadata/annotations").put(Annotations.KEY_FILE_MARK, "hash");
 
     assertThat(StatefulSetMarks.between(set, next, NOW))
         .map(Mark::why)
@@ -137,8 +136,8 @@ class ObjectMarksTest {
   void aReplacementIsNotAlsoAMove() {
     ObjectNode next = set.deepCopy();
     next.withObject("/metadata/annotations")
-        .put(UnfinishedPlans.HELD_MEMBER + 1, "none")
-        .put(UnfinishedPlans.REPLACED_MEMBER + 1, "u");
+        .put(Annotations.HELD_MEMBER + 1, "none")
+        .put(Annotations.REPLACED_MEMBER + 1, "u");
 
     assertThat(StatefulSetMarks.between(set, next, NOW))
         .map(Mark::member, Mark::what)

@@ -1,14 +1,13 @@
 package io.setkeeper.manifests.backup;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.live.ServerFields;
 import io.setkeeper.manifests.model.ExpandedStorage;
 import io.setkeeper.manifests.model.Kind;
-import io.setkeeper.manifests.model.MaintenanceAnnotations;
 import io.setkeeper.manifests.model.StatefulSetObject;
-import io.setkeeper.manifests.model.ToolAnnotations;
 import io.setkeeper.manifests.pod.BackupContainer;
 import io.setkeeper.manifests.pod.PodEditor;
 import io.setkeeper.manifests.template.Container;
@@ -43,7 +42,6 @@ public final class KeptStatefulSet {
   private static final List<String> PROBES =
       List.of("startupProbe", "readinessProbe", "livenessProbe");
   private static final Pattern KEY_PASSWORD = Pattern.compile("--(tls|ssl)\\w*Password");
-  private static final String OURS = "setkeeper.io/";
 
   private KeptStatefulSet() {}
 
@@ -60,9 +58,9 @@ public final class KeptStatefulSet {
     Fields.strings(live, "metadata", "annotations").entrySet().stream()
         .filter(
             it ->
-                it.getKey().startsWith(OURS)
-                    || it.getKey().startsWith(MaintenanceAnnotations.PREFIX)
-                    || it.getKey().equals(ToolAnnotations.APPLIED_VALUES))
+                it.getKey().startsWith(Annotations.PREFIX)
+                    || it.getKey().startsWith(Annotations.MAINTAIN_PREFIX)
+                    || it.getKey().equals(Annotations.APPLIED_VALUES))
         .forEach(it -> Json.with(kept, "metadata", "annotations").put(it.getKey(), it.getValue()));
     kept.set("spec", ServerFields.without(live).path("spec").deepCopy());
     ExpandedStorage.of(live).ifPresent(it -> it.annotate(kept));

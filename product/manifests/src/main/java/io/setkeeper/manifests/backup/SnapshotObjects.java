@@ -1,5 +1,8 @@
 package io.setkeeper.manifests.backup;
 
+import io.setkeeper.core.keys.Annotations;
+import io.setkeeper.core.keys.Labels;
+import io.setkeeper.core.keys.WellKnownKeys;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Quantity;
@@ -24,10 +27,6 @@ import tools.jackson.databind.node.ObjectNode;
  * @param attempt the word of the attempt that creates them
  */
 public record SnapshotObjects(JsonNode member, String attempt) {
-  /**
-   * The label of these objects and of the permissions for them, with the name of the StatefulSet.
-   */
-  public static final String LABEL = "setkeeper.io/snapshot-of";
 
   /** The variable of the backup container that names the VolumeSnapshotClass. */
   public static final String CLASS = "SETKEEPER_BACKUP_SNAPSHOT_CLASS";
@@ -46,8 +45,6 @@ public record SnapshotObjects(JsonNode member, String attempt) {
               + "|eks\\.amazonaws\\.com/(token-expiration|skip-containers)"
               + "|iam\\.amazonaws\\.com/.*|pod-identity\\.alibabacloud\\.com/.*");
 
-  private static final String ATTEMPT = "setkeeper.io/attempt";
-  private static final String OLD_CLASS = "volume.beta.kubernetes.io/storage-class";
   private static final long GIBIBYTE = 1L << 30;
 
   /** The name of a StatefulSet's objects, and of the Role and the RoleBinding for them. */
@@ -70,7 +67,7 @@ public record SnapshotObjects(JsonNode member, String attempt) {
 
   /** Whether any member of the set has created an object. */
   public boolean isOfSet(JsonNode object) {
-    return Json.text(object, "metadata", "labels", LABEL).equals(statefulSet());
+    return Json.text(object, "metadata", "labels", Labels.SNAPSHOT_OF).equals(statefulSet());
   }
 
   /** Whether this member's pod has created an object. */
@@ -82,7 +79,8 @@ public record SnapshotObjects(JsonNode member, String attempt) {
 
   /** Whether this attempt has created an object, and nobody has deleted it. */
   public boolean isOfAttempt(JsonNode object) {
-    return Json.text(object, "metadata", "annotations", ATTEMPT).equals(attempt)
+    return Json.text(object, "metadata", "annotations", Annotations.SNAPSHOT_ATTEMPT)
+            .equals(attempt)
         && !Json.terminating(object);
   }
 
@@ -111,7 +109,7 @@ public record SnapshotObjects(JsonNode member, String attempt) {
     ObjectNode claim = object("v1", "PersistentVolumeClaim");
     ObjectNode spec = Json.with(source.deepCopy().asObject(), "spec");
     claim.set("spec", spec.retain("accessModes", "storageClassName", "volumeMode"));
-    Fields.optional(source, "metadata", "annotations", OLD_CLASS)
+    Fields.optional(source, "metadata", "annotations", WellKnownKeys.BETA_STORAGE_CLASS)
         .ifPresent(name -> spec.put("storageClassName", name));
     spec.putObject("dataSource")
         .put("apiGroup", GROUP)
@@ -148,8 +146,8 @@ public record SnapshotObjects(JsonNode member, String attempt) {
   private ObjectNode object(String apiVersion, String kind) {
     ObjectNode object = Json.object().put("apiVersion", apiVersion).put("kind", kind);
     ObjectNode metadata = object.putObject("metadata").put("name", name());
-    metadata.putObject("labels").put(LABEL, statefulSet());
-    metadata.putObject("annotations").put(ATTEMPT, attempt);
+    metadata.putObject("labels").put(Labels.SNAPSHOT_OF, statefulSet());
+    metadata.putObject("annotations").put(Annotations.SNAPSHOT_ATTEMPT, attempt);
     // kubectl drain refuses to evict a pod that has no controller.
     metadata
         .putArray("ownerReferences")

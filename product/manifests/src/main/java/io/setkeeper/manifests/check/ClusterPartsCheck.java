@@ -1,6 +1,6 @@
 package io.setkeeper.manifests.check;
 
-import io.setkeeper.core.sharding.ClusterAnnotations;
+import io.setkeeper.core.keys.Labels;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.manifests.model.DeclaredSet;
 import java.util.List;
@@ -41,7 +41,7 @@ final class ClusterPartsCheck implements Check {
                 NAME,
                 set.item(),
                 "it has the label %s, but its mongod has neither --shardsvr nor --configsvr"
-                    .formatted(ClusterAnnotations.LABEL),
+                    .formatted(Labels.CLUSTER),
                 "Add the role and --port %d. For a running set, use setkeeper shard"
                     .formatted(set.port())));
   }
@@ -83,6 +83,6 @@ final class ClusterPartsCheck implements Check {
         "its cluster %s has no %s in these files".formatted(cluster, what),
         ("Specify the file with that StatefulSet, too. It needs the same namespace, and the label"
                 + " %s: %s")
-            .formatted(ClusterAnnotations.LABEL, cluster));
+            .formatted(Labels.CLUSTER, cluster));
   }
 }

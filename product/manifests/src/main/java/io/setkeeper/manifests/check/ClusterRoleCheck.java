@@ -1,6 +1,7 @@
 package io.setkeeper.manifests.check;
 
-import io.setkeeper.core.sharding.ClusterAnnotations;
+import io.setkeeper.core.keys.Annotations;
+import io.setkeeper.core.keys.Labels;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.core.users.Declaration;
 import io.setkeeper.core.users.Principal;
@@ -31,7 +32,7 @@ final class ClusterRoleCheck implements Check {
 
   private static Optional<Finding> label(DeclaredSet set) {
     return set.cluster()
-        .filter(name -> !name.equals(set.labels().get(ClusterAnnotations.LABEL)))
+        .filter(name -> !name.equals(set.labels().get(Labels.CLUSTER)))
         .map(
             name ->
                 Finding.warning(
@@ -39,7 +40,7 @@ final class ClusterRoleCheck implements Check {
                     set.item(),
                     ("its pods lack the label %s: %s, which the cluster's NetworkPolicies require"
                             + " to allow their traffic")
-                        .formatted(ClusterAnnotations.LABEL, name),
+                        .formatted(Labels.CLUSTER, name),
                     "Write it into spec.template.metadata.labels, but not into the selector"));
   }
 
@@ -104,7 +105,7 @@ final class ClusterRoleCheck implements Check {
                 "it declares %s, but routers know only the users and roles of the config servers"
                     .formatted(String.join(", ", secrets)),
                 "Declare these on the config servers' StatefulSet instead, in %s or %s"
-                    .formatted(UserAnnotations.USERS, UserAnnotations.ROLES)))
+                    .formatted(Annotations.USERS, Annotations.ROLES)))
         : Optional.empty();
   }
 

@@ -1,8 +1,8 @@
 package io.setkeeper.manifests.check;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.core.state.AddressPattern;
-import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.state.ExternalAccess;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;

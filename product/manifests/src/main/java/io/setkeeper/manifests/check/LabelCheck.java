@@ -1,9 +1,9 @@
 package io.setkeeper.manifests.check;
 
+import io.setkeeper.core.keys.Labels;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.DeclaredSet;
-import io.setkeeper.manifests.template.SidecarContract;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -44,7 +44,7 @@ final class LabelCheck implements Check {
                             + " policies of one set apply to the other, too")
                         .formatted(own, other.name()),
                     "Give each set its own label, such as %s: %s: setkeeper modernize does"
-                            .formatted(SidecarContract.STATEFUL_SET, set.name())
+                            .formatted(Labels.STATEFUL_SET, set.name())
                         + " that"));
   }
 }

@@ -1,5 +1,6 @@
 package io.setkeeper.manifests.check;
 
+import io.setkeeper.core.keys.WellKnownKeys;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
@@ -22,8 +23,6 @@ public final class OperatorCheck implements Check {
           "Cluster",
           "Component",
           "InstanceSet");
-
-  private static final String MANAGER = "app.kubernetes.io/managed-by";
 
   /** What a person can do about it. */
   public static String remedy(Item statefulSet) {
@@ -54,7 +53,7 @@ public final class OperatorCheck implements Check {
         .findFirst()
         .or(
             () ->
-                Optional.ofNullable(labels.get(MANAGER))
+                Optional.ofNullable(labels.get(WellKnownKeys.MANAGED_BY))
                     .filter(manager -> manager.contains("operator")));
   }
 }

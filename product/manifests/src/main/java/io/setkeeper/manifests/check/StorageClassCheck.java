@@ -1,10 +1,10 @@
 package io.setkeeper.manifests.check;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Item;
-import io.setkeeper.manifests.model.ToolAnnotations;
 import io.setkeeper.manifests.rule.PvcStorageClasses;
 import io.setkeeper.manifests.rule.RemovedProvisioners;
 import java.util.Map;
@@ -36,8 +36,7 @@ final class StorageClassCheck implements Check {
         .filter(
             name ->
                 scope.complete().contains(KIND)
-                    || !name.equals(
-                        Meta.annotation(set.item().tree(), ToolAnnotations.STORAGE_CLASS)))
+                    || !name.equals(Meta.annotation(set.item().tree(), Annotations.STORAGE_CLASS)))
         .filter(name -> scope.objects().items(KIND).noneMatch(c -> c.name().equals(name)))
         .map(
             name ->

@@ -1,12 +1,13 @@
 package io.setkeeper.manifests.drift;
 
+import io.setkeeper.core.keys.Annotations;
+import io.setkeeper.core.keys.WellKnownKeys;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
-import io.setkeeper.manifests.model.ToolAnnotations;
 import io.setkeeper.manifests.pod.TlsSecret;
 import io.setkeeper.manifests.rule.PvcStorageClasses;
 import io.setkeeper.manifests.sharding.ClusterParts;
@@ -25,7 +26,7 @@ import tools.jackson.databind.JsonNode;
 /** The copy of an {@link Aspect} from a live StatefulSet to the values of Setkeeper's chart. */
 public record ChartValues(Patch patch, JsonNode statefulSet, LiveNamespace live) {
   /** The annotation in which the chart records its values. */
-  public static final String APPLIED = ToolAnnotations.APPLIED_VALUES;
+  public static final String APPLIED = Annotations.APPLIED_VALUES;
 
   private static final List<String> TOP_LEVEL_KEYS =
       List.of(
@@ -49,7 +50,7 @@ public record ChartValues(Patch patch, JsonNode statefulSet, LiveNamespace live)
 
   /** The Helm release of an object; empty if it has none. */
   public static Optional<String> release(JsonNode object) {
-    return Fields.optional(object, "metadata", "annotations", "meta.helm.sh/release-name");
+    return Fields.optional(object, "metadata", "annotations", WellKnownKeys.HELM_RELEASE);
   }
 
   /** Whether Setkeeper's chart has made a StatefulSet. */
@@ -139,9 +140,7 @@ public record ChartValues(Patch patch, JsonNode statefulSet, LiveNamespace live)
         isOfChart(statefulSet) && Json.parse(Meta.annotation(statefulSet, APPLIED)).has("issuer");
     Optional<SecretEntry> certificate = pod.serverFile("--tlsCertificateKeyFile");
     if (!hasIssuer
-        || certificate
-            .flatMap(it -> annotation(it, "cert-manager.io/certificate-name"))
-            .isEmpty()) {
+        || certificate.flatMap(it -> annotation(it, WellKnownKeys.CERTIFICATE_NAME)).isEmpty()) {
       secret("/tls", certificate);
       if (hasIssuer) {
         set("/tls/certManager", false);
@@ -171,7 +170,7 @@ public record ChartValues(Patch patch, JsonNode statefulSet, LiveNamespace live)
   /** Naming a Secret that the chart has generated would take it out of the release. */
   private void secret(String section, Optional<SecretEntry> entry) {
     boolean isGenerated =
-        entry.flatMap(it -> annotation(it, "chart.setkeeper.io/generated")).isPresent();
+        entry.flatMap(it -> annotation(it, Annotations.CHART_GENERATED)).isPresent();
     String name = entry.map(SecretEntry::secret).orElse("");
     if (name.isEmpty() || !patch.result().at(section + "/secret").asString("").equals(name)) {
       set(section + "/secret", isGenerated ? "" : name);

@@ -1,6 +1,6 @@
 package io.setkeeper.manifests.drift;
 
-import io.setkeeper.core.state.Annotations;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.PodSelector;
@@ -23,7 +23,7 @@ public final class JoinObjects {
     return Fields.strings(statefulSet, "metadata", "annotations").entrySet().stream()
         .filter(
             it ->
-                it.getKey().startsWith("join.setkeeper.io/")
+                it.getKey().startsWith(Annotations.JOIN_PREFIX)
                     || it.equals(Map.entry(Annotations.SIZE, Annotations.SIZE_OF_REPLICAS)))
         .map(Map.Entry::getKey)
         .toList();

@@ -1,5 +1,6 @@
 package io.setkeeper.manifests.drift;
 
+import io.setkeeper.core.keys.Labels;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
@@ -8,8 +9,6 @@ import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Item;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.rule.MaintenanceCronJob;
-import io.setkeeper.manifests.template.ActiveTlsSecret;
-import io.setkeeper.manifests.users.UserObjects;
 import java.util.List;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -76,7 +75,7 @@ public final class ObsoleteObjects {
     return Drift.beside(files, "Secret", shard)
         .filter(
             it ->
-                Stream.of(UserObjects.LABEL, ActiveTlsSecret.LABEL)
+                Stream.of(Labels.USERS_OF, Labels.ACTIVE_TLS_FOR)
                     .anyMatch(label -> owner.equals(Meta.labels(it.tree()).get(label))));
   }
 }

@@ -1,6 +1,6 @@
 package io.setkeeper.manifests.drift;
 
-import io.setkeeper.core.plan.UserRotation;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.users.Principal;
 import io.setkeeper.core.users.UserAnnotations;
 import io.setkeeper.manifests.json.Fields;
@@ -74,7 +74,7 @@ public final class SecretPatch {
 
   private static Optional<String> authority(String secret, LiveNamespace live) {
     return live.find(Kind.SECRET, secret)
-        .flatMap(it -> Fields.optional(it, "metadata", "annotations", "setkeeper.io/ca-secret"));
+        .flatMap(it -> Fields.optional(it, "metadata", "annotations", Annotations.CA_SECRET));
   }
 
   /** Whether a manifest is encrypted or has placeholders. It must not get credentials in clear. */
@@ -115,7 +115,7 @@ public final class SecretPatch {
     boolean keeps =
         isUser
             && written.text("username").equals(running.text("username"))
-            && Meta.annotation(live, UserRotation.MARK).isEmpty();
+            && Meta.annotation(live, Annotations.USER_MARK).isEmpty();
     for (String section : List.of("data", "stringData")) {
       for (String key : declared.path(section).propertyNames()) {
         JsonPointer field = JsonPointer.compile("/" + section).appendProperty(key);
@@ -128,7 +128,7 @@ public final class SecretPatch {
         patch.set(field, keeps || isSame ? declared.at(field) : encoded(section, value.get()));
       }
     }
-    patch.refresh("/metadata/annotations", key -> key.startsWith("rotate.setkeeper.io/"), live);
+    patch.refresh("/metadata/annotations", key -> key.startsWith(Annotations.ROTATE_PREFIX), live);
     return patch;
   }
 

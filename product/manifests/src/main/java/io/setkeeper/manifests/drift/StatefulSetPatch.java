@@ -1,8 +1,9 @@
 package io.setkeeper.manifests.drift;
 
-import io.setkeeper.core.sharding.ClusterAnnotations;
+import io.setkeeper.core.keys.Annotations;
+import io.setkeeper.core.keys.Labels;
+import io.setkeeper.core.keys.WellKnownKeys;
 import io.setkeeper.core.sharding.ClusterRole;
-import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.users.UserAnnotations;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
@@ -28,7 +29,6 @@ import tools.jackson.databind.node.ObjectNode;
 public final class StatefulSetPatch {
   private static final String ANNOTATIONS = "/metadata/annotations";
   private static final String TEMPLATE = PodPaths.TEMPLATE.toString();
-  private static final String CLASS_ANNOTATION = "volume.beta.kubernetes.io/storage-class";
 
   private final Patch patch;
   private final JsonNode live;
@@ -71,13 +71,13 @@ public final class StatefulSetPatch {
   }
 
   private void rotation(String subject) {
-    patch.refresh(TEMPLATE + ANNOTATIONS, ("rotate.setkeeper.io/" + subject)::equals, live);
+    patch.refresh(TEMPLATE + ANNOTATIONS, (Annotations.ROTATE_PREFIX + subject)::equals, live);
   }
 
   private void version() {
     patch.refresh(
         ANNOTATIONS,
-        key -> key.equals(Annotations.COMPATIBILITY) || key.startsWith("upgrade.setkeeper.io/"),
+        key -> key.equals(Annotations.COMPATIBILITY) || key.startsWith(Annotations.UPGRADE_PREFIX),
         live);
     List<String> names =
         Stream.of(live, patch.original())
@@ -112,7 +112,7 @@ public final class StatefulSetPatch {
     for (JsonPointer field :
         List.of(
             JsonPointer.compile("/spec/storageClassName"),
-            JsonPointer.compile(ANNOTATIONS).appendProperty(CLASS_ANNOTATION))) {
+            JsonPointer.compile(ANNOTATIONS).appendProperty(WellKnownKeys.BETA_STORAGE_CLASS))) {
       if (!declared.at(field).isNull() || !claim.at(field).isMissingNode()) {
         patch.set(JsonPointer.compile(at).append(field), claim.at(field));
       }
@@ -129,8 +129,7 @@ public final class StatefulSetPatch {
     }
     PodFeature.SHARDING.copy(live, patch);
     for (String owner : List.of("", TEMPLATE)) {
-      copyField(
-          JsonPointer.compile(owner + "/metadata/labels").appendProperty(ClusterAnnotations.LABEL));
+      copyField(JsonPointer.compile(owner + "/metadata/labels").appendProperty(Labels.CLUSTER));
     }
     if (PodTemplate.of(live).role().equals(Optional.of(ClusterRole.SHARD))) {
       Set<String> keys =
@@ -138,7 +137,7 @@ public final class StatefulSetPatch {
               UserAnnotations.of(Fields.strings(patch.original(), "metadata", "annotations"))
                   .texts()
                   .keySet());
-      keys.addAll(List.of(Annotations.COMPATIBILITY, ClusterAnnotations.DIRECT_CLIENTS));
+      keys.addAll(List.of(Annotations.COMPATIBILITY, Annotations.DIRECT_CLIENTS));
       patch.refresh(ANNOTATIONS, keys::contains, live);
     }
   }

@@ -1,5 +1,6 @@
 package io.setkeeper.manifests.live;
 
+import io.setkeeper.core.keys.WellKnownKeys;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Bundle;
@@ -20,8 +21,6 @@ public final class LiveObjects {
 
   /** The kinds in which the sidecars of a set keep what they agree on. */
   private static final List<String> RECORDS = List.of("ConfigMap", "Lease");
-
-  private static final String MANAGER = "app.kubernetes.io/managed-by";
 
   private LiveObjects() {}
 
@@ -70,7 +69,8 @@ public final class LiveObjects {
     }
     boolean record =
         RECORDS.contains(item.kind())
-            && Json.text(item.tree(), "metadata", "labels", MANAGER).equals("setkeeper");
+            && Json.text(item.tree(), "metadata", "labels", WellKnownKeys.MANAGED_BY)
+                .equals("setkeeper");
     return record
         ? Optional.of("the sidecar")
         : Meta.controller(item.tree())

@@ -1,5 +1,6 @@
 package io.setkeeper.manifests.live;
 
+import io.setkeeper.core.keys.WellKnownKeys;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.MaintenanceAnnotations;
@@ -40,7 +41,7 @@ public final class ServerFields {
           LAST_APPLIED,
           "deployment.kubernetes.io/revision",
           "pv.kubernetes.io/bind-completed",
-          "pv.kubernetes.io/bound-by-controller");
+          WellKnownKeys.BOUND_BY_CONTROLLER);
 
   private final List<Edit.Remove> removals = new ArrayList<>();
   private JsonNode object;

@@ -1,6 +1,7 @@
 package io.setkeeper.manifests.model;
 
-import io.setkeeper.core.sharding.ClusterAnnotations;
+import io.setkeeper.core.keys.Annotations;
+import io.setkeeper.core.keys.Labels;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
@@ -83,7 +84,7 @@ public record DeclaredSet(
    */
   public boolean isBehindRouters() {
     return (is(ClusterRole.CONFIG) || is(ClusterRole.SHARD))
-        && !Meta.annotation(item.tree(), ClusterAnnotations.DIRECT_CLIENTS).equals("true");
+        && !Meta.annotation(item.tree(), Annotations.DIRECT_CLIENTS).equals("true");
   }
 
   /** The name of the Secret with the repository. The sets of a cluster share it. */
@@ -121,8 +122,8 @@ public record DeclaredSet(
    */
   public Map<String, String> ownLabels() {
     Map<String, String> own = new TreeMap<>(selector());
-    Optional.ofNullable(labels().get(SidecarContract.STATEFUL_SET))
-        .ifPresent(name -> own.put(SidecarContract.STATEFUL_SET, name));
+    Optional.ofNullable(labels().get(Labels.STATEFUL_SET))
+        .ifPresent(name -> own.put(Labels.STATEFUL_SET, name));
     return own;
   }
 

@@ -1,7 +1,8 @@
 package io.setkeeper.manifests.model;
 
+import io.setkeeper.core.keys.Annotations;
+import io.setkeeper.core.keys.WellKnownKeys;
 import io.setkeeper.core.state.AddressPattern;
-import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.state.ExternalAccess;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.manifests.json.Fields;
@@ -21,8 +22,6 @@ import tools.jackson.databind.JsonNode;
  * pod.
  */
 public record ExternalServices(StatefulSetObject statefulSet) {
-  /** The label with the pod's name, which the StatefulSet controller sets. */
-  public static final String POD_NAME = "statefulset.kubernetes.io/pod-name";
 
   private static final String POD_INDEX = "apps.kubernetes.io/pod-index";
   private static final int MOST_MEMBERS = 50;
@@ -114,8 +113,9 @@ public record ExternalServices(StatefulSetObject statefulSet) {
     Map<String, String> selector = Fields.strings(service, "spec", "selector");
     String pod =
         selector.getOrDefault(
-            POD_NAME, statefulSet.name() + "-" + selector.getOrDefault(POD_INDEX, ""));
-    selector.keySet().removeAll(List.of(POD_NAME, POD_INDEX));
+            WellKnownKeys.POD_NAME,
+            statefulSet.name() + "-" + selector.getOrDefault(POD_INDEX, ""));
+    selector.keySet().removeAll(List.of(WellKnownKeys.POD_NAME, POD_INDEX));
     return Fields.matches(selector, statefulSet.podLabels())
         ? StatefulSetObject.ordinal(pod, statefulSet.name())
         : OptionalInt.empty();

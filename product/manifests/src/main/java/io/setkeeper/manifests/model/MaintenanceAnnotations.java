@@ -1,5 +1,6 @@
 package io.setkeeper.manifests.model;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.maintenance.MaintenancePolicy;
 import io.setkeeper.core.state.Durations;
 import io.setkeeper.manifests.json.Fields;
@@ -18,19 +19,19 @@ import tools.jackson.databind.JsonNode;
  * run.
  */
 public final class MaintenanceAnnotations {
-  /** The prefix of the policy, which the manifests declare. */
-  public static final String PREFIX = "maintain.setkeeper.io/";
 
-  public static final String MAX_STORAGE = PREFIX + "max-storage";
-  public static final String EXPANSION_INTERVAL = PREFIX + "expansion-interval";
-  public static final String REBUILD = PREFIX + "rebuild";
-  public static final String CERTIFICATE_LIFETIME = PREFIX + "certificate-lifetime";
+  public static final String MAX_STORAGE = Annotations.MAINTAIN_PREFIX + "max-storage";
+  public static final String EXPANSION_INTERVAL =
+      Annotations.MAINTAIN_PREFIX + "expansion-interval";
+  public static final String REBUILD = Annotations.MAINTAIN_PREFIX + "rebuild";
+  public static final String CERTIFICATE_LIFETIME =
+      Annotations.MAINTAIN_PREFIX + "certificate-lifetime";
 
   /** A copy of the CronJob's schedule. It tells the sidecars that runs are expected. */
-  public static final String SCHEDULE = PREFIX + "schedule";
+  public static final String SCHEDULE = Annotations.MAINTAIN_PREFIX + "schedule";
 
   /** The prefix of what the runs write. No manifest has it, so applying one leaves it alone. */
-  public static final String STATUS = "status." + PREFIX;
+  public static final String STATUS = "status." + Annotations.MAINTAIN_PREFIX;
 
   public static final String LAST_RUN = STATUS + "last-run";
   public static final String FAILURE = STATUS + "failure";
@@ -57,7 +58,7 @@ public final class MaintenanceAnnotations {
   /** A message for each annotation of the policy that is unknown or invalid. */
   public static List<String> errors(JsonNode statefulSet) {
     return Fields.strings(statefulSet, "metadata", "annotations").entrySet().stream()
-        .filter(it -> it.getKey().startsWith(PREFIX))
+        .filter(it -> it.getKey().startsWith(Annotations.MAINTAIN_PREFIX))
         .flatMap(
             it ->
                 error(it.getKey(), it.getValue())

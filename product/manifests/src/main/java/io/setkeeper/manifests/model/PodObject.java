@@ -1,11 +1,12 @@
 package io.setkeeper.manifests.model;
 
+import io.setkeeper.core.keys.Annotations;
+import io.setkeeper.core.keys.WellKnownKeys;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.PodTemplate;
-import io.setkeeper.manifests.template.SidecarContract;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -18,9 +19,6 @@ import tools.jackson.databind.node.ObjectNode;
 public record PodObject(JsonNode tree) {
   /** The label with the revision of the template from which a pod was created. */
   public static final String REVISION = "controller-revision-hash";
-
-  /** The label in which every pod of a StatefulSet has its own name. */
-  public static final String POD_NAME = "statefulset.kubernetes.io/pod-name";
 
   /** The API server's default for terminationGracePeriodSeconds. */
   public static final Duration DEFAULT_GRACE = Duration.ofSeconds(30);
@@ -42,7 +40,7 @@ public record PodObject(JsonNode tree) {
   /**
    * The name of the StatefulSet that the pod belongs to. If a StatefulSet is deleted without its
    * pods, they have no controller until the next StatefulSet of that name adopts them. Until then,
-   * the name comes from the label {@link #POD_NAME}.
+   * the name comes from the label {@link WellKnownKeys#POD_NAME}.
    */
   public Optional<String> statefulSet() {
     Optional<ObjectNode> controller = Meta.controller(tree);
@@ -51,7 +49,7 @@ public record PodObject(JsonNode tree) {
           .filter(owner -> Meta.kind(owner).equals("StatefulSet"))
           .map(owner -> Json.text(owner, "name"));
     }
-    return Optional.of(label(POD_NAME))
+    return Optional.of(label(WellKnownKeys.POD_NAME))
         .filter(name()::equals)
         .map(name -> name.replaceFirst("-[0-9]+$", ""));
   }
@@ -148,9 +146,8 @@ public record PodObject(JsonNode tree) {
     return allStatuses().stream().filter(it -> Json.text(it, "name").equals(container)).findFirst();
   }
 
-  /** Whether its sidecar has announced one of the {@link SidecarContract#CAPABILITIES}. */
+  /** Whether its sidecar has announced one of the {@link Annotations#CAPABILITIES}. */
   public boolean hasCapability(String name) {
-    return List.of(Meta.annotation(tree, SidecarContract.CAPABILITIES).split(",", -1))
-        .contains(name);
+    return List.of(Meta.annotation(tree, Annotations.CAPABILITIES).split(",", -1)).contains(name);
   }
 }

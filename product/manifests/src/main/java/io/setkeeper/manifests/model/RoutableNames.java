@@ -1,7 +1,7 @@
 package io.setkeeper.manifests.model;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.state.AddressPattern;
-import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.state.ExternalAccess;
 import java.util.Locale;
 import java.util.Optional;

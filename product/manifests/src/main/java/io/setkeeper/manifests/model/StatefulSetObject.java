@@ -1,6 +1,6 @@
 package io.setkeeper.manifests.model;
 
-import io.setkeeper.core.sharding.ClusterAnnotations;
+import io.setkeeper.core.keys.Labels;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
@@ -31,7 +31,7 @@ public record StatefulSetObject(JsonNode tree) {
 
   /** The name of the sharded cluster whose label the StatefulSet has. */
   public Optional<String> cluster() {
-    return Optional.of(Json.text(tree, "metadata", "labels", ClusterAnnotations.LABEL))
+    return Optional.of(Json.text(tree, "metadata", "labels", Labels.CLUSTER))
         .filter(name -> !name.isEmpty());
   }
 

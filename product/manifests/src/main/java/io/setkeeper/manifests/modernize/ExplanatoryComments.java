@@ -1,5 +1,6 @@
 package io.setkeeper.manifests.modernize;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.manifests.text.ObjectText;
 import java.util.List;
 import java.util.Map;
@@ -51,9 +52,9 @@ public record ExplanatoryComments(List<ObjectChange> changes, Map<String, String
                   "\"--port",
                   "The role changes the default port, and for config servers also the data"
                       + " directory.",
-                  "setkeeper.io/users",
+                  Annotations.USERS,
                   "The Secrets that declare the cluster's users. After you add one, run setkeeper modernize --in-place.",
-                  "sandbox.setkeeper.io/backups",
+                  Annotations.SANDBOX_BACKUPS,
                   "setkeeper up disables backups, so that a sandbox never writes to their"
                       + " repository.",
                   "volumeClaimTemplates",

@@ -1,5 +1,6 @@
 package io.setkeeper.manifests.pod;
 
+import io.setkeeper.core.keys.WellKnownKeys;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Bundle;
@@ -56,7 +57,7 @@ public record ExternalIssuer(String kind, String name, String certificate) {
     return of(
         Meta.annotation(secret, PREFIX + "issuer-kind"),
         Meta.annotation(secret, PREFIX + "issuer-name"),
-        Meta.annotation(secret, PREFIX + "certificate-name"),
+        Meta.annotation(secret, WellKnownKeys.CERTIFICATE_NAME),
         Json.name(secret));
   }
 

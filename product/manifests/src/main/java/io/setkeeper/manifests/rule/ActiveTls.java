@@ -1,5 +1,6 @@
 package io.setkeeper.manifests.rule;
 
+import io.setkeeper.core.keys.Labels;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
@@ -75,7 +76,7 @@ final class ActiveTls {
     }
     ObjectNode head =
         Meta.create(kind.equals("Secret") ? "v1" : RBAC, kind, set.item().namespace(), name);
-    Json.with(head, "metadata", "labels").put(ActiveTlsSecret.LABEL, set.name());
+    Json.with(head, "metadata", "labels").put(Labels.ACTIVE_TLS_FOR, set.name());
     Edit edit = new Edit.AddObjects(List.of(Yaml.block(head) + "\n" + body));
     return Optional.of(Step.of(set.item(), edit, "adds %s %s".formatted(kind, name), WHY));
   }

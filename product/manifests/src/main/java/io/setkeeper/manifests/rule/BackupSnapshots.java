@@ -1,5 +1,6 @@
 package io.setkeeper.manifests.rule;
 
+import io.setkeeper.core.keys.Labels;
 import io.setkeeper.manifests.UnusableManifest;
 import io.setkeeper.manifests.backup.SnapshotObjects;
 import io.setkeeper.manifests.json.Json;
@@ -83,7 +84,7 @@ final class BackupSnapshots implements Rule.OfSet {
 
   private static String head(String kind, String name, DeclaredSet set) {
     return Names.head(Permissions.RBAC, kind, name, set)
-        + "  labels:\n    %s: %s\n".formatted(SnapshotObjects.LABEL, Scalars.text(set.name()));
+        + "  labels:\n    %s: %s\n".formatted(Labels.SNAPSHOT_OF, Scalars.text(set.name()));
   }
 
   private static String rules(String name) {

@@ -1,6 +1,6 @@
 package io.setkeeper.manifests.rule;
 
-import io.setkeeper.core.sharding.ClusterAnnotations;
+import io.setkeeper.core.keys.Labels;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Bundle;
@@ -114,7 +114,7 @@ public final class ClientAccess {
    * to get its label may be running, and would be cut off from each other.
    */
   static boolean isForClusterOnly(DeclaredSet set) {
-    return set.isBehindRouters() && set.labels().containsKey(ClusterAnnotations.LABEL);
+    return set.isBehindRouters() && set.labels().containsKey(Labels.CLUSTER);
   }
 
   /** The first rules. Their text ends with mongod's port, so that more ports can follow. */
@@ -131,9 +131,7 @@ public final class ClientAccess {
     return metrics
         + CLUSTER
             .replace("PORT", port)
-            .replace(
-                "LABEL",
-                Yaml.map(Map.of(ClusterAnnotations.LABEL, set.cluster().orElseThrow()), 0));
+            .replace("LABEL", Yaml.map(Map.of(Labels.CLUSTER, set.cluster().orElseThrow()), 0));
   }
 
   static String policy(DeclaredSet set, ModernizeOptions options) {

@@ -1,6 +1,6 @@
 package io.setkeeper.manifests.rule;
 
-import io.setkeeper.core.sharding.ClusterAnnotations;
+import io.setkeeper.core.keys.Labels;
 import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.ModernizeOptions;
@@ -16,13 +16,13 @@ final class ClusterLabel implements Rule.OfSet {
   public Stream<Step> due(DeclaredSet set, Bundle bundle, ModernizeOptions options) {
     return set
         .cluster()
-        .filter(_ -> !set.labels().containsKey(ClusterAnnotations.LABEL))
+        .filter(_ -> !set.labels().containsKey(Labels.CLUSTER))
         .map(
             name ->
                 PodEditor.step(
                     set,
-                    pod -> pod.labels().put(ClusterAnnotations.LABEL, name),
-                    "the pods' label " + ClusterAnnotations.LABEL + ": " + Scalars.text(name),
+                    pod -> pod.labels().put(Labels.CLUSTER, name),
+                    "the pods' label " + Labels.CLUSTER + ": " + Scalars.text(name),
                     "the NetworkPolicies of the cluster's other parts allow traffic from pods"
                         + " with this label"))
         .stream();

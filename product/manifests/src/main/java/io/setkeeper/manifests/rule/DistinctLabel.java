@@ -1,12 +1,12 @@
 package io.setkeeper.manifests.rule;
 
+import io.setkeeper.core.keys.Labels;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.ModernizeOptions;
 import io.setkeeper.manifests.model.Step;
 import io.setkeeper.manifests.pod.PodEditor;
-import io.setkeeper.manifests.template.SidecarContract;
 import io.setkeeper.manifests.text.Scalars;
 import java.util.stream.Stream;
 
@@ -20,7 +20,7 @@ final class DistinctLabel implements Rule.OfSet {
 
   @Override
   public Stream<Step> due(DeclaredSet set, Bundle bundle, ModernizeOptions options) {
-    return set.labels().containsKey(SidecarContract.STATEFUL_SET)
+    return set.labels().containsKey(Labels.STATEFUL_SET)
         ? Stream.empty()
         : bundle
             .sets()
@@ -40,10 +40,10 @@ final class DistinctLabel implements Rule.OfSet {
   }
 
   private static Step step(DeclaredSet set, DeclaredSet other) {
-    String label = SidecarContract.STATEFUL_SET + ": " + Scalars.text(set.name());
+    String label = Labels.STATEFUL_SET + ": " + Scalars.text(set.name());
     return PodEditor.step(
         set,
-        pod -> pod.labels().put(SidecarContract.STATEFUL_SET, set.name()),
+        pod -> pod.labels().put(Labels.STATEFUL_SET, set.name()),
         "the pods' label " + label,
         "the pods of StatefulSet %s have the same labels".formatted(other.name()));
   }

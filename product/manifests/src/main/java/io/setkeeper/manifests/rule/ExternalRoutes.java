@@ -1,10 +1,10 @@
 package io.setkeeper.manifests.rule;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.AuthMode;
 import io.setkeeper.core.plan.TlsMode;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.core.state.AddressPattern;
-import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.state.ExternalAccess;
 import io.setkeeper.core.state.Protection;
 import io.setkeeper.manifests.UnusableManifest;

@@ -1,5 +1,6 @@
 package io.setkeeper.manifests.rule;
 
+import io.setkeeper.core.keys.Labels;
 import io.setkeeper.manifests.UnusableManifest;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
@@ -32,10 +33,6 @@ import tools.jackson.databind.node.ObjectNode;
  * selects them. They connect only to the API server.
  */
 public final class MaintenanceCronJob {
-  /**
-   * The label of the CronJob, its pods and its permissions, with the name of the set or cluster.
-   */
-  public static final String LABEL = "setkeeper.io/maintenance-of";
 
   static final JsonPointer SCHEDULE = JsonPointer.compile("/spec/schedule");
   static final JsonPointer IMAGE =
@@ -48,7 +45,7 @@ public final class MaintenanceCronJob {
 
   /** Whether an object is such a CronJob, or belongs to one. */
   public static boolean owns(JsonNode object) {
-    return Meta.labels(object).containsKey(LABEL);
+    return Meta.labels(object).containsKey(Labels.MAINTENANCE_OF);
   }
 
   /** The name of the objects for a set or cluster. A long one is shortened as in the chart. */
@@ -73,7 +70,7 @@ public final class MaintenanceCronJob {
 
   static String head(String apiVersion, String kind, String name, DeclaredSet set) {
     return Names.head(apiVersion, kind, name, set)
-        + "  labels:\n    %s: %s\n".formatted(LABEL, Scalars.text(target(set)));
+        + "  labels:\n    %s: %s\n".formatted(Labels.MAINTENANCE_OF, Scalars.text(target(set)));
   }
 
   /** The object of this kind and name, if the files have it with the label. */
@@ -102,7 +99,7 @@ public final class MaintenanceCronJob {
           "%s in %s has a name that the maintenance of %s needs"
               .formatted(present.get(), present.get().file(), target(set)),
           "Rename it. If it is meant for that, give it the label %s: %s"
-              .formatted(LABEL, target(set)));
+              .formatted(Labels.MAINTENANCE_OF, target(set)));
     }
     return Stream.empty();
   }
@@ -133,7 +130,7 @@ public final class MaintenanceCronJob {
                     linkerd.io/inject: disabled
                 spec:
         """
-            .formatted(Scalars.text(schedule), LABEL, Scalars.text(target(set)))
+            .formatted(Scalars.text(schedule), Labels.MAINTENANCE_OF, Scalars.text(target(set)))
         + (Yaml.block(podFields(set, bundle)) + "\n" + container(set)).indent(10);
   }
 

@@ -1,5 +1,6 @@
 package io.setkeeper.manifests.rule;
 
+import io.setkeeper.core.keys.Labels;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
@@ -71,7 +72,7 @@ final class MaintenanceRequest implements Rule.OfSet {
         .filter(
             it ->
                 MaintenanceCronJob.target(set)
-                    .equals(Meta.labels(it.tree()).get(MaintenanceCronJob.LABEL)))
+                    .equals(Meta.labels(it.tree()).get(Labels.MAINTENANCE_OF)))
         .map(
             it ->
                 Step.of(

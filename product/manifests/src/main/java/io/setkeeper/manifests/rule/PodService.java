@@ -1,5 +1,6 @@
 package io.setkeeper.manifests.rule;
 
+import io.setkeeper.core.keys.WellKnownKeys;
 import io.setkeeper.core.state.AddressPattern;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.manifests.json.Fields;
@@ -66,7 +67,7 @@ record PodService(DeclaredSet set, AddressPattern pattern, int ordinal, HostPort
     if (type == ExternalServices.Type.NodePort && ExternalServices.isNodePort(pattern, address)) {
       port.put("nodePort", address.port());
     }
-    spec.putObject("selector").put(ExternalServices.POD_NAME, all().pod(ordinal));
+    spec.putObject("selector").put(WellKnownKeys.POD_NAME, all().pod(ordinal));
     return service;
   }
 

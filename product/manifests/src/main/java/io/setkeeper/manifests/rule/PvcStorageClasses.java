@@ -1,5 +1,6 @@
 package io.setkeeper.manifests.rule;
 
+import io.setkeeper.core.keys.WellKnownKeys;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.DeclaredSet;
@@ -25,7 +26,6 @@ import tools.jackson.databind.node.StringNode;
  */
 public final class PvcStorageClasses implements Rule.OfSet {
   private static final String FIELD = "storageClassName";
-  private static final String ANNOTATION = "volume.beta.kubernetes.io/storage-class";
 
   @Override
   public Stream<Step> due(DeclaredSet set, Bundle bundle, ModernizeOptions options) {
@@ -44,7 +44,8 @@ public final class PvcStorageClasses implements Rule.OfSet {
   public static Optional<String> of(JsonNode claim) {
     for (JsonNode named :
         List.of(
-            Json.at(claim, "metadata", "annotations", ANNOTATION), Json.at(claim, "spec", FIELD))) {
+            Json.at(claim, "metadata", "annotations", WellKnownKeys.BETA_STORAGE_CLASS),
+            Json.at(claim, "spec", FIELD))) {
       if (named.isString()) {
         return Optional.of(named.asString());
       }
@@ -55,7 +56,8 @@ public final class PvcStorageClasses implements Rule.OfSet {
   private static Optional<Step> step(Item item, JsonPointer at, String wanted) {
     JsonNode claim = item.tree().at(at);
     List<Edit> edits = new ArrayList<>();
-    AnnotationRemoval.remove(item, at.appendProperty("metadata"), ANNOTATION).ifPresent(edits::add);
+    AnnotationRemoval.remove(item, at.appendProperty("metadata"), WellKnownKeys.BETA_STORAGE_CLASS)
+        .ifPresent(edits::add);
     if (!wanted.equals(Json.text(claim, "spec", FIELD))) {
       edits.add(set(at.appendProperty("spec"), claim, wanted));
     }

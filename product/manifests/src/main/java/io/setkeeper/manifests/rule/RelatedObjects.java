@@ -1,11 +1,11 @@
 package io.setkeeper.manifests.rule;
 
+import io.setkeeper.core.keys.Labels;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Item;
 import io.setkeeper.manifests.model.ModernizeOptions;
-import io.setkeeper.manifests.template.SidecarContract;
 import io.setkeeper.manifests.text.Yaml;
 import java.util.Map;
 import java.util.Optional;
@@ -36,7 +36,7 @@ public final class RelatedObjects {
                 wanted.entrySet().stream()
                     .allMatch(
                         label ->
-                            label.getKey().equals(SidecarContract.ROLE)
+                            label.getKey().equals(Labels.ROLE)
                                 || label.getValue().equals(set.labels().get(label.getKey()))))
         .isPresent();
   }
@@ -46,7 +46,7 @@ public final class RelatedObjects {
         || of("Service", set, bundle)
             .filter(service -> leadsTo(set, service))
             .flatMap(service -> service.text().selector().stream())
-            .anyMatch(wanted -> "primary".equals(wanted.get(SidecarContract.ROLE)));
+            .anyMatch(wanted -> "primary".equals(wanted.get(Labels.ROLE)));
   }
 
   static String primaryService(DeclaredSet set, ModernizeOptions options) {
@@ -59,7 +59,7 @@ public final class RelatedObjects {
           selector:
             %s: primary
         """
-            .formatted(set.port(), SidecarContract.ROLE)
+            .formatted(set.port(), Labels.ROLE)
         + Yaml.map(set.ownLabels(), 4)
         + "\n";
   }

@@ -1,5 +1,6 @@
 package io.setkeeper.manifests.rule;
 
+import io.setkeeper.core.keys.Labels;
 import io.setkeeper.core.users.Principal;
 import io.setkeeper.core.users.UserAnnotations;
 import io.setkeeper.manifests.UnusableManifest;
@@ -70,7 +71,7 @@ final class UserPermissions implements Rule.OfSet {
 
   /** A Role with the label follows the annotations. Any other is a person's. */
   private static Optional<Step> update(Item role, UserObjects objects, UserAnnotations declared) {
-    if (!Json.has(role.tree(), "metadata", "labels", UserObjects.LABEL)) {
+    if (!Json.has(role.tree(), "metadata", "labels", Labels.USERS_OF)) {
       if (UserObjects.notAllowed(declared, List.of(role.tree())).isEmpty()) {
         return Optional.empty();
       }
@@ -78,7 +79,7 @@ final class UserPermissions implements Rule.OfSet {
           "%s in %s has a name that is reserved for the sidecar's permissions on user Secrets"
               .formatted(role, role.file()),
           "Rename it. If modernize may replace its rules, give it the label %s: %s"
-              .formatted(UserObjects.LABEL, objects.statefulSet()));
+              .formatted(Labels.USERS_OF, objects.statefulSet()));
     }
     JsonNode wanted = ParsedFile.of("", objects.role(declared)).trees().getFirst();
     if (wanted.path("rules").equals(role.tree().path("rules"))) {

@@ -1,7 +1,7 @@
 package io.setkeeper.manifests.sharding;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.sharding.ClusterRole;
-import io.setkeeper.core.users.UserAnnotations;
 import io.setkeeper.manifests.UnusableManifest;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
@@ -45,7 +45,7 @@ public record ClusterParts(
   /** The same with the users and roles that the model declares. */
   public ObjectNode configServersWithUsers(int shardMembers) {
     ObjectNode config = configServers(shardMembers);
-    copyAnnotations(config, UserAnnotations.USERS, UserAnnotations.ROLES);
+    copyAnnotations(config, Annotations.USERS, Annotations.ROLES);
     return config;
   }
 

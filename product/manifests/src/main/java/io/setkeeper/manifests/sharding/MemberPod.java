@@ -1,12 +1,11 @@
 package io.setkeeper.manifests.sharding;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.sharding.ClusterRole;
-import io.setkeeper.core.state.Annotations;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.MaintenanceAnnotations;
 import io.setkeeper.manifests.model.StatefulSetObject;
-import io.setkeeper.manifests.model.ToolAnnotations;
 import io.setkeeper.manifests.pod.BackupContainer;
 import io.setkeeper.manifests.pod.PodEditor;
 import io.setkeeper.manifests.template.Container;
@@ -62,8 +61,8 @@ record MemberPod(ClusterParts parts, ClusterRole role) {
         .ifPresent(policy -> Json.with(part, "spec").put("podManagementPolicy", policy));
     parts.copyAnnotations(
         part,
-        ToolAnnotations.STORAGE_CLASS,
-        ToolAnnotations.SANDBOX_BACKUPS,
+        Annotations.STORAGE_CLASS,
+        Annotations.SANDBOX_BACKUPS,
         Annotations.ELECTION_TIMEOUT,
         MaintenanceAnnotations.SCHEDULE,
         MaintenanceAnnotations.MAX_STORAGE,

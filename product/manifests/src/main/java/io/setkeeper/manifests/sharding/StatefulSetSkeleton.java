@@ -1,6 +1,7 @@
 package io.setkeeper.manifests.sharding;
 
-import io.setkeeper.core.sharding.ClusterAnnotations;
+import io.setkeeper.core.keys.Labels;
+import io.setkeeper.core.keys.WellKnownKeys;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
@@ -22,7 +23,6 @@ import tools.jackson.databind.node.ObjectNode;
  * mesh's.
  */
 record StatefulSetSkeleton(ClusterParts parts, String name) {
-  private static final String APPLICATION = "app.kubernetes.io/name";
 
   /** For all parts beside a converted set that selects every pod with the usual value. */
   private static final String OTHER_APPLICATION = "mongodb-sharded";
@@ -33,7 +33,7 @@ record StatefulSetSkeleton(ClusterParts parts, String name) {
 
   ObjectNode of(int replicas) {
     ObjectNode part = Meta.create("apps/v1", "StatefulSet", parts.namespace(), name);
-    Json.with(part, "metadata", "labels").put(ClusterAnnotations.LABEL, parts.cluster());
+    Json.with(part, "metadata", "labels").put(Labels.CLUSTER, parts.cluster());
     ObjectNode spec = part.putObject("spec").put("serviceName", name).put("replicas", replicas);
     spec.set("selector", selector());
     PodEditor editor = PodEditor.of(part);
@@ -50,19 +50,18 @@ record StatefulSetSkeleton(ClusterParts parts, String name) {
   private ObjectNode selector() {
     Map<String, String> model = new StatefulSetObject(parts.model()).selector();
     boolean isTaken =
-        model.equals(Map.of(APPLICATION, "mongodb"))
-            || OTHER_APPLICATION.equals(model.get(APPLICATION));
+        model.equals(Map.of(WellKnownKeys.APP_NAME, "mongodb"))
+            || OTHER_APPLICATION.equals(model.get(WellKnownKeys.APP_NAME));
     ObjectNode selector = Json.object();
     selector
         .putObject("matchLabels")
-        .put(APPLICATION, isTaken ? OTHER_APPLICATION : "mongodb")
-        .put("app.kubernetes.io/instance", name);
+        .put(WellKnownKeys.APP_NAME, isTaken ? OTHER_APPLICATION : "mongodb")
+        .put(WellKnownKeys.APP_INSTANCE, name);
     return selector;
   }
 
   private ObjectNode labels() {
-    ObjectNode labels =
-        Json.with(selector(), "matchLabels").put(ClusterAnnotations.LABEL, parts.cluster());
+    ObjectNode labels = Json.with(selector(), "matchLabels").put(Labels.CLUSTER, parts.cluster());
     Map<String, String> selecting = new StatefulSetObject(parts.model()).selector();
     modelLabels()
         .forEach(

@@ -17,11 +17,6 @@ import tools.jackson.databind.node.ArrayNode;
  * @param issued the name of the issuer's Secret
  */
 public record ActiveTlsSecret(String issued) {
-  /** The label of this Secret and of the permissions for it, with the name of the StatefulSet. */
-  public static final String LABEL = "tls.setkeeper.io/active-for";
-
-  /** The annotation with the time from which the servers may use a certificate of the new CA. */
-  public static final String SWITCH_AT = "tls.setkeeper.io/switch-at";
 
   /** The one that a pod mounts, if any. */
   public static Optional<ActiveTlsSecret> of(PodTemplate pod) {

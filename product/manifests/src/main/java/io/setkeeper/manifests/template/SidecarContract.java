@@ -8,10 +8,6 @@ import java.util.stream.Stream;
 
 /** The names and numbers on which manifests and the sidecar agree. */
 public final class SidecarContract {
-  /**
-   * The annotation of a pod with what its sidecar can do and older ones can't, separated by commas.
-   */
-  public static final String CAPABILITIES = "setkeeper.io/capabilities";
 
   /** The capability to drain the writes before a step-down between two login modes. */
   public static final String DRAINS_WRITES = "drain-writes";
@@ -21,14 +17,6 @@ public final class SidecarContract {
 
   /** The capability to add and drain shards, beside a config server. */
   public static final String COORDINATES_SHARDS = "shards";
-
-  /**
-   * The label for the member's role. A Service that selects {@code primary} follows the primary.
-   */
-  public static final String ROLE = "setkeeper.io/role";
-
-  /** The label that tells the pods of one StatefulSet from those of others. */
-  public static final String STATEFUL_SET = "setkeeper.io/statefulset";
 
   /** The default port of the sidecar's HTTP endpoints. */
   public static final int HTTP_PORT = 8427;
@@ -108,9 +96,6 @@ public final class SidecarContract {
                   "KUBERNETES_SERVICE_PORT"))
           .flatMap(List::stream)
           .toList();
-
-  /** The label of the objects of a restored set. */
-  public static final String RESTORED_FROM = "setkeeper.io/restored-from";
 
   private SidecarContract() {}
 

@@ -1,5 +1,6 @@
 package io.setkeeper.manifests.users;
 
+import io.setkeeper.core.keys.Labels;
 import io.setkeeper.core.users.ConnectionOptions;
 import io.setkeeper.core.users.Declaration;
 import io.setkeeper.core.users.Principal;
@@ -7,7 +8,6 @@ import io.setkeeper.core.users.Privilege;
 import io.setkeeper.manifests.UnusableManifest;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
-import io.setkeeper.manifests.template.SidecarContract;
 import io.setkeeper.manifests.text.ParsedFile;
 import java.util.List;
 import java.util.Optional;
@@ -80,7 +80,7 @@ public final class DeclarationSecrets {
 
   /** Adds the label by which the chart accepts a Secret in place of the one that it generated. */
   public static ObjectNode markRestored(ObjectNode secret, String originalNamespace) {
-    Json.with(secret, "metadata", "labels").put(SidecarContract.RESTORED_FROM, originalNamespace);
+    Json.with(secret, "metadata", "labels").put(Labels.RESTORED_FROM, originalNamespace);
     return secret;
   }
 

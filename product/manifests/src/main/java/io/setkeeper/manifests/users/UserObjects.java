@@ -1,5 +1,6 @@
 package io.setkeeper.manifests.users;
 
+import io.setkeeper.core.keys.Labels;
 import io.setkeeper.core.users.ConnectionOptions;
 import io.setkeeper.core.users.UserAnnotations;
 import io.setkeeper.manifests.json.Fields;
@@ -15,10 +16,6 @@ import tools.jackson.databind.node.ObjectNode;
  * @param namespace empty if the objects name none
  */
 public record UserObjects(String namespace, String statefulSet) {
-  /**
-   * The label of the connection Secrets and of the permissions, with the name of the StatefulSet.
-   */
-  public static final String LABEL = "setkeeper.io/users-of";
 
   /** The type of a connection Secret. The sidecar writes no Secret of another type. */
   public static final String CONNECTION_TYPE = "servicebinding.io/mongodb";
@@ -120,7 +117,7 @@ public record UserObjects(String namespace, String statefulSet) {
 
   private String labelled(String apiVersion, String kind, String name) {
     return head(apiVersion, kind, namespace, name)
-        + "  labels:\n    %s: %s\n".formatted(LABEL, Scalars.text(statefulSet));
+        + "  labels:\n    %s: %s\n".formatted(Labels.USERS_OF, Scalars.text(statefulSet));
   }
 
   private static String head(String apiVersion, String kind, String namespace, String name) {

@@ -2,6 +2,7 @@ package io.setkeeper.manifests.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.keys.Labels;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import java.util.List;
@@ -54,7 +55,7 @@ class SnapshotObjectsTest {
   @Test
   void nothingTakesThePodForAMember() {
     assertThat(Json.name(pod)).isEqualTo("mongo-snapshot");
-    assertThat(Fields.strings(pod, "metadata", "labels")).containsOnlyKeys(SnapshotObjects.LABEL);
+    assertThat(Fields.strings(pod, "metadata", "labels")).containsOnlyKeys(Labels.SNAPSHOT_OF);
     assertThat(pod.path("spec").propertyNames())
         .doesNotContain("hostname", "subdomain", "nodeName", "priority");
   }
@@ -121,7 +122,7 @@ class SnapshotObjectsTest {
     ObjectNode marked = new SnapshotObjects(member, "first").pod(List.of());
 
     assertThat(Fields.strings(marked, "metadata", "labels"))
-        .containsOnlyKeys(SnapshotObjects.LABEL, "azure.workload.identity/use");
+        .containsOnlyKeys(Labels.SNAPSHOT_OF, "azure.workload.identity/use");
     assertThat(Fields.strings(marked, "metadata", "annotations"))
         .containsOnlyKeys(
             "setkeeper.io/attempt",

@@ -3,12 +3,12 @@ package io.setkeeper.manifests.check;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.setkeeper.core.keys.WellKnownKeys;
 import io.setkeeper.core.state.ExternalAccess;
 import io.setkeeper.manifests.UnusableManifest;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Bundle;
-import io.setkeeper.manifests.model.ExternalServices;
 import io.setkeeper.manifests.model.ModernizeOptions;
 import io.setkeeper.manifests.model.NetworkSettings;
 import io.setkeeper.manifests.model.RoutableNames;
@@ -108,8 +108,7 @@ class ExternalTest {
     assertThat(Json.text(spec, "type")).isEqualTo(type);
     assertThat(spec.at("/ports/0/port").asInt()).isEqualTo(port);
     assertThat(spec.at("/ports/0/nodePort").asInt(0)).isEqualTo(nodePort);
-    assertThat(Fields.strings(spec, "selector"))
-        .isEqualTo(Map.of(ExternalServices.POD_NAME, "db-1"));
+    assertThat(Fields.strings(spec, "selector")).isEqualTo(Map.of(WellKnownKeys.POD_NAME, "db-1"));
     assertThat(check(text)).isEmpty();
     assertThat(opened(text, pattern)).isEqualTo(text);
   }

@@ -12,8 +12,6 @@ import java.util.Optional;
  * backups.
  */
 public final class BackupRequest {
-  /** The annotation. Sidecars of earlier versions ignore this prefix. */
-  public static final String ANNOTATION = "backup.setkeeper.io/copy-after";
 
   private BackupRequest() {}
 

@@ -1,5 +1,6 @@
 package io.setkeeper.operations.backup;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.Plan;
@@ -9,7 +10,6 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.pod.BackupContainer;
 import io.setkeeper.mongodb.backup.BackupReport;
-import io.setkeeper.mongodb.backup.BackupRequest;
 import io.setkeeper.mongodb.backup.BaseBackupProgress;
 import io.setkeeper.mongodb.backup.RestoreTestResult;
 import io.setkeeper.remote.cluster.Kube;
@@ -187,7 +187,7 @@ public final class BackupProcedure implements Procedure<List<JsonNode>> {
       Instant newest = Collections.max(List.of(begun, report.at(), report.copied().orElse(begun)));
       time = newest.truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
       ObjectNode patch = Json.object();
-      Json.with(patch, "metadata", "annotations").put(BackupRequest.ANNOTATION, time.toString());
+      Json.with(patch, "metadata", "annotations").put(Annotations.BACKUP_REQUEST, time.toString());
       kube.patch(set.ref(), patch);
       logged = about(set, BackupReason.ORDERED.with(text().words(time)));
       log(logged);

@@ -13,6 +13,7 @@ import io.setkeeper.engine.RollbackFilesReason;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.engine.wording.Wording;
 import io.setkeeper.kubernetes.Events;
+import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.MaintenanceAnnotations;
 import io.setkeeper.manifests.model.StatefulSetObject;
@@ -24,12 +25,10 @@ import io.setkeeper.operations.storage.replace.ReplaceReason;
 import io.setkeeper.operations.storage.replace.ReplaceRequest;
 import io.setkeeper.operations.storage.resize.VolumeReason;
 import io.setkeeper.remote.CommandException;
-import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Ref;
-import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -223,7 +222,7 @@ public final class MaintenanceRun implements AutoCloseable {
       }
       return Optional.of(carryOut(task, seen));
     } catch (BlockedException | CommandException | ApiException e) {
-      if (e instanceof ApiException refusal && refusal.code() == HttpURLConnection.HTTP_CONFLICT) {
+      if (e instanceof ApiException refusal && refusal.isConflict()) {
         return Optional.of(SOON);
       }
       closed.add(subject(task));

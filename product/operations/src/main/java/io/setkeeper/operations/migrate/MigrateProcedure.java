@@ -1,12 +1,13 @@
 package io.setkeeper.operations.migrate;
 
+import io.setkeeper.core.keys.Annotations;
+import io.setkeeper.core.keys.Labels;
 import io.setkeeper.core.plan.Next;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.migration.Migration;
 import io.setkeeper.core.plan.migration.MigrationPlanReason;
 import io.setkeeper.core.plan.migration.MigrationStep;
 import io.setkeeper.core.quorum.MemberNames;
-import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.StatefulSetView;
@@ -21,15 +22,12 @@ import io.setkeeper.engine.Plan;
 import io.setkeeper.engine.SetProcedure;
 import io.setkeeper.engine.StatefulSetPatches;
 import io.setkeeper.engine.StepResult;
-import io.setkeeper.kubernetes.OwnPod;
 import io.setkeeper.manifests.drift.JoinObjects;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.PodObject;
-import io.setkeeper.manifests.template.SidecarContract;
-import io.setkeeper.mongodb.backup.BackupRequest;
 import io.setkeeper.operations.storage.resize.InitialSync;
 import io.setkeeper.remote.cluster.Ref;
 import java.time.Duration;
@@ -213,7 +211,7 @@ public final class MigrateProcedure implements SetProcedure {
                   .filter(
                       pod ->
                           new PodObject(pod)
-                              .label(SidecarContract.ROLE)
+                              .label(Labels.ROLE)
                               .equalsIgnoreCase(MemberState.STARTUP2.name()))
                   .findFirst()
                   .map(
@@ -231,14 +229,14 @@ public final class MigrateProcedure implements SetProcedure {
   private static Optional<StepResult> sidecarReport(ObservedSet set) {
     String name = MigrationMembers.activePod(set.snapshot());
     return set.pod(name)
-        .filter(pod -> !Meta.annotation(pod, OwnPod.DECISION).isEmpty())
+        .filter(pod -> !Meta.annotation(pod, Annotations.DECISION).isEmpty())
         .map(
             pod ->
                 new StepResult.Waiting(
                     MigrateReason.SIDECAR.with(
                         name,
-                        Meta.annotation(pod, OwnPod.DECISION),
-                        Meta.annotation(pod, OwnPod.REASON))));
+                        Meta.annotation(pod, Annotations.DECISION),
+                        Meta.annotation(pod, Annotations.REASON))));
   }
 
   private Optional<StepReason> activeSource(ObservedSet set) {
@@ -262,7 +260,7 @@ public final class MigrateProcedure implements SetProcedure {
     if (order.isEmpty() || hasRequestedBackup) {
       return check.flatMap(RestoreTestCheck::obstacle);
     }
-    patches.annotate(set, Map.of(BackupRequest.ANNOTATION, order.map(Instant::toString)));
+    patches.annotate(set, Map.of(Annotations.BACKUP_REQUEST, order.map(Instant::toString)));
     hasRequestedBackup = true;
     return Optional.of(new StepResult.Applied(MigrateReason.REQUESTING_BACKUP.with()));
   }

@@ -1,8 +1,9 @@
 package io.setkeeper.operations.migrate;
 
 import io.setkeeper.authoring.join.JoinAddress;
+import io.setkeeper.core.keys.Annotations;
+import io.setkeeper.core.keys.WellKnownKeys;
 import io.setkeeper.core.plan.StepReason;
-import io.setkeeper.core.state.Annotations;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.kubernetes.AnnotationReader;
 import io.setkeeper.manifests.drift.ChartValues;
@@ -98,7 +99,7 @@ record OldInstallation(
   /** Argo CD installs a chart without a release, but with its labels. */
   private static Optional<String> installation(JsonNode workload) {
     return ChartValues.release(workload)
-        .or(() -> Fields.optional(workload, "metadata", "labels", "app.kubernetes.io/instance"));
+        .or(() -> Fields.optional(workload, "metadata", "labels", WellKnownKeys.APP_INSTANCE));
   }
 
   /** A PVC that all pods of a StatefulSet mount is not a member's data. It may hold the backups. */

@@ -1,8 +1,8 @@
 package io.setkeeper.operations.upgrade;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.UpgradeStep;
-import io.setkeeper.core.sharding.ClusterAnnotations;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.ObservedSet;
@@ -36,7 +36,7 @@ record ClusterChecks(List<ObservedSet> parts) {
     others.shards().ifPresent(found::add);
     List<String> draining = others.registry().draining();
     // A drain that has begun just before the hold must not keep the upgrade from releasing it.
-    if (!draining.isEmpty() && parts.getFirst().annotation(ClusterAnnotations.HOLD).isEmpty()) {
+    if (!draining.isEmpty() && parts.getFirst().annotation(Annotations.CLUSTER_HOLD).isEmpty()) {
       found.add(ClusterUpgradeReason.DRAINING.with(draining));
     }
     for (UpgradeStep step : left) {

@@ -1,11 +1,11 @@
 package io.setkeeper.operations.upgrade;
 
 import io.setkeeper.core.decision.Outcome;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.Next;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.sharding.ClusterHold;
 import io.setkeeper.core.sharding.Balancer;
-import io.setkeeper.core.sharding.ClusterAnnotations;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.engine.BlockedException;
@@ -31,8 +31,6 @@ import java.util.stream.Stream;
  * The reads and writes that the upgrade of a cluster and its rollback share. Used by one thread.
  */
 final class ClusterUpgradeClient implements AutoCloseable {
-  /** The note on the config servers' StatefulSet that the balancer is to be started again. */
-  private static final String BALANCER = "upgrade.setkeeper.io/balancer-was-on";
 
   private final OperationTarget target;
   private final DeploymentClient client;
@@ -119,7 +117,7 @@ final class ClusterUpgradeClient implements AutoCloseable {
    * @throws BlockedException if somebody has taken this command's hold away
    */
   ClusterHold hold() {
-    Optional<String> present = config().annotation(ClusterAnnotations.HOLD);
+    Optional<String> present = config().annotation(Annotations.CLUSTER_HOLD);
     if (hasHeld && !present.equals(Optional.of(command))) {
       throw takenBack();
     }
@@ -127,7 +125,7 @@ final class ClusterUpgradeClient implements AutoCloseable {
     return new ClusterHold(
         command,
         present,
-        config().annotation(BALANCER).isPresent(),
+        config().annotation(Annotations.BALANCER_WAS_ON).isPresent(),
         client
             .toAnyRouter((mongods, at) -> mongods.router(at).balancer())
             .map(ClusterUpgradeClient::balancing)
@@ -157,12 +155,12 @@ final class ClusterUpgradeClient implements AutoCloseable {
       Supplier<StepResult> release) {
     return switch (step) {
       case HOLD -> {
-        annotate(annotations.get(), Map.of(ClusterAnnotations.HOLD, Optional.of(command)));
+        annotate(annotations.get(), Map.of(Annotations.CLUSTER_HOLD, Optional.of(command)));
         hasHeld = true;
         yield new StepResult.Applied(ClusterUpgradeReason.HELD.with());
       }
       case NOTE_BALANCER -> {
-        annotate(Map.of(), Map.of(BALANCER, Optional.of("true")));
+        annotate(Map.of(), Map.of(Annotations.BALANCER_WAS_ON, Optional.of("true")));
         yield new StepResult.Applied(ClusterUpgradeReason.BALANCER_NOTED.with());
       }
       case STOP_BALANCER -> setBalancer(false, ClusterUpgradeReason.BALANCER_STOPPED);
@@ -178,7 +176,13 @@ final class ClusterUpgradeClient implements AutoCloseable {
 
   /** Removes the hold and the balancer's note, together with other annotations. */
   void release(Map<String, Optional<String>> notes) {
-    annotate(notes, Map.of(ClusterAnnotations.HOLD, Optional.empty(), BALANCER, Optional.empty()));
+    annotate(
+        notes,
+        Map.of(
+            Annotations.CLUSTER_HOLD,
+            Optional.empty(),
+            Annotations.BALANCER_WAS_ON,
+            Optional.empty()));
   }
 
   private void annotate(Map<String, Optional<String>> notes, Map<String, Optional<String>> own) {

@@ -1,7 +1,7 @@
 package io.setkeeper.operations.upgrade;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.sharding.ClusterHold;
-import io.setkeeper.core.sharding.ClusterAnnotations;
 import io.setkeeper.core.state.Compatibility;
 import io.setkeeper.engine.OperationKind;
 import io.setkeeper.engine.progress.ClusterChange;
@@ -24,7 +24,7 @@ public final class ClusterUpgradeProgress {
   public static Optional<OperationProgress> of(
       ClusterChange change, Optional<Compatibility> versions) {
     JsonNode config = change.config().statefulSet();
-    String hold = Meta.annotation(config, ClusterAnnotations.HOLD);
+    String hold = Meta.annotation(config, Annotations.CLUSTER_HOLD);
     String present = image(ClusterChange.template(change.config()));
     if (!hold.startsWith(ClusterHold.UPGRADE)) {
       return versions
@@ -53,7 +53,7 @@ public final class ClusterUpgradeProgress {
     String goal =
         value(options, "--mongodb-image")
             .or(() -> value(options, "--to").map(to -> VersionedImage.like(present, to)))
-            .orElse(isBack ? Meta.annotation(config, UpgradeAnnotations.IMAGE) : present);
+            .orElse(isBack ? Meta.annotation(config, Annotations.FORMER_IMAGE) : present);
     return Optional.of(
         change
             .through(

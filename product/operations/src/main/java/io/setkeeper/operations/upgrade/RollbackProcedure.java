@@ -1,8 +1,8 @@
 package io.setkeeper.operations.upgrade;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.Rollback;
 import io.setkeeper.core.plan.StepReason;
-import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.state.Compatibility;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.engine.BlockedException;

@@ -1,5 +1,6 @@
 package io.setkeeper.operations.upgrade;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.state.Compatibility;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.engine.ObservedSet;
@@ -12,23 +13,20 @@ import java.util.Optional;
  * sidecar's annotations, so that older sidecars do not object to them.
  */
 final class UpgradeAnnotations {
-  static final String IMAGE = "upgrade.setkeeper.io/former-image";
-
-  /** The release series: an image's name does not always show it. */
-  static final String SERIES = "upgrade.setkeeper.io/former-release";
 
   /** The change that removes the notes. */
   static final Map<String, Optional<String>> FORGOTTEN =
-      Map.of(IMAGE, Optional.empty(), SERIES, Optional.empty());
+      Map.of(
+          Annotations.FORMER_IMAGE, Optional.empty(), Annotations.FORMER_SERIES, Optional.empty());
 
   private UpgradeAnnotations() {}
 
   static Optional<String> image(ObservedSet set) {
-    return set.annotation(IMAGE);
+    return set.annotation(Annotations.FORMER_IMAGE);
   }
 
   static Optional<MongoVersion> series(ObservedSet set) {
-    return set.annotation(SERIES).flatMap(MongoVersion::parse);
+    return set.annotation(Annotations.FORMER_SERIES).flatMap(MongoVersion::parse);
   }
 
   /**
@@ -46,9 +44,9 @@ final class UpgradeAnnotations {
     String release = now.get().release().toString();
     String image = seen.image();
     return Map.of(
-        IMAGE,
+        Annotations.FORMER_IMAGE,
         Optional.of(ImageVersion.floats(image) ? VersionedImage.like(image, release) : image),
-        SERIES,
+        Annotations.FORMER_SERIES,
         Optional.of(release));
   }
 }

@@ -1,12 +1,12 @@
 package io.setkeeper.operations.upgrade;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.Lockstep;
 import io.setkeeper.core.plan.SetState;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.Upgrade;
 import io.setkeeper.core.plan.UpgradePlanReason;
 import io.setkeeper.core.plan.UpgradeStep;
-import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.state.Compatibility;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.engine.BlockedException;

@@ -5,7 +5,7 @@ import io.setkeeper.authoring.files.Kustomization;
 import io.setkeeper.authoring.files.SourceFile;
 import io.setkeeper.authoring.files.SourceReader;
 import io.setkeeper.authoring.files.SourceWriter;
-import io.setkeeper.core.sharding.ClusterAnnotations;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.manifests.UnusableManifest;
 import io.setkeeper.manifests.drift.Aspect;
 import io.setkeeper.manifests.drift.ChartValues;
@@ -181,7 +181,7 @@ public final class ManifestFiles {
   }
 
   private boolean isRemoved(JsonNode set) {
-    return Meta.annotation(set, ClusterAnnotations.DRAIN).equals("true")
+    return Meta.annotation(set, Annotations.DRAIN).equals("true")
         && objects()
             .sets()
             .anyMatch(it -> it.cluster().equals(new StatefulSetObject(set).cluster()));

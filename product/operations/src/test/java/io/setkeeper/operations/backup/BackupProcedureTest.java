@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.authoring.create.ExampleSet;
 import io.setkeeper.authoring.create.NewSet;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.engine.Operation;
 import io.setkeeper.engine.ProcedureFixture;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.engine.wording.Wording;
-import io.setkeeper.kubernetes.OwnPod;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.mongodb.backup.BackupReport;
@@ -123,7 +123,7 @@ class BackupProcedureTest {
             Optional.of(topology),
             List.of());
     ObjectNode pod = Meta.create("v1", "Pod", "prod", set + "-2");
-    Json.with(pod, "metadata", "annotations").put(OwnPod.BACKUP, report.json());
+    Json.with(pod, "metadata", "annotations").put(Annotations.BACKUP_REPORT, report.json());
     fixture.store("prod", List.of(pod));
   }
 }

@@ -2,10 +2,8 @@ package io.setkeeper.operations.inventory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.StepReason;
-import io.setkeeper.core.plan.UnfinishedPlans;
-import io.setkeeper.core.plan.sharding.Conversion;
-import io.setkeeper.core.sharding.ClusterAnnotations;
 import io.setkeeper.core.state.Compatibility;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.core.state.Mongod;
@@ -125,10 +123,11 @@ class OperationInventoryTest {
 
   @Test
   void aConversionPreventsAnInPlaceRestoreUntilOnlyTheClientsAreLeft() {
-    ObjectNode annotations = set.withObject("/metadata/annotations").put(Conversion.MARK, "2");
+    ObjectNode annotations =
+        set.withObject("/metadata/annotations").put(Annotations.CONVERSION, "2");
     assertThat(preventsRestore()).isTrue();
 
-    annotations.put(ClusterAnnotations.DIRECT_CLIENTS, "true").remove(Conversion.MARK);
+    annotations.put(Annotations.DIRECT_CLIENTS, "true").remove(Annotations.CONVERSION);
     assertThat(preventsRestore()).isFalse();
   }
 
@@ -146,7 +145,7 @@ class OperationInventoryTest {
 
   @Test
   void aDrainDoesNotPreventAnInPlaceRestore() {
-    set.withObject("/metadata/annotations").put(ClusterAnnotations.DRAIN, "true");
+    set.withObject("/metadata/annotations").put(Annotations.DRAIN, "true");
 
     assertThat(underWay()).endsWith("drain shard");
     assertThat(preventsRestore()).isFalse();
@@ -154,7 +153,7 @@ class OperationInventoryTest {
 
   @Test
   void aKeyRotationPreventsAnInPlaceRestoreBetweenItsRollouts() {
-    rollOut("/metadata/annotations").put(UnfinishedPlans.KEY_FILE, "b-and-former");
+    rollOut("/metadata/annotations").put(Annotations.KEY_FILE_MARK, "b-and-former");
     endRollout();
 
     assertThat(preventsRestore()).isTrue();
@@ -169,13 +168,14 @@ class OperationInventoryTest {
 
   @Test
   void aConversionLastsUntilTheClientsHaveMoved() {
-    ObjectNode annotations = set.withObject("/metadata/annotations").put(Conversion.MARK, "2");
+    ObjectNode annotations =
+        set.withObject("/metadata/annotations").put(Annotations.CONVERSION, "2");
     assertThat(underWay()).isEqualTo("UNDER_WAY [LEFT, LEFT, LEFT, LEFT] shard");
-    annotations.put(ClusterAnnotations.DIRECT_CLIENTS, "true");
+    annotations.put(Annotations.DIRECT_CLIENTS, "true");
     rollOutOptions("--shardsvr");
     assertThat(underWay()).isEqualTo("UNDER_WAY [DONE, CURRENT, LEFT, LEFT] shard");
     endRollout();
-    annotations.remove(Conversion.MARK);
+    annotations.remove(Annotations.CONVERSION);
     assertThat(underWay()).isEqualTo("UNDER_WAY [DONE, DONE, DONE, LEFT] shard --finish");
   }
 
@@ -223,12 +223,12 @@ class OperationInventoryTest {
 
   @Test
   void aRotationOffersItsCommandOnlyWhileThatBeginsNoNewOne() {
-    rollOut("/metadata/annotations").put(UnfinishedPlans.KEY_FILE, "b-and-former");
+    rollOut("/metadata/annotations").put(Annotations.KEY_FILE_MARK, "b-and-former");
     endRollout();
     assertThat(underWay()).isEqualTo("KEY_ROTATION [DONE, DONE, LEFT, LEFT] rotate key-file");
 
     rollOut("/metadata/annotations")
-        .put(UnfinishedPlans.KEY_FILE, "b")
+        .put(Annotations.KEY_FILE_MARK, "b")
         .put("rotate.setkeeper.io/password", "now");
     assertThat(underWay())
         .isEqualTo("KEY_ROTATION [DONE, DONE, DONE, CURRENT]; PASSWORD_ROTATION [DONE, CURRENT]");
@@ -247,11 +247,11 @@ class OperationInventoryTest {
   @Test
   void aHeldVoteIsAMoveUnlessTheMemberIsReplaced() {
     set.withObject("/spec/volumeClaimTemplates/0/spec/resources/requests").put("storage", "2Gi");
-    set.withObject("/metadata/annotations").put(UnfinishedPlans.HELD_MEMBER + 2, "none");
+    set.withObject("/metadata/annotations").put(Annotations.HELD_MEMBER + 2, "none");
     assertThat(underWay())
         .isEqualTo("RENEWAL [CURRENT, LEFT, LEFT] resize --new-volumes --storage 2Gi");
 
-    set.withObject("/metadata/annotations").put(UnfinishedPlans.REPLACED_MEMBER + 2, "gone");
+    set.withObject("/metadata/annotations").put(Annotations.REPLACED_MEMBER + 2, "gone");
     assertThat(underWay()).isEqualTo("REPLACEMENT [DONE, DONE, CURRENT] db-2");
   }
 }

@@ -2,7 +2,7 @@ package io.setkeeper.operations.inventory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.setkeeper.core.sharding.ClusterAnnotations;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.engine.progress.OperationProgress;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.StatefulSetObject;
@@ -54,7 +54,7 @@ class ShardedOperationInventoryTest {
   @Test
   void anUpgradeIsContinuedByTheCommandInItsHold() {
     Json.with(config, "metadata", "annotations")
-        .put(ClusterAnnotations.HOLD, "upgrade --to 8.3 --finish");
+        .put(Annotations.CLUSTER_HOLD, "upgrade --to 8.3 --finish");
     ((ObjectNode) config.at("/spec/template/spec/containers/0")).put("image", "mongo:8.3");
 
     assertThat(underWay()).containsExactly("[DONE, LEFT, LEFT] upgrade --to 8.3 --finish");
@@ -89,8 +89,8 @@ class ShardedOperationInventoryTest {
 
   @Test
   void anUpgradeHasNoStepForARemovedShard() {
-    Json.with(config, "metadata", "annotations").put(ClusterAnnotations.HOLD, "upgrade --to 8.3");
-    Json.with(shard, "metadata", "annotations").put(ClusterAnnotations.DRAIN, "true");
+    Json.with(config, "metadata", "annotations").put(Annotations.CLUSTER_HOLD, "upgrade --to 8.3");
+    Json.with(shard, "metadata", "annotations").put(Annotations.DRAIN, "true");
 
     assertThat(underWay()).containsExactly("[LEFT, LEFT] upgrade --to 8.3");
   }

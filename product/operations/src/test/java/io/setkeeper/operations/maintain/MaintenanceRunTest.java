@@ -2,6 +2,7 @@ package io.setkeeper.operations.maintain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.engine.ProcedureFixture;
 import io.setkeeper.engine.certificate.CertificateAuthority;
@@ -76,7 +77,7 @@ class MaintenanceRunTest {
     assertThat(MaintenanceAnnotations.lastRun(live())).contains(now);
     assertThat(
             HistoryAnnotation.read(
-                Meta.annotation(kube.list(Kind.LEASE, "shop").getFirst(), HistoryAnnotation.KEY)))
+                Meta.annotation(kube.list(Kind.LEASE, "shop").getFirst(), Annotations.HISTORY)))
         .asString()
         .contains("Certificate renewed");
   }

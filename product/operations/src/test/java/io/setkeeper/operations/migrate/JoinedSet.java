@@ -1,7 +1,7 @@
 package io.setkeeper.operations.migrate;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.state.AnnotationSpec;
-import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.Join.Phase;
@@ -15,7 +15,6 @@ import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.engine.FakeSet;
 import io.setkeeper.engine.ObservedSet;
-import io.setkeeper.kubernetes.OwnPod;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
@@ -78,7 +77,7 @@ final class JoinedSet implements MigrateClient {
         """));
     Json.with(pod, "metadata", "annotations")
         .put(
-            OwnPod.BACKUP,
+            Annotations.BACKUP_REPORT,
             new BackupReport(Instant.EPOCH, List.of(), Optional.of(Instant.EPOCH), restoreTest, "")
                 .json());
   }

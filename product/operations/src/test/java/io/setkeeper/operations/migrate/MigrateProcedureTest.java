@@ -2,14 +2,13 @@ package io.setkeeper.operations.migrate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.migration.Migration.Goal;
-import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.state.Join.Phase;
 import io.setkeeper.engine.Operation;
 import io.setkeeper.engine.ProcedureFixture;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.mongodb.ConnectedClient;
-import io.setkeeper.mongodb.backup.BackupRequest;
 import io.setkeeper.mongodb.backup.RestoreTestResult;
 import io.setkeeper.testkit.FakeApi;
 import java.time.Duration;
@@ -103,7 +102,7 @@ class MigrateProcedureTest {
         Optional.of(new RestoreTestResult(Instant.EPOCH, Duration.ZERO, "shop.orders differs")));
     assertThat(run(Goal.NEW_MEMBERS)).contains("Blocked[why=RESTORE_TEST_FAILED");
     assertThat(set.annotations())
-        .containsKey(BackupRequest.ANNOTATION)
+        .containsKey(Annotations.BACKUP_REQUEST)
         .doesNotContainKey(Annotations.JOIN_PHASE);
 
     set.backups(Optional.of(new RestoreTestResult(Instant.EPOCH, Duration.ZERO, "")));

@@ -2,9 +2,9 @@ package io.setkeeper.operations.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.UpgradeStep;
-import io.setkeeper.core.sharding.ClusterAnnotations;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.engine.ClusterReason;
 import io.setkeeper.engine.FakeSet;
@@ -41,7 +41,7 @@ class ClusterChecksTest {
         .containsExactly(ClusterUpgradeReason.DRAINING.with(List.of("rs0")));
 
     Json.with(config.statefulSet(), "metadata", "annotations")
-        .put(ClusterAnnotations.HOLD, "upgrade --to 8.3");
+        .put(Annotations.CLUSTER_HOLD, "upgrade --to 8.3");
     assertThat(obstacles(registry, PODS)).isEmpty();
   }
 

@@ -2,7 +2,7 @@ package io.setkeeper.operations.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.setkeeper.core.sharding.ClusterAnnotations;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.engine.ClusterReason;
 import io.setkeeper.engine.FakeShardedCluster;
@@ -36,7 +36,7 @@ class ClusterUpgradeProcedureTest {
     try (Operation interrupted = upgrade(true)) {
       stepUntil(interrupted, "db-config mongo:8.0");
     }
-    assertThat(cluster.annotations("db-config")).containsKey(ClusterAnnotations.HOLD);
+    assertThat(cluster.annotations("db-config")).containsKey(Annotations.CLUSTER_HOLD);
 
     assertThat(ProcedureFixture.results(upgrade(true))).last().isInstanceOf(StepResult.Done.class);
     assertThat(cluster.changes)
@@ -47,7 +47,7 @@ class ClusterUpgradeProcedureTest {
             "db-router mongo:8.0",
             "db-router setFeatureCompatibilityVersion 8.0",
             "db-router balancerStart");
-    assertThat(cluster.annotations("db-config")).doesNotContainKey(ClusterAnnotations.HOLD);
+    assertThat(cluster.annotations("db-config")).doesNotContainKey(Annotations.CLUSTER_HOLD);
   }
 
   @Test
@@ -81,7 +81,7 @@ class ClusterUpgradeProcedureTest {
       cluster
           .statefulSet("db-config")
           .withObject("/metadata/annotations")
-          .remove(ClusterAnnotations.HOLD);
+          .remove(Annotations.CLUSTER_HOLD);
       assertThat(operation.step()).isEqualTo(ClusterUpgradeClient.takenBack().blocked());
     }
   }

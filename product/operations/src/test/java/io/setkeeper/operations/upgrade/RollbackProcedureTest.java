@@ -2,9 +2,9 @@ package io.setkeeper.operations.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.RollOutReason;
 import io.setkeeper.core.plan.UpgradePlanReason;
-import io.setkeeper.core.state.Annotations;
 import io.setkeeper.engine.FakeSet;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.OperationReason;
@@ -38,7 +38,7 @@ class RollbackProcedureTest {
   private void stopAtTheFirstPod() {
     set.statefulSet.withObject("/spec").put("replicas", 3);
     String former = set.read().image();
-    set.annotations().put(UpgradeAnnotations.IMAGE, former).put(UpgradeAnnotations.SERIES, "5.0");
+    set.annotations().put(Annotations.FORMER_IMAGE, former).put(Annotations.FORMER_SERIES, "5.0");
     set.fail("b", "it crashes", false);
     set.mongod().put("image", "mongo:6.0");
     fixture.controller().settle();
@@ -107,8 +107,8 @@ class RollbackProcedureTest {
     set.fail("b", "it crashes", false);
     set.mongod().put("image", "mongo:6.0");
     set.annotations()
-        .put(UpgradeAnnotations.IMAGE, "mongo:5.0")
-        .put(UpgradeAnnotations.SERIES, "5.0")
+        .put(Annotations.FORMER_IMAGE, "mongo:5.0")
+        .put(Annotations.FORMER_SERIES, "5.0")
         .put(Annotations.COMPATIBILITY, order);
     return goBack(() -> mongods.history.isEmpty() ? set.read(FakeSet.NO_MEMBERS) : set.read())
         .getLast();

@@ -3,6 +3,7 @@ package io.setkeeper.operations.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.RollOutReason;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.UpgradePlanReason;
@@ -121,7 +122,7 @@ class UpgradeProcedureTest {
     mongods.running(present, new MongoVersion(8, 2));
 
     assertThat(UpgradeAnnotations.of(set.read()))
-        .containsEntry(UpgradeAnnotations.IMAGE, Optional.of(noted));
+        .containsEntry(Annotations.FORMER_IMAGE, Optional.of(noted));
   }
 
   @Test
@@ -291,7 +292,7 @@ class UpgradeProcedureTest {
           if (!mongods.history.isEmpty()) {
             seen.statefulSet()
                 .withObject("/metadata/annotations")
-                .put(UpgradeAnnotations.IMAGE, former);
+                .put(Annotations.FORMER_IMAGE, former);
             seen.statefulSet().withObject("/spec/template/spec/containers/0").put("image", former);
           }
           return seen;

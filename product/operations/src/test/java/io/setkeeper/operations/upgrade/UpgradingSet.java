@@ -1,6 +1,6 @@
 package io.setkeeper.operations.upgrade;
 
-import io.setkeeper.core.state.Annotations;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.state.Compatibility;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.engine.FakeSet;

@@ -1,5 +1,6 @@
 package io.setkeeper.remote.cluster;
 
+import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.network.AddressFamilies;
 

@@ -1,5 +1,6 @@
 package io.setkeeper.remote.cluster;
 
+import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.remote.CommandException;
 import java.net.HttpURLConnection;

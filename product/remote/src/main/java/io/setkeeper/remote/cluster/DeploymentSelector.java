@@ -1,7 +1,7 @@
 package io.setkeeper.remote.cluster;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.sharding.ClusterRole;
-import io.setkeeper.core.state.Annotations;
 import io.setkeeper.manifests.drift.JoinObjects;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;

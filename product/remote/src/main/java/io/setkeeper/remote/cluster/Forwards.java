@@ -3,6 +3,7 @@ package io.setkeeper.remote.cluster;
 import io.fabric8.kubernetes.client.http.WebSocketHandshakeException;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Pod;
+import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.mongodb.connection.AccessFailure;
 import io.setkeeper.mongodb.connection.Timeouts;
 import io.setkeeper.observe.AddressResolver;

@@ -5,9 +5,10 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.LogWatch;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
-import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.kubernetes.ApiErrors;
+import io.setkeeper.kubernetes.ApiRequests;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
@@ -18,7 +19,6 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
-import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -42,11 +42,13 @@ public final class Kube implements AutoCloseable {
 
   private final ApiConnection connection;
   private final KubernetesClient client;
+  private final ApiRequests api;
 
   /** A client with an open connection, which is closed with it. */
   Kube(ApiConnection connection) {
     this.connection = connection;
     this.client = connection.client();
+    this.api = new ApiRequests(client, this::refusal);
   }
 
   /** Opens a client of a file's current context, without a proxy. It sends no request yet. */
@@ -67,23 +69,23 @@ public final class Kube implements AutoCloseable {
 
   /** The version of Kubernetes, such as {@code 1.34}. */
   public String version() {
-    JsonNode version = Json.parse(request(() -> client.raw("/version", "GET", null)));
+    JsonNode version = Json.parse(api.call(() -> client.raw("/version", "GET", null)));
     return Json.text(version, "major") + "." + Json.text(version, "minor");
   }
 
   /** The object, if it exists. */
   public Optional<ObjectNode> find(Ref ref) {
-    return get(ref.path()).map(Json::parse);
+    return api.get(ref.path()).map(Json::parse);
   }
 
   /** The object at a path, for a kind that {@link Kind} does not have. */
   public Optional<ObjectNode> findAt(String path) {
-    return get(path).map(Json::parse);
+    return api.get(path).map(Json::parse);
   }
 
   /** Creates an object of such a kind. */
   public void createAt(String collection, JsonNode object) {
-    send(collection, "POST", object.toString());
+    api.send(collection, "POST", object.toString());
   }
 
   /**
@@ -96,7 +98,7 @@ public final class Kube implements AutoCloseable {
     try {
       return Optional.of(request.get());
     } catch (ApiException e) {
-      if (e.code() == HttpURLConnection.HTTP_FORBIDDEN) {
+      if (e.isForbidden()) {
         return Optional.empty();
       }
       throw e;
@@ -125,8 +127,8 @@ public final class Kube implements AutoCloseable {
   }
 
   private List<JsonNode> items(String collection) {
-    return get(collection).stream()
-        .<JsonNode>flatMap(list -> Fields.objects(Json.parse(list), "items").stream())
+    return api.list(collection).stream()
+        .map(JsonNode.class::cast)
         .sorted(Comparator.comparing(Json::name))
         .toList();
   }
@@ -138,12 +140,12 @@ public final class Kube implements AutoCloseable {
 
   /** Creates an object. */
   public void create(Ref ref, JsonNode object) {
-    send(ref.collection(), "POST", object.toString());
+    api.send(ref.collection(), "POST", object.toString());
   }
 
   /** Creates an object, and returns it as the server has it now. */
   public ObjectNode createNew(Ref ref, JsonNode object) {
-    return Json.parse(request(() -> client.raw(ref.collection(), "POST", object.toString())));
+    return Json.parse(api.send(ref.collection(), "POST", object.toString()));
   }
 
   /**
@@ -151,7 +153,7 @@ public final class Kube implements AutoCloseable {
    * kubectl, the server refuses unknown fields. Otherwise it would silently drop them.
    */
   public void askToCreate(Ref ref, JsonNode object) {
-    send(ref.collection() + "?dryRun=All&fieldValidation=Strict", "POST", object.toString());
+    api.send(ref.collection() + "?dryRun=All&fieldValidation=Strict", "POST", object.toString());
   }
 
   /** Asks whether the server would accept a patch, and changes nothing. */
@@ -178,53 +180,32 @@ public final class Kube implements AutoCloseable {
   }
 
   private void patch(Ref ref, JsonNode patch, PatchContext merge) {
-    ResourceDefinitionContext type =
-        new ResourceDefinitionContext.Builder()
-            .withGroup(ref.type().group())
-            .withVersion(ref.apiVersion().replaceFirst("^.*/", ""))
-            .withKind(ref.type().kind())
-            .withPlural(ref.type().plural())
-            .withNamespaced(ref.type().namespaced())
-            .build();
+    var type = ApiRequests.definition(ref.type(), ref.apiVersion().replaceFirst("^.*/", ""));
     merge.setFieldManager(FIELD_MANAGER);
-    try {
-      client
-          .genericKubernetesResources(type)
-          .inNamespace(ref.namespace())
-          .withName(ref.name())
-          .patch(merge, patch.toString());
-    } catch (KubernetesClientException e) {
-      throw refusal(e);
-    }
+    api.call(
+        () ->
+            client
+                .genericKubernetesResources(type)
+                .inNamespace(ref.namespace())
+                .withName(ref.name())
+                .patch(merge, patch.toString()));
   }
 
   /** Deletes an object. Its controller may take a while to finish this. */
   public void delete(Ref ref) {
-    send(ref.path(), "DELETE", "{}");
+    api.send(ref.path(), "DELETE", "{}");
   }
 
   /**
    * Deletes an object, if it is still the one that was read: a successor of the same name stays.
    */
   public void delete(Ref ref, JsonNode seen) {
-    deleteAt(ref.path(), seen);
+    api.delete(ref.path(), seen);
   }
 
   /** Does the same, and accepts that the object is gone or has a successor. */
   public void deleteIfSame(String path, JsonNode seen) {
-    try {
-      deleteAt(path, seen);
-    } catch (ApiException e) {
-      if (e.code() != NOT_FOUND && e.code() != HttpURLConnection.HTTP_CONFLICT) {
-        throw e;
-      }
-    }
-  }
-
-  private void deleteAt(String path, JsonNode seen) {
-    ObjectNode options = Json.object();
-    options.putObject("preconditions").put("uid", Json.uid(seen));
-    send(path, "DELETE", options.toString());
+    api.deleteIfSame(path, seen);
   }
 
   /**
@@ -232,24 +213,21 @@ public final class Kube implements AutoCloseable {
    * StatefulSet leaves its pods behind, and they go on.
    */
   public void deleteAlone(Ref ref, JsonNode seen) {
-    ObjectNode options = Json.object().put("propagationPolicy", "Orphan");
-    options
-        .putObject("preconditions")
-        .put("uid", Json.uid(seen))
+    ObjectNode options = ApiRequests.deleteOptions(seen).put("propagationPolicy", "Orphan");
+    Json.with(options, "preconditions")
         .put("resourceVersion", Json.text(seen, "metadata", "resourceVersion"));
-    send(ref.path(), "DELETE", options.toString());
+    api.send(ref.path(), "DELETE", options.toString());
   }
 
   /** Deletes a pod without a grace period. Its processes are killed. */
   public void deleteNow(Ref pod) {
-    send(pod.path(), "DELETE", "{\"gracePeriodSeconds\":0}");
+    api.send(pod.path(), "DELETE", "{\"gracePeriodSeconds\":0}");
   }
 
   /** Does the same, if the pod is still the one that was read. */
   public void deleteNow(Ref pod, JsonNode seen) {
-    ObjectNode options = Json.object().put("gracePeriodSeconds", 0);
-    options.putObject("preconditions").put("uid", Json.uid(seen));
-    send(pod.path(), "DELETE", options.toString());
+    ObjectNode options = ApiRequests.deleteOptions(seen).put("gracePeriodSeconds", 0);
+    api.send(pod.path(), "DELETE", options.toString());
   }
 
   /**
@@ -261,24 +239,24 @@ public final class Kube implements AutoCloseable {
   public void scale(Ref ref, int replicas) {
     String path = ref.path() + "/scale";
     ObjectNode scale =
-        get(path)
+        api.get(path)
             .map(Json::parse)
             .orElseThrow(() -> new ApiException(NOT_FOUND, ref + " not found"));
     scale.withObjectProperty("metadata").remove("resourceVersion");
     scale.withObjectProperty("spec").put("replicas", replicas);
-    send(path, "PUT", scale.toString());
+    api.send(path, "PUT", scale.toString());
   }
 
   /** The last lines of a container's log. */
   public String lastLines(Ref pod, String container, int lines) {
-    return get("%s/log?container=%s&tailLines=%d"
-            .formatted(pod.path(), Ref.encoded(container), lines))
+    return api.get(
+            "%s/log?container=%s&tailLines=%d".formatted(pod.path(), Ref.encoded(container), lines))
         .orElse("");
   }
 
   /** The log of a container so far. */
   public String logs(Ref pod, String container) {
-    return get(pod.path() + "/log?container=" + Ref.encoded(container)).orElse("");
+    return api.get(pod.path() + "/log?container=" + Ref.encoded(container)).orElse("");
   }
 
   /** Passes on each line of a container's log, until the container exits. */
@@ -294,32 +272,9 @@ public final class Kube implements AutoCloseable {
             new BufferedReader(new InputStreamReader(watch.getOutput(), StandardCharsets.UTF_8))) {
       lines.lines().forEach(out);
     } catch (KubernetesClientException e) {
-      throw ApiException.of(e);
+      throw ApiErrors.of(e);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
-    }
-  }
-
-  private Optional<String> get(String path) {
-    try {
-      return Optional.ofNullable(client.raw(path));
-    } catch (KubernetesClientException e) {
-      if (e.getCode() == NOT_FOUND) {
-        return Optional.empty();
-      }
-      throw refusal(e);
-    }
-  }
-
-  private void send(String path, String method, String body) {
-    request(() -> client.raw(path, method, body));
-  }
-
-  private <T> T request(Supplier<T> request) {
-    try {
-      return request.get();
-    } catch (KubernetesClientException e) {
-      throw refusal(e);
     }
   }
 
@@ -333,11 +288,11 @@ public final class Kube implements AutoCloseable {
         return refusal;
       }
     }
-    ApiException refusal = ApiException.of(e);
+    ApiException refusal = ApiErrors.of(e);
     return connection
         .tunnel()
         .flatMap(Tunnel::failure)
-        .filter(reason -> refusal.code() == 0)
+        .filter(reason -> refusal.isUnanswered())
         .map(reason -> new ApiException(0, reason))
         .orElse(refusal);
   }

@@ -1,5 +1,6 @@
 package io.setkeeper.remote.cluster;
 
+import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Kind;
 import java.util.Optional;
 import java.util.function.Consumer;

@@ -3,6 +3,7 @@ package io.setkeeper.remote.cluster;
 import io.setkeeper.kubernetes.SetScope;
 import io.setkeeper.kubernetes.SetScopes;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.model.StatefulSetObject;

@@ -2,6 +2,7 @@ package io.setkeeper.remote.cluster;
 
 import io.setkeeper.manifests.check.Scope;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.ContainerVariables;
 import io.setkeeper.manifests.model.Kind;

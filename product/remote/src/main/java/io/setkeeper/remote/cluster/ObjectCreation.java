@@ -2,6 +2,7 @@ package io.setkeeper.remote.cluster;
 
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.remote.CommandException;
@@ -23,7 +24,6 @@ import tools.jackson.databind.node.ObjectNode;
  * @param out receives a line for each object
  */
 public record ObjectCreation(Kube kube, Consumer<String> out) {
-  private static final int CONFLICT = 409;
 
   /** A namespace that every cluster has, and in which nobody has objects. */
   private static final String SPARE = "kube-public";
@@ -125,7 +125,7 @@ public record ObjectCreation(Kube kube, Consumer<String> out) {
     try {
       request.run();
     } catch (ApiException e) {
-      if (e.code() != CONFLICT) {
+      if (!e.isConflict()) {
         throw new CommandException(
             "%s in %s can't be created: %s"
                 .formatted(manifest.ref(), manifest.file(), e.getMessage()),

@@ -2,7 +2,7 @@ package io.setkeeper.remote.cluster;
 
 import io.setkeeper.core.decision.Decision;
 import io.setkeeper.core.decision.Reason;
-import io.setkeeper.kubernetes.OwnPod;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
@@ -63,11 +63,11 @@ public record PodInfo(
         status(pod, containers),
         containers,
         Decision.lasting(
-            Meta.annotation(tree, OwnPod.DECISION_KIND),
+            Meta.annotation(tree, Annotations.DECISION_KIND),
             Reason.of(
-                Meta.annotation(tree, OwnPod.RULE),
-                Meta.annotation(tree, OwnPod.DECISION),
-                Meta.annotation(tree, OwnPod.REASON))));
+                Meta.annotation(tree, Annotations.RULE),
+                Meta.annotation(tree, Annotations.DECISION),
+                Meta.annotation(tree, Annotations.REASON))));
   }
 
   /**

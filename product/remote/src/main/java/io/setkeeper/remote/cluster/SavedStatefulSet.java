@@ -1,7 +1,9 @@
 package io.setkeeper.remote.cluster;
 
+import io.setkeeper.core.keys.WellKnownKeys;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.remote.CommandException;
 import java.util.List;
@@ -18,7 +20,6 @@ import tools.jackson.databind.node.ObjectNode;
 public record SavedStatefulSet(Kube kube, Ref statefulSet) {
   private static final String SUFFIX = "-resize";
   private static final String KEY = "statefulset.json";
-  private static final String MANAGER = "app.kubernetes.io/managed-by";
 
   /** The manifest; empty if nothing is saved. */
   public Optional<ObjectNode> read() {
@@ -35,7 +36,7 @@ public record SavedStatefulSet(Kube kube, Ref statefulSet) {
       return;
     }
     ObjectNode object = Meta.create("v1", "ConfigMap", ref().namespace(), ref().name());
-    Json.with(object, "metadata", "labels").put(MANAGER, "setkeeper");
+    Json.with(object, "metadata", "labels").put(WellKnownKeys.MANAGED_BY, "setkeeper");
     object
         .putObject("data")
         .put(KEY, manifest.toString())
@@ -77,7 +78,7 @@ public record SavedStatefulSet(Kube kube, Ref statefulSet) {
   }
 
   private static boolean isOurs(JsonNode object) {
-    return Json.text(object, "metadata", "labels", MANAGER).equals("setkeeper")
+    return Json.text(object, "metadata", "labels", WellKnownKeys.MANAGED_BY).equals("setkeeper")
         && Json.has(object, "data", KEY);
   }
 

@@ -1,13 +1,14 @@
 package io.setkeeper.restore.collection;
 
+import io.setkeeper.core.keys.Labels;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.pod.PodEditor;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.mongodb.connection.MongodAccess;
-import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.DeploymentSelector;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.KubeSession;
@@ -20,7 +21,6 @@ import io.setkeeper.restore.common.RestoringContainer;
 import io.setkeeper.restore.common.RestoringPod;
 import io.setkeeper.restore.state.RestoreState;
 import io.setkeeper.restore.state.RestoreStore;
-import java.net.HttpURLConnection;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -104,7 +104,7 @@ public record CollectionWorker(Kube kube, RestoreState state) {
 
   /** The label selector of its objects. */
   String selector() {
-    return WorkerManifests.LABEL + "=" + state.id();
+    return Labels.COLLECTION_RESTORE + "=" + state.id();
   }
 
   Ref podRef() {
@@ -140,7 +140,7 @@ public record CollectionWorker(Kube kube, RestoreState state) {
       String text = status(pod).hasLog() ? kube.logs(podRef(), RestoringContainer.NAME) : "";
       return text.substring(0, text.lastIndexOf('\n') + 1).lines().toList();
     } catch (ApiException e) {
-      if (e.code() == HttpURLConnection.HTTP_FORBIDDEN) {
+      if (e.isForbidden()) {
         throw e;
       }
       // The container has just exited, or its node is unavailable.

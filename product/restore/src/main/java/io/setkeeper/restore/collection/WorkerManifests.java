@@ -1,5 +1,7 @@
 package io.setkeeper.restore.collection;
 
+import io.setkeeper.core.keys.Labels;
+import io.setkeeper.core.keys.WellKnownKeys;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.manifests.backup.SnapshotObjects;
 import io.setkeeper.manifests.json.Fields;
@@ -49,8 +51,6 @@ record WorkerManifests(
     long shardBytes,
     List<String> hosts,
     CollectionRequest request) {
-  /** The label of the worker's objects, with the ID of the restore. */
-  static final String LABEL = "setkeeper.io/collection-restore";
 
   private static final Pattern MESH = Pattern.compile("([^/]*\\.)?(istio|linkerd)\\.io/.*");
   private static final long MIB = 1 << 20;
@@ -94,7 +94,7 @@ record WorkerManifests(
     ObjectNode statefulSet = object(Kind.STATEFUL_SET, name(id));
     ObjectNode spec =
         Json.with(statefulSet, "spec").put("serviceName", name(id)).put("replicas", 1);
-    Json.with(spec, "selector", "matchLabels").put(LABEL, id);
+    Json.with(spec, "selector", "matchLabels").put(Labels.COLLECTION_RESTORE, id);
     Json.with(spec, "updateStrategy").put("type", "OnDelete");
     PodEditor pod = PodEditor.of(statefulSet);
     fill(pod, container(point, zone));
@@ -118,7 +118,7 @@ record WorkerManifests(
 
   private void fill(PodEditor pod, ObjectNode container) {
     PodEditor member = PodEditor.ofCopy(original.statefulSet());
-    pod.labels().setAll(inherited(member.labels())).put(LABEL, id);
+    pod.labels().setAll(inherited(member.labels())).put(Labels.COLLECTION_RESTORE, id);
     pod.annotations().setAll(inherited(member.annotations()));
     pod.spec().setAll(member.spec());
     // The pod may share a node with a member, and must not displace another pod.
@@ -197,7 +197,7 @@ record WorkerManifests(
             .deepCopy()
             .asObject()
             .without(List.of("dataSource", "dataSourceRef", "volumeName"));
-    Fields.optional(template, "metadata", "annotations", "volume.beta.kubernetes.io/storage-class")
+    Fields.optional(template, "metadata", "annotations", WellKnownKeys.BETA_STORAGE_CLASS)
         .ifPresent(it -> spec.put("storageClassName", it));
     if (isData) {
       String size =
@@ -219,7 +219,7 @@ record WorkerManifests(
   private ObjectNode object(Kind kind, String name) {
     ObjectNode object =
         Meta.create(kind.apiVersion(), kind.kind(), original.set().namespace(), name);
-    Json.with(object, "metadata", "labels").put(LABEL, id);
+    Json.with(object, "metadata", "labels").put(Labels.COLLECTION_RESTORE, id);
     return object;
   }
 }

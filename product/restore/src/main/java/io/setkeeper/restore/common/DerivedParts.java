@@ -1,6 +1,6 @@
 package io.setkeeper.restore.common;
 
-import io.setkeeper.manifests.backup.SnapshotObjects;
+import io.setkeeper.core.keys.Labels;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.pod.PodReferences;
@@ -91,7 +91,7 @@ public record DerivedParts(String cluster, Original model) {
                         && ReferencedObjects.needs(statefulSet, it.ref()));
     Stream<Manifest> own =
         objects.stream()
-            .filter(it -> !Json.has(it, "metadata", "labels", SnapshotObjects.LABEL))
+            .filter(it -> !Json.has(it, "metadata", "labels", Labels.SNAPSHOT_OF))
             .filter(it -> !MaintenanceCronJob.owns(it))
             .flatMap(it -> Ref.of(it, namespace).map(ref -> new Manifest("", ref, it)).stream())
             .filter(

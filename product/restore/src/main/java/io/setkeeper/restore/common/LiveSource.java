@@ -1,11 +1,11 @@
 package io.setkeeper.restore.common;
 
 import io.setkeeper.engine.BlockedException;
+import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.pod.BackupContainer;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.remote.cluster.MongoSet;
@@ -14,7 +14,6 @@ import io.setkeeper.repository.history.Backups;
 import io.setkeeper.repository.report.ReplicaSetLineage;
 import io.setkeeper.status.backup.BackupDirectory;
 import io.setkeeper.status.backup.SetBackups;
-import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -81,7 +80,7 @@ public record LiveSource(Kube kube, MongoSet set, Environment environment, Consu
     try {
       return kube.list(Kind.PERSISTENT_VOLUME_CLAIM, set.namespace());
     } catch (ApiException e) {
-      if (e.code() != HttpURLConnection.HTTP_FORBIDDEN) {
+      if (!e.isForbidden()) {
         throw e;
       }
       notes.accept(

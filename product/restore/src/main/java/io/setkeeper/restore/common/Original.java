@@ -1,8 +1,8 @@
 package io.setkeeper.restore.common;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.users.UserAnnotations;
 import io.setkeeper.engine.BlockedException;
-import io.setkeeper.engine.certificate.CertificateSecrets;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
@@ -90,7 +90,7 @@ public record Original(
   /** The Secrets that may have the CA's key, whether Setkeeper or cert-manager has created it. */
   private static Stream<String> caSecrets(JsonNode statefulSet, List<Manifest> around) {
     return Stream.concat(
-            around.stream().map(it -> Meta.annotation(it.object(), CertificateSecrets.CA_SECRET)),
+            around.stream().map(it -> Meta.annotation(it.object(), Annotations.CA_SECRET)),
             Stream.of(owner(statefulSet) + "-ca"))
         .filter(name -> !name.isEmpty());
   }

@@ -1,6 +1,6 @@
 package io.setkeeper.restore.common;
 
-import io.setkeeper.manifests.backup.SnapshotObjects;
+import io.setkeeper.core.keys.Labels;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
@@ -46,7 +46,7 @@ public record ReferencedObjects(Kube kube, String namespace) {
         all(Kind.ROLE_BINDING)
             .filter(it -> binds(it.object(), PodTemplate.of(original).serviceAccount()))
             // CompleteSet grants the permission to create pods, if the set makes backups.
-            .filter(it -> !Json.has(it.object(), "metadata", "labels", SnapshotObjects.LABEL))
+            .filter(it -> !Json.has(it.object(), "metadata", "labels", Labels.SNAPSHOT_OF))
             .toList();
     all(Kind.ROLE)
         .filter(role -> bindings.stream().anyMatch(it -> refersTo(it.object(), role)))

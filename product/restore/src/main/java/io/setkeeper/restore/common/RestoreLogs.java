@@ -2,8 +2,8 @@ package io.setkeeper.restore.common;
 
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Kind;
-import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.restore.state.ResumeReason;

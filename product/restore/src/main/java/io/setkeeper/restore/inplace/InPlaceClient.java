@@ -4,12 +4,13 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.engine.wording.Wording;
+import io.setkeeper.kubernetes.ApiErrors;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Kind;
-import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
@@ -19,7 +20,6 @@ import io.setkeeper.restore.inplace.InPlaceState.Side;
 import io.setkeeper.restore.inplace.InPlaceState.Volume;
 import io.setkeeper.restore.state.RestoreState;
 import io.setkeeper.status.problem.InPlaceSwitch;
-import java.net.HttpURLConnection;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -131,9 +131,7 @@ final class InPlaceClient {
         if (String.valueOf(e.getMessage()).contains("exceeded quota")) {
           return new StepResult.Waiting(InPlaceReason.QUOTA.with(String.valueOf(e.getMessage())));
         }
-        boolean isStale =
-            e.code() == HttpURLConnection.HTTP_CONFLICT
-                || e.code() == HttpURLConnection.HTTP_NOT_FOUND;
+        boolean isStale = e.isConflict() || e.isNotFound();
         if (!isStale || write instanceof Write.Save) {
           throw e;
         }
@@ -260,7 +258,7 @@ final class InPlaceClient {
       return Fields.flag(
           Json.parse(kube.client().raw(REVIEWS, "POST", review.toString())), "status", "allowed");
     } catch (KubernetesClientException e) {
-      throw ApiException.of(e);
+      throw ApiErrors.of(e);
     }
   }
 }

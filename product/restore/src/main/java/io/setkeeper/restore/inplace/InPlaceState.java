@@ -1,10 +1,10 @@
 package io.setkeeper.restore.inplace;
 
+import io.setkeeper.core.keys.Labels;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.repository.history.Limit;
 import io.setkeeper.restore.common.RestorePoint;
 import io.setkeeper.restore.common.RestoreTarget;
-import io.setkeeper.status.problem.InPlaceSwitch;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -37,7 +37,7 @@ record InPlaceState(
     Epoch required) {
 
   /** The label of the staging objects, and of the PVCs that are not in use. Its value is the ID. */
-  static final String LABEL = InPlaceSwitch.LABEL;
+  static final String LABEL = Labels.IN_PLACE_RESTORE;
 
   enum Phase {
     /** New volumes are being filled. The set is untouched. */

@@ -1,5 +1,6 @@
 package io.setkeeper.restore.inplace;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.vitals.RolledBackWrites;
 import io.setkeeper.engine.BlockedException;
@@ -89,7 +90,7 @@ record SpareVolumes(InPlaceState state, ObservedRestore seen) {
     List<String> spare = claims();
     Map<RolledBackWrites, List<String>> claims = new LinkedHashMap<>();
     for (Volume volume : state.volumes()) {
-      RollbackAnnotation.parse(volume.annotations().getOrDefault(RollbackAnnotation.KEY, ""))
+      RollbackAnnotation.parse(volume.annotations().getOrDefault(Annotations.ROLLBACKS, ""))
           .lastWithFiles()
           .filter(_ -> spare.contains(state.claimOf(volume)))
           .ifPresent(

@@ -1,5 +1,7 @@
 package io.setkeeper.restore.inplace;
 
+import io.setkeeper.core.keys.Labels;
+import io.setkeeper.core.keys.WellKnownKeys;
 import io.setkeeper.manifests.backup.SnapshotObjects;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
@@ -33,7 +35,6 @@ import tools.jackson.databind.node.ObjectNode;
  * @param members the replica set's StatefulSet, with the sizes that the new volumes need
  */
 record StagingSet(MongoSet set, JsonNode members, InPlaceState state) {
-  private static final String NAME_LABEL = "setkeeper.io/staging";
 
   /** A StatefulSet's name and a hash must fit into a label. */
   private static final int LONGEST_NAME = 52;
@@ -101,7 +102,7 @@ record StagingSet(MongoSet set, JsonNode members, InPlaceState state) {
     for (ObjectNode template : new StatefulSetObject(staging).claimTemplates()) {
       Json.with(template, "spec").remove(List.of("dataSource", "dataSourceRef"));
       // Argo CD would prune PVCs with this label.
-      Json.with(template, "metadata", "labels").remove("app.kubernetes.io/instance");
+      Json.with(template, "metadata", "labels").remove(WellKnownKeys.APP_INSTANCE);
     }
     PodEditor editor = PodEditor.of(staging);
     replaceContainers(editor, restore);
@@ -169,7 +170,7 @@ record StagingSet(MongoSet set, JsonNode members, InPlaceState state) {
   private static String renamed(String label) {
     return SnapshotObjects.isCloudIdentity(label) || label.contains("istio.io/")
         ? label
-        : "staging.setkeeper.io/" + hash(label);
+        : Labels.STAGING_PREFIX + hash(label);
   }
 
   /** A copy of a NetworkPolicy's egress rules, if only that lets the members reach a repository. */
@@ -189,7 +190,9 @@ record StagingSet(MongoSet set, JsonNode members, InPlaceState state) {
     return Json.object()
         .set(
             "matchLabels",
-            Json.object().put(InPlaceState.LABEL, state.id()).put(NAME_LABEL, name(set, state)));
+            Json.object()
+                .put(InPlaceState.LABEL, state.id())
+                .put(Labels.STAGING, name(set, state)));
   }
 
   private ObjectNode object(Kind kind, String name) {

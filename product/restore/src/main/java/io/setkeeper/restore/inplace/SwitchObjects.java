@@ -1,5 +1,7 @@
 package io.setkeeper.restore.inplace;
 
+import io.setkeeper.core.keys.Labels;
+import io.setkeeper.core.keys.WellKnownKeys;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
@@ -17,7 +19,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** The PVCs that a switch creates, and its patches of PVCs and PVs. Pure. */
 final class SwitchObjects {
   /** The finalizer that keeps a deleted PVC, so that its pod can't start. */
-  static final String FENCE = "setkeeper.io/in-place-restore";
+  static final String FENCE = Labels.IN_PLACE_RESTORE;
 
   static final String RETAIN = "Retain";
   private static final String POLICY = "persistentVolumeReclaimPolicy";
@@ -67,9 +69,7 @@ final class SwitchObjects {
     annotations
         .keySet()
         .removeIf(
-            it ->
-                it.startsWith("pv.kubernetes.io/")
-                    || it.equals("volume.kubernetes.io/selected-node"));
+            it -> it.startsWith("pv.kubernetes.io/") || it.equals(WellKnownKeys.SELECTED_NODE));
     String name = Json.name(claim);
     return new Volume(
         side,
@@ -109,8 +109,7 @@ final class SwitchObjects {
             .asObject()
             .retain("accessModes", "volumeMode", "volumeAttributesClassName");
     String storageClass =
-        Fields.optional(
-                volume, "metadata", "annotations", "volume.beta.kubernetes.io/storage-class")
+        Fields.optional(volume, "metadata", "annotations", WellKnownKeys.BETA_STORAGE_CLASS)
             .orElse(Json.text(volume, "spec", "storageClassName"));
     spec.put("storageClassName", storageClass).put("volumeName", of.name());
     // A PVC whose expansion was pending would not bind again.
@@ -152,7 +151,7 @@ final class SwitchObjects {
   static Write reserve(JsonNode volume, String namespace, String claim, Optional<String> uid) {
     ObjectNode patch = Kube.patchOf(volume);
     if (Json.has(volume, "metadata", "annotations")) {
-      Json.with(patch, "metadata", "annotations").putNull("pv.kubernetes.io/bound-by-controller");
+      Json.with(patch, "metadata", "annotations").putNull(WellKnownKeys.BOUND_BY_CONTROLLER);
     }
     ObjectNode reference = Json.with(patch, "spec").put(POLICY, RETAIN).putObject("claimRef");
     reference

@@ -1,5 +1,7 @@
 package io.setkeeper.restore.inplace;
 
+import io.setkeeper.core.keys.Annotations;
+import io.setkeeper.core.keys.WellKnownKeys;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.kubernetes.history.RollbackAnnotation;
@@ -209,7 +211,7 @@ record VolumeSwitch(InPlaceState state, ObservedRestore seen) {
     seen.podsOf(seen.sets())
         .filter(pod -> new PodObject(pod).claims().contains(Json.name(claim)))
         .flatMap(pod -> RollbackAnnotation.text(RollbackAnnotation.of(pod)).stream())
-        .forEach(it -> Json.with(copy, "metadata", "annotations").put(RollbackAnnotation.KEY, it));
+        .forEach(it -> Json.with(copy, "metadata", "annotations").put(Annotations.ROLLBACKS, it));
     return copy;
   }
 
@@ -301,7 +303,7 @@ record VolumeSwitch(InPlaceState state, ObservedRestore seen) {
     ObjectNode map =
         Meta.create(
             "v1", Kind.CONFIG_MAP.kind(), seen.namespace(), DeclaredSet.recordName(part.name()));
-    Json.with(map, "metadata", "labels").put("app.kubernetes.io/managed-by", "setkeeper");
+    Json.with(map, "metadata", "labels").put(WellKnownKeys.MANAGED_BY, "setkeeper");
     part.state().forEach(map.putObject("data")::put);
     return new Write.Create(Kind.CONFIG_MAP, map);
   }

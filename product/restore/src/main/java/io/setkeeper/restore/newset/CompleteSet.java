@@ -1,22 +1,17 @@
 package io.setkeeper.restore.newset;
 
-import io.setkeeper.core.sharding.ClusterAnnotations;
-import io.setkeeper.core.state.Annotations;
-import io.setkeeper.core.users.UserAnnotations;
+import io.setkeeper.core.keys.Annotations;
+import io.setkeeper.core.keys.Labels;
+import io.setkeeper.core.keys.WellKnownKeys;
 import io.setkeeper.engine.certificate.CertificateSecrets;
-import io.setkeeper.manifests.backup.SnapshotObjects;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.json.PodSelector;
 import io.setkeeper.manifests.model.Kind;
-import io.setkeeper.manifests.model.MaintenanceAnnotations;
 import io.setkeeper.manifests.model.StatefulSetObject;
-import io.setkeeper.manifests.model.ToolAnnotations;
 import io.setkeeper.manifests.modernize.Companions;
 import io.setkeeper.manifests.rule.MaintenanceCronJob;
-import io.setkeeper.manifests.template.ActiveTlsSecret;
-import io.setkeeper.manifests.users.UserObjects;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.restore.common.Original;
@@ -43,10 +38,10 @@ import tools.jackson.databind.node.ObjectNode;
 record CompleteSet(Original from, ObjectCopies copies, boolean isPermanent) {
   private static final Set<String> ANNOTATIONS =
       Set.of(
-          UserAnnotations.USERS,
-          UserAnnotations.ROLES,
+          Annotations.USERS,
+          Annotations.ROLES,
           Annotations.ELECTION_TIMEOUT,
-          ClusterAnnotations.DIRECT_CLIENTS);
+          Annotations.DIRECT_CLIENTS);
 
   /** Annotates the restored StatefulSet, and returns all other objects. */
   List<Manifest> complete(ObjectNode statefulSet) {
@@ -73,7 +68,7 @@ record CompleteSet(Original from, ObjectCopies copies, boolean isPermanent) {
   /** Only a set that must renew its certificate gets the key of a CA, and only of its own. */
   private boolean isWanted(Manifest related) {
     return !Json.has(related.object(), "data", CertificateSecrets.KEY)
-        || (isPermanent && !Meta.annotation(related.object(), CertificateSecrets.CA_OF).isEmpty());
+        || (isPermanent && !Meta.annotation(related.object(), Annotations.CA_OF).isEmpty());
   }
 
   private Map<String, String> annotations(JsonNode restored) {
@@ -84,13 +79,13 @@ record CompleteSet(Original from, ObjectCopies copies, boolean isPermanent) {
         .removeIf(
             key ->
                 !ANNOTATIONS.contains(key)
-                    && !(isPermanent && key.startsWith(MaintenanceAnnotations.PREFIX))
+                    && !(isPermanent && key.startsWith(Annotations.MAINTAIN_PREFIX))
                     && !(hasSameMembers && key.startsWith(Annotations.MEMBER)));
-    String values = Meta.annotation(from.statefulSet(), ToolAnnotations.APPLIED_VALUES);
+    String values = Meta.annotation(from.statefulSet(), Annotations.APPLIED_VALUES);
     if (!values.isEmpty() && !isElsewhere()) {
       // The chart compares these with the StatefulSet when it adopts it.
       kept.put(
-          ToolAnnotations.APPLIED_VALUES,
+          Annotations.APPLIED_VALUES,
           Json.parse(values)
               .without(List.of(Annotations.EXTERNAL, Annotations.MEMBER_NAMES, "before"))
               .toString());
@@ -111,10 +106,10 @@ record CompleteSet(Original from, ObjectCopies copies, boolean isPermanent) {
                   case POD_DISRUPTION_BUDGET -> !hasBudget;
                   default ->
                       Stream.of(
-                              UserObjects.LABEL,
-                              ActiveTlsSecret.LABEL,
-                              SnapshotObjects.LABEL,
-                              MaintenanceCronJob.LABEL)
+                              Labels.USERS_OF,
+                              Labels.ACTIVE_TLS_FOR,
+                              Labels.SNAPSHOT_OF,
+                              Labels.MAINTENANCE_OF)
                           .anyMatch(Meta.labels(it.object())::containsKey);
                 });
   }
@@ -132,7 +127,7 @@ record CompleteSet(Original from, ObjectCopies copies, boolean isPermanent) {
       if (pods.isObject() && !peer.has("namespaceSelector") && !selectsMembers) {
         ObjectNode extended = peer.deepCopy();
         Json.with(extended, "namespaceSelector", "matchLabels")
-            .put("kubernetes.io/metadata.name", from.set().namespace());
+            .put(WellKnownKeys.NAMESPACE_NAME, from.set().namespace());
         Json.list(rule, "from").add(extended);
       }
     }

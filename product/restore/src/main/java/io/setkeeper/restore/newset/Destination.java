@@ -1,12 +1,13 @@
 package io.setkeeper.restore.newset;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.OperationReason;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Kind;
-import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.remote.cluster.ObjectCreation;
@@ -16,7 +17,6 @@ import io.setkeeper.restore.common.RestoreRequest;
 import io.setkeeper.restore.state.RestoreState;
 import io.setkeeper.restore.state.RestoreStore;
 import io.setkeeper.restore.state.ResumeReason;
-import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -78,7 +78,7 @@ final class Destination {
   private void checkUnused(ObjectNode namespace, RestoreManifests restored) {
     String name = restored.namespace();
     checkNoRestore(name, Json.name(restored.statefulSet()));
-    if (Meta.annotation(namespace, RestoreState.OWNER).isEmpty()
+    if (Meta.annotation(namespace, Annotations.RESTORE_ID).isEmpty()
         || Stream.of(Kind.STATEFUL_SET, Kind.PERSISTENT_VOLUME_CLAIM, Kind.POD, Kind.SERVICE)
             .anyMatch(it -> !kube().list(it, name).isEmpty())) {
       RestoreReason code =
@@ -116,7 +116,7 @@ final class Destination {
               request.into().isPresent() ? namespace.object() : own.marked(namespace.object()));
     } else if (request.into().isEmpty()) {
       checkUnused(there.get(), restored);
-      own = planned.withId(Meta.annotation(there.get(), RestoreState.OWNER));
+      own = planned.withId(Meta.annotation(there.get(), Annotations.RESTORE_ID));
     }
     state = Optional.of(own);
     RestoreStore store = new RestoreStore(kube());
@@ -165,8 +165,7 @@ final class Destination {
         boolean isOwn = new RestoreStore(kube()).create(own, object.ref(), object.object());
         report.add(object.ref() + (isOwn ? " created" : " kept"));
       } catch (ApiException e) {
-        if (e.code() != HttpURLConnection.HTTP_FORBIDDEN
-            && e.code() != HttpURLConnection.HTTP_NOT_FOUND) {
+        if (!e.isForbidden() && !e.isNotFound()) {
           throw e;
         }
         report.add(

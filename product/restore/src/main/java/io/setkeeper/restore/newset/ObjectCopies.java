@@ -2,7 +2,8 @@ package io.setkeeper.restore.newset;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.setkeeper.engine.certificate.CertificateSecrets;
+import io.setkeeper.core.keys.Annotations;
+import io.setkeeper.core.keys.Labels;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
@@ -11,9 +12,7 @@ import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.pod.PodEditor;
 import io.setkeeper.manifests.rule.ExternalPolicy;
 import io.setkeeper.manifests.rule.OwnPodsOnly;
-import io.setkeeper.manifests.template.ActiveTlsSecret;
 import io.setkeeper.manifests.template.PodTemplate;
-import io.setkeeper.manifests.template.SidecarContract;
 import io.setkeeper.manifests.users.SecretData;
 import io.setkeeper.manifests.users.UserObjects;
 import io.setkeeper.remote.cluster.Manifest;
@@ -72,7 +71,7 @@ public record ObjectCopies(JsonNode original, String namespace, Optional<String>
         .filter(
             it ->
                 it.ref().type() == Kind.SECRET
-                    || !Json.has(it.object(), "metadata", "labels", UserObjects.LABEL))
+                    || !Json.has(it.object(), "metadata", "labels", Labels.USERS_OF))
         .filter(it -> !opensToOutside(it))
         .filter(it -> account.isEmpty() || !it.ref().type().equals(Kind.SERVICE_ACCOUNT))
         .map(this::of)
@@ -106,12 +105,12 @@ public record ObjectCopies(JsonNode original, String namespace, Optional<String>
     copy.put("apiVersion", type.apiVersion()).put("kind", type.kind());
     switch (type) {
       case SERVICE -> {
-        if (!Json.has(copy, "spec", "selector", SidecarContract.ROLE)) {
+        if (!Json.has(copy, "spec", "selector", Labels.ROLE)) {
           makeHeadless(copy);
         }
       }
       case SECRET -> {
-        if (Meta.labels(copy).containsKey(ActiveTlsSecret.LABEL)) {
+        if (Meta.labels(copy).containsKey(Labels.ACTIVE_TLS_FOR)) {
           copy.remove("data"); // it would hide the restored set's own certificate
         }
         redirect(copy);
@@ -131,7 +130,7 @@ public record ObjectCopies(JsonNode original, String namespace, Optional<String>
 
   /** With these, {@code rotate certificates} renews the certificate of the restored set. */
   private static void keepCaMarks(JsonNode secret, ObjectNode copy) {
-    for (String name : List.of(CertificateSecrets.CA_SECRET, CertificateSecrets.CA_OF)) {
+    for (String name : List.of(Annotations.CA_SECRET, Annotations.CA_OF)) {
       Fields.optional(secret, "metadata", "annotations", name)
           .ifPresent(value -> Json.with(copy, "metadata", "annotations").put(name, value));
     }
@@ -182,7 +181,7 @@ public record ObjectCopies(JsonNode original, String namespace, Optional<String>
   private void redirect(ObjectNode secret) {
     if (!Json.text(secret, "type").equals(UserObjects.CONNECTION_TYPE)
         || !secret.has("data")
-        || !Json.has(secret, "metadata", "labels", UserObjects.LABEL)) {
+        || !Json.has(secret, "metadata", "labels", Labels.USERS_OF)) {
       return;
     }
     ObjectNode data = Json.with(secret, "data");

@@ -1,10 +1,11 @@
 package io.setkeeper.restore.newset;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.pod.EvictionAnnotations;
-import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Ref;
 import java.util.HashSet;
@@ -20,8 +21,6 @@ import tools.jackson.databind.node.ObjectNode;
  * without them, so a refused request is no failure.
  */
 public final class PodProtection {
-  /** The annotation that lists the added ones. Those from the user's template stay as they are. */
-  private static final String ADDED = "setkeeper.io/restore-annotations";
 
   private final Kube kube;
   private final Set<String> seen = new HashSet<>();
@@ -34,16 +33,17 @@ public final class PodProtection {
     Map<String, String> missing = new TreeMap<>(EvictionAnnotations.ALL);
     missing.keySet().removeIf(it -> !Meta.annotation(pod, it).isEmpty());
     if (!missing.isEmpty() && seen.add(Json.uid(pod))) {
-      ObjectNode annotations = Json.object().put(ADDED, String.join(",", missing.keySet()));
+      ObjectNode annotations =
+          Json.object().put(Annotations.ADDED_BY_RESTORE, String.join(",", missing.keySet()));
       missing.forEach(annotations::put);
       patch(pod, annotations);
     }
   }
 
   public void remove(JsonNode pod) {
-    String added = Meta.annotation(pod, ADDED);
+    String added = Meta.annotation(pod, Annotations.ADDED_BY_RESTORE);
     if (!added.isEmpty()) {
-      ObjectNode annotations = Json.object().putNull(ADDED);
+      ObjectNode annotations = Json.object().putNull(Annotations.ADDED_BY_RESTORE);
       EvictionAnnotations.ALL.keySet().stream()
           .filter(added::contains)
           .forEach(annotations::putNull);

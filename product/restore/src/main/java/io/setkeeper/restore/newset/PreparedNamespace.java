@@ -1,6 +1,6 @@
 package io.setkeeper.restore.newset;
 
-import io.setkeeper.core.sharding.ClusterAnnotations;
+import io.setkeeper.core.keys.Labels;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
@@ -125,7 +125,7 @@ final class PreparedNamespace {
   /** The labels of the restored pods. The parts of a cluster may share a policy. */
   private static ObjectNode ownLabels(RestoreManifests restored) {
     ObjectNode labels = PodEditor.of(restored.statefulSet()).labels().deepCopy();
-    return labels.has(ClusterAnnotations.LABEL) ? labels.retain(ClusterAnnotations.LABEL) : labels;
+    return labels.has(Labels.CLUSTER) ? labels.retain(Labels.CLUSTER) : labels;
   }
 
   private Ref statefulSet() {

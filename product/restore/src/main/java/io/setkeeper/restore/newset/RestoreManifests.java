@@ -1,5 +1,6 @@
 package io.setkeeper.restore.newset;
 
+import io.setkeeper.core.keys.Labels;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
@@ -12,7 +13,6 @@ import io.setkeeper.manifests.pod.ServiceAccountToken;
 import io.setkeeper.manifests.rule.MaintenanceCronJob;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.PodTemplate;
-import io.setkeeper.manifests.template.SidecarContract;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.repository.BackupSettings;
 import io.setkeeper.restore.common.Original;
@@ -44,7 +44,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public record RestoreManifests(String namespace, ObjectNode statefulSet, List<Manifest> others) {
   /** The label of a restored StatefulSet, with the namespace of the original. */
-  public static final String LABEL = SidecarContract.RESTORED_FROM;
+  public static final String LABEL = Labels.RESTORED_FROM;
 
   /** The sidecar's variables with the namespace. Without them, it takes that of its pod. */
   private static final Set<String> NAMESPACE = Set.of("KUBE_NAMESPACE", "KUBERNETES_NAMESPACE");

@@ -1,7 +1,7 @@
 package io.setkeeper.restore.newset;
 
+import io.setkeeper.core.keys.Labels;
 import io.setkeeper.core.plan.StepReason;
-import io.setkeeper.core.sharding.ClusterAnnotations;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.Plan;
 import io.setkeeper.engine.certificate.SetNames;
@@ -172,7 +172,7 @@ record RestorePlanner(
     List<String> left = new ArrayList<>();
     for (Kind kind : List.of(Kind.STATEFUL_SET, Kind.POD)) {
       destination.kube().list(kind, namespace).stream()
-          .filter(it -> cluster.equals(Meta.labels(it).get(ClusterAnnotations.LABEL)))
+          .filter(it -> cluster.equals(Meta.labels(it).get(Labels.CLUSTER)))
           .forEach(it -> left.add(Ref.to(kind, namespace, Json.name(it)).toString()));
     }
     if (!left.isEmpty()) {

@@ -1,5 +1,6 @@
 package io.setkeeper.restore.newset;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Protection;
 import io.setkeeper.engine.certificate.CertificateAuthority;
@@ -95,10 +96,9 @@ record RestoredCertificate(Original from, String namespace) {
     if (secret.path("stringData") instanceof ObjectNode overriding) {
       overriding.remove(entries.keySet());
     }
-    Json.with(secret, "metadata", "annotations")
-        .put(CertificateSecrets.CA_SECRET, Json.name(caSecret));
+    Json.with(secret, "metadata", "annotations").put(Annotations.CA_SECRET, Json.name(caSecret));
     Json.with(caSecret, "metadata", "annotations")
-        .put(CertificateSecrets.CA_OF, Original.owner(from.statefulSet()));
+        .put(Annotations.CA_OF, Original.owner(from.statefulSet()));
     return Optional.of(
         from.with(replace(from.around(), secret), replace(from.related(), caSecret)));
   }

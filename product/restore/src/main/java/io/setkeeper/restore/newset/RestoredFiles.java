@@ -1,11 +1,11 @@
 package io.setkeeper.restore.newset;
 
 import io.setkeeper.authoring.create.SetFiles;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.manifests.drift.ServerDefaults;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
-import io.setkeeper.manifests.model.ToolAnnotations;
 import io.setkeeper.manifests.pod.BackupContainer;
 import io.setkeeper.manifests.pod.PodEditor;
 import io.setkeeper.manifests.rule.PvcStorageClasses;
@@ -52,16 +52,14 @@ public final class RestoredFiles {
     }
     if (manifest.ref().type() == Kind.STATEFUL_SET) {
       ObjectNode annotations =
-          Json.with(object, "metadata", "annotations")
-              .put(ToolAnnotations.SANDBOX_BACKUPS, "false");
+          Json.with(object, "metadata", "annotations").put(Annotations.SANDBOX_BACKUPS, "false");
       if (Json.with(object, "metadata", "labels").without(RestoreManifests.LABEL).isEmpty()) {
         Json.with(object, "metadata").remove("labels");
       }
-      annotations.remove(ToolAnnotations.APPLIED_VALUES);
+      annotations.remove(Annotations.APPLIED_VALUES);
       for (ObjectNode claim : new StatefulSetObject(object).claimTemplates()) {
         claim.retain("metadata", "spec");
-        PvcStorageClasses.of(claim)
-            .ifPresent(it -> annotations.put(ToolAnnotations.STORAGE_CLASS, it));
+        PvcStorageClasses.of(claim).ifPresent(it -> annotations.put(Annotations.STORAGE_CLASS, it));
       }
       object
           .findParents("creationTimestamp")

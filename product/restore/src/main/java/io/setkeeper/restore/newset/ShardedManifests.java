@@ -1,5 +1,6 @@
 package io.setkeeper.restore.newset;
 
+import io.setkeeper.core.keys.Labels;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
@@ -10,7 +11,6 @@ import io.setkeeper.manifests.pod.PodEditor;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.PodTemplate;
-import io.setkeeper.manifests.users.UserObjects;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Ref;
@@ -114,7 +114,7 @@ record ShardedManifests(
 
   /** The last copy has the changes for the routers. The config servers write connection Secrets. */
   private static Manifest shared(Manifest first, Manifest last) {
-    return Meta.labels(first.object()).containsKey(UserObjects.LABEL) ? first : last;
+    return Meta.labels(first.object()).containsKey(Labels.USERS_OF) ? first : last;
   }
 
   private RestoreManifests ofSet(Original part, RestorePoint point, ZoneId zone) {

@@ -1,5 +1,6 @@
 package io.setkeeper.restore.repository;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.engine.RandomSecrets;
 import io.setkeeper.engine.certificate.CertificateAuthority;
 import io.setkeeper.engine.certificate.CertificateSecrets;
@@ -121,8 +122,8 @@ record KeyGenerator(PodEntries pod, SecretsAndConfigMaps contents, List<AccessFi
           .forEach((key, text) -> contents.offer(members.with(key), text));
       contents.fields(members).put("type", CertificateSecrets.TYPE);
     }
-    contents.annotate(free, CertificateSecrets.CA_OF, owner);
-    contents.annotate(members, CertificateSecrets.CA_SECRET, free.object());
+    contents.annotate(free, Annotations.CA_OF, owner);
+    contents.annotate(members, Annotations.CA_SECRET, free.object());
   }
 
   private Stream<Entry> of(AccessFile.Use use) {

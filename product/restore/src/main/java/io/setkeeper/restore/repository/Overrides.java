@@ -1,5 +1,6 @@
 package io.setkeeper.restore.repository;
 
+import io.setkeeper.core.keys.WellKnownKeys;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.pod.BackupContainer;
@@ -56,7 +57,7 @@ public record Overrides(
     if (isLocal || storageClass.isPresent()) {
       for (ObjectNode claim : claims(statefulSet)) {
         if (Json.at(claim, "metadata", "annotations") instanceof ObjectNode annotations) {
-          annotations.remove("volume.beta.kubernetes.io/storage-class");
+          annotations.remove(WellKnownKeys.BETA_STORAGE_CLASS);
         }
         ObjectNode spec = Json.with(claim, "spec");
         spec.remove(List.of("storageClassName", "selector", "dataSource", "dataSourceRef"));

@@ -1,5 +1,7 @@
 package io.setkeeper.restore.state;
 
+import io.setkeeper.core.keys.Annotations;
+import io.setkeeper.core.keys.Labels;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.engine.wording.Wording;
 import io.setkeeper.manifests.json.Fields;
@@ -31,8 +33,8 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * <p>The ConfigMap is created before the restore's other objects, and deleted after them. It lists
  * what the restore may create. An object belongs to the restore only if it also has the annotation
- * {@link #OWNER}, which is part of the request that creates it. So neither a killed command nor a
- * lost response leaves the ownership in doubt.
+ * {@link Annotations#RESTORE_ID}, which is part of the request that creates it. So neither a killed
+ * command nor a lost response leaves the ownership in doubt.
  *
  * @param id unique, and valid as part of an object's name
  * @param source what is restored: {@code statefulset/shop} or {@code cluster/shop}
@@ -53,14 +55,6 @@ public record RestoreState(
     List<String> command,
     List<String> objects,
     Map<String, String> details) {
-  /** The label of the ConfigMap. Its value is the format's number. */
-  public static final String LABEL = "setkeeper.io/restore-state";
-
-  /**
-   * The annotation with the ID of the restore that created an object. It has a prefix of its own,
-   * because sidecars reject unknown annotations with theirs.
-   */
-  public static final String OWNER = "restore.setkeeper.io/id";
 
   /** The detail with the names of the pods whose progress {@code status} shows. */
   public static final String PODS = "pods";
@@ -112,13 +106,13 @@ public record RestoreState(
   /** Returns a copy of an object that is marked as created by this restore. */
   public ObjectNode marked(ObjectNode object) {
     ObjectNode copy = object.deepCopy();
-    Json.with(copy, "metadata", "annotations").put(OWNER, id);
+    Json.with(copy, "metadata", "annotations").put(Annotations.RESTORE_ID, id);
     return copy;
   }
 
   /** Whether this restore has created an object. */
   public boolean owns(JsonNode object) {
-    return Meta.annotation(object, OWNER).equals(id);
+    return Meta.annotation(object, Annotations.RESTORE_ID).equals(id);
   }
 
   public Optional<String> detail(String name) {
@@ -191,7 +185,7 @@ public record RestoreState(
     objects.forEach(json.putArray("objects")::add);
     new TreeMap<>(details).forEach(json.putObject("details")::put);
     ObjectNode map = Meta.create("v1", Kind.CONFIG_MAP.kind(), in, ref().name());
-    Json.with(map, "metadata", "labels").put(LABEL, FORMAT);
+    Json.with(map, "metadata", "labels").put(Labels.RESTORE_STATE, FORMAT);
     Json.with(map, "data").put(KEY, json.toString());
     return marked(map);
   }

@@ -1,12 +1,12 @@
 package io.setkeeper.restore.state;
 
+import io.setkeeper.core.keys.Labels;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Kind;
-import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Ref;
-import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -22,7 +22,7 @@ import tools.jackson.databind.node.ObjectNode;
  * its own.
  */
 public record RestoreStore(Kube kube) {
-  private static final String SELECTOR = RestoreState.LABEL + "=" + RestoreState.FORMAT;
+  private static final String SELECTOR = Labels.RESTORE_STATE + "=" + RestoreState.FORMAT;
   private static final String STARTED = "started";
   private static final String FINISHED = "finished";
 
@@ -88,7 +88,7 @@ public record RestoreStore(Kube kube) {
       kube.createAt(collection, state.marked(object));
       return true;
     } catch (ApiException e) {
-      if (e.code() != HttpURLConnection.HTTP_CONFLICT) {
+      if (!e.isConflict()) {
         throw e;
       }
       return state.owns(kube.findAt(collection + "/" + Json.name(object)).orElseThrow(() -> e));
@@ -147,8 +147,7 @@ public record RestoreStore(Kube kube) {
     try {
       return Optional.of(request.get());
     } catch (ApiException e) {
-      if (e.code() == HttpURLConnection.HTTP_FORBIDDEN
-          || e.code() == HttpURLConnection.HTTP_NOT_FOUND) {
+      if (e.isForbidden() || e.isNotFound()) {
         return Optional.empty();
       }
       throw e;

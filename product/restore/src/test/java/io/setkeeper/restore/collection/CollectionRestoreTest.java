@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.setkeeper.authoring.create.ExampleSet;
+import io.setkeeper.core.keys.Labels;
 import io.setkeeper.engine.ProcedureFixture;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.manifests.json.Json;
@@ -80,7 +81,8 @@ class CollectionRestoreTest {
     PodTemplate pod = PodTemplate.of(worker);
 
     assertThat(MongoSet.of(worker)).isEmpty();
-    assertThat(new StatefulSetObject(worker).podLabels()).containsOnlyKeys(WorkerManifests.LABEL);
+    assertThat(new StatefulSetObject(worker).podLabels())
+        .containsOnlyKeys(Labels.COLLECTION_RESTORE);
     assertThat(pod.serviceAccount()).isEqualTo("shop-setkeeper");
     assertThat(pod.sidecars()).isEmpty();
     assertThat(pod.volume("data").orElseThrow().toString()).contains("data-" + Json.name(worker));

@@ -3,8 +3,8 @@ package io.setkeeper.restore.inplace;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.engine.BlockedException;
-import io.setkeeper.kubernetes.history.RollbackAnnotation;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
@@ -107,7 +107,7 @@ class VolumeSwitchTest {
   void rollbackFilesAreNamedWhileTheirVolumeIsSpare() {
     Json.with(cluster.get(Kind.POD, "db-1"), "metadata", "annotations")
         .put(
-            RollbackAnnotation.KEY,
+            Annotations.ROLLBACKS,
             """
             {"directory": "/data/db/rollback", "rollbacks": [{"at": "2020-01-01T00:00:00Z",
              "lastWrite": "2020-01-01T00:00:00Z", "inserts": 5, "hasFiles": true}]}

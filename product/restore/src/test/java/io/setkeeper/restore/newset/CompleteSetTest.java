@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.authoring.create.ExampleSet;
 import io.setkeeper.authoring.create.SetFiles;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.users.Declaration;
 import io.setkeeper.core.users.Principal;
 import io.setkeeper.core.users.Privilege;
-import io.setkeeper.core.users.UserAnnotations;
 import io.setkeeper.engine.ProcedureFixture;
 import io.setkeeper.engine.certificate.SetNames;
 import io.setkeeper.manifests.backup.KeptStatefulSet;
@@ -311,7 +311,7 @@ class CompleteSetTest {
         .map(CompleteSetTest::id)
         .contains("Role/shop-users", "Secret/shop-app-connection", "Secret/shop-backup")
         .doesNotContain("Secret/shop-app");
-    assertThat(Meta.annotation(find(restored, "StatefulSet/shop"), UserAnnotations.USERS))
+    assertThat(Meta.annotation(find(restored, "StatefulSet/shop"), Annotations.USERS))
         .isEqualTo("shop-app");
   }
 

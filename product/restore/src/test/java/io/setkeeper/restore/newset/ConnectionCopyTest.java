@@ -3,10 +3,10 @@ package io.setkeeper.restore.newset;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.state.SetAddress;
 import io.setkeeper.core.users.Declaration;
 import io.setkeeper.core.users.Principal;
-import io.setkeeper.core.users.UserAnnotations;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.users.UserObjects;
@@ -37,7 +37,7 @@ class ConnectionCopyTest {
 
   @Test
   void aReadOnlySetDeclaresNoUsersAndGetsNoRightsForSecrets() {
-    assertThat(copies.statefulSet().toString()).doesNotContain(UserAnnotations.USERS);
+    assertThat(copies.statefulSet().toString()).doesNotContain(Annotations.USERS);
     assertThat(
             copies.of(
                 List.of(

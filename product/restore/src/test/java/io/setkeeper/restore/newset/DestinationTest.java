@@ -3,6 +3,7 @@ package io.setkeeper.restore.newset;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.setkeeper.core.keys.Labels;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.ProcedureFixture;
@@ -10,7 +11,6 @@ import io.setkeeper.engine.StepResult;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
-import io.setkeeper.manifests.rule.MaintenanceCronJob;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.remote.cluster.MongoSet;
@@ -134,7 +134,7 @@ class DestinationTest {
   @Test
   void aRefusedCronJobIsReportedAndDoesNotStopTheRestore() {
     Manifest cronJob = copy(Kind.CRON_JOB, "mongo-maintain");
-    Json.with(cronJob.object(), "metadata", "labels").put(MaintenanceCronJob.LABEL, "mongo");
+    Json.with(cronJob.object(), "metadata", "labels").put(Labels.MAINTENANCE_OF, "mongo");
     var _ = api.forbidding("POST /apis/batch/v1/namespaces/mine/cronjobs", "forbidden");
 
     assertThat(

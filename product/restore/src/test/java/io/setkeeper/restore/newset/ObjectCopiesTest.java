@@ -2,8 +2,7 @@ package io.setkeeper.restore.newset;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.setkeeper.core.state.Annotations;
-import io.setkeeper.engine.certificate.CertificateSecrets;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.manifests.backup.KeptStatefulSet;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
@@ -116,7 +115,7 @@ class ObjectCopiesTest {
   void aCertificateStillNamesTheSecretOfItsCa() {
     ObjectNode secret = Meta.create("v1", "Secret", "shop", "tls");
     Json.with(secret, "metadata", "annotations")
-        .put(CertificateSecrets.CA_SECRET, "ca")
+        .put(Annotations.CA_SECRET, "ca")
         .put("meta.helm.sh/release-name", "shop");
 
     List<Manifest> copies =
@@ -124,6 +123,6 @@ class ObjectCopiesTest {
             .of(List.of(Original.manifest(Kind.SECRET, secret)));
 
     assertThat(Fields.strings(copies.getFirst().object(), "metadata", "annotations"))
-        .isEqualTo(Map.of(CertificateSecrets.CA_SECRET, "ca"));
+        .isEqualTo(Map.of(Annotations.CA_SECRET, "ca"));
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.authoring.create.ExampleSet;
 import io.setkeeper.authoring.create.NewSet;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.engine.Operation;
 import io.setkeeper.engine.ProcedureFixture;
 import io.setkeeper.engine.StepResult;
@@ -35,7 +36,6 @@ import io.setkeeper.restore.repository.Overrides;
 import io.setkeeper.restore.repository.RepositorySecret;
 import io.setkeeper.restore.repository.RepositorySource;
 import io.setkeeper.restore.repository.SetRebuilder;
-import io.setkeeper.restore.state.RestoreState;
 import io.setkeeper.testkit.ExpectedFile;
 import io.setkeeper.testkit.FakeApi;
 import io.setkeeper.testkit.kubernetes.ApiResponse;
@@ -197,7 +197,7 @@ class RestoredObjectsTest {
   /** An object without its random values, with a line for each named item. */
   private static String stable(ObjectNode object) {
     ObjectNode annotations = Json.with(object, "metadata", "annotations");
-    assertThat(annotations.remove(RestoreState.OWNER)).isNotNull();
+    assertThat(annotations.remove(Annotations.RESTORE_ID)).isNotNull();
     if (annotations.isEmpty()) {
       Json.with(object, "metadata").remove("annotations");
     }

@@ -5,10 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.setkeeper.authoring.create.ExampleSet;
 import io.setkeeper.authoring.create.NewSet;
-import io.setkeeper.core.sharding.ClusterAnnotations;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.ProcedureFixture;
-import io.setkeeper.kubernetes.OwnPod;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
@@ -108,7 +107,7 @@ class ShardedRestoreTest {
               BaseBackupProgress.NONE,
               Optional.of(TOPOLOGY),
               List.of());
-      Json.with(pod, "metadata", "annotations").put(OwnPod.BACKUP, report.json());
+      Json.with(pod, "metadata", "annotations").put(Annotations.BACKUP_REPORT, report.json());
       objects.add(pod);
     }
   }
@@ -132,9 +131,9 @@ class ShardedRestoreTest {
   @Test
   void noAddressOfTheOriginalAndNoOrderIsCopied() {
     Json.with(statefulSet("shop-shard-0"), "metadata", "annotations")
-        .put(ClusterAnnotations.DRAIN, "true");
+        .put(Annotations.DRAIN, "true");
     Json.with(statefulSet("shop-config"), "metadata", "annotations")
-        .put(ClusterAnnotations.HOLD, "upgrade");
+        .put(Annotations.CLUSTER_HOLD, "upgrade");
     Json.list(mongos(), "env")
         .addObject()
         .put("name", "URI")
@@ -143,7 +142,7 @@ class ShardedRestoreTest {
     List<RestoredPart> parts = plan(request(1500));
 
     assertThat(all(parts).toString())
-        .doesNotContain(".prod", ClusterAnnotations.DRAIN, ClusterAnnotations.HOLD);
+        .doesNotContain(".prod", Annotations.DRAIN, Annotations.CLUSTER_HOLD);
     assertThat(parts.getLast().manifests().statefulSet().toString())
         .contains("shop-config/shop-config-0.shop-config." + COPY)
         .doesNotContain("--tlsAllowInvalidHostnames");
@@ -201,7 +200,7 @@ class ShardedRestoreTest {
             .toList();
     Json.with(objects.getLast(), "metadata", "annotations")
         .put(
-            OwnPod.BACKUP,
+            Annotations.BACKUP_REPORT,
             new BackupReport(NOW, daily, Optional.empty(), Optional.empty(), "").json());
 
     assertThat(plan(request(4001))).map(it -> it.original().set().name()).contains("shop-shard-1");

@@ -3,7 +3,8 @@ package io.setkeeper.restore.repository;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.setkeeper.core.sharding.ClusterAnnotations;
+import io.setkeeper.core.keys.Annotations;
+import io.setkeeper.core.keys.Labels;
 import io.setkeeper.engine.certificate.CertificateSecrets;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
@@ -290,12 +291,11 @@ class SetRebuilderTest {
   void theNewCaIsKeptWhereARenewalFindsIt() {
     RebuiltSet rebuilt = rebuild(false);
 
-    JsonNode ca =
-        secret(rebuilt, Meta.annotation(secret(rebuilt, "tls"), CertificateSecrets.CA_SECRET));
+    JsonNode ca = secret(rebuilt, Meta.annotation(secret(rebuilt, "tls"), Annotations.CA_SECRET));
     String members = values(rebuilt, Kind.SECRET, "tls").getOrDefault("tls.pem", "");
     assertThat(CertificateSecrets.authorityIn(ca).hasIssued(new CertificateText("", members)))
         .isTrue();
-    assertThat(Meta.annotation(ca, CertificateSecrets.CA_OF)).isEqualTo("mongo");
+    assertThat(Meta.annotation(ca, Annotations.CA_OF)).isEqualTo("mongo");
   }
 
   @Test
@@ -520,7 +520,7 @@ class SetRebuilderTest {
   @Test
   void configServersWhoseRoleIsInALostConfigFileGetTheCoordinatorsRights() {
     ObjectNode set = (ObjectNode) parse(statefulSet).getFirst();
-    Json.with(set, "metadata", "labels").put(ClusterAnnotations.LABEL, "shop");
+    Json.with(set, "metadata", "labels").put(Labels.CLUSTER, "shop");
     statefulSet = set.toString();
     int usual = rules();
     ObjectNode withRole = Json.parse(options);

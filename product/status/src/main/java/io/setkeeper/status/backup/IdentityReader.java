@@ -1,7 +1,7 @@
 package io.setkeeper.status.backup;
 
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.remote.cluster.ApiException;
+import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Ref;
 import java.time.Duration;

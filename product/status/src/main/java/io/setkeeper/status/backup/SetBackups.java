@@ -1,6 +1,6 @@
 package io.setkeeper.status.backup;
 
-import io.setkeeper.kubernetes.OwnPod;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.pod.BackupContainer;
@@ -61,7 +61,7 @@ public final class SetBackups {
   /** The state of the backups, which the sidecar beside their process has written on its pod. */
   public static BackupReport report(Stream<? extends JsonNode> pods) {
     return BackupReport.newest(
-        pods.map(pod -> Json.text(pod, "metadata", "annotations", OwnPod.BACKUP)));
+        pods.map(pod -> Json.text(pod, "metadata", "annotations", Annotations.BACKUP_REPORT)));
   }
 
   /** The backups of a cluster as its pods report them; empty until its config servers have. */

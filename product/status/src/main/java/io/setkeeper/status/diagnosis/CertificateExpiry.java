@@ -1,9 +1,10 @@
 package io.setkeeper.status.diagnosis;
 
+import io.setkeeper.core.keys.Annotations;
+import io.setkeeper.core.keys.WellKnownKeys;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.MaintenanceAnnotations;
-import io.setkeeper.manifests.template.ActiveTlsSecret;
 import io.setkeeper.mongodb.tls.Validity;
 import io.setkeeper.status.problem.ProblemText;
 import io.setkeeper.status.problem.RemedyCommands;
@@ -99,7 +100,7 @@ record CertificateExpiry(
   private boolean isSwitchPending() {
     return tls.flatMap(
             it -> it.active().flatMap(active -> it.objects().find(Kind.SECRET, active.name())))
-        .filter(it -> !Meta.annotation(it, ActiveTlsSecret.SWITCH_AT).isEmpty())
+        .filter(it -> !Meta.annotation(it, Annotations.TLS_SWITCH_AT).isEmpty())
         .isPresent();
   }
 
@@ -135,7 +136,7 @@ record CertificateExpiry(
   /** The name of cert-manager's Certificate that fills the Secret. */
   private Optional<String> managedCertificate() {
     return tls.flatMap(it -> it.objects().find(Kind.SECRET, it.certificate().secret()))
-        .map(secret -> Meta.annotation(secret, "cert-manager.io/certificate-name"))
+        .map(secret -> Meta.annotation(secret, WellKnownKeys.CERTIFICATE_NAME))
         .filter(name -> !name.isEmpty());
   }
 

@@ -1,5 +1,6 @@
 package io.setkeeper.status.diagnosis;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.pod.ExternalIssuer;
@@ -66,7 +67,7 @@ record IssuerWarning(RemedyCommands commands, ObjectLookup objects, PodTemplate 
   private Optional<ProblemText> pending(ActiveTlsSecret active) {
     return objects
         .find(Kind.SECRET, active.name())
-        .map(it -> Meta.annotation(it, ActiveTlsSecret.SWITCH_AT))
+        .map(it -> Meta.annotation(it, Annotations.TLS_SWITCH_AT))
         .filter(time -> !time.isEmpty())
         .map(
             time ->
@@ -81,7 +82,7 @@ record IssuerWarning(RemedyCommands commands, ObjectLookup objects, PodTemplate 
                         "Restart the clients. Then you can switch earlier: "
                             + kubectl(
                                 "annotate secret %s %s=now --overwrite"
-                                    .formatted(active.name(), ActiveTlsSecret.SWITCH_AT))));
+                                    .formatted(active.name(), Annotations.TLS_SWITCH_AT))));
   }
 
   private Optional<TlsFiles> files(String secret) {

@@ -1,9 +1,9 @@
 package io.setkeeper.status.diagnosis;
 
+import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.ContainerVariables;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.template.SecretEntry;
-import io.setkeeper.remote.cluster.ApiException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

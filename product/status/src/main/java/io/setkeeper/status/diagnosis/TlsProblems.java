@@ -1,5 +1,6 @@
 package io.setkeeper.status.diagnosis;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.template.ActiveTlsSecret;
@@ -167,7 +168,7 @@ record TlsProblems(
                 certificate.secret().equals(subject.name() + "-tls")
                     && ca.secret().equals(certificate.secret()))
         .flatMap(_ -> objects.find(Kind.SECRET, name))
-        .filter(it -> Meta.annotation(it, "setkeeper.io/ca-of").equals(subject.name()))
+        .filter(it -> Meta.annotation(it, Annotations.CA_OF).equals(subject.name()))
         .flatMap(_ -> read(new SecretEntry(name, "tls.crt")));
   }
 

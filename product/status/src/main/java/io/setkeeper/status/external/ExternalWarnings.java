@@ -1,5 +1,6 @@
 package io.setkeeper.status.external;
 
+import io.setkeeper.core.keys.WellKnownKeys;
 import io.setkeeper.core.reconcile.Horizons;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.Mongod;
@@ -9,10 +10,10 @@ import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.ExternalServices;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
-import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.Kube;
 import java.time.Duration;
 import java.time.Instant;
@@ -140,7 +141,7 @@ public final class ExternalWarnings {
             .map(pods::pod)
             .toList();
     String remedy =
-        Meta.annotation(statefulSet, "meta.helm.sh/release-name").isEmpty()
+        Meta.annotation(statefulSet, WellKnownKeys.HELM_RELEASE).isEmpty()
             ? ("Set replicas: %d in the manifests, run setkeeper modernize --in-place"
                     + " %s on them, and apply them")
                 .formatted(pods.statefulSet().replicas(), pods.option())

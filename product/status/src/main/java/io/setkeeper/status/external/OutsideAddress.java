@@ -1,10 +1,10 @@
 package io.setkeeper.status.external;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.reconcile.Horizons;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.core.state.AddressPattern;
 import io.setkeeper.core.state.AnnotationSpec;
-import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.state.ExternalAccess;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Mongod;

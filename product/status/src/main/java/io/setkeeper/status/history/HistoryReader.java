@@ -2,6 +2,7 @@ package io.setkeeper.status.history;
 
 import io.setkeeper.core.history.History;
 import io.setkeeper.core.history.LaneState;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.kubernetes.Placements;
 import io.setkeeper.kubernetes.history.HistoryAnnotation;
 import io.setkeeper.kubernetes.history.StoredHistory;
@@ -35,8 +36,7 @@ final class HistoryReader {
 
   static SetHistory read(Kube kube, MongoSet set, List<JsonNode> pods, Instant now) {
     Ref lease = Ref.to(Kind.LEASE, set.namespace(), DeclaredSet.recordName(set.name()));
-    String value =
-        kube.find(lease).map(it -> Meta.annotation(it, HistoryAnnotation.KEY)).orElse("");
+    String value = kube.find(lease).map(it -> Meta.annotation(it, Annotations.HISTORY)).orElse("");
     return of(set.namespace(), set.name(), HistoryAnnotation.read(value), pods, now);
   }
 

@@ -1,5 +1,6 @@
 package io.setkeeper.status.problem;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.reconcile.StallRecovery;
 import io.setkeeper.core.stall.MemberCondition;
 import io.setkeeper.kubernetes.OwnPod;
@@ -43,8 +44,8 @@ record ConditionProblems(SetObjects set, RemedyCommands commands) {
   }
 
   private static Optional<String> decision(PodObject pod) {
-    return Optional.of("Its sidecar: " + Meta.annotation(pod.tree(), OwnPod.DECISION))
-        .filter(_ -> Meta.annotation(pod.tree(), OwnPod.RULE).equals(StallRecovery.RULE));
+    return Optional.of("Its sidecar: " + Meta.annotation(pod.tree(), Annotations.DECISION))
+        .filter(_ -> Meta.annotation(pod.tree(), Annotations.RULE).equals(StallRecovery.RULE));
   }
 
   private Optional<String> manualRestart(PodObject pod) {

@@ -1,10 +1,11 @@
 package io.setkeeper.status.problem;
 
+import io.setkeeper.core.keys.Labels;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
-import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Ref;
 import java.util.List;
@@ -19,9 +20,6 @@ public final class InPlaceSwitch {
   /** The key in the restore's ConfigMap. Its value is blank unless volumes are being switched. */
   public static final String KEY = "switchingTo";
 
-  /** The label of the objects that belong to an in-place restore. */
-  public static final String LABEL = "setkeeper.io/in-place-restore";
-
   private InPlaceSwitch() {}
 
   /**
@@ -31,7 +29,8 @@ public final class InPlaceSwitch {
     return statefulSets.stream()
         .anyMatch(
             it ->
-                Meta.labels(it).containsKey(LABEL) && Json.name(it).startsWith(set + "-restore-"));
+                Meta.labels(it).containsKey(Labels.IN_PLACE_RESTORE)
+                    && Json.name(it).startsWith(set + "-restore-"));
   }
 
   /**

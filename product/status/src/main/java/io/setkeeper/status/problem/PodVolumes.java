@@ -1,5 +1,6 @@
 package io.setkeeper.status.problem;
 
+import io.setkeeper.core.keys.WellKnownKeys;
 import io.setkeeper.core.quorum.NodeFailure.Volume;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
@@ -18,7 +19,6 @@ import tools.jackson.databind.JsonNode;
  * @param node the node that has them, if they are local and name it
  */
 public record PodVolumes(Volume kind, Optional<String> node) {
-  private static final String SELECTED_NODE = "volume.kubernetes.io/selected-node";
 
   /** The labels by which drivers of local volumes name a node. */
   private static final Pattern ONE_NODE =
@@ -74,7 +74,7 @@ public record PodVolumes(Volume kind, Optional<String> node) {
             .toList();
     if (nodes.size() == 1) {
       // A label's value need not be the node's name.
-      String selected = Meta.annotation(claim, SELECTED_NODE);
+      String selected = Meta.annotation(claim, WellKnownKeys.SELECTED_NODE);
       return new PodVolumes(
           Volume.LOCAL, Optional.of(selected.isEmpty() ? nodes.getFirst() : selected));
     }

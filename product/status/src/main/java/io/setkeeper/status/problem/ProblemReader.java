@@ -1,6 +1,7 @@
 package io.setkeeper.status.problem;
 
 import io.setkeeper.core.history.History;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.quorum.NodeFailure;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.Pvc;
@@ -9,12 +10,12 @@ import io.setkeeper.kubernetes.history.HistoryAnnotation;
 import io.setkeeper.kubernetes.history.StoredHistory;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.mongodb.Mongods;
-import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Place;
@@ -105,7 +106,7 @@ public final class ProblemReader {
     Ref lease = Ref.to(Kind.LEASE, namespace, DeclaredSet.recordName(Json.name(set.statefulSet())));
     try {
       String stored =
-          kube.find(lease).map(it -> Meta.annotation(it, HistoryAnnotation.KEY)).orElse("");
+          kube.find(lease).map(it -> Meta.annotation(it, Annotations.HISTORY)).orElse("");
       return HistoryAnnotation.read(stored) instanceof StoredHistory.Valid(History it)
           ? it
           : History.EMPTY;

@@ -2,7 +2,7 @@ package io.setkeeper.status.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.setkeeper.kubernetes.OwnPod;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.manifests.json.Json;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -26,7 +26,7 @@ class SetBackupsTest {
     ObjectNode pod = Json.object();
     Json.with(pod, "metadata", "annotations")
         .put(
-            OwnPod.BACKUP,
+            Annotations.BACKUP_REPORT,
             "{\"at\": %d, \"windows\": [], \"trouble\": \"\"%s}".formatted(at, more));
     return pod;
   }

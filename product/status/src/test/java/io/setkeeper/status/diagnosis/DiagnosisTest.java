@@ -2,17 +2,17 @@ package io.setkeeper.status.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.ContainerVariables;
 import io.setkeeper.manifests.model.MaintenanceAnnotations;
 import io.setkeeper.manifests.pod.PodEditor;
 import io.setkeeper.manifests.pod.PodTls;
-import io.setkeeper.manifests.template.ActiveTlsSecret;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.tls.CertificateText;
 import io.setkeeper.mongodb.tls.Validity;
-import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.status.problem.FolderPlace;
 import io.setkeeper.status.problem.ProblemText;
 import io.setkeeper.status.problem.RemedyCommands;
@@ -96,7 +96,7 @@ class DiagnosisTest {
     assertThat(issuerWarning(editor.pod())).isEmpty();
 
     Json.with(active, "metadata", "annotations")
-        .put(ActiveTlsSecret.SWITCH_AT, "2030-01-01T00:00:00Z");
+        .put(Annotations.TLS_SWITCH_AT, "2030-01-01T00:00:00Z");
     assertThat(issuerWarning(editor.pod())).contains("at 2030-01-01", "switch-at=now");
   }
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Placement;
 import io.setkeeper.core.state.Pod;
-import io.setkeeper.remote.cluster.ApiException;
+import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.testkit.FakeApi;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package io.setkeeper.status.vitals;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.setkeeper.kubernetes.history.RollbackAnnotation;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.status.problem.FolderPlace;
 import io.setkeeper.status.problem.RemedyCommands;
@@ -70,7 +70,7 @@ class MemberRollbacksTest {
             {"metadata": {"name": "db-0"},
              "spec": {"containers": [{"name": "mongo", "command": ["mongod", "--replSet=rs0"]}]}}
             """);
-    Json.with(pod, "metadata", "annotations").put(RollbackAnnotation.KEY, annotation);
+    Json.with(pod, "metadata", "annotations").put(Annotations.ROLLBACKS, annotation);
     Instant now = Instant.parse("2027-01-10T12:00:00Z").plus(Duration.ofDays(daysLater));
     return MemberRollbacks.warnings(
             List.of(pod), new RemedyCommands(new FolderPlace(false), "shop"), now)

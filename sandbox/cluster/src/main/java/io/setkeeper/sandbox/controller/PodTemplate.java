@@ -1,5 +1,6 @@
 package io.setkeeper.sandbox.controller;
 
+import io.setkeeper.core.keys.WellKnownKeys;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
@@ -32,7 +33,7 @@ final class PodTemplate {
     Json.with(metadata, "labels")
         .put("apps.kubernetes.io/pod-index", Integer.toString(ordinal))
         .put(PodObject.REVISION, old ? revisions.current() : revisions.update())
-        .put(PodObject.POD_NAME, name);
+        .put(WellKnownKeys.POD_NAME, name);
     metadata.putArray("ownerReferences").add(Meta.reference(view.set(), true));
     pod.set("spec", spec(view, template, ordinal));
     return pod;

@@ -1,11 +1,11 @@
 package io.setkeeper.sandbox.node;
 
+import io.setkeeper.core.keys.Labels;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.template.KeyFileAccess;
 import io.setkeeper.manifests.template.PodTemplate;
-import io.setkeeper.manifests.template.SidecarContract;
 import io.setkeeper.sandbox.image.CannotRunException;
 import io.setkeeper.sandbox.kinds.Kinds;
 import java.util.Optional;
@@ -20,7 +20,7 @@ import tools.jackson.databind.node.ObjectNode;
  * their key, and the data must be reachable anyway.
  */
 record FilePermissions(ObjectNode pod, Environment.Objects objects) {
-  private static final String RESTORED = SidecarContract.RESTORED_FROM;
+  private static final String RESTORED = Labels.RESTORED_FROM;
 
   /**
    * The bits that are added to the mode of each file. The machine's mongod is not Percona's, so it

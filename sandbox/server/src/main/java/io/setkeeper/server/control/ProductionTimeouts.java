@@ -1,6 +1,6 @@
 package io.setkeeper.server.control;
 
-import io.setkeeper.core.state.Annotations;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.state.FailoverSettings;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.manifests.json.Json;

@@ -1,9 +1,9 @@
 package io.setkeeper.server.control;
 
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Ref;

@@ -2,7 +2,7 @@ package io.setkeeper.server.manifest;
 
 import io.setkeeper.authoring.create.JoinSettings;
 import io.setkeeper.authoring.files.SourceFile;
-import io.setkeeper.core.state.Annotations;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.engine.certificate.CertificateAuthority;
 import io.setkeeper.engine.certificate.CertificateSecrets;
 import io.setkeeper.manifests.json.Fields;
@@ -14,7 +14,6 @@ import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.Item;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.MaintenanceAnnotations;
-import io.setkeeper.manifests.model.ToolAnnotations;
 import io.setkeeper.manifests.modernize.Requirements;
 import io.setkeeper.manifests.pod.BackupContainer;
 import io.setkeeper.manifests.pod.PodEditor;
@@ -180,7 +179,7 @@ public final class Manifests {
           "%s runs without its maintenance CronJob. For one run: setkeeper maintain"
               .formatted(item));
     }
-    if (Meta.annotation(object, ToolAnnotations.SANDBOX_BACKUPS).equals("false")
+    if (Meta.annotation(object, Annotations.SANDBOX_BACKUPS).equals("false")
         && BackupContainer.in(object).isPresent()) {
       BackupContainer.removeFrom(object);
       out.accept("%s runs without its backups. For local ones: --backup DIR".formatted(item));

@@ -6,6 +6,7 @@ import io.setkeeper.authoring.create.JoinSettings;
 import io.setkeeper.authoring.create.ManifestDirectory;
 import io.setkeeper.authoring.files.SourceFile;
 import io.setkeeper.authoring.files.SourceReader;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.engine.certificate.CertificateSecrets;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
@@ -91,8 +92,7 @@ public final class SandboxSecrets {
   private static void replaceCa(String file, ObjectNode secret, List<ObjectNode> all) {
     List<ObjectNode> issued =
         all.stream()
-            .filter(
-                it -> Meta.annotation(it, CertificateSecrets.CA_SECRET).equals(Json.name(secret)))
+            .filter(it -> Meta.annotation(it, Annotations.CA_SECRET).equals(Json.name(secret)))
             .toList();
     if (issued.isEmpty()) {
       return;
@@ -111,10 +111,7 @@ public final class SandboxSecrets {
         .map(
             it ->
                 Meta.create(
-                    "v1",
-                    "Secret",
-                    Json.namespace(it),
-                    Meta.annotation(it, CertificateSecrets.CA_SECRET)))
+                    "v1", "Secret", Json.namespace(it), Meta.annotation(it, Annotations.CA_SECRET)))
         .filter(it -> !Json.name(it).isEmpty() && !present.contains(Json.name(it)))
         .distinct()
         .toList();

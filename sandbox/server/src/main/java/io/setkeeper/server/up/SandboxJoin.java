@@ -8,7 +8,7 @@ import io.setkeeper.authoring.files.SourceFile;
 import io.setkeeper.authoring.join.JoinAddress;
 import io.setkeeper.authoring.join.JoinRequest;
 import io.setkeeper.authoring.join.JoiningSet;
-import io.setkeeper.core.state.Annotations;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.engine.certificate.CertificateSource;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.authoring.create.GrowingCluster;
 import io.setkeeper.authoring.files.SourceFile;
-import io.setkeeper.core.sharding.ClusterAnnotations;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.remote.cluster.Manifest;
@@ -71,7 +71,7 @@ class DerivedClusterTest {
   @Test
   void aDrainedShardIsNeitherCountedNorCopied() {
     JsonNode drained = cluster.part("db-shard-1").orElseThrow().statefulSet();
-    drained.withObject("/metadata/annotations").put(ClusterAnnotations.DRAIN, "true");
+    drained.withObject("/metadata/annotations").put(Annotations.DRAIN, "true");
     drained.withObject("/spec/template/spec/containers/0").put("image", "mongo:7.0");
 
     List<ShardedCluster.Part> shards = resumed(2);

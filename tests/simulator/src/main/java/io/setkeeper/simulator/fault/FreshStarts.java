@@ -1,6 +1,6 @@
 package io.setkeeper.simulator.fault;
 
-import io.setkeeper.core.state.Annotations;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.state.Pvc;
 import io.setkeeper.simulator.cluster.SimulatedCluster;
 import io.setkeeper.simulator.kubernetes.PodRun;

@@ -1,7 +1,7 @@
 package io.setkeeper.simulator.fault;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.state.AnnotationSpec;
-import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.state.MemberSpec;
 import io.setkeeper.simulator.cluster.SimulatedCluster;
 import io.setkeeper.simulator.time.SeededRandom;

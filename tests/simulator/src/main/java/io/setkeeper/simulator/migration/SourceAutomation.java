@@ -3,7 +3,7 @@ package io.setkeeper.simulator.migration;
 import io.setkeeper.core.decision.Decision;
 import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.core.invariant.Violation;
-import io.setkeeper.core.state.Annotations;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.core.state.Snapshot;

@@ -1,5 +1,6 @@
 package io.setkeeper.simulator.mutant;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.users.UserAnnotations;
 import io.setkeeper.core.users.UsersView;
@@ -47,7 +48,7 @@ final class UserViews {
         v -> {
           Map<String, String> texts = new HashMap<>(v.annotations().texts());
           texts.computeIfPresent(
-              UserAnnotations.DROP_USERS,
+              Annotations.DROP_USERS,
               (_, orders) ->
                   v.stored().stream()
                       .filter(it -> orders.contains(it.principal() + "/"))

@@ -163,7 +163,7 @@ public final class Migrating implements Task<MigrationStep> {
             ? Join.Request.NONE
             : new Join.Request(now.seeds(), now.replicaSetId(), step.phase(), now.retry());
     cluster.annotate(
-        "phase: " + step.phase().map(Join.Phase::text).orElse("none"), it -> it.with(next));
+        "phase: " + step.phase().map(Join.Phase::text).orElse("none"), it -> it.withJoin(next));
   }
 
   private boolean bothSidesVote() {

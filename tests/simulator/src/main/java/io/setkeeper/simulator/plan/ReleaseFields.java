@@ -22,6 +22,7 @@ record ReleaseFields(SimulatedCluster cluster) {
   }
 
   void order(CompatibilityRequest order) {
-    cluster.annotate("feature compatibility version: " + order, asked -> asked.with(order));
+    cluster.annotate(
+        "feature compatibility version: " + order, asked -> asked.withCompatibility(order));
   }
 }

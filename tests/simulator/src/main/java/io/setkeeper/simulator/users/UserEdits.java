@@ -1,8 +1,8 @@
 package io.setkeeper.simulator.users;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.users.Declaration;
 import io.setkeeper.core.users.Principal;
-import io.setkeeper.core.users.UserAnnotations;
 import io.setkeeper.core.users.UsersView;
 import io.setkeeper.simulator.cluster.SimulatedCluster;
 import io.setkeeper.simulator.mongod.SimulatedMongod;
@@ -48,8 +48,8 @@ public final class UserEdits {
     this.random = random;
     this.end = end;
     users.onChange = new UserInvariants(cluster)::check;
-    users.annotations.put(UserAnnotations.ROLES, "clerk");
-    users.annotations.put(UserAnnotations.USERS, "missing,taken," + APP);
+    users.annotations.put(Annotations.ROLES, "clerk");
+    users.annotations.put(Annotations.USERS, "missing,taken," + APP);
     users.secrets.put("clerk", new Declaration.Role("clerk", ROLE, List.of(), Set.of()));
     users.secrets.put(
         "taken",

@@ -2,7 +2,7 @@ package io.setkeeper.simulator.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.setkeeper.core.state.Annotations;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.Join.Phase;
 import io.setkeeper.core.state.Member;

@@ -2,8 +2,8 @@ package io.setkeeper.stories.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.sharding.Candidate;
-import io.setkeeper.core.sharding.ClusterAnnotations;
 import io.setkeeper.status.ClusterJson;
 import io.setkeeper.status.history.HistoryText;
 import io.setkeeper.status.overview.ClusterSummary;
@@ -52,7 +52,7 @@ class ClusterStatusTest {
 
   @Test
   void aRefusalOfTheCoordinatorHasItsCommandWithTheCallersOptions() {
-    cluster.draining(0).annotated("orders-shard-2", ClusterAnnotations.DRAIN, "false");
+    cluster.draining(0).annotated("orders-shard-2", Annotations.DRAIN, "false");
     assertHealth("unhealthy");
     assertThat(cluster.detail().path("problems").findValuesAsString("command"))
         .contains("setkeeper drain shard orders-shard-2 -n shop");
@@ -105,7 +105,7 @@ class ClusterStatusTest {
         .contains(
             "statefulset/orders-shard-2: it has not been added as a shard yet: it has no primary");
 
-    cluster.annotated("orders-config", ClusterAnnotations.HOLD, "upgrade --to 8.3");
+    cluster.annotated("orders-config", Annotations.CLUSTER_HOLD, "upgrade --to 8.3");
     assertHealth("healthy");
     assertThat(text()).contains("until this operation finishes: upgrade --to 8.3");
   }

@@ -2,10 +2,10 @@ package io.setkeeper.stories.page;
 
 import static io.setkeeper.stories.page.MadeUpSet.NOW;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.sharding.Balancer;
 import io.setkeeper.core.sharding.Candidate;
 import io.setkeeper.core.sharding.Catalog;
-import io.setkeeper.core.sharding.ClusterAnnotations;
 import io.setkeeper.core.sharding.ClusterLayout;
 import io.setkeeper.core.sharding.ClusterPart;
 import io.setkeeper.core.sharding.ClusterRequests;
@@ -97,7 +97,7 @@ final class MadeUpCluster {
         SHARDS.getLast(),
         41,
         Optional.of(new Shard.Remaining(NameList.EMPTY, jumboChunks, NameList.EMPTY, false)));
-    return annotated(SHARDS.getLast(), ClusterAnnotations.DRAIN, "true");
+    return annotated(SHARDS.getLast(), Annotations.DRAIN, "true");
   }
 
   MadeUpCluster annotated(String statefulSet, String key, String value) {

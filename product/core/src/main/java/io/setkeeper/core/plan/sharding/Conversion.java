@@ -32,11 +32,6 @@ public record Conversion(
     Optional<String> partsLack,
     Optional<String> notAdded,
     Optional<String> usersLack) {
-  /**
-   * The annotation of the StatefulSet from the first step to the last. It has the number of
-   * routers.
-   */
-  public static final String MARK = "shard.setkeeper.io/routers";
 
   public Conversion {
     done = Set.copyOf(done);

@@ -7,6 +7,7 @@ import static io.setkeeper.core.plan.storage.ReplaceStep.RETURN_VOTE;
 import static io.setkeeper.core.plan.storage.ReplaceStep.TAKE_VOTE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.Next;
 import io.setkeeper.core.plan.SetState;
 import io.setkeeper.core.plan.StepReason;
@@ -234,8 +235,8 @@ class ReplaceTest {
 
   @Test
   void aReplacementIsUnfinishedUnderItsOwnName() {
-    String hold = UnfinishedPlans.HELD_MEMBER;
-    String mark = UnfinishedPlans.REPLACED_MEMBER + 2;
+    String hold = Annotations.HELD_MEMBER;
+    String mark = Annotations.REPLACED_MEMBER + 2;
 
     assertThat(UnfinishedPlans.of(Set.of(hold + 2, mark), "")).containsExactly("replace");
     assertThat(UnfinishedPlans.of(Set.of(hold + 1, mark), "")).containsOnly("replace", "resize");

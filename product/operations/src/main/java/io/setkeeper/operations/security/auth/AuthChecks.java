@@ -1,9 +1,9 @@
 package io.setkeeper.operations.security.auth;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.AuthMode;
 import io.setkeeper.core.plan.AuthTransition;
 import io.setkeeper.core.plan.StepReason;
-import io.setkeeper.core.sharding.ClusterAnnotations;
 import io.setkeeper.core.state.Compatibility;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MongoVersion;
@@ -124,7 +124,7 @@ record AuthChecks(ObservedSet set, PodTemplate template, AuthTransition plan, Au
   private boolean losesSessionsAtStepDown() {
     return plan.changesSessions()
         && (set.view().cluster().isEmpty()
-            || set.annotation(ClusterAnnotations.DIRECT_CLIENTS).isPresent());
+            || set.annotation(Annotations.DIRECT_CLIENTS).isPresent());
   }
 
   private Optional<StepReason> doubles() {

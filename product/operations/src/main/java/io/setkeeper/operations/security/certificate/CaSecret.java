@@ -1,5 +1,7 @@
 package io.setkeeper.operations.security.certificate;
 
+import io.setkeeper.core.keys.Annotations;
+import io.setkeeper.core.keys.WellKnownKeys;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.certificate.CertificateAuthority;
@@ -28,22 +30,19 @@ import tools.jackson.databind.node.ObjectNode;
 record CaSecret(Kube kube, Ref ref, SetNames names, Optional<ObservedSecret> secret) {
   private static final String FORMER = "former-ca.crt";
 
-  /** The annotation with the hash of the CA that the user was told to give to the clients. */
-  private static final String ANNOUNCED = "rotate.setkeeper.io/announced-ca";
-
   /**
    * Reads the Secret that the members' Secret names.
    *
    * @throws BlockedException if somebody else has made their certificate
    */
   static CaSecret of(ObservedSecret members, SetNames names) {
-    Optional<String> managed = members.annotation("cert-manager.io/certificate-name");
+    Optional<String> managed = members.annotation(WellKnownKeys.CERTIFICATE_NAME);
     if (managed.isPresent()) {
       throw new BlockedException(RenewalReason.BY_CERT_MANAGER.with(members.name(), managed.get()));
     }
     String name =
         members
-            .annotation(CertificateSecrets.CA_SECRET)
+            .annotation(Annotations.CA_SECRET)
             .orElseThrow(() -> new BlockedException(RenewalReason.NOT_OURS.with(members.name())));
     return read(members.kube(), names, name);
   }
@@ -75,7 +74,9 @@ record CaSecret(Kube kube, Ref ref, SetNames names, Optional<ObservedSecret> sec
   }
 
   boolean isAnnounced(CertificateAuthority ca) {
-    return secret.flatMap(it -> it.annotation(ANNOUNCED)).equals(Optional.of(ca.text().hash()));
+    return secret
+        .flatMap(it -> it.annotation(Annotations.ANNOUNCED_CA))
+        .equals(Optional.of(ca.text().hash()));
   }
 
   /** What keeps the Secret from getting another CA. */
@@ -103,7 +104,7 @@ record CaSecret(Kube kube, Ref ref, SetNames names, Optional<ObservedSecret> sec
   }
 
   void announce(CertificateAuthority ca) {
-    readAgain().write(Map.of(), Map.of(ANNOUNCED, ca.text().hash()));
+    readAgain().write(Map.of(), Map.of(Annotations.ANNOUNCED_CA, ca.text().hash()));
   }
 
   void endChange() {

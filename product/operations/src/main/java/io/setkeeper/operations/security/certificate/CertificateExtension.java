@@ -1,8 +1,9 @@
 package io.setkeeper.operations.security.certificate;
 
+import io.setkeeper.core.keys.Annotations;
+import io.setkeeper.core.keys.WellKnownKeys;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.certificate.CertificateAuthority;
-import io.setkeeper.engine.certificate.CertificateSecrets;
 import io.setkeeper.engine.certificate.SetNames;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.operations.security.rotate.CertificateEntries;
@@ -43,14 +44,14 @@ public final class CertificateExtension {
 
   /** The Certificate from which cert-manager issues it; empty if there is none. */
   public Optional<String> managedAs() {
-    return present.certificateSecret().annotation("cert-manager.io/certificate-name");
+    return present.certificateSecret().annotation(WellKnownKeys.CERTIFICATE_NAME);
   }
 
   /** The Secret that should have its CA, and does not exist. */
   public Optional<String> missingCa() {
     return present
         .certificateSecret()
-        .annotation(CertificateSecrets.CA_SECRET)
+        .annotation(Annotations.CA_SECRET)
         .filter(_ -> CaSecret.of(present.certificateSecret(), names).secret().isEmpty());
   }
 

@@ -1,5 +1,6 @@
 package io.setkeeper.operations.security.certificate;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.CertificateRotation;
 import io.setkeeper.core.plan.CertificateState;
 import io.setkeeper.core.plan.CertificateStep;
@@ -235,7 +236,7 @@ record CertificateRotator(
   }
 
   private RollingRestart pods() {
-    return new RollingRestart(patches, CertificateRotation.MARK);
+    return new RollingRestart(patches, Annotations.CERTIFICATES_MARK);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.setkeeper.operations.security.certificate;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.engine.ObservedSet;
@@ -173,8 +174,7 @@ record TlsSecretRepair(
     }
     if (damaged.isPresent()) {
       ObjectNode patch = Kube.patchOf(damaged.get().object()).set("data", repaired.path("data"));
-      Json.with(patch, "metadata", "annotations")
-          .put(CertificateSecrets.CA_SECRET, names.caSecret());
+      Json.with(patch, "metadata", "annotations").put(Annotations.CA_SECRET, names.caSecret());
       target.kube().patch(damaged.get().ref(), patch);
     } else {
       target.kube().create(Ref.to(Kind.SECRET, names.namespace(), names.secret()), repaired);

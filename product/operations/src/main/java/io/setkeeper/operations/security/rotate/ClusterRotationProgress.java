@@ -1,5 +1,6 @@
 package io.setkeeper.operations.security.rotate;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.CertificateRotation;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.UnfinishedPlans;
@@ -46,11 +47,12 @@ public final class ClusterRotationProgress {
   }
 
   private static boolean hasBothKeys(JsonNode pod) {
-    return !UnfinishedPlans.of(Set.of(), Meta.annotation(pod, UnfinishedPlans.KEY_FILE)).isEmpty();
+    return !UnfinishedPlans.of(Set.of(), Meta.annotation(pod, Annotations.KEY_FILE_MARK)).isEmpty();
   }
 
   private static Optional<OperationProgress> password(ClusterChange change) {
-    String mark = Meta.annotation(ClusterChange.template(change.config()), PasswordEntry.MARK);
+    String mark =
+        Meta.annotation(ClusterChange.template(change.config()), Annotations.PASSWORD_MARK);
     List<ShardedCluster.Part> sets =
         change.parts().stream()
             .filter(
@@ -63,7 +65,7 @@ public final class ClusterRotationProgress {
             OperationKind.PASSWORD_ROTATION,
             ProgressReason.PASSWORD_ROTATION.with(),
             sets,
-            pod -> Meta.annotation(pod, PasswordEntry.MARK).equals(mark)),
+            pod -> Meta.annotation(pod, Annotations.PASSWORD_MARK).equals(mark)),
         it -> it.continuedBy(change.command("rotate password")));
   }
 
@@ -88,7 +90,7 @@ public final class ClusterRotationProgress {
   }
 
   private static String cas(JsonNode pod) {
-    return CertificateRotation.caOf(Meta.annotation(pod, CertificateRotation.MARK));
+    return CertificateRotation.caOf(Meta.annotation(pod, Annotations.CERTIFICATES_MARK));
   }
 
   /** The last rollout gets no command: a moment later, that would begin the next rotation. */

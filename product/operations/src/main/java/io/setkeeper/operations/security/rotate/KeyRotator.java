@@ -1,5 +1,6 @@
 package io.setkeeper.operations.security.rotate;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.KeyRotation;
 import io.setkeeper.core.plan.KeyStep;
 import io.setkeeper.core.plan.Lockstep;
@@ -7,7 +8,6 @@ import io.setkeeper.core.plan.Next;
 import io.setkeeper.core.plan.SecretRotation;
 import io.setkeeper.core.plan.SetState;
 import io.setkeeper.core.plan.StepReason;
-import io.setkeeper.core.plan.UnfinishedPlans;
 import io.setkeeper.core.state.MemberKeys;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.RandomSecrets;
@@ -34,7 +34,7 @@ final class KeyRotator implements Rotator<KeyFileEntry.Read, KeyStep> {
   KeyRotator(KeyFileEntry file, Optional<String> wanted, StatefulSetPatches patches) {
     this.file = file;
     this.wanted = wanted;
-    this.pods = new RollingRestart(patches, UnfinishedPlans.KEY_FILE);
+    this.pods = new RollingRestart(patches, Annotations.KEY_FILE_MARK);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.setkeeper.operations.security.rotate;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.template.Container;
@@ -23,17 +24,11 @@ record PasswordEntry(Kube kube, String namespace, SecretEntry entry, String user
   private static final List<String> SOURCE = List.of("MONGODB_DATABASE", "MONGO_AUTH_SOURCE");
   private static final String KEY_FILE = "SETKEEPER_KEY_FILE";
 
-  /**
-   * The annotation of the Secret and of the pods with the time of the last rotation. A hash of the
-   * password would help to guess it.
-   */
-  static final String MARK = "rotate.setkeeper.io/password";
-
   /** The passwords in the Secret. */
   record Read(ObservedSecret secret, String present, Optional<String> next) {
     /** The time of the last rotation; empty if there was none. */
     String mark() {
-      return secret.annotation(MARK).orElse("");
+      return secret.annotation(Annotations.PASSWORD_MARK).orElse("");
     }
   }
 

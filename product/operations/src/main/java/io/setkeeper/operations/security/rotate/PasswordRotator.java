@@ -1,6 +1,7 @@
 package io.setkeeper.operations.security.rotate;
 
 import io.setkeeper.core.decision.Outcome;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.Lockstep;
 import io.setkeeper.core.plan.Next;
 import io.setkeeper.core.plan.PasswordRotation;
@@ -43,7 +44,7 @@ final class PasswordRotator implements Rotator<PasswordEntry.Read, PasswordStep>
     this.password = password;
     this.wanted = wanted;
     this.members = members;
-    this.pods = new RollingRestart(patches, PasswordEntry.MARK);
+    this.pods = new RollingRestart(patches, Annotations.PASSWORD_MARK);
     this.clock = clock;
   }
 
@@ -141,7 +142,9 @@ final class PasswordRotator implements Rotator<PasswordEntry.Read, PasswordStep>
       case Outcome.Done _ -> {
         stored.write(
             Map.of(password.entry().key(), Optional.of(next), password.nextKey(), Optional.empty()),
-            Map.of(PasswordEntry.MARK, clock.instant().truncatedTo(ChronoUnit.SECONDS).toString()));
+            Map.of(
+                Annotations.PASSWORD_MARK,
+                clock.instant().truncatedTo(ChronoUnit.SECONDS).toString()));
         yield new StepResult.Applied(RotationReason.USER_CHANGED.with(password.user(), secret()));
       }
       case Outcome.Refused(String why) ->

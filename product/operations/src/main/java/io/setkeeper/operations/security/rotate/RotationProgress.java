@@ -1,6 +1,6 @@
 package io.setkeeper.operations.security.rotate;
 
-import io.setkeeper.core.plan.CertificateRotation;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.UnfinishedPlans;
 import io.setkeeper.engine.OperationKind;
@@ -24,7 +24,7 @@ public final class RotationProgress {
     StepReason pods = ProgressReason.REPLACE_PODS.with();
     List<StepReason> keySteps =
         List.of(ProgressReason.ADD_KEY.with(), pods, ProgressReason.REMOVE_KEY.with(), pods);
-    if (!UnfinishedPlans.of(Set.of(), change.annotation(UnfinishedPlans.KEY_FILE)).isEmpty()) {
+    if (!UnfinishedPlans.of(Set.of(), change.annotation(Annotations.KEY_FILE_MARK)).isEmpty()) {
       all.add(
           OperationProgress.of(
                   OperationKind.KEY_ROTATION,
@@ -33,12 +33,12 @@ public final class RotationProgress {
                   change.isRollingOut() ? 1 : 2,
                   change.isRollingOut())
               .continuedBy("rotate key-file"));
-    } else if (change.changes(UnfinishedPlans.KEY_FILE)) {
+    } else if (change.changes(Annotations.KEY_FILE_MARK)) {
       all.add(
           OperationProgress.of(
               OperationKind.KEY_ROTATION, ProgressReason.KEY_ROTATION.with(), keySteps, 3, true));
     }
-    if (change.changes(PasswordEntry.MARK)) {
+    if (change.changes(Annotations.PASSWORD_MARK)) {
       all.add(
           OperationProgress.of(
               OperationKind.PASSWORD_ROTATION,
@@ -47,7 +47,7 @@ public final class RotationProgress {
               1,
               true));
     }
-    if (change.changes(CertificateRotation.MARK)) {
+    if (change.changes(Annotations.CERTIFICATES_MARK)) {
       all.add(
           OperationProgress.of(
                   OperationKind.CERTIFICATE_ROTATION,

@@ -1,5 +1,7 @@
 package io.setkeeper.operations.security.rotate;
 
+import io.setkeeper.core.keys.Annotations;
+import io.setkeeper.core.keys.WellKnownKeys;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.engine.ArgoApplication;
 import io.setkeeper.manifests.json.Fields;
@@ -14,19 +16,15 @@ import tools.jackson.databind.JsonNode;
  * or a GitOps tool. Pure.
  */
 public final class SecretOwner {
-  private static final String MANAGED_BY = "app.kubernetes.io/managed-by";
-
-  /** The annotation of a Secret whose keys and passwords the chart writes only once. */
-  private static final String GENERATED = "chart.setkeeper.io/generated";
 
   /** A label or annotation that a tool sets on the objects that it applies. */
   private record Trace(String name, String tool) {}
 
   private static final List<Trace> TRACES =
       List.of(
-          new Trace("cert-manager.io/certificate-name", "cert-manager"),
+          new Trace(WellKnownKeys.CERTIFICATE_NAME, "cert-manager"),
           new Trace("reconcile.external-secrets.io/managed", "the External Secrets Operator"),
-          new Trace("meta.helm.sh/release-name", "Helm"),
+          new Trace(WellKnownKeys.HELM_RELEASE, "Helm"),
           new Trace("kustomize.toolkit.fluxcd.io/name", "Flux"),
           new Trace("helm.toolkit.fluxcd.io/name", "Flux"));
 
@@ -34,7 +32,8 @@ public final class SecretOwner {
 
   /** Who that is; empty if it is nobody. */
   static Optional<String> of(JsonNode secret) {
-    if (note(secret, GENERATED).isPresent() && !Json.has(secret, "metadata", "ownerReferences")) {
+    if (note(secret, Annotations.CHART_GENERATED).isPresent()
+        && !Json.has(secret, "metadata", "ownerReferences")) {
       return Optional.empty();
     }
     return Stream.of(
@@ -42,7 +41,7 @@ public final class SecretOwner {
                 .map(owner -> Json.text(owner, "kind") + " " + Json.text(owner, "name")),
             TRACES.stream().filter(it -> note(secret, it.name()).isPresent()).map(Trace::tool),
             Stream.of("Argo CD").filter(_ -> ArgoApplication.manages(secret)),
-            note(secret, MANAGED_BY).stream())
+            note(secret, WellKnownKeys.MANAGED_BY).stream())
         .flatMap(found -> found)
         .findFirst();
   }

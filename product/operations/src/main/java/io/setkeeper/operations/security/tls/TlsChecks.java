@@ -1,8 +1,8 @@
 package io.setkeeper.operations.security.tls;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.TlsMode;
-import io.setkeeper.core.users.UserAnnotations;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.RollOutChecks;
 import io.setkeeper.manifests.json.Fields;
@@ -67,7 +67,7 @@ record TlsChecks(TlsGoal goal, List<String> faults, boolean sparesClients) {
 
   /** Whether the connection strings of declared users are going to ask for TLS. */
   boolean changesConnectionSecrets(ObservedSet set, PodTemplate template) {
-    return set.annotation(UserAnnotations.USERS).isPresent()
+    return set.annotation(Annotations.USERS).isPresent()
         && goal.mode().connectsWithTls()
         && !PodTls.of(template).use().mode().connectsWithTls();
   }

@@ -16,13 +16,12 @@ import io.setkeeper.engine.certificate.CertificateIssuance;
 import io.setkeeper.engine.certificate.IssuanceReason;
 import io.setkeeper.engine.certificate.SetNames;
 import io.setkeeper.engine.cluster.LockstepProcedure;
+import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.pod.PodTls;
 import io.setkeeper.manifests.pod.TlsSecret;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.tls.MemberCertificate;
-import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.status.problem.RemedyCommands;
-import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -194,7 +193,7 @@ public final class TlsOperation {
         throw missing;
       }
     } catch (ApiException e) {
-      if (e.code() != HttpURLConnection.HTTP_FORBIDDEN) {
+      if (!e.isForbidden()) {
         throw e;
       }
       notes.add(TlsReason.SECRET_NOT_CHECKED.with(secret.name(), String.valueOf(e.getMessage())));

@@ -1,6 +1,6 @@
 package io.setkeeper.operations.security.tls;
 
-import io.setkeeper.core.plan.CertificateRotation;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.Next;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.TlsMode;
@@ -148,10 +148,10 @@ final class TlsProcedure implements SetProcedure {
     }
     List<StepReason> warnings = set.isRollingOut() ? List.of() : reader.warnings(set);
     if (use.mode() == TlsMode.DISABLED
-        && !set.view().podAnnotation(CertificateRotation.MARK).isEmpty()) {
+        && !set.view().podAnnotation(Annotations.CERTIFICATES_MARK).isEmpty()) {
       // It names the CA that the pods have read. If TLS returns with another one, the first renewal
       // would replace the pods, although they have that already.
-      Json.with(patch.get(), "metadata", "annotations").putNull(CertificateRotation.MARK);
+      Json.with(patch.get(), "metadata", "annotations").putNull(Annotations.CERTIFICATES_MARK);
     }
     patches.replacePods(set, patch.get(), Map.of());
     return new StepResult.Applied(TlsReason.REPLACING.with(use.mode()), warnings);

@@ -1,5 +1,6 @@
 package io.setkeeper.operations.security.user;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.Next;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.UserCensus;
@@ -156,7 +157,7 @@ public final class UserPasswordProcedure implements SetProcedure {
     return new UserRotation(
         name,
         secret.user().principal(),
-        secret.secret().annotation(UserRotation.MARK),
+        secret.secret().annotation(Annotations.USER_MARK),
         UserAnnotations.of(Fields.strings(set.statefulSet(), "metadata", "annotations"))
             .orders(Principal.Kind.USER),
         set.snapshot().users(),
@@ -225,8 +226,7 @@ public final class UserPasswordProcedure implements SetProcedure {
         .annotate(
             set,
             Map.of(
-                UserAnnotations.DROP_USERS,
-                orders.distinct().reduce((all, one) -> all + "," + one)));
+                Annotations.DROP_USERS, orders.distinct().reduce((all, one) -> all + "," + one)));
   }
 
   private static List<Principal> former(UserRotation now) {

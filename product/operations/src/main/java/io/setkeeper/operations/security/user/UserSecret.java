@@ -1,5 +1,6 @@
 package io.setkeeper.operations.security.user;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.UserRotation;
 import io.setkeeper.core.users.Declaration;
 import io.setkeeper.core.users.Principal;
@@ -80,12 +81,12 @@ record UserSecret(ObservedSecret secret, Declaration.User user) {
   void switchTo(Principal next, String password) {
     secret.write(
         Map.of("username", Optional.of(next.name()), "password", Optional.of(password)),
-        Map.of(UserRotation.MARK, next.name()));
+        Map.of(Annotations.USER_MARK, next.name()));
   }
 
   void removeMark() {
     ObjectNode patch = Kube.patchOf(secret.object());
-    Json.with(patch, "metadata", "annotations").putNull(UserRotation.MARK);
+    Json.with(patch, "metadata", "annotations").putNull(Annotations.USER_MARK);
     secret.kube().patch(secret.ref(), patch);
   }
 }

@@ -1,8 +1,8 @@
 package io.setkeeper.operations.sharding.convert;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.sharding.ShardPlanReason;
-import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.state.Compatibility;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MongoVersion;

@@ -1,5 +1,6 @@
 package io.setkeeper.operations.sharding.convert;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.Next;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.sharding.Conversion;
@@ -73,7 +74,7 @@ public final class ConversionProcedure implements SetProcedure {
         ConversionProgress.of(set)
             .map(_ -> client.cluster().read())
             .filter(it -> it.cluster().config().isPresent() && !it.cluster().routers().isEmpty());
-    if (set.annotation(Conversion.MARK).isEmpty()) {
+    if (set.annotation(Annotations.CONVERSION).isEmpty()) {
       if (template.role().isPresent() && cluster.isEmpty()) {
         throw new BlockedException(ConversionReason.IN_CLUSTER.with());
       }
@@ -87,7 +88,7 @@ public final class ConversionProcedure implements SetProcedure {
             .or(request::routers)
             .or(
                 () ->
-                    set.annotation(Conversion.MARK)
+                    set.annotation(Annotations.CONVERSION)
                         .filter(it -> it.matches("[1-9][0-9]?"))
                         .map(Integer::valueOf))
             .orElse(ClusterParts.ROUTERS);
@@ -203,7 +204,9 @@ public final class ConversionProcedure implements SetProcedure {
               .patches()
               .annotate(
                   now.set(),
-                  Map.of(Conversion.MARK, Optional.of(Integer.toString(now.wanted().routers()))));
+                  Map.of(
+                      Annotations.CONVERSION,
+                      Optional.of(Integer.toString(now.wanted().routers()))));
       case EXTEND_CERTIFICATE -> {
         ClusterCertificate certificate = now.certificate().orElseThrow();
         requireNone(certificate.obstacle().stream().toList());
@@ -221,7 +224,7 @@ public final class ConversionProcedure implements SetProcedure {
     folder(now).write();
     objects(now).declareUsers(now.config());
     Map<String, Optional<String>> removed =
-        new HashMap<>(Map.of(Conversion.MARK, Optional.empty()));
+        new HashMap<>(Map.of(Annotations.CONVERSION, Optional.empty()));
     now.wanted().users().texts().keySet().forEach(it -> removed.put(it, Optional.empty()));
     target.patches().annotate(now.set(), removed);
   }
@@ -242,7 +245,7 @@ public final class ConversionProcedure implements SetProcedure {
   public int progress(ObservedSet set) {
     return client.set().template(set).role().isPresent()
         ? 2
-        : set.annotation(Conversion.MARK).isPresent() ? 1 : 0;
+        : set.annotation(Annotations.CONVERSION).isPresent() ? 1 : 0;
   }
 
   @Override

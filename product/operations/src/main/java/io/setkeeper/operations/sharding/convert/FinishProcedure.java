@@ -1,9 +1,8 @@
 package io.setkeeper.operations.sharding.convert;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.StepReason;
-import io.setkeeper.core.plan.sharding.Conversion;
 import io.setkeeper.core.plan.sharding.ConversionEnd;
-import io.setkeeper.core.sharding.ClusterAnnotations;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.core.sharding.Shard;
 import io.setkeeper.core.state.Member;
@@ -55,7 +54,7 @@ public final class FinishProcedure implements SetProcedure {
   @Override
   public ObservedSet read() {
     ObservedSet set = client.set().read();
-    if (set.annotation(Conversion.MARK).isPresent() || set.view().cluster().isEmpty()) {
+    if (set.annotation(Annotations.CONVERSION).isPresent() || set.view().cluster().isEmpty()) {
       throw new BlockedException(ConversionReason.NOT_CONVERTED.with());
     }
     ClusterRole role =
@@ -105,7 +104,7 @@ public final class FinishProcedure implements SetProcedure {
               case ALLOW_SHARDS -> {
                 target
                     .patches()
-                    .annotate(set, Map.of(ClusterAnnotations.DIRECT_CLIENTS, Optional.empty()));
+                    .annotate(set, Map.of(Annotations.DIRECT_CLIENTS, Optional.empty()));
                 yield new StepResult.Applied(
                     ConversionReason.NO_DIRECT_CLIENTS.with(), notes(cluster));
               }

@@ -1,8 +1,7 @@
 package io.setkeeper.operations.sharding.convert;
 
-import io.setkeeper.core.plan.sharding.Conversion;
-import io.setkeeper.core.sharding.ClusterAnnotations;
-import io.setkeeper.core.state.Annotations;
+import io.setkeeper.core.keys.Annotations;
+import io.setkeeper.core.keys.Labels;
 import io.setkeeper.core.users.UserAnnotations;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.progress.ConversionReason;
@@ -66,7 +65,7 @@ record NewCluster(ObjectNode set, PodTemplate template, int routers, List<JsonNo
         all.stream().filter(it -> Meta.kind(it).equals("StatefulSet")).findFirst().orElseThrow();
     Json.with(config, "metadata", "annotations")
         .remove(users().texts().keySet())
-        .put(ClusterAnnotations.HOLD, hold(Json.name(set)));
+        .put(Annotations.CLUSTER_HOLD, hold(Json.name(set)));
     return all;
   }
 
@@ -106,7 +105,7 @@ record NewCluster(ObjectNode set, PodTemplate template, int routers, List<JsonNo
     ObjectNode kept = (ObjectNode) ServerFields.without(set).deepCopy();
     Json.with(kept, "metadata", "annotations")
         .remove(users().texts().keySet())
-        .remove(List.of(Conversion.MARK, ClusterAnnotations.DIRECT_CLIENTS));
+        .remove(List.of(Annotations.CONVERSION, Annotations.DIRECT_CLIENTS));
     return new PartFile(
         Json.name(set) + ".yaml",
         "# The first shard. It replaces the StatefulSet in your previous manifests.\n"
@@ -134,10 +133,10 @@ record NewCluster(ObjectNode set, PodTemplate template, int routers, List<JsonNo
     }
     ObjectNode patch = Kube.patchOf(set);
     Json.with(patch, "metadata", "annotations")
-        .put(ClusterAnnotations.DIRECT_CLIENTS, "true")
+        .put(Annotations.DIRECT_CLIENTS, "true")
         .putNull(Annotations.COMPATIBILITY);
-    Json.with(patch, "metadata", "labels").put(ClusterAnnotations.LABEL, Json.name(set));
-    PodEditor.of(patch).labels().put(ClusterAnnotations.LABEL, Json.name(set));
+    Json.with(patch, "metadata", "labels").put(Labels.CLUSTER, Json.name(set));
+    PodEditor.of(patch).labels().put(Labels.CLUSTER, Json.name(set));
     PodEditor.of(patch).template().setAll(editor.patch());
     return patch;
   }
@@ -160,7 +159,7 @@ record NewCluster(ObjectNode set, PodTemplate template, int routers, List<JsonNo
     List<ObjectNode> of(JsonNode routers) {
       List<ObjectNode> policies = new ArrayList<>();
       ObjectNode pods = Json.object();
-      pods.putObject("matchLabels").put(ClusterAnnotations.LABEL, Json.name(set));
+      pods.putObject("matchLabels").put(Labels.CLUSTER, Json.name(set));
       ObjectNode among = policy(ownName(), pods);
       if (!limiting(INGRESS).isEmpty()) {
         ObjectNode clients = policy(Json.name(routers), Json.at(routers, "spec", "selector"));

@@ -1,7 +1,8 @@
 package io.setkeeper.operations.sharding.convert;
 
+import io.setkeeper.core.keys.Annotations;
+import io.setkeeper.core.keys.Labels;
 import io.setkeeper.core.plan.StepReason;
-import io.setkeeper.core.sharding.ClusterAnnotations;
 import io.setkeeper.engine.progress.ConversionReason;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
@@ -10,7 +11,6 @@ import io.setkeeper.manifests.json.PodSelector;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
-import io.setkeeper.manifests.users.UserObjects;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Ref;
@@ -84,7 +84,7 @@ record NewClusterClient(Kube kube, String namespace, NewCluster cluster) {
   /** Lets the coordinator add the set. */
   void releaseHold(ShardedCluster.Part config) {
     ObjectNode patch = Kube.patchOf(config.statefulSet());
-    Json.with(patch, "metadata", "annotations").putNull(ClusterAnnotations.HOLD);
+    Json.with(patch, "metadata", "annotations").putNull(Annotations.CLUSTER_HOLD);
     kube.patch(config.set().ref(), patch);
   }
 
@@ -94,7 +94,7 @@ record NewClusterClient(Kube kube, String namespace, NewCluster cluster) {
    */
   void declareUsers(ShardedCluster.Part config) {
     ObjectNode label = Json.object();
-    Json.with(label, "metadata", "labels").put(UserObjects.LABEL, config.name());
+    Json.with(label, "metadata", "labels").put(Labels.USERS_OF, config.name());
     cluster
         .users()
         .connections()

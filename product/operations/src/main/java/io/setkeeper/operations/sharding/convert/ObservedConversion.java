@@ -1,5 +1,6 @@
 package io.setkeeper.operations.sharding.convert;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.sharding.Conversion;
 import io.setkeeper.core.plan.sharding.ConversionStep;
 import io.setkeeper.core.sharding.ClusterReconciler;
@@ -39,7 +40,7 @@ record ObservedConversion(
 
   boolean isDone(ConversionStep step) {
     return switch (step) {
-      case BEGIN -> set.annotation(Conversion.MARK).isPresent();
+      case BEGIN -> set.annotation(Annotations.CONVERSION).isPresent();
       case EXTEND_CERTIFICATE -> certificate.stream().allMatch(ClusterCertificate::coversAll);
       case CREATE_PARTS -> cluster.isPresent();
       case GIVE_ROLE -> wanted.template().role().isPresent() && set.view().cluster().isPresent();

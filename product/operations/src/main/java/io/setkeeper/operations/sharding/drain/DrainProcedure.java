@@ -1,11 +1,11 @@
 package io.setkeeper.operations.sharding.drain;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.Next;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.sharding.Drain;
 import io.setkeeper.core.plan.sharding.ShardPlanReason;
 import io.setkeeper.core.sharding.Catalog;
-import io.setkeeper.core.sharding.ClusterAnnotations;
 import io.setkeeper.core.sharding.ClusterPart;
 import io.setkeeper.core.sharding.Shard;
 import io.setkeeper.core.state.HostPort;
@@ -99,7 +99,7 @@ public final class DrainProcedure implements SetProcedure {
   }
 
   private static boolean isRequested(JsonNode statefulSet) {
-    return Meta.annotation(statefulSet, ClusterAnnotations.DRAIN).equals("true");
+    return Meta.annotation(statefulSet, Annotations.DRAIN).equals("true");
   }
 
   @Override
@@ -190,9 +190,9 @@ public final class DrainProcedure implements SetProcedure {
         .annotate(
             set,
             Map.of(
-                ClusterAnnotations.DRAIN,
+                Annotations.DRAIN,
                 Optional.of("true"),
-                ClusterAnnotations.HOLD_REMOVAL,
+                Annotations.HOLD_REMOVAL,
                 Optional.of("true").filter(_ -> holdsRemoval(drain))));
   }
 

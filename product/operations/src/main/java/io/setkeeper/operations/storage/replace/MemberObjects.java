@@ -3,7 +3,7 @@ package io.setkeeper.operations.storage.replace;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toUnmodifiableSet;
 
-import io.setkeeper.core.plan.UnfinishedPlans;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.storage.ReplaceState;
 import io.setkeeper.core.plan.storage.ReplaceState.Stage;
 import io.setkeeper.core.state.Mongod;
@@ -149,7 +149,7 @@ record MemberObjects(ObservedSet set, int ordinal, List<JsonNode> claims, boolea
   }
 
   private String key() {
-    return UnfinishedPlans.REPLACED_MEMBER + ordinal;
+    return Annotations.REPLACED_MEMBER + ordinal;
   }
 
   private Stream<JsonNode> objects() {

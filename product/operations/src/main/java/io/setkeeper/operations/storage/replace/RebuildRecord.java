@@ -1,7 +1,7 @@
 package io.setkeeper.operations.storage.replace;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.maintenance.MaintenanceState.RebuildStage;
-import io.setkeeper.core.plan.UnfinishedPlans;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.manifests.model.MaintenanceAnnotations;
 import io.setkeeper.operations.storage.resize.VoteHold;
@@ -30,7 +30,7 @@ public record RebuildRecord(ObservedSet set, int ordinal) {
   /** The progress, given the PVCs of the namespace. */
   public RebuildStage stage(List<JsonNode> claims) {
     if (set.annotation(IN_PROGRESS + ordinal).isEmpty()
-        || set.annotation(UnfinishedPlans.REPLACED_MEMBER + ordinal).isEmpty()) {
+        || set.annotation(Annotations.REPLACED_MEMBER + ordinal).isEmpty()) {
       return RebuildStage.NONE;
     }
     return MemberObjects.among(set, ordinal, claims).hasOldData()
@@ -42,7 +42,7 @@ public record RebuildRecord(ObservedSet set, int ordinal) {
   public Map<String, Optional<String>> cancelled() {
     Map<String, Optional<String>> annotations =
         new HashMap<>(VoteHold.isOn(set, ordinal) ? VoteHold.ended(set, ordinal) : Map.of());
-    Stream.of(IN_PROGRESS, BEGUN_AT, UnfinishedPlans.REPLACED_MEMBER)
+    Stream.of(IN_PROGRESS, BEGUN_AT, Annotations.REPLACED_MEMBER)
         .forEach(key -> annotations.put(key + ordinal, Optional.empty()));
     return annotations;
   }

@@ -1,6 +1,6 @@
 package io.setkeeper.operations.storage.replace;
 
-import io.setkeeper.core.plan.UnfinishedPlans;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.OperationKind;
 import io.setkeeper.engine.progress.OperationProgress;
@@ -20,7 +20,7 @@ public final class ReplaceProgress {
     int first = set.view().firstOrdinal();
     return IntStream.range(first, first + set.pods())
         .filter(ordinals)
-        .filter(ordinal -> set.annotation(UnfinishedPlans.REPLACED_MEMBER + ordinal).isPresent())
+        .filter(ordinal -> set.annotation(Annotations.REPLACED_MEMBER + ordinal).isPresent())
         .mapToObj(ordinal -> of(set, ordinal, claims))
         .toList();
   }

@@ -1,8 +1,8 @@
 package io.setkeeper.operations.storage.resize;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.storage.Resize;
-import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.manifests.json.Json;

@@ -1,5 +1,6 @@
 package io.setkeeper.operations.storage.resize;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.remote.cluster.Kube;
@@ -16,8 +17,6 @@ import tools.jackson.databind.node.ObjectNode;
  * fields' managers stay, so Helm and kubectl go on with it as before.
  */
 final class NewStatefulSet {
-  /** The annotation that remembers {@code whenDeleted} while the old StatefulSet is deleted. */
-  static final String WHEN_DELETED = "resize.setkeeper.io/when-deleted";
 
   private static final String POLICY = "persistentVolumeClaimRetentionPolicy";
 
@@ -55,9 +54,9 @@ final class NewStatefulSet {
             .filter(manager -> !Json.text(manager, "subresource").equals("status"))
             .<JsonNode>map(manager -> manager)
             .toList());
-    String whenDeleted = Json.text(live, "metadata", "annotations", WHEN_DELETED);
+    String whenDeleted = Json.text(live, "metadata", "annotations", Annotations.WHEN_DELETED);
     if (!whenDeleted.isEmpty()) {
-      Json.with(metadata, "annotations").remove(WHEN_DELETED);
+      Json.with(metadata, "annotations").remove(Annotations.WHEN_DELETED);
       Json.with(fresh, "spec", POLICY).put("whenDeleted", whenDeleted);
     }
     wanted.writeInto(fresh);
@@ -86,7 +85,7 @@ final class NewStatefulSet {
   static ObjectNode releasing(JsonNode live) {
     ObjectNode patch = Kube.patchOf(live);
     Json.with(patch, "metadata", "annotations")
-        .put(WHEN_DELETED, Json.text(live, "spec", POLICY, "whenDeleted"));
+        .put(Annotations.WHEN_DELETED, Json.text(live, "spec", POLICY, "whenDeleted"));
     patch.putObject("spec").putObject(POLICY).put("whenDeleted", "Retain");
     return patch;
   }

@@ -1,12 +1,11 @@
 package io.setkeeper.operations.storage.resize;
 
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
-import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Ref;
-import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
@@ -45,7 +44,7 @@ public record PvcDeletion(Kube kube, String namespace) {
     try {
       deletion.run();
     } catch (ApiException e) {
-      if (e.code() != HttpURLConnection.HTTP_NOT_FOUND) {
+      if (!e.isNotFound()) {
         throw e;
       }
     }

@@ -1,7 +1,7 @@
 package io.setkeeper.operations.storage.resize;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.StepReason;
-import io.setkeeper.core.plan.UnfinishedPlans;
 import io.setkeeper.core.plan.storage.Resize;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.OperationKind;
@@ -53,7 +53,7 @@ public final class ResizeProgress {
         .noneMatch(
             it ->
                 it.held()
-                    && set.annotation(UnfinishedPlans.REPLACED_MEMBER + it.ordinal()).isEmpty())) {
+                    && set.annotation(Annotations.REPLACED_MEMBER + it.ordinal()).isEmpty())) {
       return Optional.empty();
     }
     if (set.view().claimTemplates().size() > 1) {

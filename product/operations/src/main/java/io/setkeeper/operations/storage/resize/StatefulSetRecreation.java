@@ -3,14 +3,13 @@ package io.setkeeper.operations.storage.resize;
 import io.setkeeper.core.plan.storage.Recreation;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.remote.CommandException;
-import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.remote.cluster.SavedStatefulSet;
-import java.net.HttpURLConnection;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -24,10 +23,6 @@ import tools.jackson.databind.node.ObjectNode;
  * StatefulSet again and again.
  */
 final class StatefulSetRecreation {
-  /** The code of a request without an answer. It may have been carried out. */
-  private static final int NO_ANSWER = 0;
-
-  private static final int TOO_MANY_REQUESTS = 429;
 
   private final Kube kube;
   private final Ref statefulSet;
@@ -78,7 +73,7 @@ final class StatefulSetRecreation {
         throw e;
       }
       return Optional.of(
-          e instanceof ApiException refusal && refusal.code() == HttpURLConnection.HTTP_CONFLICT
+          e instanceof ApiException refusal && refusal.isConflict()
               ? waiting()
               : new StepResult.Waiting(
                   VolumeReason.REPLACEMENT_FAILS.with(
@@ -106,11 +101,7 @@ final class StatefulSetRecreation {
   }
 
   private static boolean mayWorkLater(RuntimeException e) {
-    return e instanceof ApiException refusal
-        && (refusal.code() == HttpURLConnection.HTTP_CONFLICT
-            || refusal.code() == NO_ANSWER
-            || refusal.code() == TOO_MANY_REQUESTS
-            || refusal.code() >= HttpURLConnection.HTTP_INTERNAL_ERROR);
+    return e instanceof ApiException refusal && refusal.isTransient();
   }
 
   /**

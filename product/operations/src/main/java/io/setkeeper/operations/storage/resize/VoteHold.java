@@ -1,7 +1,6 @@
 package io.setkeeper.operations.storage.resize;
 
-import io.setkeeper.core.plan.UnfinishedPlans;
-import io.setkeeper.core.state.Annotations;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.manifests.json.Json;
 import java.util.Map;
@@ -15,7 +14,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class VoteHold {
   /** The former value of a member's annotation. An ordinal follows the key. */
-  static final String FORMER = UnfinishedPlans.HELD_MEMBER;
+  static final String FORMER = Annotations.HELD_MEMBER;
 
   private static final String NONE = "none";
 

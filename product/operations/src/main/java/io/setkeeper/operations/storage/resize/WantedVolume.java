@@ -1,5 +1,6 @@
 package io.setkeeper.operations.storage.resize;
 
+import io.setkeeper.core.keys.WellKnownKeys;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Quantity;
@@ -16,7 +17,6 @@ import tools.jackson.databind.node.ObjectNode;
  * @param storageClass the StorageClass; empty to keep the present one
  */
 record WantedVolume(String template, Quantity size, Optional<String> storageClass) {
-  private static final String CLASS_ANNOTATION = "volume.beta.kubernetes.io/storage-class";
 
   /** The storage that a PVC or a claim template asks for. */
   static Quantity requested(JsonNode claim) {
@@ -57,8 +57,8 @@ record WantedVolume(String template, Quantity size, Optional<String> storageClas
     storageClass.ifPresent(
         name -> {
           Json.with(claim, "spec").put("storageClassName", name);
-          if (Json.has(claim, "metadata", "annotations", CLASS_ANNOTATION)) {
-            Json.with(claim, "metadata", "annotations").remove(CLASS_ANNOTATION);
+          if (Json.has(claim, "metadata", "annotations", WellKnownKeys.BETA_STORAGE_CLASS)) {
+            Json.with(claim, "metadata", "annotations").remove(WellKnownKeys.BETA_STORAGE_CLASS);
           }
         });
   }

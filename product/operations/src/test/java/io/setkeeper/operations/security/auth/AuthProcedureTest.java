@@ -2,6 +2,7 @@ package io.setkeeper.operations.security.auth;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.AuthMode;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.engine.FakeSet;
@@ -13,7 +14,6 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.PodTemplate;
-import io.setkeeper.manifests.template.SidecarContract;
 import io.setkeeper.mongodb.ClientConnection;
 import io.setkeeper.operations.security.auth.AuthRequest.Change;
 import io.setkeeper.testkit.FakeApi;
@@ -242,7 +242,7 @@ class AuthProcedureTest {
 
   @Test
   void aSidecarThatIsTooOldToDrainIsNamed() {
-    set.pod(0).withObject("/metadata/annotations").put(SidecarContract.CAPABILITIES, "");
+    set.pod(0).withObject("/metadata/annotations").put(Annotations.CAPABILITIES, "");
 
     isRefused(Change.REQUIRE, AuthReason.OLD_SIDECARS);
   }
@@ -251,7 +251,7 @@ class AuthProcedureTest {
   void aSidecarThatDrainsIsNoObstacle() {
     set.pod(0)
         .withObject("/metadata/annotations")
-        .put(SidecarContract.CAPABILITIES, "other,drain-writes");
+        .put(Annotations.CAPABILITIES, "other,drain-writes");
 
     assertThat(run(Change.REQUIRE)).contains("WRITES_DRAINED", "Done");
   }

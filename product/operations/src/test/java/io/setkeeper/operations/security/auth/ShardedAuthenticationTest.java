@@ -2,11 +2,12 @@ package io.setkeeper.operations.security.auth;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.keys.Annotations;
+import io.setkeeper.core.keys.Labels;
 import io.setkeeper.core.plan.AuthMode;
 import io.setkeeper.core.plan.RollOutReason;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.sharding.ClusterPlanReason;
-import io.setkeeper.core.sharding.ClusterAnnotations;
 import io.setkeeper.engine.ClusterReason;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.Operation;
@@ -53,7 +54,7 @@ class ShardedAuthenticationTest implements LockstepProcedure.Parts {
 
   private FakeMembers add(String name, String command) {
     FakeMembers members = new FakeMembers(fixture, name, it -> changes.add(name + " " + it));
-    members.set.statefulSet.withObject("/metadata/labels").put(ClusterAnnotations.LABEL, "db");
+    members.set.statefulSet.withObject("/metadata/labels").put(Labels.CLUSTER, "db");
     members.set.command(command);
     parts.add(members);
     return members;
@@ -192,7 +193,7 @@ class ShardedAuthenticationTest implements LockstepProcedure.Parts {
   @Test
   void onlyAShardWithDirectClientsNeedsAProtectedStepDown() {
     shard.prioritize(1);
-    ObjectNode annotations = shard.set.annotations().put(ClusterAnnotations.DIRECT_CLIENTS, "true");
+    ObjectNode annotations = shard.set.annotations().put(Annotations.DIRECT_CLIENTS, "true");
     assertRefused(
         ClusterPlanReason.IN_PART.with(
             "shard",

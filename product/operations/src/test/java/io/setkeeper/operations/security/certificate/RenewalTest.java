@@ -3,6 +3,7 @@ package io.setkeeper.operations.security.certificate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.FakeSet;
@@ -65,7 +66,7 @@ class RenewalTest {
     texts.put("tls.pem", certificate.text());
     texts.put("ca.crt", ca.certificate().with(clientsCa).text());
     RotatingMembers objects = new RotatingMembers(fixture, texts);
-    objects.annotateSecret(CertificateSecrets.CA_SECRET, "db-ca");
+    objects.annotateSecret(Annotations.CA_SECRET, "db-ca");
     fixture.objects().put(CA, CertificateSecrets.ofCa(NAMES, ca));
     return objects;
   }
@@ -195,7 +196,7 @@ class RenewalTest {
     RotatingMembers objects = aged(10, 10);
     fixture.objects().put(CA, CertificateSecrets.ofCa(NAMES, CertificateAuthority.create(now)));
     assertRefused(objects, RenewalReason.OTHER_CA.with("access", "db-ca"));
-    objects.annotateSecret(CertificateSecrets.CA_SECRET, "gone");
+    objects.annotateSecret(Annotations.CA_SECRET, "gone");
     assertRefused(objects, RenewalReason.NO_CA.with("gone"));
     objects.annotateSecret("cert-manager.io/certificate-name", "db");
     assertRefused(objects, RenewalReason.BY_CERT_MANAGER.with("access", "db"));

@@ -2,7 +2,7 @@ package io.setkeeper.operations.security.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.setkeeper.core.plan.CertificateRotation;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.RollOutReason;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.TlsMode;
@@ -132,13 +132,15 @@ class TlsProcedureTest {
   @Test
   void disablingTlsRemovesTheMarkOfACertificateRotationInItsLastRollout() {
     change(TlsMode.PREFER);
-    template.withObject("/metadata/annotations").put(CertificateRotation.MARK, "ca.certificate");
+    template
+        .withObject("/metadata/annotations")
+        .put(Annotations.CERTIFICATES_MARK, "ca.certificate");
     history.clear();
 
     change(TlsMode.DISABLED);
 
     assertThat(history).containsExactly(TlsMode.ALLOW, TlsMode.DISABLED);
-    assertThat(template.findValues(CertificateRotation.MARK)).isEmpty();
+    assertThat(template.findValues(Annotations.CERTIFICATES_MARK)).isEmpty();
   }
 
   @Test

@@ -2,7 +2,7 @@ package io.setkeeper.operations.sharding.convert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.setkeeper.core.state.Annotations;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.state.Compatibility;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Member;
@@ -13,7 +13,6 @@ import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.progress.ConversionReason;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.template.ConfigMaps;
-import io.setkeeper.manifests.template.SidecarContract;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -83,7 +82,7 @@ class ConversionChecksTest {
     seen.statefulSet()
         .withArray("/spec/template/spec/containers/0/command")
         .add("--clusterAuthMode=x509");
-    Json.with(pod, "metadata", "annotations").put(SidecarContract.CAPABILITIES, "drain-writes");
+    Json.with(pod, "metadata", "annotations").put(Annotations.CAPABILITIES, "drain-writes");
 
     assertThat(obstacles(8, 8, false))
         .containsExactly("PAUSED", "HORIZONS", "X509", "OLD_SIDECARS");

@@ -2,9 +2,9 @@ package io.setkeeper.operations.sharding.convert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.sharding.ShardPlanReason;
-import io.setkeeper.core.sharding.ClusterAnnotations;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.engine.FakeShardedCluster;
 import io.setkeeper.engine.ProcedureFixture;
@@ -38,17 +38,17 @@ class ConversionProcedureTest {
     cluster.replies.put("db-config replSetGetStatus", "{ok: 0, code: 94, errmsg: 'no config'}");
     assertWaits(ShardPlanReason.AWAIT_PARTS);
     assertThat(cluster.changes).containsExactly("db-config created", "db-router created");
-    assertThat(cluster.annotations("db-config")).containsKey(ClusterAnnotations.HOLD);
+    assertThat(cluster.annotations("db-config")).containsKey(Annotations.CLUSTER_HOLD);
 
     cluster.replies.clear();
     assertWaits(ShardPlanReason.AWAIT_ADDITION);
     assertThat(cluster.target("db").template().role()).contains(ClusterRole.SHARD);
-    assertThat(cluster.annotations("db-config")).doesNotContainKey(ClusterAnnotations.HOLD);
+    assertThat(cluster.annotations("db-config")).doesNotContainKey(Annotations.CLUSTER_HOLD);
     assertThat(manifests).doesNotExist();
 
     cluster.shards.add("db");
     assertThat(convert()).isInstanceOf(StepResult.Done.class);
-    assertThat(cluster.annotations("db")).containsOnlyKeys(ClusterAnnotations.DIRECT_CLIENTS);
+    assertThat(cluster.annotations("db")).containsOnlyKeys(Annotations.DIRECT_CLIENTS);
     assertThat(manifests.resolve("db.yaml")).content().contains("--shardsvr");
   }
 

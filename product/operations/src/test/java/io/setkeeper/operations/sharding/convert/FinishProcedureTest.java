@@ -2,8 +2,8 @@ package io.setkeeper.operations.sharding.convert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.sharding.ShardPlanReason;
-import io.setkeeper.core.sharding.ClusterAnnotations;
 import io.setkeeper.engine.FakeShardedCluster;
 import io.setkeeper.engine.ProcedureFixture;
 import io.setkeeper.engine.StepResult;
@@ -18,7 +18,7 @@ class FinishProcedureTest {
     cluster
         .statefulSet("db-shard")
         .withObject("/metadata/annotations")
-        .put(ClusterAnnotations.DIRECT_CLIENTS, "true");
+        .put(Annotations.DIRECT_CLIENTS, "true");
   }
 
   private StepResult finish(String... ignored) {
@@ -47,7 +47,7 @@ class FinishProcedureTest {
         .isEqualTo(
             StepResult.Blocked.refused(
                 ShardPlanReason.DIRECT_CLIENTS.with(List.of("10.0.0.7 (cron)"))));
-    assertThat(cluster.annotations("db-shard")).containsKey(ClusterAnnotations.DIRECT_CLIENTS);
+    assertThat(cluster.annotations("db-shard")).containsKey(Annotations.DIRECT_CLIENTS);
     assertThat(finish("cron")).isInstanceOf(StepResult.Done.class);
   }
 

@@ -3,7 +3,8 @@ package io.setkeeper.operations.sharding.convert;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.authoring.create.ExampleSet;
-import io.setkeeper.core.sharding.ClusterAnnotations;
+import io.setkeeper.core.keys.Annotations;
+import io.setkeeper.core.keys.Labels;
 import io.setkeeper.engine.progress.ConversionReason;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
@@ -66,7 +67,7 @@ class NewClusterTest {
     assertThat(Fields.texts(patch.at("/spec/template/spec/containers/0"), "command"))
         .containsExactly(
             "mongod", "--replSet", "rs0", "--shardsvr", "--port", "27017", "--bind_ip_all");
-    assertThat(Meta.annotation(patch, ClusterAnnotations.DIRECT_CLIENTS)).isEqualTo("true");
+    assertThat(Meta.annotation(patch, Annotations.DIRECT_CLIENTS)).isEqualTo("true");
   }
 
   @Test
@@ -74,10 +75,10 @@ class NewClusterTest {
     assertThat(
             Fields.strings(
                 object(cluster(), "StatefulSet", "db-config"), "metadata", "annotations"))
-        .containsOnlyKeys(ClusterAnnotations.HOLD);
+        .containsOnlyKeys(Annotations.CLUSTER_HOLD);
     assertThat(cluster().parts().getFirst().text())
         .contains("setkeeper.io/users: app")
-        .doesNotContain(ClusterAnnotations.HOLD);
+        .doesNotContain(Annotations.CLUSTER_HOLD);
     assertThat(cluster().shard().text()).doesNotContain("setkeeper.io/users", "resourceVersion");
   }
 
@@ -109,9 +110,9 @@ class NewClusterTest {
         .contains("billing", "27017");
     JsonNode among = object(cluster, "NetworkPolicy", "db-cluster");
     assertThat(among.at("/spec/ingress").toString())
-        .contains(ClusterAnnotations.LABEL)
+        .contains(Labels.CLUSTER)
         .doesNotContain("billing");
-    assertThat(among.at("/spec/egress").toString()).contains(ClusterAnnotations.LABEL, "53");
+    assertThat(among.at("/spec/egress").toString()).contains(Labels.CLUSTER, "53");
   }
 
   @Test

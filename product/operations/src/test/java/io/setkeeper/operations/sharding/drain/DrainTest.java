@@ -2,13 +2,13 @@ package io.setkeeper.operations.sharding.drain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.Next;
 import io.setkeeper.core.plan.sharding.Drain;
 import io.setkeeper.core.plan.sharding.ShardPlanReason;
 import io.setkeeper.core.sharding.Balancer;
 import io.setkeeper.core.sharding.Candidate;
 import io.setkeeper.core.sharding.Catalog;
-import io.setkeeper.core.sharding.ClusterAnnotations;
 import io.setkeeper.core.sharding.ClusterLayout;
 import io.setkeeper.core.sharding.ClusterPart;
 import io.setkeeper.core.sharding.ClusterRequests;
@@ -115,7 +115,7 @@ class DrainTest {
   }
 
   private void order(String shard) {
-    annotations.put(shard, Map.of(ClusterAnnotations.DRAIN, "true"));
+    annotations.put(shard, Map.of(Annotations.DRAIN, "true"));
   }
 
   private DrainChecks.Findings check(DrainRequest request, Optional<Long> free) {
@@ -223,7 +223,7 @@ class DrainTest {
   @Test
   void noOrderIsGivenDuringAnotherOperation() {
     assertThat(drain().next()).isInstanceOf(Next.Do.class);
-    annotations.put("config", Map.of(ClusterAnnotations.HOLD, "upgrade"));
+    annotations.put("config", Map.of(Annotations.CLUSTER_HOLD, "upgrade"));
     assertThat(drain().next()).isEqualTo(new Next.Refuse<>(ShardPlanReason.HELD.with("upgrade")));
   }
 
@@ -326,8 +326,7 @@ class DrainTest {
 
   @Test
   void aHoldLetsTheDataMoveAndKeepsTheEmptyShard() {
-    annotations.put(
-        "a", Map.of(ClusterAnnotations.DRAIN, "true", ClusterAnnotations.HOLD_REMOVAL, "true"));
+    annotations.put("a", Map.of(Annotations.DRAIN, "true", Annotations.HOLD_REMOVAL, "true"));
     chunks = 0;
     assertThat(drain().next()).asString().contains("move database orders");
     databases = NameList.EMPTY;

@@ -2,6 +2,7 @@ package io.setkeeper.operations.storage.replace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.maintenance.MaintenanceReason;
 import io.setkeeper.core.maintenance.MaintenanceState.RebuildStage;
 import io.setkeeper.core.plan.StepReason;
@@ -14,7 +15,6 @@ import io.setkeeper.engine.ProcedureFixture;
 import io.setkeeper.engine.RollbackFilesReason;
 import io.setkeeper.engine.StatefulSetPatches;
 import io.setkeeper.engine.StepResult;
-import io.setkeeper.kubernetes.history.RollbackAnnotation;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.ExpandedStorage;
 import io.setkeeper.operations.storage.resize.VolumeReason;
@@ -87,7 +87,7 @@ class ReplaceProcedureTest {
   void rollbackFilesOfAnyAgeAreNamedBeforeTheFirstStep() {
     Json.with(set.pod(2), "metadata", "annotations")
         .put(
-            RollbackAnnotation.KEY,
+            Annotations.ROLLBACKS,
             """
             {"directory": "/data/db/rollback", "rollbacks": [{"at": "2020-01-01T00:00:00Z",
              "lastWrite": "2020-01-01T00:00:00Z", "inserts": 5, "hasFiles": true}]}

@@ -2,7 +2,7 @@ package io.setkeeper.operations.storage.resize;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.setkeeper.core.state.Annotations;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.engine.FakeSet;
 import io.setkeeper.engine.ObservedSet;

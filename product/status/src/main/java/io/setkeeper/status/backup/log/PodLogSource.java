@@ -1,9 +1,9 @@
 package io.setkeeper.status.backup.log;
 
+import io.setkeeper.core.keys.Labels;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.pod.BackupContainer;
-import io.setkeeper.manifests.template.SidecarContract;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.Forwards;
@@ -46,7 +46,7 @@ record PodLogSource(
   /** A member that a base backup has locked lags, and is not ready. The last secondary archives. */
   private static final Comparator<PodObject> BEST_FIRST =
       Comparator.comparing(PodObject::isReady)
-          .thenComparing(it -> !it.label(SidecarContract.ROLE).equalsIgnoreCase("primary"))
+          .thenComparing(it -> !it.label(Labels.ROLE).equalsIgnoreCase("primary"))
           .thenComparing(it -> PodInfo.of(it.tree()), PodInfo.BY_ORDINAL)
           .reversed();
 

@@ -1,64 +1,54 @@
 package io.setkeeper.kubernetes;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.setkeeper.core.decision.Outcome;
+import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Kind;
 import java.net.HttpURLConnection;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A failed request to the API server. The message names the verb, the object and the remedy. */
-final class ApiFailure extends Exception {
-  private static final long serialVersionUID = 1;
+/** The conversion of fabric8's exceptions to {@link ApiException}. */
+public final class ApiErrors {
 
   private static final Pattern USER =
       Pattern.compile("\"system:serviceaccount:([^:\"]+):([^\"]+)\"");
 
-  private final int code;
+  private ApiErrors() {}
 
-  private ApiFailure(String message, int code, Throwable cause) {
-    super(message, cause);
-    this.code = code;
-  }
-
-  static ApiFailure of(
-      String verb, Kind kind, String namespace, String name, KubernetesClientException e) {
-    return new ApiFailure(message(verb, kind, namespace, name, e), e.getCode(), e);
-  }
-
-  /** The message, never null. */
-  String words() {
-    return Objects.requireNonNullElse(getMessage(), "");
-  }
-
-  /** Whether RBAC forbids the request. */
-  boolean isForbidden() {
-    return code == HttpURLConnection.HTTP_FORBIDDEN;
-  }
-
-  /** Whether the object exists already, or has another version. */
-  boolean isConflict() {
-    return code == HttpURLConnection.HTTP_CONFLICT;
-  }
-
-  Outcome outcome() {
-    if (isUnanswered(code)) {
-      return new Outcome.Unknown(words());
+  /** The error with the server's own message. */
+  public static ApiException of(KubernetesClientException e) {
+    if (code(e) > 0 || statusMessage(e).isPresent()) {
+      return new ApiException(code(e), reason(e));
     }
-    return switch (code) {
-      case HttpURLConnection.HTTP_CONFLICT, HttpURLConnection.HTTP_NOT_FOUND ->
-          new Outcome.Stale(words());
-      default -> new Outcome.Refused(words());
-    };
+    Throwable cause = rootCause(e);
+    return new ApiException(
+        0, Objects.requireNonNullElse(cause.getMessage(), cause.getClass().getSimpleName()));
+  }
+
+  /** The same, but only the code stands in for a missing message. */
+  public static ApiException brief(KubernetesClientException e) {
+    return new ApiException(code(e), statusMessage(e).orElse("status " + e.getCode()));
+  }
+
+  /** The error with a message that names the verb, the object and the remedy. */
+  static ApiException explained(
+      String verb, Kind kind, String namespace, String name, KubernetesClientException e) {
+    ApiException error = new ApiException(code(e), message(verb, kind, namespace, name, e));
+    error.initCause(e);
+    return error;
   }
 
   /** The message for a failed watch or request. */
   static String message(
       String verb, Kind kind, String namespace, String name, KubernetesClientException e) {
     String object = name.isEmpty() ? kind.resource() : kind.resource() + " " + name;
-    if (isUnanswered(e.getCode())) {
-      return "the API server can't be reached to %s %s: %s".formatted(verb, object, rootCause(e));
+    if (code(e) == 0) {
+      Throwable cause = rootCause(e);
+      String detail = cause.getMessage() == null ? "" : ": " + cause.getMessage();
+      return "the API server can't be reached to %s %s: %s"
+          .formatted(verb, object, cause.getClass().getSimpleName() + detail);
     }
     return switch (e.getCode()) {
       case HttpURLConnection.HTTP_FORBIDDEN -> forbidden(verb, kind, namespace, object, e);
@@ -69,12 +59,9 @@ final class ApiFailure extends Exception {
     };
   }
 
-  /**
-   * Whether the client got no answer. It reports that as -1, or as 0 if it does not know the code.
-   * A write may have been carried out.
-   */
-  private static boolean isUnanswered(int code) {
-    return code <= 0;
+  /** fabric8 reports a missing answer as -1, or as 0 if it does not know the code. */
+  private static int code(KubernetesClientException e) {
+    return Math.max(0, e.getCode());
   }
 
   private static String forbidden(
@@ -102,17 +89,18 @@ final class ApiFailure extends Exception {
   }
 
   private static String reason(KubernetesClientException e) {
-    return e.getStatus() == null || e.getStatus().getMessage() == null
-        ? String.valueOf(e.getMessage())
-        : e.getStatus().getMessage();
+    return statusMessage(e).orElse(String.valueOf(e.getMessage()));
   }
 
-  private static String rootCause(Throwable e) {
+  private static Optional<String> statusMessage(KubernetesClientException e) {
+    return Optional.ofNullable(e.getStatus()).map(it -> it.getMessage());
+  }
+
+  private static Throwable rootCause(Throwable e) {
     Throwable cause = e;
     while (cause.getCause() != null) {
       cause = cause.getCause();
     }
-    String message = cause.getMessage();
-    return cause.getClass().getSimpleName() + (message == null ? "" : ": " + message);
+    return cause;
   }
 }

@@ -4,15 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.setkeeper.core.decision.Outcome;
+import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Kind;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
-class ApiFailureTest {
+class ApiErrorsTest {
   @Test
   void aWriteWithoutAnAnswerMayHaveBeenCarriedOut() {
-    ApiFailure failure =
-        ApiFailure.of(
+    ApiException failure =
+        ApiErrors.explained(
             "update",
             Kind.CONFIG_MAP,
             "shop",
@@ -20,6 +21,6 @@ class ApiFailureTest {
             new KubernetesClientException("Operation failed", new IOException("timed out")));
 
     assertThat(failure.outcome()).isInstanceOf(Outcome.Unknown.class);
-    assertThat(failure.words()).contains("can't be reached", "timed out");
+    assertThat(failure.getMessage()).contains("can't be reached", "timed out");
   }
 }
