@@ -15,6 +15,8 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.setkeeper.core.diagnostic.Diagnostic;
+import io.setkeeper.core.diagnostic.DiagnosticCode;
 import io.setkeeper.engine.OperationGuard;
 import io.setkeeper.engine.OperationKind;
 import io.setkeeper.engine.progress.OperationProgress;
@@ -143,6 +145,7 @@ class ModuleRulesTest {
               Map.entry(
                   "sandbox",
                   List.of(
+                      "io.setkeeper.core.diagnostic.",
                       "io.setkeeper.system.",
                       "io.setkeeper.manifests.",
                       "org.eclipse.jetty.",
@@ -502,6 +505,25 @@ class ModuleRulesTest {
         .onlyHaveDependentClassesThat()
         .belongToAnyOf(OperationKind.class, OperationGuard.class, OperationProgress.class)
         .check(OURS);
+  }
+
+  @Test
+  void noRecordButDiagnosticHasARemedy() {
+    assertThat(
+            OURS.stream()
+                .filter(JavaClass::isRecord)
+                .flatMap(type -> type.getFields().stream())
+                .filter(field -> field.getName().matches(".*[rR]emed(y|ies)"))
+                .map(field -> field.getOwner().getName()))
+        .containsExactly(Diagnostic.class.getName());
+  }
+
+  @Test
+  void everyEnumOfDiagnosticCodesIsInTheReference() {
+    assertThat(OURS.get(DiagnosticCode.class).getAllSubclasses())
+        .extracting(JavaClass::getName)
+        .hasSameElementsAs(
+            DiagnosticsReferenceTest.codes().map(it -> it.getClass().getName()).toList());
   }
 
   @Test

@@ -6,8 +6,8 @@ import io.setkeeper.cli.option.ExitCode;
 import io.setkeeper.cli.option.FormatOption;
 import io.setkeeper.cli.option.Streams;
 import io.setkeeper.cli.option.TargetOptions;
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.manifests.check.Checks;
-import io.setkeeper.manifests.check.Finding;
 import io.setkeeper.manifests.check.FindingText;
 import io.setkeeper.manifests.check.Scope;
 import io.setkeeper.manifests.check.rbac.PrivilegeCheck;
@@ -101,13 +101,13 @@ public final class CheckCommand implements Callable<Integer> {
     return objects;
   }
 
-  private int report(Bundle objects, List<Finding> ofApply, Set<String> storageClasses) {
+  private int report(Bundle objects, List<Diagnostic> ofApply, Set<String> storageClasses) {
     Scope files =
         new Scope(objects, Set.of(), kubernetes.map(KubernetesVersion::parse), storageClasses);
-    List<Finding> findings =
+    List<Diagnostic> findings =
         Stream.of(ofApply, Checks.run(files), PrivilegeCheck.findings(objects))
             .flatMap(List::stream)
-            .sorted(Comparator.comparing(Finding::severity))
+            .sorted(Comparator.comparing(Diagnostic::severity))
             .toList();
     if (format.isJson()) {
       ArrayNode all = JsonNodeFactory.instance.arrayNode();
@@ -118,6 +118,6 @@ public final class CheckCommand implements Callable<Integer> {
     } else {
       findings.stream().flatMap(f -> FindingText.lines(f).stream()).forEach(streams::println);
     }
-    return findings.stream().anyMatch(Finding::isError) ? ExitCode.FAULTY : ExitCode.OK;
+    return findings.stream().anyMatch(Diagnostic::isError) ? ExitCode.FAULTY : ExitCode.OK;
   }
 }

@@ -11,7 +11,7 @@ import io.setkeeper.authoring.join.JoiningSet;
 import io.setkeeper.cli.option.CertificateOptions;
 import io.setkeeper.cli.option.ExitCode;
 import io.setkeeper.cli.option.Streams;
-import io.setkeeper.manifests.check.Finding;
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.manifests.modernize.Source;
 import io.setkeeper.manifests.template.KnownImages;
 import io.setkeeper.remote.CommandException;
@@ -131,9 +131,9 @@ public final class CreateCommand implements Callable<Integer> {
     SetFiles own = SetFiles.of(set, Instant.now());
     SetFiles files = monitored.map(it -> it.addTo(own, set)).orElse(own);
     if (!files.findings().isEmpty()) {
-      Finding first = files.findings().getFirst();
+      Diagnostic first = files.findings().getFirst();
       throw new CommandException(
-          "With these options, %s has a fault: %s".formatted(first.object(), first.problem()),
+          "With these options, %s has a fault: %s".formatted(first.object(), first.cause()),
           first.remedy());
     }
     requireFreeNames(set, files);

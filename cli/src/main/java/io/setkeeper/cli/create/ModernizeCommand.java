@@ -8,8 +8,8 @@ import io.setkeeper.authoring.files.SourceReader;
 import io.setkeeper.authoring.files.SourceWriter;
 import io.setkeeper.cli.option.ExitCode;
 import io.setkeeper.cli.option.Streams;
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.state.ExternalAccess;
-import io.setkeeper.manifests.check.Finding;
 import io.setkeeper.manifests.model.ModernizeOptions;
 import io.setkeeper.manifests.modernize.Joined;
 import io.setkeeper.manifests.modernize.Modernizer;
@@ -92,7 +92,7 @@ public final class ModernizeCommand implements Callable<Integer> {
     List<Note> written = write(manifests, read.getOrDefault(true, List.of()), result.files());
     PrintWriter err = streams.err();
     Report.lines(withRemarks(result, manifests, written), report).forEach(err::println);
-    return result.findings().stream().anyMatch(Finding::isError) ? ExitCode.FAULTY : ExitCode.OK;
+    return result.findings().stream().anyMatch(Diagnostic::isError) ? ExitCode.FAULTY : ExitCode.OK;
   }
 
   /**

@@ -10,7 +10,7 @@ import io.setkeeper.engine.wording.Wording;
 import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.status.problem.LastingProblems;
-import io.setkeeper.status.problem.ProblemText;
+import io.setkeeper.status.problem.Problems;
 import io.setkeeper.system.Poll;
 import io.setkeeper.system.ShutdownSignal;
 import java.time.Duration;
@@ -213,7 +213,7 @@ public record OperationRunner(
     List<String> lines = new ArrayList<>();
     lines.add(
         "The set makes no progress. For %d s: %s".formatted(timeout.toSeconds(), line.strip()));
-    ProblemText.of(operation.problems()).forEach(problem -> lines.addAll(problem.lines()));
+    lines.addAll(Problems.lines(operation.problems()));
     Optional<String> own =
         result instanceof StepResult.Waiting waiting
             ? wording.remedy(waiting.what())

@@ -4,6 +4,7 @@ import static io.setkeeper.cli.operation.WordingTest.WORDING;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.plan.RollOutReason;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.state.LeaseView;
@@ -19,7 +20,7 @@ import io.setkeeper.engine.StepResult;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.status.SetStatus;
-import io.setkeeper.status.problem.Problem;
+import io.setkeeper.status.problem.StatusCode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -35,12 +36,12 @@ class OperationRunnerTest {
 
   private final List<String> printed = new ArrayList<>();
   private Plan plan = new Plan(texts("state"), List.of(), List.of(), List.of(), texts("closing"));
-  private List<Problem> problems = List.of();
+  private List<Diagnostic> problems = List.of();
   private boolean isUrgent;
 
   /** A procedure with prepared results. */
   private record Scripted(
-      Plan plan, List<Problem> problems, boolean isUrgent, Iterator<StepResult> results)
+      Plan plan, List<Diagnostic> problems, boolean isUrgent, Iterator<StepResult> results)
       implements SetProcedure {
     @Override
     public ObservedSet read() {
@@ -125,13 +126,8 @@ class OperationRunnerTest {
   void afterTheTimeoutItGivesUpWithTheProblemsAndTheAdvice() {
     problems =
         List.of(
-            new Problem(
-                "pod/db-0",
-                Optional.empty(),
-                "the pod can't be scheduled",
-                "Add a node",
-                List.of(),
-                false));
+            StatusCode.POD_UNSCHEDULABLE.error(
+                "pod/db-0", "the pod can't be scheduled", "Add a node"));
 
     assertThatThrownBy(() -> runner(Duration.ZERO).run(operation(WAITING, WAITING, DONE)))
         .isInstanceOfSatisfying(CommandException.class, e -> assertThat(e.isAboutHealth()).isTrue())

@@ -1,5 +1,6 @@
 package io.setkeeper.engine;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.plan.SetState;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.StuckPod;
@@ -18,8 +19,7 @@ import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.status.SetStatus;
-import io.setkeeper.status.problem.Problem;
-import io.setkeeper.status.problem.ProblemText;
+import io.setkeeper.status.problem.Problems;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -214,8 +214,8 @@ public record ObservedSet(
   }
 
   private Optional<String> halted() {
-    List<Problem> lasting = status.problems().stream().filter(Problem::lasting).toList();
-    return ProblemText.of(lasting).stream().map(ProblemText::causeAndLog).findFirst();
+    List<Diagnostic> lasting = status.problems().stream().filter(Diagnostic::lasting).toList();
+    return Problems.grouped(lasting).stream().map(Diagnostic::causeAndLog).findFirst();
   }
 
   /** Whether the set has horizons, or may get them at any time. */

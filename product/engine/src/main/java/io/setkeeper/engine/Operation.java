@@ -1,9 +1,9 @@
 package io.setkeeper.engine;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.remote.CommandException;
-import io.setkeeper.status.problem.Problem;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -81,7 +81,7 @@ public final class Operation implements AutoCloseable {
   }
 
   /** The problems that the set had at the last read. */
-  public List<Problem> problems() {
+  public List<Diagnostic> problems() {
     return last.map(Observation::problems).orElse(List.of());
   }
 
@@ -110,7 +110,7 @@ public final class Operation implements AutoCloseable {
       return by.plan(state);
     }
 
-    List<Problem> problems() {
+    List<Diagnostic> problems() {
       return by.problems(state);
     }
 

@@ -1,7 +1,7 @@
 package io.setkeeper.engine;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.plan.StepReason;
-import io.setkeeper.status.problem.Problem;
 import java.util.List;
 import java.util.Optional;
 
@@ -51,7 +51,7 @@ public interface Procedure<S> extends AutoCloseable {
   }
 
   /** The problems to report while the operation waits. */
-  default List<Problem> problems(S state) {
+  default List<Diagnostic> problems(S state) {
     return List.of();
   }
 

@@ -1,8 +1,8 @@
 package io.setkeeper.engine;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.plan.Next;
 import io.setkeeper.core.plan.StepReason;
-import io.setkeeper.status.problem.Problem;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -14,7 +14,7 @@ import java.util.function.Supplier;
  */
 public interface SetProcedure extends Procedure<ObservedSet> {
   @Override
-  default List<Problem> problems(ObservedSet set) {
+  default List<Diagnostic> problems(ObservedSet set) {
     return set.status().problems();
   }
 

@@ -1,5 +1,6 @@
 package io.setkeeper.engine;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.state.Compatibility;
 import io.setkeeper.core.state.ConfigVersion;
 import io.setkeeper.core.state.HostPort;
@@ -22,7 +23,7 @@ import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.status.MongodVersion;
 import io.setkeeper.status.SetStatus;
-import io.setkeeper.status.problem.Problem;
+import io.setkeeper.status.problem.StatusCode;
 import io.setkeeper.testkit.kubernetes.StatefulSetController;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +61,7 @@ public final class FakeSet {
   public boolean isHealthy = true;
 
   private final ProcedureFixture fixture;
-  private Function<String, List<Problem>> problems = _ -> List.of();
+  private Function<String, List<Diagnostic>> problems = _ -> List.of();
 
   /** Creates the StatefulSet. */
   public FakeSet(ProcedureFixture fixture, String name, int replicas) {
@@ -131,8 +132,10 @@ public final class FakeSet {
     fixture.controller().settle();
     fixture.controller().failing(it -> StatefulSetController.revision(it).equals(revision));
     problems =
-        pod ->
-            List.of(new Problem("pod/" + pod, Optional.empty(), cause, "", List.of(), isLasting));
+        pod -> {
+          Diagnostic problem = StatusCode.UNHEALTHY.error("pod/" + pod, cause, "");
+          return List.of(isLasting ? problem.untilSolved() : problem);
+        };
   }
 
   /** Passes each patch of the StatefulSet to a listener, after it has been applied. */

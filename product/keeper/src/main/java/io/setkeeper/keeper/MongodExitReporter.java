@@ -17,7 +17,7 @@ final class MongodExitReporter {
 
   private final String readLog;
   private final Consumer<String> writeEvent;
-  private final Consumer<ExitReason.Kind> count;
+  private final Consumer<ExitReason> count;
   private Optional<String> lastSeen = Optional.empty();
   private boolean isFirst = true;
 
@@ -28,7 +28,7 @@ final class MongodExitReporter {
    * @param count counts a failure
    */
   MongodExitReporter(
-      String namespace, String pod, Consumer<String> writeEvent, Consumer<ExitReason.Kind> count) {
+      String namespace, String pod, Consumer<String> writeEvent, Consumer<ExitReason> count) {
     this.readLog = "kubectl logs -n %s %s --previous -c ".formatted(namespace, pod);
     this.writeEvent = writeEvent;
     this.count = count;
@@ -52,15 +52,14 @@ final class MongodExitReporter {
   }
 
   private void report(MongodTermination end) {
-    ExitReason why = end.why();
     // After an abort, the pod's status has only the end of a stack trace.
     String hint =
-        why.kind() == ExitReason.Kind.OTHER
+        end.why().is(ExitReason.OTHER, ExitReason.UNKNOWN)
             ? "If it keeps crashing, setkeeper status looks for the cause. "
             : "";
-    String text = "%s. %sIts full log: %s%s".formatted(why, hint, readLog, end.container().name());
+    String text = "%s. %sIts full log: %s%s".formatted(end, hint, readLog, end.container().name());
     log.warn("{}", text);
     writeEvent.accept(text);
-    count.accept(why.kind());
+    count.accept(end.reason());
   }
 }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class MongodExitReporterTest {
   private final List<String> events = new ArrayList<>();
-  private final List<ExitReason.Kind> counted = new ArrayList<>();
+  private final List<ExitReason> counted = new ArrayList<>();
   private final MongodExitReporter reporter =
       new MongodExitReporter("shop", "mongo-0", events::add, counted::add);
 
@@ -25,7 +25,7 @@ class MongodExitReporterTest {
         .containsExactly(
             "mongod exited because its volume is full (No space left on device). Expand the volumes (setkeeper resize), or free space on this one. Its full log: kubectl logs -n shop mongo-0 --previous -c mongo");
     reporter.see(Optional.of(Ends.fullVolume("second")));
-    assertThat(counted).containsExactly(ExitReason.Kind.DISK_FULL, ExitReason.Kind.DISK_FULL);
+    assertThat(counted).containsExactly(ExitReason.DISK_FULL, ExitReason.DISK_FULL);
   }
 
   @Test

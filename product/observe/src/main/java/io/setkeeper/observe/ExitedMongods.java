@@ -30,6 +30,6 @@ public final class ExitedMongods {
 
   /** Why a mongod does not answer. */
   public static String words(MongodTermination end) {
-    return "it exited " + end.why().how();
+    return "it exited " + end.how();
   }
 }

@@ -1,5 +1,6 @@
 package io.setkeeper.status;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.MongodContainer;
 import io.setkeeper.core.state.Pod;
@@ -7,14 +8,12 @@ import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.backup.RestoreTestResult;
 import io.setkeeper.repository.report.ReportText;
-import io.setkeeper.status.problem.ProblemText;
+import io.setkeeper.status.problem.StatusCode;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * The failures of a replica set's base backups, oplog archive and restore tests. Pure.
@@ -37,52 +36,44 @@ public record BackupFaults(BackupReport report, List<Pod> pods, Instant now) {
         : List.of();
   }
 
-  /** A sentence for each failure, the worst first. */
-  public List<String> all() {
-    return Stream.of(
-            failures(),
-            report.maintenanceFaults().stream(),
-            Stream.of(report.trouble()).filter(BackupFaults::isPostponed))
-        .flatMap(Function.identity())
-        .toList();
-  }
-
-  private static boolean isPostponed(String trouble) {
-    return trouble.startsWith(BackupReport.POSTPONED);
-  }
-
-  private Stream<String> failures() {
-    return Stream.of(
-            report
-                .proof()
-                .map(RestoreTestResult::fault)
-                .filter(it -> !it.isEmpty())
-                .map("the last restore test failed: "::concat),
-            Optional.of(report.trouble())
-                .filter(it -> !it.isEmpty() && !isPostponed(it))
-                .map("backups are failing: "::concat),
-            report
-                .window()
-                .filter(it -> ReportText.hasStopped(it, now))
-                .map(_ -> "oplog archiving has stopped, so recent writes can't be restored"),
-            Optional.of("there is no backup, and no backup container reports any progress")
-                .filter(_ -> isSilent()))
-        .flatMap(Optional::stream);
-  }
-
-  /** The failures with their remedy, given the command that requests a base backup. */
-  public List<ProblemText> warnings(String backupNow) {
-    return all().stream().map(it -> new ProblemText(it, List.of(), remedy(it, backupNow))).toList();
-  }
-
-  private String remedy(String fault, String backupNow) {
-    if (isPostponed(fault)) {
-      return "The backup is retried automatically.";
-    }
-    return report.maintenanceFaults().contains(fault)
-        ? "Check the repository with `restic check`. The task is retried at least once an hour."
-        : "The backup container's log has the details. After you fix the cause, take a new base backup: "
+  /** The failures, the worst first, given the command that requests a base backup. */
+  public List<Diagnostic> warnings(String backupNow) {
+    String retry =
+        "The backup container's log has the details. After you fix the cause, take a new base backup: "
             + backupNow;
+    List<Diagnostic> all = new ArrayList<>();
+    report
+        .proof()
+        .map(RestoreTestResult::fault)
+        .filter(it -> !it.isEmpty())
+        .map("the last restore test failed: "::concat)
+        .ifPresent(it -> all.add(StatusCode.RESTORE_TEST_FAILED.warning(it, retry)));
+    String trouble = report.trouble();
+    // The stored report marks a postponement only by this prefix.
+    boolean isPostponed = trouble.startsWith(BackupReport.POSTPONED);
+    if (!trouble.isEmpty() && !isPostponed) {
+      all.add(StatusCode.BACKUP_FAILED.warning("backups are failing: " + trouble, retry));
+    }
+    if (report.window().filter(it -> ReportText.hasStopped(it, now)).isPresent()) {
+      all.add(
+          StatusCode.OPLOG_ARCHIVING_STOPPED.warning(
+              "oplog archiving has stopped, so recent writes can't be restored", retry));
+    }
+    if (isSilent()) {
+      all.add(
+          StatusCode.BACKUP_MISSING.warning(
+              "there is no backup, and no backup container reports any progress", retry));
+    }
+    for (String fault : report.maintenanceFaults()) {
+      all.add(
+          StatusCode.REPOSITORY_MAINTENANCE_FAILED.warning(
+              fault,
+              "Check the repository with `restic check`. The task is retried at least once an hour."));
+    }
+    if (isPostponed) {
+      all.add(StatusCode.BACKUP_POSTPONED.warning(trouble, "The backup is retried automatically."));
+    }
+    return List.copyOf(all);
   }
 
   private boolean isSilent() {

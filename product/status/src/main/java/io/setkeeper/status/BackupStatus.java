@@ -1,10 +1,10 @@
 package io.setkeeper.status;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.state.Compatibility;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.repository.report.ReportText;
-import io.setkeeper.status.problem.ProblemText;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param warnings the failures of the backups
  */
 public record BackupStatus(
-    BackupReport report, String sentence, boolean needsAccount, List<ProblemText> warnings) {
+    BackupReport report, String sentence, boolean needsAccount, List<Diagnostic> warnings) {
   private static final String NEEDS_ACCOUNT =
       "The pods access the backup repository with a cloud identity, so a restore needs a"
           + " ServiceAccount that has one, too: --into NAMESPACE --service-account NAME.";
@@ -31,7 +31,7 @@ public record BackupStatus(
   }
 
   /** The same state, with its failures. */
-  public BackupStatus withWarnings(List<ProblemText> found) {
+  public BackupStatus withWarnings(List<Diagnostic> found) {
     return new BackupStatus(report, sentence, needsAccount, found);
   }
 

@@ -6,9 +6,8 @@ import io.setkeeper.core.sharding.ClusterDecision;
 import io.setkeeper.core.sharding.Shard;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.remote.cluster.PodInfo;
-import io.setkeeper.status.problem.Problem;
-import io.setkeeper.status.problem.ProblemText;
-import io.setkeeper.status.risk.MissingSafeguard;
+import io.setkeeper.status.problem.Problems;
+import io.setkeeper.status.risk.MissingSafeguards;
 import java.util.Optional;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
@@ -43,14 +42,14 @@ public final class ClusterJson {
                 "featureCompatibilityVersion",
                 catalog.map(it -> it.features().toString()).orElse(null));
     status.mongodb().versions().forEach(mongodb.putArray("versions")::add);
-    json.putArray("problems").addAll(status.problems().stream().map(Problem::json).toList());
+    json.putArray("problems").addAll(status.problems().stream().map(Problems::json).toList());
     ClusterWarnings warnings = new ClusterWarnings(status);
     json.putArray("warnings")
         .addAll(
             Stream.concat(warnings.risks().stream(), status.vitalWarnings().stream())
-                .map(ProblemText::json)
+                .map(Problems::json)
                 .toList());
-    json.putArray("open").addAll(warnings.open().stream().map(MissingSafeguard::json).toList());
+    json.putArray("open").addAll(warnings.open().stream().map(MissingSafeguards::json).toList());
     status
         .backups()
         .ifPresent(

@@ -1,6 +1,8 @@
 package io.setkeeper.status;
 
 import io.setkeeper.core.decision.Reason;
+import io.setkeeper.core.diagnostic.Diagnostic;
+import io.setkeeper.core.diagnostic.SidecarCode;
 import io.setkeeper.core.keys.Labels;
 import io.setkeeper.core.sharding.Catalog;
 import io.setkeeper.core.sharding.ClusterDecision;
@@ -13,7 +15,7 @@ import io.setkeeper.core.sharding.ShardState;
 import io.setkeeper.mongodb.connection.AccessFailure;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.ShardedCluster;
-import io.setkeeper.status.problem.Problem;
+import io.setkeeper.status.problem.StatusCode;
 import io.setkeeper.status.problem.StoppedSets;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,28 +33,31 @@ record ClusterProblems(Routing routing) {
   private static final Pattern COMMAND =
       Pattern.compile("run:? (setkeeper [^;]+?)(?: -n \\S+)?(?=;|$)");
 
-  Stream<Problem> all() {
+  Stream<Diagnostic> all() {
     ClusterSnapshot snapshot = routing.snapshot();
     Optional<String> unread = snapshot.layout().unknown();
     if (unread.isPresent()) {
       return Stream.of(
-          ofCluster(
+          StatusCode.UNREADABLE.error(
+              cluster(),
               "its StatefulSets can't be read: " + unread.get(),
               "Try again, with the permissions in docs/security/rbac.md#cli-permissions"));
     }
-    List<Problem> parts = ofParts();
+    List<Diagnostic> parts = ofParts();
     if (!parts.isEmpty()) {
       return parts.stream();
     }
     return switch (snapshot.catalog()) {
       case Catalog.Unknown(String why) when AccessFailure.kindOf(why).isPresent() ->
           Stream.of(
-              ofCluster(
+              StatusCode.SHARDS_UNKNOWN.error(
+                  cluster(),
                   "the shards can't be listed: " + why,
                   "Fix the connection to the routers first. They may still be serving clients"));
       case Catalog.Unknown(String why) ->
           Stream.of(
-              ofCluster(
+              StatusCode.SHARDS_UNKNOWN.error(
+                  cluster(),
                   "no router lists the shards: " + why,
                   "A router opens its port when the config servers have a primary. If they have one, read its log: "
                       + log(routing.cluster().routers().getFirst())));
@@ -61,8 +66,8 @@ record ClusterProblems(Routing routing) {
   }
 
   /** The problem of config servers without a primary. */
-  Problem withoutPrimary(MongoSet config) {
-    return Problem.of(
+  Diagnostic withoutPrimary(MongoSet config) {
+    return StatusCode.CONFIG_PRIMARY_MISSING.error(
         "statefulset/" + config.name(),
         "no primary of the config servers answers; without them, authentication and writes soon"
             + " fail, and no router or shard member can start",
@@ -72,12 +77,12 @@ record ClusterProblems(Routing routing) {
   }
 
   /** The one problem of a cluster whose StatefulSets are all scaled to zero. */
-  Problem stopped(Stream<Problem> ofSets) {
-    return ofCluster(
-            "it is stopped: all its StatefulSets have 0 replicas",
-            Stream.concat(ofSets.map(Problem::remedy), Stream.of(startRouters()))
-                .collect(Collectors.joining("\n")))
-        .about(Problem.Topic.STOPPED);
+  Diagnostic stopped(Stream<Diagnostic> ofSets) {
+    return StatusCode.STOPPED.error(
+        cluster(),
+        "it is stopped: all its StatefulSets have 0 replicas",
+        Stream.concat(ofSets.map(Diagnostic::remedy), Stream.of(startRouters()))
+            .collect(Collectors.joining("\n")));
   }
 
   private String startRouters() {
@@ -94,17 +99,20 @@ record ClusterProblems(Routing routing) {
         .orElse(apply("the routers' StatefulSet"));
   }
 
-  private List<Problem> ofParts() {
+  private List<Diagnostic> ofParts() {
     ShardedCluster cluster = routing.cluster();
-    List<Problem> all = new ArrayList<>();
+    List<Diagnostic> all = new ArrayList<>();
     if (cluster.config().isEmpty()) {
       all.add(
-          ofCluster(
+          StatusCode.CONFIG_SERVERS_MISSING.error(
+              cluster(),
               "it has no config servers, which store the cluster's metadata",
               apply("their StatefulSet") + ", and reuse its previous PVCs if it had any"));
     }
     if (routing.wantedRouters() == 0) {
-      all.add(ofCluster("it has no router, so no client can reach it", startRouters()));
+      all.add(
+          StatusCode.ROUTERS_MISSING.error(
+              cluster(), "it has no router, so no client can reach it", startRouters()));
     }
     if (cluster.parts(ClusterRole.CONFIG).size() > 1) {
       all.add(refusal(cluster.toString(), routing.decision().reason()));
@@ -112,21 +120,23 @@ record ClusterProblems(Routing routing) {
     return all;
   }
 
-  private Stream<Problem> ofShards(ClusterLayout layout, Catalog.Known catalog) {
-    List<Problem> all = new ArrayList<>();
+  private Stream<Diagnostic> ofShards(ClusterLayout layout, Catalog.Known catalog) {
+    List<Diagnostic> all = new ArrayList<>();
     catalog.shards().stream()
         .filter(it -> layout.partOf(it).isEmpty())
         .map(this::missing)
         .forEach(all::add);
     layout.parts(ClusterRole.SHARD).forEach(it -> ofShard(it.name(), catalog).ifPresent(all::add));
     if (all.isEmpty() && catalog.shards().isEmpty()) {
-      all.add(ofCluster("it has no shard, so writes fail", apply("the StatefulSet of a shard")));
+      all.add(
+          StatusCode.SHARDS_MISSING.error(
+              cluster(), "it has no shard, so writes fail", apply("the StatefulSet of a shard")));
     }
     return all.stream();
   }
 
-  private Problem missing(Shard shard) {
-    return Problem.of(
+  private Diagnostic missing(Shard shard) {
+    return StatusCode.SHARD_WITHOUT_STATEFULSET.error(
         "shard/" + shard.name(),
         "the cluster lists it, but its StatefulSet is missing; requests for its data fail without its pods",
         apply("its StatefulSet")
@@ -134,7 +144,7 @@ record ClusterProblems(Routing routing) {
             + " (docs/operate/troubleshooting.md#a-shard-has-no-statefulset)");
   }
 
-  private Optional<Problem> ofShard(String name, Catalog.Known catalog) {
+  private Optional<Diagnostic> ofShard(String name, Catalog.Known catalog) {
     String object = "statefulset/" + name;
     ClusterDecision decision = ClusterReconciler.decide(routing.snapshot(), name);
     if (decision instanceof ClusterDecision.Refuse) {
@@ -147,12 +157,12 @@ record ClusterProblems(Routing routing) {
     }
     return Optional.of(
         decision instanceof ClusterDecision.Act
-            ? Problem.of(
+            ? StatusCode.SHARD_NOT_ADDED.error(
                 object,
                 "it is ready, but has not been added as a shard yet",
                 "The sidecar of the config servers' primary adds it within seconds. If not, its log says why. Find that pod: "
                     + routing.command("status", routing.cluster().config().orElseThrow().name()))
-            : Problem.of(
+            : StatusCode.SHARD_NOT_ADDED.error(
                 object,
                 "it has not been added as a shard yet: " + decision.reason().why(),
                 "It is added automatically afterwards. If this persists: "
@@ -160,7 +170,7 @@ record ClusterProblems(Routing routing) {
   }
 
   /** The reason of a refusal has the remedy after its first semicolon. */
-  private Problem refusal(String object, Reason reason) {
+  private Diagnostic refusal(String object, Reason reason) {
     String[] parts = reason.why().split("; ", 2);
     String remedy =
         parts.length < 2
@@ -168,7 +178,7 @@ record ClusterProblems(Routing routing) {
             : COMMAND
                 .matcher(parts[1])
                 .replaceAll("run: $1" + Matcher.quoteReplacement(routing.options()));
-    return Problem.of(
+    return SidecarCode.SHARD_CHANGE_REFUSED.error(
         object,
         reason.what() + ": " + parts[0],
         Character.toUpperCase(remedy.charAt(0)) + remedy.substring(1));
@@ -184,7 +194,7 @@ record ClusterProblems(Routing routing) {
         .formatted(routers.name(), routers.firstOrdinal(), routers.container(), routing.options());
   }
 
-  private Problem ofCluster(String cause, String remedy) {
-    return Problem.of(routing.cluster().toString(), cause, remedy);
+  private String cluster() {
+    return routing.cluster().toString();
   }
 }

@@ -1,10 +1,10 @@
 package io.setkeeper.status;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.PodInfo;
 import io.setkeeper.status.problem.CredentialsProblem;
-import io.setkeeper.status.problem.Problem;
 import java.util.List;
 import java.util.Locale;
 
@@ -25,7 +25,7 @@ public record ClusterSet(MongoSet set, ClusterRole role, StatusSnapshot state) {
   }
 
   /** Whether one of these problems is about one of its pods. */
-  boolean hasPodIn(List<Problem> problems) {
+  boolean hasPodIn(List<Diagnostic> problems) {
     return problems.stream().anyMatch(it -> set.owns(it.object().replaceFirst("^pod/", "")));
   }
 

@@ -1,5 +1,6 @@
 package io.setkeeper.status;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.core.sharding.ClusterSnapshot;
 import io.setkeeper.core.users.UserStatus;
@@ -7,10 +8,9 @@ import io.setkeeper.mongodb.backup.Topology;
 import io.setkeeper.remote.cluster.ShardedCluster;
 import io.setkeeper.repository.report.ReportText;
 import io.setkeeper.repository.sharding.ClusterBackups;
-import io.setkeeper.status.problem.Problem;
-import io.setkeeper.status.problem.ProblemText;
-import io.setkeeper.status.problem.RootCauses;
-import io.setkeeper.status.risk.MissingSafeguard;
+import io.setkeeper.status.problem.Problems;
+import io.setkeeper.status.problem.StatusCode;
+import io.setkeeper.status.risk.MissingSafeguards;
 import io.setkeeper.status.vitals.CertificateStatus;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -32,19 +32,19 @@ public record ClusterStatus(
     List<ClusterSet> sets,
     Optional<ClusterBackups> backups,
     Optional<String> connection,
-    List<Problem> diagnosis)
+    List<Diagnostic> diagnosis)
     implements DeploymentStatus {
   public ClusterStatus {
     sets = List.copyOf(sets);
     diagnosis = List.copyOf(diagnosis);
   }
 
-  ClusterStatus with(List<ClusterSet> diagnosed, List<Problem> found) {
+  ClusterStatus with(List<ClusterSet> diagnosed, List<Diagnostic> found) {
     return new ClusterStatus(at, routing, diagnosed, backups, connection, found);
   }
 
   /** The warnings about the vital signs of its replica sets. One that they share appears once. */
-  public List<ProblemText> vitalWarnings() {
+  public List<Diagnostic> vitalWarnings() {
     return needed().flatMap(it -> it.state().vitals().warnings().stream()).distinct().toList();
   }
 
@@ -57,25 +57,23 @@ public record ClusterStatus(
   public List<String> warnings() {
     ClusterWarnings own = new ClusterWarnings(this);
     return Stream.of(
-            ProblemText.of(problems()).stream().map(ProblemText::cause),
+            Problems.grouped(problems()).stream().map(Diagnostic::cause),
             needed().flatMap(it -> it.state().warnings().stream()),
-            own.risks().stream().map(ProblemText::cause),
-            MissingSafeguard.warnings(own.open()))
+            own.risks().stream().map(Diagnostic::cause),
+            MissingSafeguards.known(own.open()).map(Diagnostic::cause))
         .flatMap(it -> it)
         .distinct()
         .toList();
   }
 
   /** The warnings about the backups of its replica sets. */
-  public List<ProblemText> backupWarnings() {
+  public List<Diagnostic> backupWarnings() {
     return needed()
         .flatMap(
             set ->
                 set.status().backup().stream()
                     .flatMap(it -> it.warnings().stream())
-                    .map(
-                        it ->
-                            new ProblemText(set.name() + ": " + it.cause(), it.log(), it.remedy())))
+                    .map(it -> it.withCause(set.name() + ": " + it.cause())))
         .toList();
   }
 
@@ -155,34 +153,34 @@ public record ClusterStatus(
   }
 
   @Override
-  public List<Problem> problems() {
+  public List<Diagnostic> problems() {
     // An in-place restore stops all parts, and starts them again.
-    Optional<Problem> switching =
+    Optional<Diagnostic> switching =
         needed()
             .flatMap(it -> it.status().problems().stream())
-            .filter(it -> it.topic() == Problem.Topic.STOPPED && it.object().startsWith("cluster/"))
+            .filter(it -> it.is(StatusCode.IN_PLACE_SWITCH))
             .findFirst();
     if (switching.isPresent()) {
       return List.of(switching.get());
     }
-    Stream<Problem> ofSets = needed().flatMap(it -> it.status().problems().stream());
+    Stream<Diagnostic> ofSets = needed().flatMap(it -> it.status().problems().stream());
     if (isStopped()) {
       return Stream.concat(
               diagnosis.stream(), Stream.of(new ClusterProblems(routing).stopped(ofSets)))
           .toList();
     }
     // Routers refuse a caller without credentials too, and can't answer without config servers.
-    List<Problem> ofRouting =
+    List<Diagnostic> ofRouting =
         config().filter(it -> it.lacksLogin() || it.state().isStopped()).isPresent()
             ? routing.podProblems()
             : routing.problems();
-    Stream<Problem> ofConfig =
+    Stream<Diagnostic> ofConfig =
         config()
             .filter(it -> coordinator().isEmpty() && !it.lacksLogin())
             .filter(it -> !it.hasPodIn(diagnosis) && !it.state().isStopped())
             .map(it -> new ClusterProblems(routing).withoutPrimary(it.set()))
             .stream();
-    return RootCauses.of(
+    return Problems.rootCauses(
         Stream.of(diagnosis.stream(), ofSets, ofConfig, ofRouting.stream()).flatMap(it -> it));
   }
 

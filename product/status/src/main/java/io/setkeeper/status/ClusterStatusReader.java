@@ -1,5 +1,6 @@
 package io.setkeeper.status;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.sharding.Catalog;
 import io.setkeeper.core.sharding.ClusterLayout;
 import io.setkeeper.core.sharding.ClusterRole;
@@ -25,7 +26,6 @@ import io.setkeeper.remote.cluster.ShardedCluster;
 import io.setkeeper.status.backup.SetBackups;
 import io.setkeeper.status.diagnosis.DiagnosisReader;
 import io.setkeeper.status.diagnosis.Target;
-import io.setkeeper.status.problem.Problem;
 import io.setkeeper.status.problem.ProblemReader;
 import io.setkeeper.status.problem.RemedyCommands;
 import io.setkeeper.status.problem.SetObjects;
@@ -114,7 +114,7 @@ public final class ClusterStatusReader implements DeploymentReader {
       }
     }
     List<MongoSet> parts = status.cluster().parts().stream().map(ShardedCluster.Part::set).toList();
-    List<Problem> found = new ArrayList<>(diagnosis.read(parts, targets, status.at()));
+    List<Diagnostic> found = new ArrayList<>(diagnosis.read(parts, targets, status.at()));
     stalledRouters(status).ifPresent(found::add);
     return status.with(Parallel.map(status.sets(), this::withVitals), found);
   }
@@ -124,7 +124,7 @@ public final class ClusterStatusReader implements DeploymentReader {
     return new ClusterSet(part.set(), part.role(), part.state().with(vitals));
   }
 
-  private Optional<Problem> stalledRouters(ClusterStatus status) {
+  private Optional<Diagnostic> stalledRouters(ClusterStatus status) {
     ClusterLayout layout = status.snapshot().layout();
     Map<String, RouterPools> answers =
         Parallel.map(
@@ -162,7 +162,7 @@ public final class ClusterStatusReader implements DeploymentReader {
             && AccessFailure.kindOf(why).isPresent();
     List<RouterStatus> routers =
         isRejected ? Parallel.map(probed, it -> withFailure(layout, it)) : probed;
-    List<Problem> found =
+    List<Diagnostic> found =
         cluster.routers().stream()
             .filter(
                 set ->

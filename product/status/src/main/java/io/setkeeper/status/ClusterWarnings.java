@@ -1,10 +1,10 @@
 package io.setkeeper.status;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.remote.cluster.ShardedCluster;
-import io.setkeeper.status.problem.ProblemText;
-import io.setkeeper.status.risk.MissingSafeguard;
+import io.setkeeper.status.problem.StatusCode;
 import io.setkeeper.status.risk.MissingSafeguards;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -17,9 +17,9 @@ import java.util.stream.Stream;
 /** What could go wrong in a cluster. None of it counts for its health. Pure. */
 public record ClusterWarnings(ClusterStatus status) {
   /** The protections that it lacks. A lack of only some parts names them. */
-  public List<MissingSafeguard> open() {
-    Map<MissingSafeguard, List<String>> parts = new LinkedHashMap<>();
-    BiConsumer<MissingSafeguard, String> add =
+  public List<Diagnostic> open() {
+    Map<Diagnostic, List<String>> parts = new LinkedHashMap<>();
+    BiConsumer<Diagnostic, String> add =
         (lack, name) -> parts.computeIfAbsent(lack, _ -> new ArrayList<>()).add(name);
     status.needed().forEach(set -> set.status().open().forEach(it -> add.accept(it, set.name())));
     status
@@ -29,34 +29,28 @@ public record ClusterWarnings(ClusterStatus status) {
     return parts.entrySet().stream().map(it -> naming(it.getKey(), it.getValue())).toList();
   }
 
-  private Stream<MissingSafeguard> ofRouters(ShardedCluster.Part routers) {
+  private Stream<Diagnostic> ofRouters(ShardedCluster.Part routers) {
     PodTemplate template = PodTemplate.of(routers.statefulSet());
-    return new MissingSafeguards(
-            List.of(template),
-            status.cluster() + status.routing().options(),
-            MissingSafeguards.Installation.MANIFESTS)
-        .find(Optional::empty).stream()
-            .filter(
-                it ->
-                    it.what() != MissingSafeguard.Protection.BACKUP
-                        && it.state() != MissingSafeguard.State.UNKNOWN);
+    List<Diagnostic> all =
+        new MissingSafeguards(
+                List.of(template),
+                status.cluster() + status.routing().options(),
+                MissingSafeguards.Installation.MANIFESTS)
+            .find(Optional::empty);
+    return MissingSafeguards.known(all).filter(it -> !it.is(StatusCode.BACKUP_DISABLED));
   }
 
-  private MissingSafeguard naming(MissingSafeguard lack, List<String> parts) {
+  private Diagnostic naming(Diagnostic lack, List<String> parts) {
     boolean isEverywhere = status.needed().allMatch(it -> parts.contains(it.name()));
     return isEverywhere
         ? lack
-        : new MissingSafeguard(
-            lack.what(),
-            lack.state(),
-            lack.text() + " in " + String.join(" and ", parts),
-            lack.remedy());
+        : lack.withCause(lack.cause() + " in " + String.join(" and ", parts));
   }
 
   /** Its single points of failure, and a balancer that is off, each with its remedy. */
-  public List<ProblemText> risks() {
+  public List<Diagnostic> risks() {
     Routing routing = status.routing();
-    List<ProblemText> all = new ArrayList<>();
+    List<Diagnostic> all = new ArrayList<>();
     List<String> exposed =
         status
             .needed()
@@ -65,17 +59,15 @@ public record ClusterWarnings(ClusterStatus status) {
             .toList();
     if (!exposed.isEmpty()) {
       all.add(
-          new ProblemText(
+          StatusCode.SINGLE_POINT_OF_FAILURE.warning(
               "the loss of one node or zone would stop the writes of " + String.join(", ", exposed),
-              List.of(),
               "Find the node or zone: " + routing.command("status", exposed.getFirst())));
     }
     // Beside sets of one member, one router is no news.
     if (routing.wantedRouters() == 1 && status.needed().allMatch(it -> it.set().replicas() > 1)) {
       all.add(
-          new ProblemText(
+          StatusCode.SINGLE_ROUTER.warning(
               "there is only one router, so clients fail while it restarts",
-              List.of(),
               "Add one: "
                   + routing.command(
                       "scale --replicas=2", status.cluster().routers().getFirst().name())));
@@ -87,9 +79,8 @@ public record ClusterWarnings(ClusterStatus status) {
             .filter(it -> !it.balancer().on() && it.shards().size() > 1)
             .isPresent()) {
       all.add(
-          new ProblemText(
+          StatusCode.BALANCER_OFF.warning(
               "the balancer is off, so the shards fill unevenly",
-              List.of(),
               "Unless this is intended, run sh.startBalancer() on a router"));
     }
     return all;

@@ -1,7 +1,7 @@
 package io.setkeeper.status;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.users.UserStatus;
-import io.setkeeper.status.problem.Problem;
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -13,7 +13,7 @@ public sealed interface DeploymentStatus permits StatusSnapshot, ClusterStatus {
   String obstacle();
 
   /** Its problems, causes before their effects. */
-  List<Problem> problems();
+  List<Diagnostic> problems();
 
   /** Everything that needs attention even if it is healthy, in a sentence each. */
   List<String> warnings();

@@ -1,5 +1,6 @@
 package io.setkeeper.status;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.sharding.Catalog;
 import io.setkeeper.core.sharding.ClusterDecision;
 import io.setkeeper.core.sharding.ClusterReconciler;
@@ -9,7 +10,6 @@ import io.setkeeper.core.sharding.ShardState;
 import io.setkeeper.core.state.Plural;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.ShardedCluster;
-import io.setkeeper.status.problem.Problem;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -25,7 +25,7 @@ public record Routing(
     ShardedCluster cluster,
     ClusterSnapshot snapshot,
     List<RouterStatus> routers,
-    List<Problem> podProblems,
+    List<Diagnostic> podProblems,
     String options) {
   public Routing {
     routers = List.copyOf(routers);
@@ -68,7 +68,7 @@ public record Routing(
   }
 
   /** The problems of the routers' pods, and then those of the cluster. */
-  public List<Problem> problems() {
+  public List<Diagnostic> problems() {
     return Stream.concat(podProblems.stream(), new ClusterProblems(this).all()).toList();
   }
 

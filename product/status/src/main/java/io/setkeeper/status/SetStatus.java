@@ -1,11 +1,12 @@
 package io.setkeeper.status;
 
+import io.setkeeper.core.diagnostic.DataFault;
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.state.ConfigVersion;
-import io.setkeeper.core.state.DataFault;
 import io.setkeeper.core.users.UserStatus;
+import io.setkeeper.kubernetes.exit.ExitReason;
 import io.setkeeper.status.migration.MigrationStatus;
-import io.setkeeper.status.problem.Problem;
-import io.setkeeper.status.risk.MissingSafeguard;
+import io.setkeeper.status.problem.StatusCode;
 import io.setkeeper.status.risk.Risks;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
@@ -42,10 +43,10 @@ public record SetStatus(
     SidecarStatus keeper,
     List<PodProcess> processes,
     MongodVersion mongodb,
-    List<Problem> problems,
+    List<Diagnostic> problems,
     Optional<BackupStatus> backup,
     Risks risks,
-    List<MissingSafeguard> open,
+    List<Diagnostic> open,
     List<UserStatus> users,
     Optional<String> cluster,
     Optional<MigrationStatus> migration)
@@ -71,7 +72,7 @@ public record SetStatus(
       SidecarStatus keeper,
       List<PodProcess> processes,
       MongodVersion mongodb,
-      List<Problem> problems,
+      List<Diagnostic> problems,
       Optional<BackupStatus> backup) {
     this(
         set,
@@ -109,7 +110,7 @@ public record SetStatus(
   }
 
   /** The same status, with the protections that it lacks, its users and its sharded cluster. */
-  SetStatus with(List<MissingSafeguard> lacks, List<UserStatus> declared, Optional<String> partOf) {
+  SetStatus with(List<Diagnostic> lacks, List<UserStatus> declared, Optional<String> partOf) {
     return with().open(lacks).users(declared).cluster(partOf).build();
   }
 
@@ -131,7 +132,10 @@ public record SetStatus(
   /** Whether the volume of a pod's mongod is full. */
   public boolean isDiskFull(String pod) {
     return problems.stream()
-        .anyMatch(it -> it.topic() == Problem.Topic.DISK_FULL && it.object().equals("pod/" + pod));
+        .anyMatch(
+            it ->
+                it.is(StatusCode.DISK_FULL, ExitReason.DISK_FULL)
+                    && it.object().equals("pod/" + pod));
   }
 
   /** The members that are provably too stale or damaged. */

@@ -5,9 +5,8 @@ import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.backup.EarlierSet;
 import io.setkeeper.mongodb.backup.RestoreTestResult;
 import io.setkeeper.mongodb.backup.Window;
-import io.setkeeper.status.problem.Problem;
-import io.setkeeper.status.problem.ProblemText;
-import io.setkeeper.status.risk.MissingSafeguard;
+import io.setkeeper.status.problem.Problems;
+import io.setkeeper.status.risk.MissingSafeguards;
 import java.util.Optional;
 import java.util.OptionalLong;
 import tools.jackson.databind.node.ObjectNode;
@@ -41,9 +40,9 @@ public final class StatusJson {
     ObjectNode mongodb = json.putObject("mongodb");
     status.mongodb().versions().forEach(mongodb.putArray("versions")::add);
     mongodb.put("standIn", status.mongodb().standIn());
-    json.putArray("problems").addAll(status.problems().stream().map(Problem::json).toList());
+    json.putArray("problems").addAll(status.problems().stream().map(Problems::json).toList());
     json.set("risks", status.risks().json());
-    json.putArray("open").addAll(status.open().stream().map(MissingSafeguard::json).toList());
+    json.putArray("open").addAll(status.open().stream().map(MissingSafeguards::json).toList());
     if (!status.users().isEmpty()) {
       json.set("users", UserOutput.json(status.users()));
     }
@@ -87,7 +86,7 @@ public final class StatusJson {
           .put("from", set.seconds().from())
           .put("to", set.seconds().to());
     }
-    json.putArray("warnings").addAll(backup.warnings().stream().map(ProblemText::json).toList());
+    json.putArray("warnings").addAll(backup.warnings().stream().map(Problems::json).toList());
   }
 
   private static void put(ObjectNode json, SetStatus.MemberStatus member) {

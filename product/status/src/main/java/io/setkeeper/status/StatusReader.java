@@ -3,6 +3,7 @@ package io.setkeeper.status;
 import static java.util.stream.Collectors.toUnmodifiableMap;
 
 import io.setkeeper.core.decision.Policy;
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.loop.DryRun;
 import io.setkeeper.core.plan.AuthMode;
 import io.setkeeper.core.quorum.NodeFailure;
@@ -35,11 +36,9 @@ import io.setkeeper.status.diagnosis.Target;
 import io.setkeeper.status.external.ExternalWarnings;
 import io.setkeeper.status.migration.MigrationStatus;
 import io.setkeeper.status.problem.CredentialsProblem;
-import io.setkeeper.status.problem.Problem;
 import io.setkeeper.status.problem.ProblemReader;
+import io.setkeeper.status.problem.Problems;
 import io.setkeeper.status.problem.RemedyCommands;
-import io.setkeeper.status.problem.RootCauses;
-import io.setkeeper.status.risk.MissingSafeguard;
 import io.setkeeper.status.risk.MissingSafeguards;
 import io.setkeeper.status.risk.NodeZones;
 import io.setkeeper.status.risk.Risks;
@@ -157,14 +156,14 @@ public final class StatusReader implements DeploymentReader {
   @Override
   public StatusSnapshot diagnose() {
     StatusSnapshot state = read();
-    List<Problem> found = diagnosis.read(List.of(set), targets(), clock.instant());
+    List<Diagnostic> found = diagnosis.read(List.of(set), targets(), clock.instant());
     return state
         .with(vitals(diagnosis.certificate()))
         .with(
             state
                 .status()
                 .withProblems(
-                    RootCauses.of(
+                    Problems.rootCauses(
                         Stream.concat(found.stream(), state.status().problems().stream()))));
   }
 
@@ -213,8 +212,7 @@ public final class StatusReader implements DeploymentReader {
         .withIdentity(identity.isUsed(statefulSet, own, clock.instant()));
   }
 
-  private List<MissingSafeguard> exposures(
-      JsonNode statefulSet, List<JsonNode> own, Snapshot snapshot) {
+  private List<Diagnostic> exposures(JsonNode statefulSet, List<JsonNode> own, Snapshot snapshot) {
     PodTemplate template = MongoSet.template(kube, statefulSet);
     Map<String, Optional<? extends JsonNode>> read = new HashMap<>();
     ConfigMaps once = name -> read.computeIfAbsent(name, template.configMaps()::find);
@@ -227,7 +225,7 @@ public final class StatusReader implements DeploymentReader {
             target(statefulSet) + place.options(set.namespace()),
             MissingSafeguards.Installation.of(statefulSet, place.isLocal()))
         .find(() -> reportedLogin(snapshot)).stream()
-            .map(it -> snapshot.join().isPresent() ? it.duringMigration() : it)
+            .map(it -> snapshot.join().isPresent() ? MissingSafeguards.duringMigration(it) : it)
             .toList();
   }
 

@@ -1,10 +1,11 @@
 package io.setkeeper.status;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.users.UserStatus;
 import io.setkeeper.remote.cluster.PodInfo;
-import io.setkeeper.status.problem.Problem;
-import io.setkeeper.status.problem.ProblemText;
-import io.setkeeper.status.risk.MissingSafeguard;
+import io.setkeeper.status.problem.Problems;
+import io.setkeeper.status.problem.StatusCode;
+import io.setkeeper.status.risk.MissingSafeguards;
 import io.setkeeper.status.risk.Risks;
 import io.setkeeper.status.vitals.SetVitals;
 import java.util.List;
@@ -63,12 +64,12 @@ public record StatusSnapshot(
   @Override
   public List<String> warnings() {
     return Stream.of(
-            ProblemText.of(problems()).stream().map(ProblemText::cause),
-            vitals.warnings().stream().map(ProblemText::cause),
-            status.backup().stream().flatMap(it -> it.warnings().stream()).map(ProblemText::cause),
+            Problems.grouped(problems()).stream().map(Diagnostic::cause),
+            vitals.warnings().stream().map(Diagnostic::cause),
+            status.backup().stream().flatMap(it -> it.warnings().stream()).map(Diagnostic::cause),
             status.risks().known().stream().map(Risks.Risk::cause),
             status.risks().external().stream(),
-            MissingSafeguard.warnings(status.open()),
+            MissingSafeguards.known(status.open()).map(Diagnostic::cause),
             users().stream()
                 .filter(it -> it.state() == UserStatus.State.PROBLEM)
                 .map(UserStatus::text))
@@ -87,7 +88,7 @@ public record StatusSnapshot(
   }
 
   @Override
-  public List<Problem> problems() {
+  public List<Diagnostic> problems() {
     return status.problems();
   }
 
@@ -98,7 +99,8 @@ public record StatusSnapshot(
 
   /** Whether its StatefulSet is scaled to zero. */
   public boolean isStopped() {
-    return problems().stream().anyMatch(it -> it.topic() == Problem.Topic.STOPPED);
+    return problems().stream()
+        .anyMatch(it -> it.is(StatusCode.STOPPED, StatusCode.IN_PLACE_SWITCH));
   }
 
   /** The member that runs in a pod. */

@@ -1,6 +1,8 @@
 package io.setkeeper.status;
 
-import io.setkeeper.status.problem.Problem;
+import io.setkeeper.kubernetes.exit.ExitReason;
+import io.setkeeper.status.problem.Problems;
+import io.setkeeper.status.problem.StatusCode;
 import java.util.List;
 import java.util.Optional;
 
@@ -30,7 +32,8 @@ public record Symptoms(StatusSnapshot snapshot) {
 
   /** The crashes on an unusable certificate are reported as a problem of its Secret. */
   private boolean crashesOnItsCertificate(String pod) {
-    return snapshot.problems().stream().anyMatch(it -> it.topic() == Problem.Topic.CERTIFICATE)
+    return snapshot.problems().stream()
+            .anyMatch(it -> Problems.isOfTlsSecret(it) || it.is(ExitReason.CERTIFICATE))
         && snapshot.pods().stream()
             .anyMatch(it -> it.name().equals(pod) && it.status().matches("CrashLoopBackOff|Error"));
   }
@@ -39,6 +42,6 @@ public record Symptoms(StatusSnapshot snapshot) {
   private boolean isExplained(String pod) {
     return crashesOnItsCertificate(pod)
         || snapshot.problems().stream()
-            .anyMatch(it -> it.object().equals("pod/" + pod) && it.topic() != Problem.Topic.PROBE);
+            .anyMatch(it -> it.object().equals("pod/" + pod) && !it.is(StatusCode.PROBE_FAILED));
   }
 }

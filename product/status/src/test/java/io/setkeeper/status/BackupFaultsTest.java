@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.backup.RestoreTestResult;
 import io.setkeeper.mongodb.backup.Window;
-import io.setkeeper.status.problem.ProblemText;
+import io.setkeeper.status.problem.StatusCode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -61,9 +61,8 @@ class BackupFaultsTest {
 
     assertThat(new BackupFaults(report, List.of(), NOW).warnings("setkeeper backup now"))
         .containsExactly(
-            new ProblemText(
+            StatusCode.REPOSITORY_MAINTENANCE_FAILED.warning(
                 "a snapshot is unreadable",
-                List.of(),
                 "Check the repository with `restic check`. The task is retried at least once an hour."));
   }
 }

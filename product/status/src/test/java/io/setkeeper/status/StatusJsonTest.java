@@ -2,11 +2,12 @@ package io.setkeeper.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.state.ConfigVersion;
+import io.setkeeper.kubernetes.exit.ExitReason;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.backup.EarlierSet;
 import io.setkeeper.mongodb.backup.Window;
-import io.setkeeper.status.problem.Problem;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -89,14 +90,17 @@ class StatusJsonTest {
 
   @Test
   void aProblemHasItsCauseItsRemedyAndTheLogsLastLines() {
-    Problem crash =
-        new Problem(
-            "pod/mongo-0", Optional.of("mongo"), "it ends", "Correct it", List.of("why"), true);
+    Diagnostic crash =
+        ExitReason.OTHER
+            .error("pod/mongo-0", "it ends", "Correct it")
+            .inContainer("mongo")
+            .withLog(List.of("why"))
+            .untilSolved();
 
     assertThat(
             StatusJson.of(SetStatus.unknown("rs0").withProblems(List.of(crash))).path("problems"))
         .hasToString(
-            "[{\"object\":\"pod/mongo-0\",\"container\":\"mongo\",\"cause\":\"it ends\","
+            "[{\"code\":\"exit-other\",\"severity\":\"error\",\"object\":\"pod/mongo-0\",\"container\":\"mongo\",\"cause\":\"it ends\","
                 + "\"remedy\":\"Correct it\",\"log\":[\"why\"]}]");
   }
 }

@@ -2,8 +2,10 @@ package io.setkeeper.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
+import io.setkeeper.kubernetes.exit.ExitReason;
 import io.setkeeper.remote.cluster.PodInfo;
-import io.setkeeper.status.problem.Problem;
+import io.setkeeper.status.problem.StatusCode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** What a status leaves out, because a problem explains it. */
 class SymptomsTest {
-  private static Optional<String> obstacle(String podStatus, Problem problem) {
+  private static Optional<String> obstacle(String podStatus, Diagnostic problem) {
     List<PodInfo> pods = List.of(new PodInfo("db-0", 0, podStatus, List.of()));
     SetStatus status = SetStatus.unknown("rs0").withProblems(List.of(problem));
     return new Symptoms(new StatusSnapshot(1, pods, Map.of(), status, Optional.empty())).obstacle();
@@ -19,8 +21,8 @@ class SymptomsTest {
 
   @Test
   void anExpiredCertificateExplainsACrashButNotAPendingPod() {
-    Problem expired =
-        Problem.of("secret/db-tls", "expired", "Renew it").about(Problem.Topic.CERTIFICATE);
+    Diagnostic expired =
+        StatusCode.CERTIFICATE_EXPIRED.error("secret/db-tls", "expired", "Renew it");
 
     assertThat(obstacle("CrashLoopBackOff", expired)).isEmpty();
     assertThat(obstacle("Pending", expired)).isPresent();
@@ -28,9 +30,10 @@ class SymptomsTest {
 
   @Test
   void aFailingProbeExplainsNothing() {
-    Problem problem = Problem.of("pod/db-0", "it fails", "Fix it");
+    Diagnostic problem = ExitReason.OTHER.error("pod/db-0", "it fails", "Fix it");
 
     assertThat(obstacle("Running", problem)).isEmpty();
-    assertThat(obstacle("Running", problem.about(Problem.Topic.PROBE))).isPresent();
+    assertThat(obstacle("Running", StatusCode.PROBE_FAILED.error("pod/db-0", "it fails", "Fix it")))
+        .isPresent();
   }
 }

@@ -1,13 +1,14 @@
 package io.setkeeper.web;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.status.ClusterSet;
 import io.setkeeper.status.ClusterStatus;
 import io.setkeeper.status.ClusterWarnings;
 import io.setkeeper.status.RouterStatus;
 import io.setkeeper.status.Routing;
 import io.setkeeper.status.overview.SetRow.Condition;
-import io.setkeeper.status.problem.Problem;
-import io.setkeeper.status.problem.ProblemText;
+import io.setkeeper.status.problem.Problems;
+import io.setkeeper.status.problem.StatusCode;
 import java.util.List;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
@@ -32,7 +33,7 @@ record ClusterConcerns(ClusterStatus status) {
   /** What is wrong now. */
   List<ObjectNode> problems() {
     return Stream.of(
-            ProblemText.of(status.problems()).stream(),
+            Problems.grouped(status.problems()).stream(),
             ofSets(),
             ofRouters(),
             ofUsers(),
@@ -46,16 +47,12 @@ record ClusterConcerns(ClusterStatus status) {
   /** What could go wrong. */
   List<ObjectNode> warnings() {
     ClusterWarnings all = new ClusterWarnings(status);
-    return Stream.concat(
-            all.risks().stream(),
-            all.open().stream().map(it -> new ProblemText(it.text(), it.remedy().orElse(""))))
-        .map(Concerns::json)
-        .toList();
+    return Stream.concat(all.risks().stream(), all.open().stream()).map(Concerns::json).toList();
   }
 
   /** The sets that are not healthy, although their objects show no cause. */
-  private Stream<ProblemText> ofSets() {
-    List<String> named = status.problems().stream().map(Problem::object).toList();
+  private Stream<Diagnostic> ofSets() {
+    List<String> named = status.problems().stream().map(Diagnostic::object).toList();
     return status
         .needed()
         .filter(
@@ -65,7 +62,7 @@ record ClusterConcerns(ClusterStatus status) {
                     && !named.contains("statefulset/" + it.name()))
         .map(
             it ->
-                new ProblemText(
+                StatusCode.UNHEALTHY.error(
                     it.status().issues().isEmpty()
                         ? it.name() + ": " + it.status().keeper().decision()
                         : String.join("\n", it.status().issues()),
@@ -73,7 +70,7 @@ record ClusterConcerns(ClusterStatus status) {
                         + status.routing().command("explain", it.name())));
   }
 
-  private Stream<ProblemText> ofRouters() {
+  private Stream<Diagnostic> ofRouters() {
     Routing routing = status.routing();
     List<String> issues = routing.routerIssues().toList();
     if (issues.isEmpty()
@@ -92,7 +89,7 @@ record ClusterConcerns(ClusterStatus status) {
                         + it.pod().name()
                         + routing.options())
             .orElse("Wait for the StatefulSet to create the remaining pods");
-    return Stream.of(new ProblemText(String.join("\n", issues), remedy));
+    return Stream.of(StatusCode.ROUTER_UNAVAILABLE.error(String.join("\n", issues), remedy));
   }
 
   private boolean isDiagnosed(RouterStatus router) {
@@ -100,7 +97,7 @@ record ClusterConcerns(ClusterStatus status) {
         .anyMatch(it -> it.object().equals("pod/" + router.pod().name()));
   }
 
-  private Stream<ProblemText> ofUsers() {
+  private Stream<Diagnostic> ofUsers() {
     return status.needed().flatMap(it -> Concerns.ofUsers(it.status()));
   }
 }

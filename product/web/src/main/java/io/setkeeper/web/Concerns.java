@@ -1,18 +1,19 @@
 package io.setkeeper.web;
 
 import io.setkeeper.core.decision.Decision;
+import io.setkeeper.core.diagnostic.Diagnostic;
+import io.setkeeper.core.diagnostic.SidecarCode;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.core.users.UserStatus;
+import io.setkeeper.manifests.CheckCode;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.status.SetStatus;
 import io.setkeeper.status.explain.SetExplanation;
 import io.setkeeper.status.overview.SetSummary;
-import io.setkeeper.status.problem.Problem;
-import io.setkeeper.status.problem.ProblemText;
+import io.setkeeper.status.problem.Problems;
+import io.setkeeper.status.problem.StatusCode;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -50,15 +51,23 @@ record Concerns(SetDetail detail) {
         .map(it -> it.state().status())
         .ifPresent(
             status -> {
-              status.risks().known().forEach(risk -> all.add(json(risk.cause(), List.of(nodes))));
+              status
+                  .risks()
+                  .known()
+                  .forEach(
+                      risk ->
+                          all.add(
+                              json(
+                                  StatusCode.SINGLE_POINT_OF_FAILURE.warning(risk.cause(), ""),
+                                  List.of(nodes))));
               status
                   .risks()
                   .external()
-                  .forEach(text -> all.add(json("External access", RemedyStep.of(text))));
-              status
-                  .open()
                   .forEach(
-                      lack -> all.add(json(lack.text(), RemedyStep.of(lack.remedy().orElse("")))));
+                      text ->
+                          all.add(
+                              json(SidecarCode.EXTERNAL_ACCESS.warning("External access", text))));
+              status.open().forEach(lack -> all.add(json(lack)));
             });
     return all;
   }
@@ -66,7 +75,11 @@ record Concerns(SetDetail detail) {
   private ObjectNode unreadable() {
     SetSummary summary = detail.row().summary();
     return json(
-        "The health of the replica set is unknown: " + summary.reason(),
+        summary
+            .diagnostic()
+            .orElseGet(() -> StatusCode.UNREADABLE.error("", ""))
+            .withLog(List.of())
+            .withCause("The health of the replica set is unknown: " + summary.reason()),
         RemedyStep.of(
             summary.remedy(), new RemedyStep("Test the access:", detail.command("status"))));
   }
@@ -80,18 +93,13 @@ record Concerns(SetDetail detail) {
               : String.join("\n", status.issues());
       return List.of(
           json(
-              cause,
+              StatusCode.UNHEALTHY.error(cause, ""),
               List.of(
                   new RemedyStep(
                       "If this persists, check the state of each member:",
                       detail.command("explain")))));
     }
-    return status.problems().stream()
-        .collect(Collectors.groupingBy(Problem::cause, LinkedHashMap::new, Collectors.toList()))
-        .values()
-        .stream()
-        .map(this::ofAlike)
-        .toList();
+    return Problems.grouped(status.problems()).stream().map(this::withCommand).toList();
   }
 
   /**
@@ -104,13 +112,9 @@ record Concerns(SetDetail detail) {
         && (acts || ofAnnotations(members).findAny().isPresent());
   }
 
-  private ObjectNode ofAlike(List<Problem> alike) {
-    ProblemText text = ProblemText.of(alike).getFirst();
-    RemedyStep describe =
-        new RemedyStep("", detail.kubectl("describe " + alike.getFirst().object()));
-    ObjectNode json = json(text.cause(), RemedyStep.of(text.remedy(), describe));
-    text.log().forEach(Json.list(json, "log")::add);
-    return json;
+  private ObjectNode withCommand(Diagnostic problem) {
+    RemedyStep describe = new RemedyStep("", detail.kubectl("describe " + problem.object()));
+    return json(problem, RemedyStep.of(problem.remedy(), describe));
   }
 
   private Stream<ObjectNode> ofAnnotations(SetDetail.Members members) {
@@ -119,29 +123,24 @@ record Concerns(SetDetail detail) {
             "Correct or remove it:", detail.kubectl("edit statefulset/" + detail.set().name()));
     return members.explanation().snapshot().statefulSet() instanceof StatefulSetView.Known set
         ? set.annotations().faults().stream()
-            .map(
-                it ->
-                    json(
-                        "The annotation %s can't be used: %s".formatted(it.annotation(), it.why()),
-                        List.of(edit)))
+            .map(it -> "The annotation %s can't be used: %s".formatted(it.annotation(), it.why()))
+            .map(it -> json(StatusCode.ANNOTATION_INVALID.error(it, ""), List.of(edit)))
         : Stream.empty();
   }
 
-  static Stream<ProblemText> ofUsers(SetStatus status) {
+  static Stream<Diagnostic> ofUsers(SetStatus status) {
     return status.users().stream()
         .filter(it -> it.state() == UserStatus.State.PROBLEM)
-        .map(it -> new ProblemText("A declared user or role can't be applied", it.text()));
+        .map(it -> CheckCode.USERS.error("A declared user or role can't be applied", it.text()));
   }
 
-  static ObjectNode json(ProblemText text) {
-    ObjectNode json = json(text.cause(), RemedyStep.of(text.remedy()));
-    text.log().forEach(Json.list(json, "log")::add);
-    return json;
+  static ObjectNode json(Diagnostic diagnostic) {
+    return json(diagnostic, RemedyStep.of(diagnostic.remedy()));
   }
 
-  private static ObjectNode json(String cause, List<RemedyStep> remedy) {
-    ObjectNode json = Json.object().put("cause", cause);
-    json.putArray("log");
+  private static ObjectNode json(Diagnostic diagnostic, List<RemedyStep> remedy) {
+    ObjectNode json = Json.object().put("code", diagnostic.code().label());
+    diagnostic.log().forEach(json.put("cause", diagnostic.cause()).putArray("log")::add);
     return json.set("remedy", RemedyStep.json(remedy));
   }
 }

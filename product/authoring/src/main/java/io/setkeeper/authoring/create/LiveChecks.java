@@ -111,7 +111,7 @@ public record LiveChecks(KubeContext context, Bundle files) {
             lack -> {
               throw new CommandException(
                   "--external: the pod %s in context %s %s, so it must not be reachable from outside"
-                      .formatted(Json.name(pod), context.name(), lack.what()),
+                      .formatted(Json.name(pod), context.name(), lack.cause()),
                   "First run " + lack.remedy());
             });
   }

@@ -1,10 +1,10 @@
 package io.setkeeper.authoring.create;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.plan.AuthMode;
 import io.setkeeper.engine.RandomSecrets;
 import io.setkeeper.manifests.UnusableManifest;
 import io.setkeeper.manifests.check.Checks;
-import io.setkeeper.manifests.check.Finding;
 import io.setkeeper.manifests.check.Scope;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Bundle;
@@ -48,7 +48,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param secrets the objects with passwords and keys
  * @param findings what {@code check} finds in both
  */
-public record SetFiles(List<Source> manifests, String secrets, List<Finding> findings) {
+public record SetFiles(List<Source> manifests, String secrets, List<Diagnostic> findings) {
   /** The name of the sidecar's user. */
   private static final String ADMINISTRATOR = "setkeeper";
 

@@ -1,6 +1,7 @@
 package io.setkeeper.authoring.join;
 
 import io.setkeeper.authoring.create.NewSet;
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.plan.AuthMode;
 import io.setkeeper.core.plan.TlsMode;
 import io.setkeeper.core.state.ExternalAccess;
@@ -34,8 +35,8 @@ import tools.jackson.databind.node.StringNode;
 
 /** Finds everything that keeps a new StatefulSet from joining a source. Pure. */
 final class JoinChecks {
-  static final Obstacle UNKNOWN_CA =
-      Obstacle.of(
+  static final Diagnostic UNKNOWN_CA =
+      JoinCode.TLS.error(
           "It uses TLS, and no known CA has signed its certificate",
           "Name its CA file with --join-ca-from FILE. Repeat the option for the CA's key, to let Setkeeper issue the new members' certificate.");
 
@@ -48,7 +49,7 @@ final class JoinChecks {
   private final JoinSource source;
   private final NewSet set;
   private final String cluster;
-  private final List<Obstacle> found = new ArrayList<>();
+  private final List<Diagnostic> found = new ArrayList<>();
 
   private JoinChecks(JoinRequest request, JoinSource source, NewSet set, String cluster) {
     this.request = request;
@@ -62,7 +63,7 @@ final class JoinChecks {
    *
    * @param cluster the options that name the Kubernetes cluster, with a space before each
    */
-  static List<Obstacle> obstacles(
+  static List<Diagnostic> obstacles(
       JoinRequest request, JoinSource source, NewSet set, String cluster, Instant now) {
     JoinChecks checks = new JoinChecks(request, source, set, cluster);
     checks.found.addAll(source.obstacles());
@@ -74,8 +75,8 @@ final class JoinChecks {
   }
 
   /** The obstacle of a mongod that accepts none of the credentials. */
-  static Obstacle noAccess(Role role, boolean hasKey, Optional<Credentials> user) {
-    return Obstacle.of(
+  static Diagnostic noAccess(Role role, boolean hasKey, Optional<Credentials> user) {
+    return JoinCode.AUTHENTICATION.error(
         "It requires authentication"
             + (hasKey ? ", and rejects the key" : "")
             + user.map(it -> ", and rejects the password of " + it).orElse(""),
@@ -95,20 +96,22 @@ final class JoinChecks {
     }
     if (workload.address().name().equals(set.name())
         || Fields.matches(set.podLabels(), workload.podLabels())) {
-      add(
-          "Its pods have the name or the labels that the new pods would get",
-          "Choose another name: setkeeper create %s-db --database %s"
-              .formatted(set.name(), ShellWord.of(set.user().database())));
+      found.add(
+          JoinCode.NAME_CONFLICT.error(
+              "Its pods have the name or the labels that the new pods would get",
+              "Choose another name: setkeeper create %s-db --database %s"
+                  .formatted(set.name(), ShellWord.of(set.user().database()))));
       return;
     }
     workload.services(set.podLabels()).stream()
         .filter(workload.services(workload.podLabels())::contains)
         .forEach(
             it ->
-                add(
-                    "Its Service %s would also send clients to the new pods"
-                        .formatted(Json.name(it)),
-                    "Narrow the selector of that Service, or choose another namespace with -n."));
+                found.add(
+                    JoinCode.NAME_CONFLICT.error(
+                        "Its Service %s would also send clients to the new pods"
+                            .formatted(Json.name(it)),
+                        "Narrow the selector of that Service, or choose another namespace with -n.")));
   }
 
   private void server(JoinSource.Server server, Instant now) {
@@ -120,23 +123,26 @@ final class JoinChecks {
     version(survey);
     tls(server, now);
     if (survey.options().encryptsData()) {
-      risk(
-          "It encrypts its data files, and the new members will not",
-          "Use a --storage-class that encrypts the volumes.");
+      found.add(
+          JoinCode.ENCRYPTION.warning(
+              "It encrypts its data files, and the new members will not",
+              "Use a --storage-class that encrypts the volumes."));
     }
     StandaloneRestart restart =
         new StandaloneRestart(server, source.workload(), set.domain(), cluster);
     switch (server.role()) {
       case STANDALONE -> found.add(restart.obstacle());
       case NO_CONFIG ->
-          add(
-              "It runs with --replSet, but is in no replica set",
-              "Name a current member. If it was a standalone until now, initiate it:\n  "
-                  + restart.initiation());
+          found.add(
+              JoinCode.STANDALONE.error(
+                  "It runs with --replSet, but is in no replica set",
+                  "Name a current member. If it was a standalone until now, initiate it:\n  "
+                      + restart.initiation()));
       case NO_DATA, ROUTER ->
-          add(
-              "It is neither a primary nor a secondary",
-              "Name a member that has the data, or wait until it has synced.");
+          found.add(
+              JoinCode.UNAVAILABLE.error(
+                  "It is neither a primary nor a secondary",
+                  "Name a member that has the data, or wait until it has synced."));
       case PRIMARY, SECONDARY -> {
         Replication replication = survey.replication().orElseThrow();
         authentication(server);
@@ -148,9 +154,10 @@ final class JoinChecks {
         if (source.workload().isEmpty()) {
           SourceKinds.automation(survey.users()).ifPresent(found::add);
           if (survey.users().contains("setkeeper@admin") && !replication.self().isLoopback()) {
-            risk(
-                "It has the user setkeeper, so its own sidecars may undo the migration",
-                "Name its StatefulSet instead: --join NAMESPACE/statefulset/NAME, with --join-context for another Kubernetes cluster.");
+            found.add(
+                JoinCode.AUTOMATION.warning(
+                    "It has the user setkeeper, so its own sidecars may undo the migration",
+                    "Name its StatefulSet instead: --join NAMESPACE/statefulset/NAME, with --join-context for another Kubernetes cluster."));
           }
         }
       }
@@ -163,28 +170,33 @@ final class JoinChecks {
     Optional<MongoVersion> chosen =
         ImageVersion.inTag(set.members().image()).filter(_ -> request.hasImage());
     if (version.isEmpty()) {
-      add(
-          "It runs MongoDB %s, and joining needs 5.0 or later".formatted(survey.version()),
-          "Upgrade it first, one major version at a time.");
+      found.add(
+          JoinCode.VERSION.error(
+              "It runs MongoDB %s, and joining needs 5.0 or later".formatted(survey.version()),
+              "Upgrade it first, one major version at a time."));
     } else if (chosen.isPresent() && !chosen.equals(version)) {
-      add(
-          "It runs MongoDB %s, but --mongodb-image has %s".formatted(version.get(), chosen.get()),
-          "Use the same version, and run setkeeper upgrade after the migration.");
+      found.add(
+          JoinCode.VERSION.error(
+              "It runs MongoDB %s, but --mongodb-image has %s"
+                  .formatted(version.get(), chosen.get()),
+              "Use the same version, and run setkeeper upgrade after the migration."));
     }
   }
 
   private void authentication(JoinSource.Server server) {
     StartupOptions options = server.survey().options();
     if (options.sendsX509()) {
-      add(
-          "Its members authenticate with X.509, and the new members use a key file",
-          "Give them a key file in two rolling restarts: first with clusterAuthMode sendX509, then with sendKeyFile.");
+      found.add(
+          JoinCode.AUTHENTICATION.error(
+              "Its members authenticate with X.509, and the new members use a key file",
+              "Give them a key file in two rolling restarts: first with clusterAuthMode sendX509, then with sendKeyFile."));
     } else if (options.loginMode() != AuthMode.OFF && server.keys().isEmpty()) {
-      add(
-          request.key().isPresent()
-              ? "It rejects the key of --join-key-from"
-              : "The new members need its key file, which was not found",
-          GIVE_KEY + options.keyFile().map(" mongod reads it from %s."::formatted).orElse(""));
+      found.add(
+          JoinCode.AUTHENTICATION.error(
+              request.key().isPresent()
+                  ? "It rejects the key of --join-key-from"
+                  : "The new members need its key file, which was not found",
+              GIVE_KEY + options.keyFile().map(" mongod reads it from %s."::formatted).orElse("")));
     }
   }
 
@@ -192,9 +204,10 @@ final class JoinChecks {
     boolean usesCertManager = !(set.certificates() instanceof CertificateSource.OwnCa);
     if (server.survey().options().tlsMode() == TlsMode.DISABLED) {
       if (usesCertManager || source.certificate().isPresent()) {
-        add(
-            "It has no TLS, so the new members can't use it yet",
-            "Omit the option for the certificate, and run setkeeper tls on after the migration.");
+        found.add(
+            JoinCode.TLS.error(
+                "It has no TLS, so the new members can't use it yet",
+                "Omit the option for the certificate, and run setkeeper tls on after the migration."));
       }
       return;
     }
@@ -213,28 +226,32 @@ final class JoinChecks {
                     && !SourceTls.covers(tls.served(), it))
         .ifPresent(
             it ->
-                add(
-                    "The certificate of its member %s lacks that name, so the new members would reject it"
-                        .formatted(it),
-                    "Give each member a certificate with its name in the config."));
+                found.add(
+                    JoinCode.TLS.error(
+                        "The certificate of its member %s lacks that name, so the new members would reject it"
+                            .formatted(it),
+                        "Give each member a certificate with its name in the config.")));
     if (set.certificates() instanceof CertificateSource.ManagedCa) {
-      add(
-          "It would not trust the new CA of --cert-manager",
-          "Omit that option, or name the issuer of its own CA with --issuer or --cluster-issuer.");
+      found.add(
+          JoinCode.TLS.error(
+              "It would not trust the new CA of --cert-manager",
+              "Omit that option, or name the issuer of its own CA with --issuer or --cluster-issuer."));
     } else if (source.certificate().isPresent()) {
       certificateFaults(source.certificate().get(), tls, now)
           .ifPresent(
               it ->
-                  add(
-                      "The new members can't use --join-certificate-from: " + it,
-                      "Use a certificate from its CA, with an unencrypted key, for server and client authentication, and for: "
-                          + String.join(", ", certificateNames())));
+                  found.add(
+                      JoinCode.TLS.error(
+                          "The new members can't use --join-certificate-from: " + it,
+                          "Use a certificate from its CA, with an unencrypted key, for server and client authentication, and for: "
+                              + String.join(", ", certificateNames()))));
     } else if (!usesCertManager && tls.authority().isEmpty()) {
-      add(
-          "The new members need a certificate from its CA, whose key was not found",
-          "Add the CA's unencrypted key with --join-ca-from, or name cert-manager's --issuer or --cluster-issuer.\n"
-              + "Or use --join-certificate-from with a certificate and its key for: "
-              + String.join(", ", certificateNames()));
+      found.add(
+          JoinCode.TLS.error(
+              "The new members need a certificate from its CA, whose key was not found",
+              "Add the CA's unencrypted key with --join-ca-from, or name cert-manager's --issuer or --cluster-issuer.\n"
+                  + "Or use --join-certificate-from with a certificate and its key for: "
+                  + String.join(", ", certificateNames())));
     }
   }
 
@@ -262,67 +279,77 @@ final class JoinChecks {
 
   private void health(Replication replication) {
     if (replication.peers().stream().noneMatch(it -> it.state() == MemberState.PRIMARY)) {
-      add(
-          "It has no primary",
-          "Start a majority of its members. rs.status() shows which are missing.");
+      found.add(
+          JoinCode.UNAVAILABLE.error(
+              "It has no primary",
+              "Start a majority of its members. rs.status() shows which are missing."));
     }
     replication.peers().stream()
         .filter(it -> !it.healthy())
         .flatMap(it -> replication.config().member(it.id()).stream())
         .forEach(
             it ->
-                risk(
-                    "Its member %s is unreachable".formatted(it.host()),
-                    "Start it, or run on the primary: rs.remove(%s)"
-                        .formatted(StringNode.valueOf(it.host().toString()))));
+                found.add(
+                    JoinCode.UNAVAILABLE.warning(
+                        "Its member %s is unreachable".formatted(it.host()),
+                        "Start it, or run on the primary: rs.remove(%s)"
+                            .formatted(StringNode.valueOf(it.host().toString())))));
     replication
         .targetFeatures()
         .ifPresent(
             it ->
-                add(
-                    "A change of its featureCompatibilityVersion to %s is unfinished".formatted(it),
-                    "Run setFeatureCompatibilityVersion again on the primary."));
+                found.add(
+                    JoinCode.UNFINISHED_OPERATION.error(
+                        "A change of its featureCompatibilityVersion to %s is unfinished"
+                            .formatted(it),
+                        "Run setFeatureCompatibilityVersion again on the primary.")));
   }
 
   private void writeConcerns(Replication replication) {
     if (replication.defaultsToOne()) {
-      add(
-          "Because of its arbiter, its implicit default write concern is 1, and mongod refuses votes that would change it",
-          "Set the default explicitly on the primary. After the migration, raise it to \"majority\":\n  db.adminCommand({setDefaultRWConcern: 1, defaultWriteConcern: {w: 1}})");
+      found.add(
+          JoinCode.WRITE_CONCERN.error(
+              "Because of its arbiter, its implicit default write concern is 1, and mongod refuses votes that would change it",
+              "Set the default explicitly on the primary. After the migration, raise it to \"majority\":\n  db.adminCommand({setDefaultRWConcern: 1, defaultWriteConcern: {w: 1}})"));
     }
     if (replication.defaultAcknowledgments() > set.members().replicas()) {
-      add(
-          "Its default write concern needs %d members, so writes would fail once only the new ones remain"
-              .formatted(replication.defaultAcknowledgments()),
-          "Use --replicas %d, or run on the primary:\n  db.adminCommand({setDefaultRWConcern: 1, defaultWriteConcern: {w: \"majority\"}})"
-              .formatted(replication.defaultAcknowledgments()));
+      found.add(
+          JoinCode.WRITE_CONCERN.error(
+              "Its default write concern needs %d members, so writes would fail once only the new ones remain"
+                  .formatted(replication.defaultAcknowledgments()),
+              "Use --replicas %d, or run on the primary:\n  db.adminCommand({setDefaultRWConcern: 1, defaultWriteConcern: {w: \"majority\"}})"
+                  .formatted(replication.defaultAcknowledgments())));
     }
     if (!replication.writeModes().isEmpty()) {
-      risk(
-          "Its custom write concerns (%s) need member tags, so mongod refuses to remove the old members until the new ones have them"
-              .formatted(String.join(", ", replication.writeModes())),
-          "Remove settings.getLastErrorModes, or add the tags with setkeeper.io/member-N before migrate --finish: docs/reference/sidecar.md#annotations");
+      found.add(
+          JoinCode.WRITE_CONCERN.warning(
+              "Its custom write concerns (%s) need member tags, so mongod refuses to remove the old members until the new ones have them"
+                  .formatted(String.join(", ", replication.writeModes())),
+              "Remove settings.getLastErrorModes, or add the tags with setkeeper.io/member-N before migrate --finish: docs/reference/sidecar.md#annotations"));
     }
   }
 
   private void config(ReplicaSetConfig config) {
     if (config.members().size() + set.members().replicas() > MOST_MEMBERS) {
-      add(
-          "With the new members, it would have more than %d".formatted(MOST_MEMBERS),
-          "Use fewer --replicas, and scale up after the migration.");
+      found.add(
+          JoinCode.MEMBER_LIMIT.error(
+              "With the new members, it would have more than %d".formatted(MOST_MEMBERS),
+              "Use fewer --replicas, and scale up after the migration."));
     }
     if (!config.horizons().isEmpty()) {
-      add(
-          "Its members have horizons, and mongod refuses members without the same ones",
-          source.workload().flatMap(SetkeeperSource::of).isPresent()
-              ? "Replace them with routable names, which external clients can use too: "
-                  + RoutableNames.DOCS
-              : "Remove them, which disconnects the clients that use them: cfg = rs.conf(); cfg.members.forEach(m => delete m.horizons); rs.reconfig(cfg)");
+      found.add(
+          JoinCode.HORIZONS.error(
+              "Its members have horizons, and mongod refuses members without the same ones",
+              source.workload().flatMap(SetkeeperSource::of).isPresent()
+                  ? "Replace them with routable names, which external clients can use too: "
+                      + RoutableNames.DOCS
+                  : "Remove them, which disconnects the clients that use them: cfg = rs.conf(); cfg.members.forEach(m => delete m.horizons); rs.reconfig(cfg)"));
     }
     if (set.options().network().external().flatMap(ExternalAccess::pattern).isPresent()) {
-      add(
-          "--external needs horizons on all members, including the old ones",
-          "Omit it, and run setkeeper modernize --external after the migration.");
+      found.add(
+          JoinCode.HORIZONS.error(
+              "--external needs horizons on all members, including the old ones",
+              "Omit it, and run setkeeper modernize --external after the migration."));
     }
   }
 
@@ -330,10 +357,11 @@ final class JoinChecks {
     StoredData data = new StoredData(survey.dataBytes(), Duration.ZERO);
     Duration syncTime = data.initialSyncTime();
     if (request.hasStorage() && !data.fitsInto(set.members().storage().bytes())) {
-      risk(
-          "It has %s of data, which is too much for --storage %s"
-              .formatted(Quantity.of(survey.dataBytes()), set.members().storage()),
-          "Use a larger size, or omit the option.");
+      found.add(
+          JoinCode.STORAGE.warning(
+              "It has %s of data, which is too much for --storage %s"
+                  .formatted(Quantity.of(survey.dataBytes()), set.members().storage()),
+              "Use a larger size, or omit the option."));
     }
     replication
         .oplog()
@@ -342,24 +370,17 @@ final class JoinChecks {
                 it.bytesFor(syncTime) > it.maxBytes() && it.minRetention().compareTo(syncTime) < 0)
         .ifPresent(
             it ->
-                risk(
-                    "Its oplog is too short: it holds %s, and about %s would be written during an initial sync of %s"
-                        .formatted(
-                            Quantity.of(it.maxBytes()),
-                            Quantity.of(it.bytesFor(syncTime)),
-                            Plural.of(Math.ceilDiv(syncTime.toSeconds(), 60), "minute")),
-                    "Run on each member, if its disk has the space: db.adminCommand({replSetResizeOplog: 1, size: %d})"
-                        .formatted(
-                            Math.max(
-                                LEAST_OPLOG_MEGABYTES,
-                                it.bytesFor(syncTime.multipliedBy(3)) >> 20))));
-  }
-
-  private void add(String problem, String remedy) {
-    found.add(Obstacle.of(problem, remedy));
-  }
-
-  private void risk(String problem, String remedy) {
-    found.add(Obstacle.risk(problem, remedy));
+                found.add(
+                    JoinCode.OPLOG.warning(
+                        "Its oplog is too short: it holds %s, and about %s would be written during an initial sync of %s"
+                            .formatted(
+                                Quantity.of(it.maxBytes()),
+                                Quantity.of(it.bytesFor(syncTime)),
+                                Plural.of(Math.ceilDiv(syncTime.toSeconds(), 60), "minute")),
+                        "Run on each member, if its disk has the space: db.adminCommand({replSetResizeOplog: 1, size: %d})"
+                            .formatted(
+                                Math.max(
+                                    LEAST_OPLOG_MEGABYTES,
+                                    it.bytesFor(syncTime.multipliedBy(3)) >> 20)))));
   }
 }

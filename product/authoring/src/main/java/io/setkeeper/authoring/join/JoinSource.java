@@ -1,5 +1,6 @@
 package io.setkeeper.authoring.join;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.MemberKeys;
 import io.setkeeper.mongodb.survey.ServerSurvey;
@@ -19,7 +20,7 @@ record JoinSource(
     Optional<SourceWorkload> workload,
     Optional<Server> server,
     Optional<CertificateText> certificate,
-    List<Obstacle> obstacles) {
+    List<Diagnostic> obstacles) {
   /**
    * The mongod that answered.
    *

@@ -1,5 +1,6 @@
 package io.setkeeper.authoring.join;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.MemberKeys;
 import io.setkeeper.engine.PrivateDirectory;
@@ -44,7 +45,7 @@ final class JoinSourceReader {
       HostPort address, Role role, Optional<SourceTls> tls, Optional<TlsSettings> settings) {}
 
   /** The result of an attempt to reach a server. */
-  private record Attempt(Optional<Contact> contact, Optional<Obstacle> failure) {}
+  private record Attempt(Optional<Contact> contact, Optional<Diagnostic> failure) {}
 
   private final JoinRequest request;
   private final Optional<SourceWorkload> workload;
@@ -52,7 +53,7 @@ final class JoinSourceReader {
   private final Optional<String> key;
   private final Optional<CertificateText> certificate;
   private final List<String> pemTexts = new ArrayList<>();
-  private final List<Obstacle> obstacles = new ArrayList<>();
+  private final List<Diagnostic> obstacles = new ArrayList<>();
   private final Instant now;
 
   private JoinSourceReader(
@@ -184,7 +185,7 @@ final class JoinSourceReader {
    * @param silence describes a server that does not answer, given the reason
    */
   private JoinSource readUnless(
-      Optional<Obstacle> known,
+      Optional<Diagnostic> known,
       List<HostPort> hosts,
       BiFunction<HostPort, String, String> silence) {
     if (known.isPresent()) {
@@ -237,7 +238,8 @@ final class JoinSourceReader {
               : "Check that it runs, and that this machine can reach it. For pods, use --join [NAMESPACE/]statefulset/NAME, which needs the permission to port-forward.";
       return new Attempt(
           Optional.empty(),
-          Optional.of(Obstacle.of(silence.apply(String.valueOf(e.getMessage())), remedy)));
+          Optional.of(
+              JoinCode.UNAVAILABLE.error(silence.apply(String.valueOf(e.getMessage())), remedy)));
     }
   }
 
@@ -288,7 +290,7 @@ final class JoinSourceReader {
       }
     } catch (IOException e) {
       obstacles.add(
-          Obstacle.of(
+          JoinCode.UNAVAILABLE.error(
               "It can't be read: " + e.getMessage(),
               "Try again, with its key file (--join-key-from) or a user with the role root (--join-user)."));
       return Optional.empty();

@@ -2,6 +2,7 @@ package io.setkeeper.authoring.join;
 
 import io.setkeeper.authoring.create.JoinSettings;
 import io.setkeeper.authoring.create.NewSet;
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.TlsMode;
 import io.setkeeper.core.state.ReplicaSetConfig;
@@ -83,20 +84,20 @@ public final class JoiningSet {
   /** The part without I/O. */
   static NewSet fit(
       JoinRequest request, JoinSource source, NewSet set, String cluster, Instant now) {
-    List<Obstacle> obstacles =
+    List<Diagnostic> obstacles =
         JoinChecks.obstacles(request, source, set, request.sourceCluster(cluster), now);
-    List<Obstacle> blocking =
-        obstacles.stream().filter(it -> !it.isRisk() || !request.acceptsRisks()).toList();
+    List<Diagnostic> blocking =
+        obstacles.stream().filter(it -> it.isError() || !request.acceptsRisks()).toList();
     if (!blocking.isEmpty()) {
-      throw Obstacle.refusal(request.address(), blocking);
+      throw refusal(request.address(), blocking);
     }
     return new JoiningSet(request, source, set).fitted(obstacles, cluster);
   }
 
-  private NewSet fitted(List<Obstacle> risks, String cluster) {
+  private NewSet fitted(List<Diagnostic> risks, String cluster) {
     JoinNetwork network = new JoinNetwork(set, source.inSameCluster(request), config);
     List<String> notes = new ArrayList<>();
-    risks.forEach(it -> notes.add("You accepted a risk of the source: " + it.problem() + "."));
+    risks.forEach(it -> notes.add("You accepted a risk of the source: " + it.cause() + "."));
     notes.addAll(networkNotes(network, cluster));
     notes.addAll(securityNotes());
     notes.addAll(differences());
@@ -303,5 +304,18 @@ public final class JoiningSet {
                     "The source's mongod has %s of memory, and the new ones only %s: see --memory."
                         .formatted(it, set.members().memory())));
     return notes;
+  }
+
+  /** One error that lists all obstacles. */
+  private static CommandException refusal(JoinAddress source, List<Diagnostic> obstacles) {
+    String all = obstacles.stream().map(JoiningSet::text).collect(Collectors.joining("\n"));
+    return new CommandException(
+        "Can't join %s. Nothing was written or changed.\n\n%s".formatted(source, all),
+        "See docs/deploy/migrate.md");
+  }
+
+  private static String text(Diagnostic obstacle) {
+    String override = obstacle.isError() ? "" : "  To accept this risk, add --join-anyway.\n";
+    return "- %s.\n%s%s".formatted(obstacle.cause(), obstacle.remedy().indent(2), override);
   }
 }

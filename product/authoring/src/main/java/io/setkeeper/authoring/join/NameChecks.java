@@ -1,6 +1,7 @@
 package io.setkeeper.authoring.join;
 
 import io.setkeeper.authoring.create.NewSet;
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.ReplicaSetConfig;
@@ -14,7 +15,7 @@ final class NameChecks {
   private final JoinRequest request;
   private final JoinSource source;
   private final NewSet set;
-  private final List<Obstacle> found = new ArrayList<>();
+  private final List<Diagnostic> found = new ArrayList<>();
 
   private NameChecks(JoinRequest request, JoinSource source, NewSet set) {
     this.request = request;
@@ -22,7 +23,7 @@ final class NameChecks {
     this.set = set;
   }
 
-  static List<Obstacle> obstacles(
+  static List<Diagnostic> obstacles(
       JoinRequest request, JoinSource source, NewSet set, ReplicaSetConfig config) {
     NameChecks checks = new NameChecks(request, source, set);
     checks.names(config);
@@ -41,19 +42,21 @@ final class NameChecks {
           .flatMap(RoutableNames::inUse)
           .filter(it -> it.ordinalOf(member.host(), 0).isPresent())
           .isPresent()) {
-        add(
-            "Its member %s matches --member-names, so it would count as a pod"
-                .formatted(member.host()),
-            "Choose another pattern, or list the new members' addresses, with commas.");
+        found.add(
+            JoinCode.NAME_CONFLICT.error(
+                "Its member %s matches --member-names, so it would count as a pod"
+                    .formatted(member.host()),
+                "Choose another pattern, or list the new members' addresses, with commas."));
       }
       if (source
           .workload()
           .filter(it -> !JoinNetwork.resolves(host, it, set.namespace()))
           .isPresent()) {
-        add(
-            "The new pods can't reach its member by the name " + member.host(),
-            "Use its full DNS name, on the primary: cfg = rs.conf(); cfg.members.find(m => m._id == %d).host = \"FULL-NAME:%d\"; rs.reconfig(cfg)"
-                .formatted(member.id(), member.host().port()));
+        found.add(
+            JoinCode.NAME_RESOLUTION.error(
+                "The new pods can't reach its member by the name " + member.host(),
+                "Use its full DNS name, on the primary: cfg = rs.conf(); cfg.members.find(m => m._id == %d).host = \"FULL-NAME:%d\"; rs.reconfig(cfg)"
+                    .formatted(member.id(), member.host().port())));
       }
     }
   }
@@ -62,20 +65,22 @@ final class NameChecks {
     List<String> hosts = config.members().stream().map(it -> it.host().host()).toList();
     List<String> domains = hosts.stream().flatMap(it -> JoinNetwork.domainOf(it).stream()).toList();
     if (!domains.isEmpty() && !domains.contains(set.domain())) {
-      risk(
-          "Its members are in the cluster domain %s, but the new ones would be in %s"
-              .formatted(domains.getFirst(), set.domain()),
-          "Add --cluster-domain " + ShellWord.of(domains.getFirst()));
+      found.add(
+          JoinCode.NAME_RESOLUTION.warning(
+              "Its members are in the cluster domain %s, but the new ones would be in %s"
+                  .formatted(domains.getFirst(), set.domain()),
+              "Add --cluster-domain " + ShellWord.of(domains.getFirst())));
     }
     hosts.stream()
         .filter(it -> !hasRoutableNames() && JoinNetwork.isExternal(it, workload))
         .findFirst()
         .ifPresent(
             it ->
-                risk(
-                    "Its member %s has an external name, but clients outside the Kubernetes cluster can't resolve the new pods' names"
-                        .formatted(it),
-                    routableNamesRemedy()));
+                found.add(
+                    JoinCode.NAME_RESOLUTION.warning(
+                        "Its member %s has an external name, but clients outside the Kubernetes cluster can't resolve the new pods' names"
+                            .formatted(it),
+                        routableNamesRemedy())));
   }
 
   private boolean hasRoutableNames() {
@@ -99,23 +104,17 @@ final class NameChecks {
     if (isRemote
         && hosts.stream()
             .anyMatch(it -> it.endsWith(".svc") || it.endsWith(".svc." + set.domain()))) {
-      add(
-          "Its members have names that resolve only in its own Kubernetes cluster",
-          "Give them routable names first. For a Setkeeper set, see " + RoutableNames.DOCS);
+      found.add(
+          JoinCode.NAME_RESOLUTION.error(
+              "Its members have names that resolve only in its own Kubernetes cluster",
+              "Give them routable names first. For a Setkeeper set, see " + RoutableNames.DOCS));
     }
     if (!hasRoutableNames()
         && (isRemote || hosts.stream().anyMatch(it -> JoinNetwork.namespaceOf(it).isEmpty()))) {
-      risk(
-          "It runs outside the Kubernetes cluster, where the new pods' DNS names usually don't resolve",
-          routableNamesRemedy());
+      found.add(
+          JoinCode.NAME_RESOLUTION.warning(
+              "It runs outside the Kubernetes cluster, where the new pods' DNS names usually don't resolve",
+              routableNamesRemedy()));
     }
-  }
-
-  private void add(String problem, String remedy) {
-    found.add(Obstacle.of(problem, remedy));
-  }
-
-  private void risk(String problem, String remedy) {
-    found.add(Obstacle.risk(problem, remedy));
   }
 }

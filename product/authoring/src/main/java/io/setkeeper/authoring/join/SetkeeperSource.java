@@ -1,6 +1,7 @@
 package io.setkeeper.authoring.join;
 
 import io.setkeeper.authoring.create.NewSet;
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.UnfinishedPlans;
 import io.setkeeper.core.users.Principal;
@@ -41,14 +42,14 @@ record SetkeeperSource(SourceWorkload workload) {
    *
    * @param cluster the options that name the source's Kubernetes cluster
    */
-  List<Obstacle> obstacles(NewSet set, String cluster) {
-    List<Obstacle> found = new ArrayList<>();
+  List<Diagnostic> obstacles(NewSet set, String cluster) {
+    List<Diagnostic> found = new ArrayList<>();
     String keyFile =
         new StatefulSetObject(workload.object()).podAnnotation(Annotations.KEY_FILE_MARK);
     Set<String> unfinished = UnfinishedPlans.of(annotations().keySet(), keyFile);
     if (!unfinished.isEmpty()) {
       found.add(
-          Obstacle.of(
+          JoinCode.UNFINISHED_OPERATION.error(
               "It has an unfinished operation: " + String.join(", ", new TreeSet<>(unfinished)),
               "Finish that before you pause it. For the command, see:\n  setkeeper status "
                   + workload.address().arguments()
@@ -56,7 +57,7 @@ record SetkeeperSource(SourceWorkload workload) {
     }
     if (!AnnotationReader.read(annotations()).paused()) {
       found.add(
-          Obstacle.of(
+          JoinCode.AUTOMATION.error(
               "Its own sidecars manage the config, and would undo the migration",
               "Pause them last, and leave them paused. Elections and backups continue, but avoid restarting its pods:\n  kubectl annotate %s %s=true --overwrite%s"
                   .formatted(workload.address().arguments(), Annotations.PAUSED, cluster)));
@@ -64,14 +65,14 @@ record SetkeeperSource(SourceWorkload workload) {
     if (repository().isPresent()
         && repository().equals(set.options().backup().map(it -> withoutSlash(it.repository())))) {
       found.add(
-          Obstacle.of(
+          JoinCode.BACKUP_REPOSITORY.error(
               "It uses the repository of --backup, and both sets take backups during the migration",
               "Name another path or bucket."));
     }
     for (String name : declared().declarations()) {
       if (workload.sources().find(Kind.SECRET, name).isEmpty()) {
         found.add(
-            Obstacle.risk(
+            JoinCode.USERS.warning(
                 "Its Secret %s can't be read, so the new set would not manage that user or role"
                     .formatted(name),
                 "Create the Secret, or get the permission to read it."));

@@ -1,5 +1,6 @@
 package io.setkeeper.authoring.join;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.manifests.check.OperatorCheck;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
@@ -20,8 +21,8 @@ final class SourceKinds {
   static final String COPY =
       "Create a deployment without --join, stop the writes, and copy the data with mongodump and mongorestore.";
 
-  static final Obstacle SHARDED =
-      Obstacle.of(
+  static final Diagnostic SHARDED =
+      JoinCode.UNSUPPORTED.error(
           "It belongs to a sharded cluster, whose shards, config servers and routers would have to move together. Only a replica set can be joined",
           COPY);
 
@@ -35,12 +36,12 @@ final class SourceKinds {
   private SourceKinds() {}
 
   /** What a connection string alone rules out. */
-  static Optional<Obstacle> ofAddress(JoinAddress.Uri uri) {
+  static Optional<Diagnostic> ofAddress(JoinAddress.Uri uri) {
     String host = uri.hosts().getFirst().host().toLowerCase(Locale.ROOT);
     for (Map.Entry<String, String> service : SERVICES.entrySet()) {
       if (host.endsWith(service.getKey())) {
         return Optional.of(
-            Obstacle.of(
+            JoinCode.UNSUPPORTED.error(
                 "It runs on %s, which does not allow replSetReconfig, so no member can be added"
                     .formatted(service.getValue()),
                 COPY));
@@ -48,7 +49,7 @@ final class SourceKinds {
     }
     return uri.isSrv()
         ? Optional.of(
-            Obstacle.of(
+            JoinCode.ADDRESS.error(
                 "A mongodb+srv:// string names no member",
                 "Use mongodb://HOST:PORT, with a host from: nslookup -type=SRV _mongodb._tcp."
                     + host))
@@ -68,7 +69,7 @@ final class SourceKinds {
   }
 
   /** What a workload alone rules out. */
-  static Optional<Obstacle> ofWorkload(SourceWorkload workload) {
+  static Optional<Diagnostic> ofWorkload(SourceWorkload workload) {
     if (workload.template().role().isPresent()
         || Fields.texts(workload.container().tree(), "args").stream()
             .anyMatch(it -> it.matches("--(shardsvr|configsvr|configdb).*"))) {
@@ -77,7 +78,7 @@ final class SourceKinds {
     if (workload.template().containers().stream()
         .anyMatch(it -> it.name().matches("mongodb-(agent|enterprise-database)"))) {
       return Optional.of(
-          Obstacle.of(
+          JoinCode.AUTOMATION.error(
               "MongoDB's operator manages it, and its agents revert every change of the config",
               """
               Stopping the agents replaces every pod, so keep the volumes instead. This procedure is untested:
@@ -88,28 +89,28 @@ final class SourceKinds {
     }
     return workload.runningPods().isEmpty()
         ? Optional.of(
-            Obstacle.of(
+            JoinCode.UNAVAILABLE.error(
                 "It has no running pod",
                 "Start it: kubectl describe " + workload.address().arguments()))
         : Optional.empty();
   }
 
   /** The automation that shows in a workload. */
-  static List<Obstacle> automation(SourceWorkload workload, String cluster) {
-    List<Obstacle> found = new ArrayList<>();
+  static List<Diagnostic> automation(SourceWorkload workload, String cluster) {
+    List<Diagnostic> found = new ArrayList<>();
     Optional<String> percona = percona(workload.object());
     if (percona.isEmpty()) {
       OperatorCheck.operator(workload.object())
           .ifPresent(
               it ->
                   found.add(
-                      Obstacle.risk(
+                      JoinCode.AUTOMATION.warning(
                           "It belongs to %s, which may remove members that it does not know"
                               .formatted(it),
                           "Stop that operator for the migration.")));
     } else if (!workload.isUnmanaged()) {
       found.add(
-          Obstacle.of(
+          JoinCode.AUTOMATION.error(
               "Percona's operator manages it, and removes members that it does not know",
               """
               This procedure is untested. If the members use X.509, first switch them to a key file with spec.secrets.keyFile. Then:
@@ -121,7 +122,7 @@ final class SourceKinds {
         .mountPaths()
         .anyMatch(it -> it.endsWith("/replicaSetConfigurationSettings.sh"))) {
       found.add(
-          Obstacle.risk(
+          JoinCode.AUTOMATION.warning(
               "A script of Bitnami's chart rewrites the config after a pod starts",
               "Upgrade that release with replicaSetConfigurationSettings.enabled=false."));
     }
@@ -130,24 +131,24 @@ final class SourceKinds {
         .forEach(
             it ->
                 found.add(
-                    Obstacle.of(
+                    JoinCode.AUTOMATION.error(
                         "Its container %s rewrites the config".formatted(it.name()),
                         "Remove that container. Or keep this StatefulSet, and replace the container with setkeeper modernize (docs/deploy/adopt.md).")));
     return found;
   }
 
   /** The automation that shows in the users. They may be left over from an earlier installation. */
-  static Optional<Obstacle> automation(Set<String> users) {
+  static Optional<Diagnostic> automation(Set<String> users) {
     if (users.contains("mms-automation@admin")) {
       return Optional.of(
-          Obstacle.risk(
+          JoinCode.AUTOMATION.warning(
               "It has the user mms-automation, so an agent of Ops Manager or of MongoDB's operator may revert every change of the config",
               "Remove the replica set from that automation."));
     }
     return users.containsAll(
             Set.of("clusterAdmin@admin", "clusterMonitor@admin", "userAdmin@admin"))
         ? Optional.of(
-            Obstacle.risk(
+            JoinCode.AUTOMATION.warning(
                 "It has the users of Percona's operator, which removes members that it does not know",
                 "Set unmanaged: true and updateStrategy: RollingUpdate in its custom resource."))
         : Optional.empty();

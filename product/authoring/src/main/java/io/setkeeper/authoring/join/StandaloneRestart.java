@@ -1,5 +1,6 @@
 package io.setkeeper.authoring.join;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.plan.AuthMode;
 import io.setkeeper.core.plan.TlsMode;
 import io.setkeeper.core.state.HostPort;
@@ -29,18 +30,18 @@ record StandaloneRestart(
   private static final String SET_NAME = "rs0";
   private static final String PROBLEM = "It is a standalone, which has no oplog to sync from";
 
-  Obstacle obstacle() {
+  Diagnostic obstacle() {
     if (workload.filter(it -> it.runningPods().size() > 1).isPresent()) {
-      return Obstacle.of(
+      return JoinCode.STANDALONE.error(
           "Its pods are separate standalones, each with its own data", SourceKinds.COPY);
     }
     if (workload.filter(it -> !keepsData(it)).isPresent()) {
-      return Obstacle.of(
+      return JoinCode.STANDALONE.error(
           "%s. A restart may delete its data, because %s has no persistent volume"
               .formatted(PROBLEM, options().dataDirectory()),
           SourceKinds.COPY);
     }
-    return Obstacle.of(
+    return JoinCode.STANDALONE.error(
         PROBLEM,
         workload
                 .map(

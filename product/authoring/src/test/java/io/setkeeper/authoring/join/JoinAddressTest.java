@@ -54,7 +54,7 @@ class JoinAddressTest {
     JoinAddress.Uri uri =
         (JoinAddress.Uri) JoinAddress.parse("mongodb+srv://example.mongodb.net", "here");
 
-    assertThat(SourceKinds.ofAddress(uri).orElseThrow().problem())
+    assertThat(SourceKinds.ofAddress(uri).orElseThrow().cause())
         .contains("Atlas", "replSetReconfig");
   }
 }

@@ -7,7 +7,6 @@ import io.setkeeper.repository.BackupSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 
@@ -17,10 +16,9 @@ import java.util.concurrent.FutureTask;
  *
  * @param what the subject of the message, such as "the proof"
  * @param folders the directories that the work fills
- * @param remedy what the user can do if only the reserve or the limit is in the way
+ * @param canOverride whether the user can waive the reserve and the limit
  */
-public record SpaceWatch(
-    DiskSpace space, String what, List<Path> folders, Optional<String> remedy) {
+public record SpaceWatch(DiskSpace space, String what, List<Path> folders, boolean canOverride) {
   /** What must stay free even without a reserve, because mongod aborts on a full disk. */
   static final long MARGIN = 32L * 1024 * 1024;
 
@@ -33,7 +31,7 @@ public record SpaceWatch(
 
   /** A guard of this process's disk. */
   public static SpaceWatch of(String what, Path... folders) {
-    return new SpaceWatch(DiskSpace.ofProcess(), what, List.of(folders), Optional.empty());
+    return new SpaceWatch(DiskSpace.ofProcess(), what, List.of(folders), false);
   }
 
   /** A guard of a restore. */
@@ -42,7 +40,7 @@ public record SpaceWatch(
         settings.isAnyway() ? space.whole() : space,
         "the restore",
         List.of(settings.data(), work),
-        Optional.of(RestoreSpace.TRY_ANYWAY));
+        true);
   }
 
   /**
@@ -86,10 +84,9 @@ public record SpaceWatch(
     try {
       space.check(folder, MARGIN, what + " was stopped because it still");
     } catch (BackupFailure e) {
-      throw remedy
-          .filter(_ -> space.whole().room(folder) >= MARGIN)
-          .map(it -> new AbortedException(e.getMessage() + ". " + it))
-          .orElseGet(() -> new AbortedException(e));
+      throw canOverride && space.whole().room(folder) >= MARGIN
+          ? new AbortedException(e.getMessage() + ". " + RestoreSpace.TRY_ANYWAY)
+          : new AbortedException(e);
     }
   }
 }

@@ -11,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.LongAccumulator;
@@ -26,7 +25,7 @@ class SpaceWatchTest {
   @Test
   void workThatReachesThePodsLimitIsEnded() throws IOException {
     DiskSpace space = new DiskSpace(work, OptionalLong.of(360L * 1024 * 1024), false);
-    SpaceWatch watch = new SpaceWatch(space, "the proof", List.of(work), Optional.empty());
+    SpaceWatch watch = new SpaceWatch(space, "the proof", List.of(work), false);
     Files.write(work.resolve("file"), new byte[10 * 1024 * 1024]);
 
     assertThatThrownBy(() -> watch.during(new CountDownLatch(1)::await))

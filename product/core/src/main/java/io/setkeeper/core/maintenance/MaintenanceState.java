@@ -1,7 +1,7 @@
 package io.setkeeper.core.maintenance;
 
+import io.setkeeper.core.diagnostic.DataFault;
 import io.setkeeper.core.plan.StepReason;
-import io.setkeeper.core.state.DataFault;
 import io.setkeeper.core.vitals.DiskUse;
 import java.time.Instant;
 import java.util.List;

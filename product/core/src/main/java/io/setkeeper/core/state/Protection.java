@@ -1,5 +1,7 @@
 package io.setkeeper.core.state;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
+import io.setkeeper.core.diagnostic.SidecarCode;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.Set;
@@ -25,7 +27,7 @@ public record Protection(boolean login, boolean tls, Set<String> names) {
         .map(
             it ->
                 "%s %s, and external access requires both TLS and authentication; run %s"
-                    .formatted(pod, it.what(), it.remedy()))
+                    .formatted(pod, it.cause(), it.remedy()))
         .or(
             () ->
                 name.map(
@@ -34,21 +36,18 @@ public record Protection(boolean login, boolean tls, Set<String> names) {
                             .formatted(pod, it)));
   }
 
-  /** What a mongod lacks for access from outside, and the commands that add it. */
-  public record Lack(String what, String remedy) {}
-
   /** What it lacks of TLS and an enforced login; empty if it has both. */
-  public Optional<Lack> lack() {
+  public Optional<Diagnostic> lack() {
     String auth = "setkeeper auth on, then setkeeper auth on --require";
     if (tls) {
       return login
           ? Optional.empty()
-          : Optional.of(new Lack("does not enforce authentication", auth));
+          : Optional.of(SidecarCode.EXTERNAL_ACCESS.error("does not enforce authentication", auth));
     }
     return Optional.of(
         login
-            ? new Lack("has no TLS", "setkeeper tls on")
-            : new Lack(
+            ? SidecarCode.EXTERNAL_ACCESS.error("has no TLS", "setkeeper tls on")
+            : SidecarCode.EXTERNAL_ACCESS.error(
                 "has no TLS and does not enforce authentication", "setkeeper tls on, " + auth));
   }
 

@@ -2,6 +2,7 @@ package io.setkeeper.core.maintenance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.diagnostic.DataFault;
 import io.setkeeper.core.maintenance.MaintenanceState.Certificate;
 import io.setkeeper.core.maintenance.MaintenanceState.Health;
 import io.setkeeper.core.maintenance.MaintenanceState.RebuildStage;
@@ -10,7 +11,6 @@ import io.setkeeper.core.maintenance.MaintenanceState.ReplicaSet;
 import io.setkeeper.core.maintenance.MaintenanceState.Server;
 import io.setkeeper.core.maintenance.MaintenanceState.Volume;
 import io.setkeeper.core.plan.StepReason;
-import io.setkeeper.core.state.DataFault;
 import io.setkeeper.core.vitals.DiskUse;
 import java.time.Duration;
 import java.time.Instant;

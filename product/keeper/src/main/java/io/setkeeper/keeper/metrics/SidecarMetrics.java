@@ -232,8 +232,8 @@ public final class SidecarMetrics implements ControlLoop.Listener {
   }
 
   /** Counts a failure of this pod's mongod. */
-  public void mongodEnded(ExitReason.Kind reason) {
-    registry.counter("setkeeper.mongod.failures", "reason", reason.label()).increment();
+  public void mongodEnded(ExitReason reason) {
+    registry.counter("setkeeper.mongod.failures", "reason", reason.metricLabel()).increment();
   }
 
   /** Shows the time of this member's latest rollback. Without one, the metric does not exist. */

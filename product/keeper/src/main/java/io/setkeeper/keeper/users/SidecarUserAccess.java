@@ -170,7 +170,7 @@ public final class SidecarUserAccess implements UserAccess {
           JsonNode secret = secret(kind, name);
           declarations.add(declaration(kind, secret));
           Declarations.unknownKeys(kind, secret)
-              .ifPresent(it -> warnings.put(name, it.what() + ". " + it.remedy()));
+              .ifPresent(it -> warnings.put(name, it.cause() + ". " + it.remedy()));
         } catch (UnusableManifest e) {
           unusable.add(new UsersView.Unusable(kind, name, e.what() + ". " + e.remedy()));
         } catch (IOException e) {

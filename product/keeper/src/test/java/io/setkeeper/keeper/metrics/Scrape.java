@@ -44,7 +44,7 @@ final class Scrape {
     meters.nodesFailed(
         List.of(new NodeFailure("mongo-1", Optional.of("b"), NOW, NodeFailure.State.SILENT)));
     meters.refused("pod-metadata");
-    meters.mongodEnded(ExitReason.Kind.DISK_FULL);
+    meters.mongodEnded(ExitReason.DISK_FULL);
     meters.certificateExpires(NOW, NOW);
     meters.rolledBack(NOW);
     new BackupMetrics(registry).show(Optional.of(REPORT));

@@ -1,5 +1,6 @@
 package io.setkeeper.kubernetes.exit;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -40,7 +41,7 @@ final class DamagedFiles {
   private DamagedFiles() {}
 
   /** The reason for the exit, if the log has such an error. */
-  static Optional<ExitReason> in(MongodLog log) {
+  static Optional<Diagnostic> in(MongodLog log) {
     MongodLog storage = new MongodLog(log.lines().stream().filter(DamagedFiles::counts).toList());
     return ALL.stream()
         .flatMap(
@@ -51,9 +52,8 @@ final class DamagedFiles {
         .findFirst()
         .map(
             damage ->
-                new ExitReason(
-                    ExitReason.Kind.DAMAGED_DATA,
-                    "because its data files are damaged: " + damage,
+                ExitReason.DAMAGED_DATA.error(
+                    "its data files are damaged: " + damage,
                     "If the other members are healthy, give it a new volume (setkeeper replace)"));
   }
 

@@ -1,6 +1,6 @@
 package io.setkeeper.kubernetes.exit;
 
-import io.setkeeper.kubernetes.exit.ExitReason.Kind;
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.manifests.json.Fields;
 import java.util.Optional;
 
@@ -26,27 +26,24 @@ final class ExitCodes {
   private ExitCodes() {}
 
   /** The reason if exit code and Kubernetes' own reason leave no doubt, whatever the log says. */
-  static Optional<ExitReason> certain(MongodTermination end) {
+  static Optional<Diagnostic> certain(MongodTermination end) {
     if (end.cause().equals("OOMKilled")) {
       return Optional.of(
-          new ExitReason(
-              Kind.MEMORY,
-              "because it needs more memory than its limit "
+          ExitReason.MEMORY.error(
+              "it needs more memory than its limit "
                   + limit(end).map("of "::concat).orElse("allows"),
               KnownErrors.MEMORY));
     }
     return switch (end.exitCode()) {
       case ILLEGAL_INSTRUCTION ->
           Optional.of(
-              new ExitReason(
-                  Kind.PROCESSOR,
-                  "because the node's processor lacks an instruction that it uses",
+              ExitReason.PROCESSOR.error(
+                  "the node's processor lacks an instruction that it uses",
                   "MongoDB 5.0 and later need AVX: run the pod on a node that has it"));
       case KILLED ->
           Optional.of(
-              new ExitReason(
-                  Kind.KILLED,
-                  "because it was killed (SIGKILL)",
+              ExitReason.KILLED.error(
+                  "it was killed (SIGKILL)",
                   "See the pod's Events for a failed liveness probe, and the node's log for a lack"
                       + " of memory"));
       default -> Optional.empty();
@@ -62,38 +59,38 @@ final class ExitCodes {
    *
    * @param error the last error in the log
    */
-  static ExitReason likely(MongodTermination end, Optional<String> error) {
+  static Diagnostic likely(MongodTermination end, Optional<String> error) {
     return switch (end.exitCode()) {
       case BAD_OPTIONS ->
-          reason(
-              Kind.OPTIONS, "because it does not accept its options", error, KnownErrors.OPTIONS);
+          reason(ExitReason.OPTIONS, "it does not accept its options", error, KnownErrors.OPTIONS);
       case NEEDS_UPGRADE, NEEDS_DOWNGRADE ->
           reason(
-              Kind.DATA_VERSION,
-              "because its data was written by a MongoDB version other than that of the image "
+              ExitReason.DATA_VERSION,
+              "its data was written by a MongoDB version other than that of the image "
                   + end.container().image(),
               error,
               "Run the version that ran before");
       case NET_ERROR ->
-          reason(Kind.PORT, "because it can't listen on its port", error, KnownErrors.PORT);
+          reason(ExitReason.PORT, "it can't listen on its port", error, KnownErrors.PORT);
       case WATCHDOG ->
           reason(
-              Kind.DISK_FAILURE,
-              "because its disk does not respond, as its Storage Node Watchdog reports",
+              ExitReason.DISK_FAILURE,
+              "its disk does not respond, as its Storage Node Watchdog reports",
               error,
               KnownErrors.DISK);
       case UNCAUGHT ->
           reason(
-              Kind.OTHER,
-              "because it could not start (exit code 100)",
+              ExitReason.OTHER,
+              "it could not start (exit code 100)",
               error,
               READ_THE_LOG
                   + ": often another mongod uses the volume, or mongod's user may not write to it");
-      default -> reason(Kind.OTHER, "with exit code " + end.exitCode(), error, READ_THE_LOG);
+      default -> reason(ExitReason.UNKNOWN, "exit code " + end.exitCode(), error, READ_THE_LOG);
     };
   }
 
-  private static ExitReason reason(Kind kind, String how, Optional<String> error, String remedy) {
-    return new ExitReason(kind, how + error.map(": "::concat).orElse(""), remedy);
+  private static Diagnostic reason(
+      ExitReason kind, String cause, Optional<String> error, String remedy) {
+    return kind.error(cause + error.map(": "::concat).orElse(""), remedy);
   }
 }

@@ -1,46 +1,51 @@
 package io.setkeeper.kubernetes.exit;
 
-import java.util.Locale;
+import io.setkeeper.core.diagnostic.Diagnostic;
+import io.setkeeper.core.diagnostic.DiagnosticCode;
 
 /**
- * The reason why a mongod has ended, with its remedy.
- *
- * @param how the end of a sentence that begins with "mongod ended": {@code because its volume is
- *     full}
- * @param remedy one sentence, without the full stop
+ * The codes of the reasons why a container has exited. The cause of their diagnostics is a clause,
+ * such as {@code its volume is full}.
  */
-public record ExitReason(Kind kind, String how, String remedy) {
-  /** What has to be corrected. */
-  public enum Kind {
-    /** An option on the command line, or in the config file. */
-    OPTIONS,
-    KEY_FILE,
-    CERTIFICATE,
-    /** Another process has the port, or the address is not the pod's. */
-    PORT,
-    /** The directory is missing, in use, or belongs to another user. */
-    DATA_FOLDER,
-    /** Data that another version of MongoDB has written. */
-    DATA_VERSION,
-    DAMAGED_DATA,
-    DISK_FULL,
-    DISK_FAILURE,
-    MEMORY,
-    /** The processor lacks an instruction. */
-    PROCESSOR,
-    /** Something else killed it. */
-    KILLED,
-    OTHER;
+public enum ExitReason implements DiagnosticCode {
+  OPTIONS("`mongod` rejects an option on the command line or in the config file"),
+  KEY_FILE("`mongod` can't use its key file"),
+  CERTIFICATE("`mongod` can't use its certificate"),
+  PORT("Another process has the port, or the address is not the pod's"),
+  DATA_FOLDER("The data directory is missing, in use, or belongs to another user"),
+  DATA_VERSION("Another version of MongoDB has written the data"),
+  DAMAGED_DATA("Data files are corrupt or missing"),
+  DISK_FULL("The volume is full"),
+  DISK_FAILURE("The disk has failed, or does not respond"),
+  MEMORY("`mongod` needs more memory"),
+  PROCESSOR("The processor lacks an instruction"),
+  KILLED("The container was killed, as after a failed probe"),
+  OTHER("The cause is none of the others"),
+  UNKNOWN("Neither the exit code nor the log shows a known cause");
 
-    /** The name in metrics and in JSON: {@code disk-full}. */
-    public String label() {
-      return name().toLowerCase(Locale.ROOT).replace('_', '-');
-    }
+  private final String meaning;
+
+  ExitReason(String meaning) {
+    this.meaning = meaning;
   }
 
-  /** The whole sentence, and the remedy. */
   @Override
-  public String toString() {
-    return "mongod exited %s. %s".formatted(how, remedy);
+  public String meaning() {
+    return meaning;
+  }
+
+  @Override
+  public String label() {
+    return "exit-" + DiagnosticCode.super.label();
+  }
+
+  /** The name in metrics: {@code disk-full}. */
+  public String metricLabel() {
+    return this == UNKNOWN ? OTHER.metricLabel() : DiagnosticCode.super.label();
+  }
+
+  /** The end of a sentence that begins with "it exited". */
+  public static String how(Diagnostic exit) {
+    return (exit.is(UNKNOWN) ? "with " : "because ") + exit.cause();
   }
 }

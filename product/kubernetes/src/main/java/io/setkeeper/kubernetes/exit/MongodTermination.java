@@ -1,7 +1,7 @@
 package io.setkeeper.kubernetes.exit;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.state.MongoVersion;
-import io.setkeeper.kubernetes.exit.ExitReason.Kind;
 import io.setkeeper.kubernetes.exit.MongodLog.Found;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
@@ -77,14 +77,32 @@ public record MongodTermination(
   }
 
   /** Why it has ended. Its files count as damaged only if nothing else explains the exit. */
-  public ExitReason why() {
+  public Diagnostic why() {
     MongodLog lines = MongodLog.of(log);
-    ExitReason byCode = ExitCodes.likely(this, lines.lastError());
+    Diagnostic byCode = ExitCodes.likely(this, lines.lastError());
     return ExitCodes.certain(this)
         .or(() -> DataVersions.in(lines))
         .or(() -> KnownErrors.in(lines))
-        .or(() -> DamagedFiles.in(lines).filter(_ -> byCode.kind() == Kind.OTHER))
+        .or(
+            () ->
+                DamagedFiles.in(lines).filter(_ -> byCode.is(ExitReason.OTHER, ExitReason.UNKNOWN)))
         .orElse(byCode);
+  }
+
+  /** The code of {@link #why}. */
+  public ExitReason reason() {
+    return (ExitReason) why().code();
+  }
+
+  /** The end of a sentence that begins with "mongod exited". */
+  public String how() {
+    return ExitReason.how(why());
+  }
+
+  /** The whole sentence, and the remedy. */
+  @Override
+  public String toString() {
+    return "mongod exited %s. %s".formatted(how(), why().remedy());
   }
 
   /**
@@ -109,7 +127,7 @@ public record MongodTermination(
                 + "|WiredTiger version incompatible");
 
     /** The reason for the end, if the log has such an error. */
-    static Optional<ExitReason> in(MongodLog log) {
+    static Optional<Diagnostic> in(MongodLog log) {
       return log.find(DOCUMENT, DataVersions::byDocument)
           .or(
               () ->
@@ -117,7 +135,7 @@ public record MongodTermination(
                       TOO_OLD,
                       found ->
                           reason(
-                              "because its data is older than this MongoDB can read",
+                              "its data is older than this MongoDB can read",
                               found.part(1) + ", and upgrade one major version at a time")))
           .or(
               () ->
@@ -125,30 +143,29 @@ public record MongodTermination(
                       TOO_NEW,
                       found ->
                           reason(
-                              "because a newer MongoDB has written its data: "
-                                  + found.line().text(),
+                              "a newer MongoDB has written its data: " + found.line().text(),
                               "Run the newer version again")));
     }
 
-    private static ExitReason byDocument(Found found) {
+    private static Diagnostic byDocument(Found found) {
       MongoVersion data = versions(found.part(1)).getFirst();
       List<MongoVersion> accepted = versions(found.part(2));
       MongoVersion program = accepted.getLast();
-      String how =
-          "because its data has the featureCompatibilityVersion %s, and it is MongoDB %s"
+      String cause =
+          "its data has the featureCompatibilityVersion %s, and it is MongoDB %s"
               .formatted(data, program);
       if (data.compareTo(program) >= 0) {
-        return reason(how, "Run MongoDB %s again".formatted(data));
+        return reason(cause, "Run MongoDB %s again".formatted(data));
       }
       MongoVersion next = data.upgradePathTo(program).getFirst();
       return reason(
-          how,
+          cause,
           "Run MongoDB %1$s, set the version with db.adminCommand({setFeatureCompatibilityVersion: \"%1$s\"%2$s}), and upgrade one major version at a time"
               .formatted(next, next.isSince(7, 0) ? ", confirm: true" : ""));
     }
 
-    private static ExitReason reason(String how, String remedy) {
-      return new ExitReason(Kind.DATA_VERSION, how, remedy);
+    private static Diagnostic reason(String cause, String remedy) {
+      return ExitReason.DATA_VERSION.error(cause, remedy);
     }
 
     /** The versions in a text, the oldest first. */

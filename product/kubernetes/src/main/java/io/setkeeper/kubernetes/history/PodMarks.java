@@ -133,8 +133,7 @@ public final class PodMarks {
    */
   private static Optional<Mark> mongodEnd(PodObject pod, JsonNode run, Instant at) {
     Optional<String> failure =
-        MongodTermination.of(pod.tree())
-            .map(end -> end.why().how().split(": ", 2)[0].replaceFirst("^(because|with) ", ""));
+        MongodTermination.of(pod.tree()).map(end -> end.why().cause().split(": ", 2)[0]);
     if (ends(pod)
         && (failure.isEmpty() || Json.text(run, "reason").equals("ContainerStatusUnknown"))) {
       return Optional.empty();

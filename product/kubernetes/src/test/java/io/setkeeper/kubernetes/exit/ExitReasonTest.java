@@ -2,7 +2,6 @@ package io.setkeeper.kubernetes.exit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.setkeeper.kubernetes.exit.ExitReason.Kind;
 import io.setkeeper.manifests.json.Json;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -38,8 +37,8 @@ class ExitReasonTest {
     return pod;
   }
 
-  private static ExitReason why(int exitCode, String log) {
-    return MongodTermination.of(pod(exitCode, "Error", log)).orElseThrow().why();
+  private static MongodTermination why(int exitCode, String log) {
+    return MongodTermination.of(pod(exitCode, "Error", log)).orElseThrow();
   }
 
   @Test
@@ -57,7 +56,7 @@ class ExitReasonTest {
 
   @Test
   void aKernelThatMongodRefusesIsNamedWithThoseThatItAccepts() {
-    ExitReason why =
+    MongodTermination why =
         why(
             1,
             """
@@ -82,7 +81,7 @@ class ExitReasonTest {
 
   @Test
   void aFullVolumeIsTheReasonThoughOtherErrorsFollow() {
-    ExitReason why =
+    MongodTermination why =
         why(
             14,
             """
@@ -92,7 +91,7 @@ class ExitReasonTest {
             {"t":{"$date":"2021-09-30T17:11:17.120+02:00"},"s":"F",  "c":"-",        "id":23091,   "ctx":"initandlisten","msg":"Fatal assertion","attr":{"msgid":28595,"file":"src/mongo/db/storage/wiredtiger/wiredtiger_kv_engine.cpp","line":954}}
             {"t":{"$date":"2021-09-30T17:11:17.120+02:00"},"s":"F",  "c":"-",        "id":23092,   "ctx":"initandlisten","msg":"\\n\\n***aborting after fassert() failure\\n\\n"}
             """);
-    assertThat(why.kind()).isEqualTo(Kind.DISK_FULL);
+    assertThat(why.reason()).isEqualTo(ExitReason.DISK_FULL);
     assertThat(why.how()).isEqualTo("because its volume is full (No space left on device)");
   }
 
@@ -105,8 +104,8 @@ class ExitReasonTest {
                         + " [1605858336:428121][1:0x7f32e10a2b00], connection: __posix_file_write,"
                         + " 541: /data/db/journal/WiredTigerTmplog.0000000001: handle-write: pwrite:"
                         + " failed to write 128 bytes at offset 0: No space left on device")
-                .kind())
-        .isEqualTo(Kind.DISK_FULL);
+                .reason())
+        .isEqualTo(ExitReason.DISK_FULL);
   }
 
   @Test
@@ -219,7 +218,7 @@ class ExitReasonTest {
 
   @Test
   void aMongodThatWasKilledForMemoryNamesItsLimit() {
-    assertThat(MongodTermination.of(pod(137, "OOMKilled", "")).orElseThrow().why().how())
+    assertThat(MongodTermination.of(pod(137, "OOMKilled", "")).orElseThrow().how())
         .isEqualTo("because it needs more memory than its limit of 2Gi");
   }
 
@@ -234,9 +233,9 @@ class ExitReasonTest {
     "132, PROCESSOR",
     "137, KILLED"
   })
-  void withoutALogTheExitCodeSaysWhereToLook(int exitCode, Kind kind) {
-    assertThat(why(exitCode, "").kind()).isEqualTo(kind);
-    assertThat(why(exitCode, SHUTDOWN).kind()).isEqualTo(kind);
+  void withoutALogTheExitCodeSaysWhereToLook(int exitCode, ExitReason kind) {
+    assertThat(why(exitCode, "").reason()).isEqualTo(kind);
+    assertThat(why(exitCode, SHUTDOWN).reason()).isEqualTo(kind);
   }
 
   @Test
@@ -263,8 +262,8 @@ class ExitReasonTest {
                     """
                     {"t":{"$date":"2021-05-06T14:33:04.302+00:00"},"s":"I",  "c":"COMMAND",  "id":51803,   "ctx":"conn1","msg":"Slow query","attr":{"command":{"note":"No space left on device"}}}
                     """)
-                .kind())
-        .isEqualTo(Kind.OTHER);
+                .reason())
+        .isEqualTo(ExitReason.OTHER);
   }
 
   @Test

@@ -1,5 +1,7 @@
 package io.setkeeper.manifests.check;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
+import io.setkeeper.manifests.CheckCode;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.pod.ExternalIssuer;
 import io.setkeeper.manifests.rule.SidecarCredentials;
@@ -12,15 +14,14 @@ import java.util.stream.Stream;
 /** The check of login and TLS: mongod has its files, and the sidecar can connect. */
 final class AccessCheck implements Check {
   @Override
-  public Stream<Finding> findings(DeclaredSet set, Scope scope) {
-    List<Finding> findings = new ArrayList<>();
+  public Stream<Diagnostic> findings(DeclaredSet set, Scope scope) {
+    List<Diagnostic> findings = new ArrayList<>();
     Mongod member = set.member();
     String container = "container " + member.container().name();
     boolean x509 = member.value("--clusterAuthMode").filter(m -> m.contains("x509")).isPresent();
     if (member.has("--auth") && !member.has("--keyFile") && !x509 && member.gaps().isEmpty()) {
       findings.add(
-          Finding.error(
-              "key-file",
+          CheckCode.KEY_FILE.error(
               set.item(),
               container
                   + ": mongod has --auth and no --keyFile, which a replica set member needs to"
@@ -33,8 +34,7 @@ final class AccessCheck implements Check {
         .ifPresent(
             path ->
                 findings.add(
-                    Finding.warning(
-                        "key-file",
+                    CheckCode.KEY_FILE.warning(
                         set.item(),
                         "%s: no volume has the key file %s: without it mongod does not start"
                             .formatted(container, path),
@@ -43,12 +43,11 @@ final class AccessCheck implements Check {
     return findings.stream();
   }
 
-  private static List<Finding> sidecar(DeclaredSet set, Container sidecar) {
-    List<Finding> findings = new ArrayList<>();
+  private static List<Diagnostic> sidecar(DeclaredSet set, Container sidecar) {
+    List<Diagnostic> findings = new ArrayList<>();
     if (set.member().demandsLogin() && !SidecarCredentials.hasLogin(sidecar)) {
       findings.add(
-          Finding.error(
-              "sidecar-login",
+          CheckCode.SIDECAR_LOGIN.error(
               set.item(),
               "mongod requires authentication, and container %s has no credentials"
                   .formatted(sidecar.name()),
@@ -57,8 +56,7 @@ final class AccessCheck implements Check {
     }
     if (set.member().demandsTls() && !SidecarCredentials.hasTls(sidecar)) {
       findings.add(
-          Finding.error(
-              "sidecar-tls",
+          CheckCode.SIDECAR_TLS.error(
               set.item(),
               "mongod requires TLS, and container %s does not use it".formatted(sidecar.name()),
               "Set MONGO_SSL_ENABLED to \"true\", and MONGO_TLS_CA to the file with the"
@@ -70,9 +68,9 @@ final class AccessCheck implements Check {
   /** The check that a set survives a new CA from its issuer. */
   static final class OfCaChange implements Check {
     @Override
-    public Stream<Finding> findings(DeclaredSet set, Scope scope) {
+    public Stream<Diagnostic> findings(DeclaredSet set, Scope scope) {
       return ExternalIssuer.ofUnprotected(set, scope.objects()).stream()
-          .map(it -> Finding.warning("ca-change", set.item(), it.risk(), it.remedy()));
+          .map(it -> CheckCode.CA_CHANGE.warning(set.item(), it.risk(), it.remedy()));
     }
   }
 }

@@ -1,5 +1,7 @@
 package io.setkeeper.manifests.check;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
+import io.setkeeper.manifests.CheckCode;
 import io.setkeeper.manifests.model.Item;
 import io.setkeeper.manifests.model.Kind;
 import java.util.Map;
@@ -21,7 +23,7 @@ final class ApiVersionCheck {
 
   private ApiVersionCheck() {}
 
-  static Stream<Finding> ofObjects(Scope scope) {
+  static Stream<Diagnostic> ofObjects(Scope scope) {
     return scope.objects().items().stream()
         .filter(item -> !item.isCustom() && !item.is("Event"))
         .flatMap(
@@ -41,9 +43,8 @@ final class ApiVersionCheck {
         || (written.equals("extensions/v1beta1") && EXTENSIONS.contains(item.kind()));
   }
 
-  private static Finding finding(Item item, String current) {
-    return Finding.error(
-        "api-version",
+  private static Diagnostic finding(Item item, String current) {
+    return CheckCode.API_VERSION.error(
         item,
         "no cluster serves a %s with the apiVersion %s".formatted(item.kind(), item.apiVersion()),
         "Write apiVersion: " + current);

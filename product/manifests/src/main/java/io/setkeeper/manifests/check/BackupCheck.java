@@ -1,6 +1,8 @@
 package io.setkeeper.manifests.check;
 
 import io.setkeeper.core.backup.Retention;
+import io.setkeeper.core.diagnostic.Diagnostic;
+import io.setkeeper.manifests.CheckCode;
 import io.setkeeper.manifests.backup.BackupDisk;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.DeclaredSet;
@@ -12,10 +14,9 @@ import java.util.stream.Stream;
 
 /** The check of the container that makes backups: it can open copies of the member's files. */
 final class BackupCheck implements Check {
-  private static final String NAME = "backup";
 
   @Override
-  public Stream<Finding> findings(DeclaredSet set, Scope scope) {
+  public Stream<Diagnostic> findings(DeclaredSet set, Scope scope) {
     return set.template().containers().stream()
         .filter(Container::isBackup)
         .flatMap(
@@ -27,14 +28,13 @@ final class BackupCheck implements Check {
                     .stream());
   }
 
-  private static Optional<Finding> retention(DeclaredSet set, Container container) {
+  private static Optional<Diagnostic> retention(DeclaredSet set, Container container) {
     try {
       var _ = container.variable(Retention.VARIABLE).map(Retention::parse);
       return Optional.empty();
     } catch (IllegalArgumentException e) {
       return Optional.of(
-          Finding.error(
-              NAME,
+          CheckCode.BACKUP.error(
               set.item(),
               "container %s makes no backups, because it can't read its %s"
                   .formatted(container.name(), Retention.VARIABLE),
@@ -42,14 +42,13 @@ final class BackupCheck implements Check {
     }
   }
 
-  private static Optional<Finding> sizeLimit(DeclaredSet set, Container container) {
+  private static Optional<Diagnostic> sizeLimit(DeclaredSet set, Container container) {
     Optional<Quantity> known = container.variable(BackupDisk.VOLUME_LIMIT).flatMap(Quantity::parse);
     return BackupDisk.sizeLimit(set.pod(), container.tree())
         .filter(limit -> known.filter(it -> it.compareTo(limit) <= 0).isEmpty())
         .map(
             limit ->
-                Finding.warning(
-                    NAME,
+                CheckCode.BACKUP.warning(
                     set.item(),
                     ("container %s does not know that its work directory has a sizeLimit of"
                             + " %s: a large backup gets the pod evicted, with its mongod")
@@ -58,14 +57,13 @@ final class BackupCheck implements Check {
                         .formatted(BackupDisk.VOLUME_LIMIT, limit.bytes())));
   }
 
-  private static Optional<Finding> eviction(DeclaredSet set, Container container) {
+  private static Optional<Diagnostic> eviction(DeclaredSet set, Container container) {
     return BackupDisk.limited(set.pod())
         .filter(_ -> BackupDisk.isOnNode(set.pod(), container.tree()))
         .filter(_ -> !container.hasVariable(BackupDisk.LIMIT))
         .map(
             _ ->
-                Finding.warning(
-                    NAME,
+                CheckCode.BACKUP.warning(
                     set.item(),
                     ("container %s does not know the pod's limit of ephemeral-storage: a large"
                             + " backup gets the pod evicted, with its mongod")
@@ -73,13 +71,12 @@ final class BackupCheck implements Check {
                     "Run setkeeper modernize, which adds the variable " + BackupDisk.LIMIT));
   }
 
-  private static Optional<Finding> finding(DeclaredSet set, Container container) {
+  private static Optional<Diagnostic> finding(DeclaredSet set, Container container) {
     String image = set.mongod().image();
     // In a sandbox of an earlier version, the container has an image of its own.
     if (container.hasCommand() && !container.image().equals(image)) {
       return Optional.of(
-          Finding.error(
-              NAME,
+          CheckCode.BACKUP.error(
               set.item(),
               ("container %s has the image %s, and mongod has %s: only the same MongoDB version"
                       + " can open the backups")
@@ -89,8 +86,7 @@ final class BackupCheck implements Check {
     return BackupSupport.obstacle(set.pod(), set.member())
         .map(
             why ->
-                Finding.error(
-                    NAME,
+                CheckCode.BACKUP.error(
                     set.item(),
                     "container %s can't make backups: %s".formatted(container.name(), why),
                     "Remove the container"));
@@ -101,7 +97,7 @@ final class BackupCheck implements Check {
    */
   static final class OfImage implements Check {
     @Override
-    public Stream<Finding> findings(DeclaredSet set, Scope scope) {
+    public Stream<Diagnostic> findings(DeclaredSet set, Scope scope) {
       Optional<String> pushed =
           set.keeper()
               .filter(Container::isSetkeeper)
@@ -117,9 +113,8 @@ final class BackupCheck implements Check {
                       .map(program -> finding(set, program, sidecar)));
     }
 
-    private static Finding finding(DeclaredSet set, Container program, String sidecar) {
-      return Finding.warning(
-          "backup-image",
+    private static Diagnostic finding(DeclaredSet set, Container program, String sidecar) {
+      return CheckCode.BACKUP_IMAGE.warning(
           set.item(),
           ("container %s has the image %s, and the sidecar has %s: a node that lacks the backup"
                   + " image pulls it from Docker Hub, where Setkeeper publishes nothing")

@@ -1,5 +1,6 @@
 package io.setkeeper.manifests.check;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.manifests.model.DeclaredSet;
 import java.util.stream.Stream;
 
@@ -7,5 +8,5 @@ import java.util.stream.Stream;
 @FunctionalInterface
 interface Check {
   /** The faults that it finds. */
-  Stream<Finding> findings(DeclaredSet set, Scope scope);
+  Stream<Diagnostic> findings(DeclaredSet set, Scope scope);
 }

@@ -1,5 +1,8 @@
 package io.setkeeper.manifests.check;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
+import io.setkeeper.core.diagnostic.DiagnosticCode;
+import io.setkeeper.manifests.CheckCode;
 import io.setkeeper.manifests.model.DeclaredSet;
 import java.util.Comparator;
 import java.util.List;
@@ -77,38 +80,39 @@ public final class Checks {
           new ClusterAccessCheck());
 
   /** The findings that matter for the files of a sandbox, and not for the objects in it. */
-  public static final Set<String> OF_FILES = Set.of("api-version", "key-file", "unknown-variable");
+  public static final Set<DiagnosticCode> OF_FILES =
+      Set.of(CheckCode.API_VERSION, CheckCode.KEY_FILE, CheckCode.UNKNOWN_VARIABLE);
 
-  private static final Set<String> IN_SANDBOX =
+  private static final Set<DiagnosticCode> IN_SANDBOX =
       Set.of(
-          "headless-service",
-          "host-network",
-          "missing-shell",
-          "no-sidecar",
-          "no-volume",
-          "operator",
-          "second-initiator",
-          "selector",
-          "service",
-          "service-selector",
-          "set-name",
-          "shared-claim",
-          "sidecar-labels",
-          "sidecar-port",
-          "sidecar-service",
-          "two-sidecars",
-          RouterCheck.CONFIG_DB,
-          ClusterPartsCheck.NAME,
-          ClusterRoleCheck.USERS,
-          ClusterAccessCheck.KEY,
-          ClusterAccessCheck.TLS,
-          ValueTypeCheck.QUOTED,
-          ValueTypeCheck.UNQUOTED);
+          CheckCode.HEADLESS_SERVICE,
+          CheckCode.HOST_NETWORK,
+          CheckCode.MISSING_SHELL,
+          CheckCode.NO_SIDECAR,
+          CheckCode.NO_VOLUME,
+          CheckCode.OPERATOR,
+          CheckCode.SECOND_INITIATOR,
+          CheckCode.SELECTOR,
+          CheckCode.SERVICE,
+          CheckCode.SERVICE_SELECTOR,
+          CheckCode.SET_NAME,
+          CheckCode.SHARED_CLAIM,
+          CheckCode.SIDECAR_LABELS,
+          CheckCode.SIDECAR_PORT,
+          CheckCode.SIDECAR_SERVICE,
+          CheckCode.TWO_SIDECARS,
+          CheckCode.CONFIGDB,
+          CheckCode.CLUSTER_PARTS,
+          CheckCode.CLUSTER_USERS,
+          CheckCode.CLUSTER_KEY,
+          CheckCode.CLUSTER_TLS,
+          CheckCode.QUOTED_VALUE,
+          CheckCode.UNQUOTED_VALUE);
 
   private Checks() {}
 
   /** The findings for every replica set and for the routers of sharded clusters, errors first. */
-  public static List<Finding> run(Scope scope) {
+  public static List<Diagnostic> run(Scope scope) {
     Scope seen =
         new Scope(
             scope.objects().withVariables(),
@@ -126,7 +130,7 @@ public final class Checks {
                 .flatMap(set -> ALL.stream().flatMap(check -> findings(check, set, seen, scope)))));
   }
 
-  private static Stream<Finding> ofRouters(Scope scope) {
+  private static Stream<Diagnostic> ofRouters(Scope scope) {
     return scope
         .objects()
         .routers()
@@ -134,7 +138,8 @@ public final class Checks {
   }
 
   /** A check runs again, on the set as it is written, only if it recommends {@code modernize}. */
-  private static Stream<Finding> findings(Check check, DeclaredSet set, Scope seen, Scope written) {
+  private static Stream<Diagnostic> findings(
+      Check check, DeclaredSet set, Scope seen, Scope written) {
     return check
         .findings(set, seen)
         .map(
@@ -144,12 +149,11 @@ public final class Checks {
                     : it);
   }
 
-  private static boolean recommendsModernize(Finding finding) {
-    return finding.remedy().contains("setkeeper modernize")
-        && !finding.check().equals("no-sidecar");
+  private static boolean recommendsModernize(Diagnostic finding) {
+    return finding.remedy().contains("setkeeper modernize") && !finding.is(CheckCode.NO_SIDECAR);
   }
 
-  private static Stream<Finding> asWritten(Check check, DeclaredSet set, Scope written) {
+  private static Stream<Diagnostic> asWritten(Check check, DeclaredSet set, Scope written) {
     return written
         .objects()
         .sets()
@@ -157,7 +161,7 @@ public final class Checks {
         .flatMap(it -> check.findings(it, written));
   }
 
-  private static List<Finding> sorted(Scope scope, Stream<Finding> ofSets) {
+  private static List<Diagnostic> sorted(Scope scope, Stream<Diagnostic> ofSets) {
     return Stream.of(
             ApiVersionCheck.ofObjects(scope),
             ValueTypeCheck.ofObjects(scope),
@@ -165,18 +169,13 @@ public final class Checks {
             ofSets)
         .flatMap(findings -> findings)
         .distinct()
-        .sorted(Comparator.comparing(Finding::severity))
+        .sorted(Comparator.comparing(Diagnostic::severity))
         .toList();
   }
 
   /** A fault in a variable from a ConfigMap or a Secret, which {@code modernize} does not edit. */
-  private static Finding byHand(Finding finding) {
-    return new Finding(
-        finding.check(),
-        finding.severity(),
-        finding.file(),
-        finding.object(),
-        finding.problem(),
+  private static Diagnostic byHand(Diagnostic finding) {
+    return finding.withRemedy(
         "Correct it in the ConfigMap or Secret from which the container takes its variables");
   }
 
@@ -184,19 +183,19 @@ public final class Checks {
    * The findings that matter in a sandbox. It runs old manifests as they are: it sets mongod's
    * address, and leaves out options that are refused.
    */
-  public static List<Finding> runInSandbox(Scope scope) {
-    return runBeforeSandbox(scope).stream().filter(f -> IN_SANDBOX.contains(f.check())).toList();
+  public static List<Diagnostic> runInSandbox(Scope scope) {
+    return runBeforeSandbox(scope).stream().filter(f -> IN_SANDBOX.contains(f.code())).toList();
   }
 
   /** The same for files from which a sandbox is about to create objects. */
-  public static List<Finding> runBeforeSandbox(Scope scope) {
-    Stream<Finding> ofSets =
+  public static List<Diagnostic> runBeforeSandbox(Scope scope) {
+    Stream<Diagnostic> ofSets =
         scope
             .objects()
             .sets()
             .flatMap(set -> FOR_SANDBOX.stream().flatMap(check -> check.findings(set, scope)));
     return sorted(scope, Stream.concat(ofSets, ofRouters(scope))).stream()
-        .filter(f -> IN_SANDBOX.contains(f.check()) || OF_FILES.contains(f.check()))
+        .filter(f -> IN_SANDBOX.contains(f.code()) || OF_FILES.contains(f.code()))
         .toList();
   }
 }

@@ -1,5 +1,7 @@
 package io.setkeeper.manifests.check;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
+import io.setkeeper.manifests.CheckCode;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Item;
 import io.setkeeper.manifests.network.PolicyRule;
@@ -12,24 +14,22 @@ import java.util.stream.Stream;
 
 /** The check that NetworkPolicies let in the clients that the files show. */
 final class ClientCheck implements Check {
-  private static final String NAME = "network-policy";
 
   @Override
-  public Stream<Finding> findings(DeclaredSet set, Scope scope) {
+  public Stream<Diagnostic> findings(DeclaredSet set, Scope scope) {
     List<Item> policies =
         ClientAccess.policies(set, scope.objects()).filter(Direction.INGRESS::isLimitedBy).toList();
     if (policies.isEmpty()) {
       return Stream.empty();
     }
-    List<Finding> findings = new ArrayList<>();
+    List<Diagnostic> findings = new ArrayList<>();
     List<PolicyRule> rules = PolicyRule.all(set, policies, Direction.INGRESS);
     if (rules.stream().noneMatch(rule -> rule.isForAll() && rule.allows(set.port()))) {
       ClientAccess.outside(set, scope.objects())
           .forEach(
               service ->
                   findings.add(
-                      Finding.warning(
-                          NAME,
+                      CheckCode.NETWORK_POLICY.warning(
                           policies.getFirst(),
                           "it cuts off the clients that come through %s".formatted(service),
                           "Add a rule without `from` for port %d".formatted(set.port()))));
@@ -43,8 +43,7 @@ final class ClientCheck implements Check {
             .toList();
     if (!closed.isEmpty()) {
       findings.add(
-          Finding.warning(
-              NAME,
+          CheckCode.NETWORK_POLICY.warning(
               policies.getFirst(),
               "it closes port %s of the pods, which another container serves"
                   .formatted(String.join(", ", closed)),

@@ -1,8 +1,10 @@
 package io.setkeeper.manifests.check;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.plan.AuthMode;
 import io.setkeeper.core.plan.TlsMode;
 import io.setkeeper.core.sharding.ClusterRole;
+import io.setkeeper.manifests.CheckCode;
 import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.pod.PodAuthentication;
@@ -15,11 +17,9 @@ import java.util.stream.Stream;
 
 /** The check that shards and routers have the login and the TLS of their config servers. */
 final class ClusterAccessCheck implements Check {
-  static final String KEY = "cluster-key";
-  static final String TLS = "cluster-tls";
 
   @Override
-  public Stream<Finding> findings(DeclaredSet set, Scope scope) {
+  public Stream<Diagnostic> findings(DeclaredSet set, Scope scope) {
     return scope
         .objects()
         .clusterOf(set)
@@ -32,12 +32,11 @@ final class ClusterAccessCheck implements Check {
         .flatMap(Optional::stream);
   }
 
-  private static Optional<Finding> login(DeclaredSet set, DeclaredSet config) {
+  private static Optional<Diagnostic> login(DeclaredSet set, DeclaredSet config) {
     return EnumSet.of(set.member().loginMode(), config.member().loginMode())
             .equals(EnumSet.of(AuthMode.OFF, AuthMode.REQUIRED))
         ? Optional.of(
-            Finding.error(
-                KEY,
+            CheckCode.CLUSTER_KEY.error(
                 set.item(),
                 ("it and %s differ in whether they require authentication, so they reject each"
                         + " other's connections")
@@ -46,7 +45,7 @@ final class ClusterAccessCheck implements Check {
         : Optional.empty();
   }
 
-  private static Optional<Finding> key(DeclaredSet set, DeclaredSet config, Bundle objects) {
+  private static Optional<Diagnostic> key(DeclaredSet set, DeclaredSet config, Bundle objects) {
     Optional<SecretEntry> own = PodAuthentication.keyOf(set.template());
     Optional<SecretEntry> theirs = PodAuthentication.keyOf(config.template());
     if (own.isEmpty() || theirs.isEmpty() || own.equals(theirs)) {
@@ -70,10 +69,9 @@ final class ClusterAccessCheck implements Check {
     String remedy = "Mount the same entry in all parts of the cluster";
     return Optional.of(
         differ
-            ? Finding.error(
-                KEY, set.item(), problem + ". The keys differ, so they refuse each other", remedy)
-            : Finding.warning(
-                KEY,
+            ? CheckCode.CLUSTER_KEY.error(
+                set.item(), problem + ". The keys differ, so they refuse each other", remedy)
+            : CheckCode.CLUSTER_KEY.warning(
                 set.item(),
                 problem + ". They refuse each other as soon as the keys differ",
                 remedy));
@@ -84,14 +82,13 @@ final class ClusterAccessCheck implements Check {
   }
 
   /** Servers reach each other only if their modes are the same or neighbours. */
-  private static Optional<Finding> tls(DeclaredSet set, DeclaredSet config) {
+  private static Optional<Diagnostic> tls(DeclaredSet set, DeclaredSet config) {
     List<TlsMode> modes = List.of(TlsMode.DISABLED, TlsMode.ALLOW, TlsMode.PREFER, TlsMode.REQUIRE);
     return Math.abs(
                 modes.indexOf(set.member().tlsMode()) - modes.indexOf(config.member().tlsMode()))
             > 1
         ? Optional.of(
-            Finding.error(
-                TLS,
+            CheckCode.CLUSTER_TLS.error(
                 set.item(),
                 ("its --tlsMode is incompatible with that of %s, so they can't connect to each"
                         + " other")

@@ -1,7 +1,9 @@
 package io.setkeeper.manifests.check;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.keys.Labels;
 import io.setkeeper.core.sharding.ClusterRole;
+import io.setkeeper.manifests.CheckCode;
 import io.setkeeper.manifests.model.DeclaredSet;
 import java.util.List;
 import java.util.Optional;
@@ -12,10 +14,9 @@ import java.util.stream.Stream;
  * own.
  */
 final class ClusterPartsCheck implements Check {
-  static final String NAME = "cluster-parts";
 
   @Override
-  public Stream<Finding> findings(DeclaredSet set, Scope scope) {
+  public Stream<Diagnostic> findings(DeclaredSet set, Scope scope) {
     if (set.cluster().isEmpty()) {
       return Stream.empty();
     }
@@ -33,12 +34,11 @@ final class ClusterPartsCheck implements Check {
         .flatMap(it -> it);
   }
 
-  private static Optional<Finding> role(DeclaredSet set) {
+  private static Optional<Diagnostic> role(DeclaredSet set) {
     return set.template().role().isPresent() || !set.member().gaps().isEmpty()
         ? Optional.empty()
         : Optional.of(
-            Finding.error(
-                NAME,
+            CheckCode.CLUSTER_PARTS.error(
                 set.item(),
                 "it has the label %s, but its mongod has neither --shardsvr nor --configsvr"
                     .formatted(Labels.CLUSTER),
@@ -46,11 +46,10 @@ final class ClusterPartsCheck implements Check {
                     .formatted(set.port())));
   }
 
-  private static Optional<Finding> rival(DeclaredSet set, DeclaredSet other) {
+  private static Optional<Diagnostic> rival(DeclaredSet set, DeclaredSet other) {
     if (set.is(ClusterRole.CONFIG) && other.is(ClusterRole.CONFIG)) {
       return Optional.of(
-          Finding.error(
-              NAME,
+          CheckCode.CLUSTER_PARTS.error(
               set.item(),
               "%s has the config servers of this cluster already".formatted(other.item()),
               "Remove one of them, or give it the label of another cluster"));
@@ -60,8 +59,7 @@ final class ClusterPartsCheck implements Check {
         .filter(name -> other.member().setName().equals(Optional.of(name)))
         .map(
             name ->
-                Finding.error(
-                    NAME,
+                CheckCode.CLUSTER_PARTS.error(
                     set.item(),
                     ("%s has the replica set name %s, too, and names must be unique in a sharded"
                             + " cluster")
@@ -69,7 +67,7 @@ final class ClusterPartsCheck implements Check {
                     "Give the new set the name of its StatefulSet as --replSet"));
   }
 
-  private static Finding missing(DeclaredSet set, ClusterRole role) {
+  private static Diagnostic missing(DeclaredSet set, ClusterRole role) {
     String what =
         switch (role) {
           case CONFIG -> "config servers (mongod --configsvr)";
@@ -77,8 +75,7 @@ final class ClusterPartsCheck implements Check {
           case ROUTER -> "routers (mongos)";
         };
     String cluster = set.cluster().orElseThrow();
-    return Finding.warning(
-        NAME,
+    return CheckCode.CLUSTER_PARTS.warning(
         set.item(),
         "its cluster %s has no %s in these files".formatted(cluster, what),
         ("Specify the file with that StatefulSet, too. It needs the same namespace, and the label"

@@ -1,11 +1,13 @@
 package io.setkeeper.manifests.check;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.keys.Labels;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.core.users.Declaration;
 import io.setkeeper.core.users.Principal;
 import io.setkeeper.core.users.UserAnnotations;
+import io.setkeeper.manifests.CheckCode;
 import io.setkeeper.manifests.UnusableManifest;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.model.DeclaredSet;
@@ -18,11 +20,10 @@ import java.util.stream.Stream;
 
 /** The check of what its role in a sharded cluster demands of a StatefulSet. */
 final class ClusterRoleCheck implements Check {
-  static final String USERS = "cluster-users";
   private static final String CONFIG_FOLDER = "/data/configdb";
 
   @Override
-  public Stream<Finding> findings(DeclaredSet set, Scope scope) {
+  public Stream<Diagnostic> findings(DeclaredSet set, Scope scope) {
     if (set.cluster().isEmpty()) {
       return Stream.empty();
     }
@@ -30,13 +31,12 @@ final class ClusterRoleCheck implements Check {
         .flatMap(Optional::stream);
   }
 
-  private static Optional<Finding> label(DeclaredSet set) {
+  private static Optional<Diagnostic> label(DeclaredSet set) {
     return set.cluster()
         .filter(name -> !name.equals(set.labels().get(Labels.CLUSTER)))
         .map(
             name ->
-                Finding.warning(
-                    "cluster-label",
+                CheckCode.CLUSTER_LABEL.warning(
                     set.item(),
                     ("its pods lack the label %s: %s, which the cluster's NetworkPolicies require"
                             + " to allow their traffic")
@@ -44,27 +44,25 @@ final class ClusterRoleCheck implements Check {
                     "Write it into spec.template.metadata.labels, but not into the selector"));
   }
 
-  private static Optional<Finding> port(DeclaredSet set) {
+  private static Optional<Diagnostic> port(DeclaredSet set) {
     return set.member()
         .option("--shardsvr", "--configsvr")
         .filter(_ -> lacks(set, "--port"))
         .map(
             role ->
-                Finding.warning(
-                    "cluster-port",
+                CheckCode.CLUSTER_PORT.warning(
                     set.item(),
                     "mongod has no --port, and %s changes the default from 27017 to %d"
                         .formatted(role.flag(), set.port()),
                     "Add --port 27017. If the set runs already, name the port that its members have now"));
   }
 
-  private static Optional<Finding> folder(DeclaredSet set) {
+  private static Optional<Diagnostic> folder(DeclaredSet set) {
     return set.is(ClusterRole.CONFIG)
             && lacks(set, "--dbpath")
             && set.member().mount(set.pod(), CONFIG_FOLDER).isEmpty()
         ? Optional.of(
-            Finding.error(
-                "no-volume",
+            CheckCode.NO_VOLUME.error(
                 set.item(),
                 "without --dbpath, config servers keep their data in %s, where no volume is mounted"
                     .formatted(CONFIG_FOLDER),
@@ -81,7 +79,7 @@ final class ClusterRoleCheck implements Check {
    * access to application data is a finding. A converted set keeps its users until its clients have
    * moved.
    */
-  private static Optional<Finding> users(DeclaredSet set, Scope scope) {
+  private static Optional<Diagnostic> users(DeclaredSet set, Scope scope) {
     UserAnnotations named =
         UserAnnotations.of(Fields.strings(set.item().tree(), "metadata", "annotations"));
     List<String> secrets =
@@ -99,8 +97,7 @@ final class ClusterRoleCheck implements Check {
     return !secrets.isEmpty()
             && (set.is(ClusterRole.ROUTER) || (set.is(ClusterRole.SHARD) && set.isBehindRouters()))
         ? Optional.of(
-            Finding.warning(
-                USERS,
+            CheckCode.CLUSTER_USERS.warning(
                 set.item(),
                 "it declares %s, but routers know only the users and roles of the config servers"
                     .formatted(String.join(", ", secrets)),
@@ -124,13 +121,12 @@ final class ClusterRoleCheck implements Check {
   }
 
   /** In a running cluster, the sidecar reports a missing right itself. */
-  private static Optional<Finding> rights(DeclaredSet set, Scope scope) {
+  private static Optional<Diagnostic> rights(DeclaredSet set, Scope scope) {
     return set.is(ClusterRole.CONFIG)
             && scope.complete().isEmpty()
             && !MissingPermissions.mayCoordinate(set, scope.objects())
         ? Optional.of(
-            Finding.warning(
-                "cluster-rights",
+            CheckCode.CLUSTER_RIGHTS.warning(
                 set.item(),
                 "no Role in these files lets its sidecar list and watch all StatefulSets of the namespace, so it adds no shard",
                 "Run setkeeper modernize on the manifests, which adds that"))

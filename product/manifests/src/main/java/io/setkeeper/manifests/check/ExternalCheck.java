@@ -1,9 +1,11 @@
 package io.setkeeper.manifests.check;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.core.state.AddressPattern;
 import io.setkeeper.core.state.ExternalAccess;
+import io.setkeeper.manifests.CheckCode;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
@@ -20,14 +22,13 @@ import java.util.stream.Stream;
 
 /** The check of a set whose annotations ask for external access, or for routable member names. */
 final class ExternalCheck implements Check {
-  private static final String NAME = "external";
 
   @Override
-  public Stream<Finding> findings(DeclaredSet set, Scope scope) {
+  public Stream<Diagnostic> findings(DeclaredSet set, Scope scope) {
     return Stream.concat(horizons(set, scope), memberNames(set, scope)).distinct();
   }
 
-  private static Stream<Finding> horizons(DeclaredSet set, Scope scope) {
+  private static Stream<Diagnostic> horizons(DeclaredSet set, Scope scope) {
     if (!Json.has(set.item().tree(), "metadata", "annotations", Annotations.EXTERNAL)) {
       return Stream.empty();
     }
@@ -36,8 +37,7 @@ final class ExternalCheck implements Check {
       access = ExternalAccess.parse(Meta.annotation(set.item().tree(), Annotations.EXTERNAL));
     } catch (IllegalArgumentException e) {
       return Stream.of(
-          Finding.error(
-              NAME,
+          CheckCode.EXTERNAL.error(
               set.item(),
               Annotations.EXTERNAL + ": " + e.getMessage(),
               "Correct the annotation (docs/deploy/external-access.md)"));
@@ -52,23 +52,22 @@ final class ExternalCheck implements Check {
             .flatMap(Optional::stream);
   }
 
-  private static Optional<Finding> protection(DeclaredSet set) {
+  private static Optional<Diagnostic> protection(DeclaredSet set) {
     return ExternalRoutes.lacks(set)
         .filter(_ -> set.member().gaps().isEmpty())
         .map(
             lack ->
-                Finding.error(
-                    NAME,
+                CheckCode.EXTERNAL.error(
                     set.item(),
                     (set.is(ClusterRole.ROUTER)
                             ? "it has %s, but mongos %s"
                             : "it has %s, but mongod %s: the sidecar sets no horizons")
-                        .formatted(Annotations.EXTERNAL, lack.what()),
+                        .formatted(Annotations.EXTERNAL, lack.cause()),
                     "Run %s. Until then, do not expose the pods outside the cluster"
                         .formatted(lack.remedy())));
   }
 
-  private static Optional<Finding> addresses(DeclaredSet set, ExternalAccess access) {
+  private static Optional<Diagnostic> addresses(DeclaredSet set, ExternalAccess access) {
     ExternalServices pods = ExternalRoutes.of(set);
     return pods.ordinals().stream()
         .filter(
@@ -78,15 +77,14 @@ final class ExternalCheck implements Check {
         .findFirst()
         .map(
             ordinal ->
-                Finding.error(
-                    NAME,
+                CheckCode.EXTERNAL.error(
                     set.item(),
                     "%s has no address for %s, and every member needs one"
                         .formatted(Annotations.EXTERNAL, pods.pod(ordinal)),
                     "Add its address, or write a pattern with {ordinal}"));
   }
 
-  private static Optional<Finding> services(DeclaredSet set, Scope scope) {
+  private static Optional<Diagnostic> services(DeclaredSet set, Scope scope) {
     ExternalServices pods = ExternalRoutes.of(set);
     List<String> missing =
         pods
@@ -98,8 +96,7 @@ final class ExternalCheck implements Check {
     return missing.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            Finding.warning(
-                "external-service",
+            CheckCode.EXTERNAL_SERVICE.warning(
                 set.item(),
                 "no Service in %s exposes %s: %s"
                     .formatted(
@@ -107,34 +104,32 @@ final class ExternalCheck implements Check {
                 "setkeeper modernize %s adds a Service for each pod".formatted(pods.option())));
   }
 
-  private static Optional<Finding> policy(DeclaredSet set, Scope scope) {
+  private static Optional<Diagnostic> policy(DeclaredSet set, Scope scope) {
     return ExternalPolicy.obstacle(set, scope.objects())
         .map(
             policy ->
-                Finding.warning(
-                    "network-policy",
+                CheckCode.NETWORK_POLICY.warning(
                     policy,
                     "it blocks external clients that connect through the pods' Services",
                     "Add a rule for port %d, without `from` or with an ipBlock"
                         .formatted(set.port())));
   }
 
-  private static Optional<Finding> leftOver(DeclaredSet set, Scope scope) {
+  private static Optional<Diagnostic> leftOver(DeclaredSet set, Scope scope) {
     List<String> open =
         ExternalRoutes.of(set)
             .open(ExternalRoutes.services(set, scope.objects()).stream().map(Item::tree).toList());
     return open.isEmpty() || ExternalRoutes.of(set).pattern().isPresent()
         ? Optional.empty()
         : Optional.of(
-            Finding.warning(
-                "external-service",
+            CheckCode.EXTERNAL_SERVICE.warning(
                 set.item(),
                 "%s has no pattern, but these Services still expose its pods: %s"
                     .formatted(Annotations.EXTERNAL, String.join(", ", open)),
                 "Name the horizons that stay. If none does, run setkeeper modernize --external none, and delete the Services in the cluster"));
   }
 
-  private static Stream<Finding> memberNames(DeclaredSet set, Scope scope) {
+  private static Stream<Diagnostic> memberNames(DeclaredSet set, Scope scope) {
     Optional<RoutableNames> names;
     try {
       names =
@@ -147,7 +142,8 @@ final class ExternalCheck implements Check {
         .flatMap(it -> memberNames(set, scope, it));
   }
 
-  private static Stream<Finding> memberNames(DeclaredSet set, Scope scope, AddressPattern pattern) {
+  private static Stream<Diagnostic> memberNames(
+      DeclaredSet set, Scope scope, AddressPattern pattern) {
     if (set.cluster().isPresent()) {
       return Stream.of(
           wrongNames(set, "a part of a sharded cluster can't have " + Annotations.MEMBER_NAMES));
@@ -166,11 +162,8 @@ final class ExternalCheck implements Check {
         .flatMap(Optional::stream);
   }
 
-  private static Finding wrongNames(DeclaredSet set, String problem) {
-    return Finding.error(
-        "member-names",
-        set.item(),
-        problem,
-        "Correct the annotation (%s)".formatted(RoutableNames.DOCS));
+  private static Diagnostic wrongNames(DeclaredSet set, String problem) {
+    return CheckCode.MEMBER_NAMES.error(
+        set.item(), problem, "Correct the annotation (%s)".formatted(RoutableNames.DOCS));
   }
 }

@@ -1,5 +1,6 @@
 package io.setkeeper.manifests.check;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import java.util.List;
 import java.util.Locale;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -10,27 +11,28 @@ public final class FindingText {
   private FindingText() {}
 
   /** Two lines: the problem, which stands out, and its remedy. */
-  public static List<String> lines(Finding finding) {
+  public static List<String> lines(Diagnostic finding) {
     return List.of(
         "%s %s: %s: %s [%s]"
             .formatted(
                 finding.severity().toString().toUpperCase(Locale.ROOT),
                 finding.file(),
                 finding.object(),
-                finding.problem(),
-                finding.check()),
+                finding.cause(),
+                finding.code().label()),
         "  " + finding.remedy());
   }
 
   /** The finding as a JSON object. */
-  public static ObjectNode json(Finding finding) {
+  public static ObjectNode json(Diagnostic finding) {
     return JsonNodeFactory.instance
         .objectNode()
-        .put("check", finding.check())
+        .put("code", finding.code().label())
+        .put("check", finding.code().label())
         .put("severity", finding.severity().toString())
         .put("file", finding.file())
         .put("object", finding.object())
-        .put("problem", finding.problem())
+        .put("problem", finding.cause())
         .put("remedy", finding.remedy());
   }
 }

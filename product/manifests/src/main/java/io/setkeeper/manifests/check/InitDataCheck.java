@@ -1,5 +1,7 @@
 package io.setkeeper.manifests.check;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
+import io.setkeeper.manifests.CheckCode;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.Mongod;
@@ -20,7 +22,7 @@ public final class InitDataCheck implements Check {
   InitDataCheck() {}
 
   @Override
-  public Stream<Finding> findings(DeclaredSet set, Scope scope) {
+  public Stream<Diagnostic> findings(DeclaredSet set, Scope scope) {
     return cause(set.member()).map(cause -> finding(set, cause)).stream();
   }
 
@@ -36,9 +38,8 @@ public final class InitDataCheck implements Check {
         .or(() -> mongod.mountPaths().filter(path -> path.startsWith(SCRIPTS)).findFirst());
   }
 
-  private static Finding finding(DeclaredSet set, String cause) {
-    return Finding.error(
-        "init-data",
+  private static Diagnostic finding(DeclaredSet set, String cause) {
+    return CheckCode.INIT_DATA.error(
         set.item(),
         ("container %s: with %s the image's entry point writes data into each member before it"
                 + " joins, and a replica set takes only empty ones")

@@ -1,5 +1,7 @@
 package io.setkeeper.manifests.check;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
+import io.setkeeper.manifests.CheckCode;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.DeclaredSet;
@@ -16,7 +18,6 @@ import tools.jackson.databind.JsonNode;
  * container of an old Helm chart, or the entry point of an image. Two initiators can form two sets.
  */
 final class InitiatorCheck implements Check {
-  private static final String NAME = "second-initiator";
 
   /** Commands and programs that initiate a set or change its members. */
   private static final Pattern INITIATES =
@@ -24,11 +25,11 @@ final class InitiatorCheck implements Check {
           "rs\\.(initiate|add|addArb|remove|reconfig)\\s*\\(|replSet(Initiate|Reconfig)|peer-finder");
 
   @Override
-  public Stream<Finding> findings(DeclaredSet set, Scope scope) {
+  public Stream<Diagnostic> findings(DeclaredSet set, Scope scope) {
     return Stream.of(containers(set, scope), hooks(set), jobs(set, scope)).flatMap(found -> found);
   }
 
-  private static Stream<Finding> containers(DeclaredSet set, Scope scope) {
+  private static Stream<Diagnostic> containers(DeclaredSet set, Scope scope) {
     return set.template().allContainers().stream()
         .filter(container -> !container.isSidecar())
         .filter(container -> initiates(container, set, scope))
@@ -65,7 +66,7 @@ final class InitiatorCheck implements Check {
         .flatMap(configMap -> Fields.strings(configMap.tree(), "data").values().stream());
   }
 
-  private static Stream<Finding> hooks(DeclaredSet set) {
+  private static Stream<Diagnostic> hooks(DeclaredSet set) {
     return set.template().allContainers().stream()
         .filter(
             container ->
@@ -80,7 +81,7 @@ final class InitiatorCheck implements Check {
                     "Remove the hook"));
   }
 
-  private static Stream<Finding> jobs(DeclaredSet set, Scope scope) {
+  private static Stream<Diagnostic> jobs(DeclaredSet set, Scope scope) {
     return Stream.of("Job", "CronJob", "Pod", "Deployment")
         .flatMap(kind -> scope.objects().items(kind))
         .filter(job -> scope.objects().together(job, set.item()))
@@ -98,8 +99,8 @@ final class InitiatorCheck implements Check {
     return INITIATES.matcher(text).find() && text.contains(set);
   }
 
-  private static Finding finding(Item item, String problem, String remedy) {
-    return Finding.error(NAME, item, problem, remedy + ": the sidecar forms the set");
+  private static Diagnostic finding(Item item, String problem, String remedy) {
+    return CheckCode.SECOND_INITIATOR.error(item, problem, remedy + ": the sidecar forms the set");
   }
 
   private static Stream<String> words(Container container) {

@@ -1,5 +1,7 @@
 package io.setkeeper.manifests.check;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
+import io.setkeeper.manifests.CheckCode;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Item;
 import io.setkeeper.manifests.network.AddressFamilies;
@@ -9,10 +11,9 @@ import java.util.stream.Stream;
 
 /** The check that mongod listens on the IPv6 addresses to which its Services lead. */
 final class Ipv6Check implements Check {
-  private static final String NAME = "ipv6";
 
   @Override
-  public Stream<Finding> findings(DeclaredSet set, Scope scope) {
+  public Stream<Diagnostic> findings(DeclaredSet set, Scope scope) {
     return new Ipv6Options(set.member())
         .remedy().stream()
             .map(remedy -> remedy + " (docs/deploy/networking.md#ipv6)")
@@ -23,12 +24,11 @@ final class Ipv6Check implements Check {
                         .map(service -> finding(set, service, remedy)));
   }
 
-  private static Finding finding(DeclaredSet set, Item service, String remedy) {
+  private static Diagnostic finding(DeclaredSet set, Item service, String remedy) {
     AddressFamilies families = new AddressFamilies(service.tree());
     String fault = "mongod listens only with IPv4, and %s has ".formatted(service);
     if (families.mayBeDual()) {
-      return Finding.warning(
-          NAME,
+      return CheckCode.IPV6.warning(
           set.item(),
           fault
               + "IPv6 addresses, too. mongod refuses the clients that use them, and the kubelet's"
@@ -39,6 +39,6 @@ final class Ipv6Check implements Check {
         service.name().equals(set.service())
             ? "no member reaches another"
             : "no client reaches mongod through it";
-    return Finding.error(NAME, set.item(), fault + "only IPv6 addresses, so " + who, remedy);
+    return CheckCode.IPV6.error(set.item(), fault + "only IPv6 addresses, so " + who, remedy);
   }
 }

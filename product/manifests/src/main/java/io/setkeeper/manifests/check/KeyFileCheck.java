@@ -1,5 +1,7 @@
 package io.setkeeper.manifests.check;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
+import io.setkeeper.manifests.CheckCode;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.DeclaredSet;
@@ -13,10 +15,9 @@ import java.util.stream.Stream;
 
 /** The check that mongod accepts its key file: the file's mode, its owner and its content. */
 final class KeyFileCheck implements Check {
-  private static final String NAME = "key-file";
 
   @Override
-  public Stream<Finding> findings(DeclaredSet set, Scope scope) {
+  public Stream<Diagnostic> findings(DeclaredSet set, Scope scope) {
     return set.member().option("--keyFile").filter(MongodOption::known).stream()
         .map(MongodOption::value)
         .flatMap(
@@ -27,12 +28,12 @@ final class KeyFileCheck implements Check {
                             Stream.concat(
                                 new KeyFileAccess(set.pod(), set.member())
                                         .fault()
-                                        .flatMap(it -> error(set, it.problem(), it.remedy()))
+                                        .flatMap(it -> error(set, it.cause(), it.remedy()))
                                         .stream(),
                                 content(set, mount, path, scope.objects()).stream())));
   }
 
-  private static Optional<Finding> content(
+  private static Optional<Diagnostic> content(
       DeclaredSet set, Mongod.Mount mount, String path, Bundle objects) {
     return SecretEntry.ofFile(set.pod(), set.mongod(), path)
         .filter(entry -> !Json.has(mount.volume(), "emptyDir") || entry.isCopied(set.pod()))
@@ -52,9 +53,9 @@ final class KeyFileCheck implements Check {
                                     + " 756 prints one")));
   }
 
-  private static Optional<Finding> error(DeclaredSet set, String problem, String remedy) {
+  private static Optional<Diagnostic> error(DeclaredSet set, String problem, String remedy) {
     return Optional.of(
-        Finding.error(
-            NAME, set.item(), "container %s: %s".formatted(set.mongod().name(), problem), remedy));
+        CheckCode.KEY_FILE.error(
+            set.item(), "container %s: %s".formatted(set.mongod().name(), problem), remedy));
   }
 }

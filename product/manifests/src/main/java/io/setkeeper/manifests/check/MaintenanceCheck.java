@@ -1,5 +1,7 @@
 package io.setkeeper.manifests.check;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
+import io.setkeeper.manifests.CheckCode;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.json.Quantity;
@@ -12,25 +14,23 @@ import java.util.stream.Stream;
 
 /** The check that the maintenance policy is valid, and that the CronJob's Role allows it. */
 final class MaintenanceCheck implements Check {
-  private static final String NAME = "maintenance";
 
   @Override
-  public Stream<Finding> findings(DeclaredSet set, Scope scope) {
+  public Stream<Diagnostic> findings(DeclaredSet set, Scope scope) {
     return Stream.concat(
         Stream.concat(
                 MaintenanceAnnotations.errors(set.item().tree()).stream(), tooSmallMaximum(set))
             .map(
                 error ->
-                    Finding.warning(
-                        NAME, set.item(), "the annotation " + error, "Correct or remove it")),
+                    CheckCode.MAINTENANCE.warning(
+                        set.item(), "the annotation " + error, "Correct or remove it")),
         MaintenancePermissions.role(set, scope.objects()).stream()
             .flatMap(
                 role ->
                     MaintenancePermissions.firstMissing(role, set, scope.objects()).stream()
                         .map(
                             missing ->
-                                Finding.warning(
-                                    NAME,
+                                CheckCode.MAINTENANCE.warning(
                                     role,
                                     "the maintenance CronJob lacks the permission to " + missing,
                                     "Update the Role: setkeeper modernize"))));

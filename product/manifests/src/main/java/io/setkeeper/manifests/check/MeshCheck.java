@@ -1,5 +1,7 @@
 package io.setkeeper.manifests.check;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
+import io.setkeeper.manifests.CheckCode;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Item;
 import io.setkeeper.manifests.network.AddressFamilies;
@@ -14,10 +16,9 @@ import java.util.stream.Stream;
 
 /** The check of a set in a service mesh: its NetworkPolicies, and the proxy in its pods. */
 final class MeshCheck implements Check {
-  private static final String POLICY = "network-policy";
 
   @Override
-  public Stream<Finding> findings(DeclaredSet set, Scope scope) {
+  public Stream<Diagnostic> findings(DeclaredSet set, Scope scope) {
     Mesh mesh = Mesh.of(set, scope.objects());
     List<Item> policies = ClientAccess.policies(set, scope.objects()).toList();
     boolean areAll = !ClientAccess.hasUnknownPolicy(set, scope.objects());
@@ -31,7 +32,7 @@ final class MeshCheck implements Check {
   }
 
   /** Without a rule for mongod's port, the files may lack the policy that is meant for the set. */
-  private static Optional<Finding> cut(
+  private static Optional<Diagnostic> cut(
       DeclaredSet set,
       List<Item> policies,
       Direction direction,
@@ -53,14 +54,15 @@ final class MeshCheck implements Check {
     return rules.stream()
         .filter(rule -> areAll && rule.allows(set.port()))
         .findFirst()
-        .map(rule -> Finding.error(POLICY, rule.policy(), problem, remedy))
+        .map(rule -> CheckCode.NETWORK_POLICY.error(rule.policy(), problem, remedy))
         .or(
             () ->
-                first(policies, direction).map(it -> Finding.warning(POLICY, it, problem, remedy)));
+                first(policies, direction)
+                    .map(it -> CheckCode.NETWORK_POLICY.warning(it, problem, remedy)));
   }
 
   /** Some network plugins let the probes pass all the same. */
-  private static Optional<Finding> probes(DeclaredSet set, List<Item> policies, Scope scope) {
+  private static Optional<Diagnostic> probes(DeclaredSet set, List<Item> policies, Scope scope) {
     List<String> sources = sources(set, scope);
     return PolicyRule.all(set, policies, Direction.INGRESS).stream()
             .anyMatch(rule -> sources.stream().anyMatch(rule::letsProbesIn))
@@ -68,8 +70,7 @@ final class MeshCheck implements Check {
         : first(policies, Direction.INGRESS)
             .map(
                 policy ->
-                    Finding.warning(
-                        POLICY,
+                    CheckCode.NETWORK_POLICY.warning(
                         policy,
                         "it may keep out the kubelet's probes and hooks: under Istio's ambient mode, they come from "
                             + sources.getFirst(),
@@ -91,9 +92,8 @@ final class MeshCheck implements Check {
     return policies.stream().filter(direction::isLimitedBy).findFirst();
   }
 
-  private static Finding endsEarly(DeclaredSet set, Mesh.Proxy proxy) {
-    return Finding.warning(
-        "service-mesh",
+  private static Diagnostic endsEarly(DeclaredSet set, Mesh.Proxy proxy) {
+    return CheckCode.SERVICE_MESH.warning(
         set.item(),
         ("its pods get the proxy of %s. Unless that is a native sidecar, it stops before a"
                 + " primary has stepped down")

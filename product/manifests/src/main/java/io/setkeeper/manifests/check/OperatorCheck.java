@@ -1,6 +1,8 @@
 package io.setkeeper.manifests.check;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.keys.WellKnownKeys;
+import io.setkeeper.manifests.CheckCode;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
@@ -31,12 +33,11 @@ public final class OperatorCheck implements Check {
   }
 
   @Override
-  public Stream<Finding> findings(DeclaredSet set, Scope scope) {
+  public Stream<Diagnostic> findings(DeclaredSet set, Scope scope) {
     return operator(set.item().tree()).stream()
         .map(
             operator ->
-                Finding.error(
-                    "operator",
+                CheckCode.OPERATOR.error(
                     set.item(),
                     ("it belongs to %s, which reverts changes to it and manages the replica set"
                             + " itself")

@@ -1,5 +1,7 @@
 package io.setkeeper.manifests.check;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
+import io.setkeeper.manifests.CheckCode;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.DeclaredSet;
 import java.util.stream.Stream;
@@ -7,11 +9,10 @@ import java.util.stream.Stream;
 /** The check for pods that use the network of their node. */
 final class PodNetworkCheck implements Check {
   @Override
-  public Stream<Finding> findings(DeclaredSet set, Scope scope) {
+  public Stream<Diagnostic> findings(DeclaredSet set, Scope scope) {
     return Json.text(set.pod(), "hostNetwork").equals("true")
         ? Stream.of(
-            Finding.error(
-                "host-network",
+            CheckCode.HOST_NETWORK.error(
                 set.item(),
                 "its pods have hostNetwork: true, so they have the names of their nodes, and the"
                     + " sidecar does not find its own pod",

@@ -1,5 +1,7 @@
 package io.setkeeper.manifests.check;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
+import io.setkeeper.manifests.CheckCode;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.rule.RestrictedNamespace;
@@ -13,13 +15,13 @@ import tools.jackson.databind.JsonNode;
  */
 final class PodSecurityCheck implements Check {
   @Override
-  public Stream<Finding> findings(DeclaredSet set, Scope scope) {
+  public Stream<Diagnostic> findings(DeclaredSet set, Scope scope) {
     return RestrictedNamespace.isEnforced(set.item(), scope.objects())
         ? set.template().allContainers().stream().flatMap(container -> container(set, container))
         : Stream.empty();
   }
 
-  private static Stream<Finding> container(DeclaredSet set, Container container) {
+  private static Stream<Diagnostic> container(DeclaredSet set, Container container) {
     JsonNode pod = set.pod().path("securityContext");
     JsonNode own = container.tree().path("securityContext");
     boolean nonRoot =
@@ -34,8 +36,7 @@ final class PodSecurityCheck implements Check {
     return nonRoot && profile && unprivileged
         ? Stream.empty()
         : Stream.of(
-            Finding.error(
-                "pod-security",
+            CheckCode.POD_SECURITY.error(
                 set.item(),
                 ("its namespace enforces the Pod Security Standard \"restricted\", and container %s"
                         + " does not meet it: no pod would be created")

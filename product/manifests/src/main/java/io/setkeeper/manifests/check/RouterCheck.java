@@ -1,6 +1,8 @@
 package io.setkeeper.manifests.check;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.sharding.ClusterRole;
+import io.setkeeper.manifests.CheckCode;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.ConfigDb;
@@ -17,11 +19,10 @@ import java.util.stream.Stream;
 
 /** The check that routers find their config servers, and that a client stays with one router. */
 final class RouterCheck implements Check {
-  static final String CONFIG_DB = "configdb";
 
   @Override
-  public Stream<Finding> findings(DeclaredSet routers, Scope scope) {
-    List<Finding> findings = new ArrayList<>();
+  public Stream<Diagnostic> findings(DeclaredSet routers, Scope scope) {
+    List<Diagnostic> findings = new ArrayList<>();
     scope
         .objects()
         .clusterOf(routers)
@@ -31,8 +32,7 @@ final class RouterCheck implements Check {
         .ifPresent(findings::add);
     if (!routers.member().listensForOthers()) {
       findings.add(
-          Finding.error(
-              "bind-address",
+          CheckCode.BIND_ADDRESS.error(
               routers.item(),
               "mongos listens on loopback only, and no client reaches it",
               "Add --bind_ip_all to its command"));
@@ -45,8 +45,7 @@ final class RouterCheck implements Check {
                       && !Json.text(it.tree(), "spec", "sessionAffinity").equals("ClientIP"))
           .map(
               service ->
-                  Finding.warning(
-                      "router-service",
+                  CheckCode.ROUTER_SERVICE.warning(
                       service,
                       "it spreads a client's connections over the pods of %s, but only one router knows a cursor or a transaction"
                           .formatted(routers.item()),
@@ -56,7 +55,7 @@ final class RouterCheck implements Check {
     return findings.stream();
   }
 
-  private static Optional<Finding> configDb(
+  private static Optional<Diagnostic> configDb(
       DeclaredSet routers, DeclaredSet config, Bundle objects) {
     Optional<MongodOption> option = routers.member().option("--configdb");
     boolean isShown = option.map(MongodOption::known).orElse(routers.member().gaps().isEmpty());
@@ -72,8 +71,7 @@ final class RouterCheck implements Check {
     return wanted.isReachedBy(value)
         ? Optional.empty()
         : Optional.of(
-            Finding.error(
-                CONFIG_DB,
+            CheckCode.CONFIGDB.error(
                 routers.item(),
                 option.isEmpty()
                     ? "mongos has no --configdb, and does not start"

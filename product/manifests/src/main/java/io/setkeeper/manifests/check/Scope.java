@@ -1,5 +1,6 @@
 package io.setkeeper.manifests.check;
 
+import io.setkeeper.core.diagnostic.Diagnostic.Severity;
 import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.KubernetesVersion;
 import java.util.Optional;

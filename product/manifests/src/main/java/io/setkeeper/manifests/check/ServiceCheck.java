@@ -1,5 +1,7 @@
 package io.setkeeper.manifests.check;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
+import io.setkeeper.manifests.CheckCode;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.DeclaredSet;
@@ -18,11 +20,10 @@ final class ServiceCheck implements Check {
       Set.of("NodePort", "LoadBalancer", "ExternalName");
 
   @Override
-  public Stream<Finding> findings(DeclaredSet set, Scope scope) {
+  public Stream<Diagnostic> findings(DeclaredSet set, Scope scope) {
     if (set.service().isEmpty()) {
       return Stream.of(
-          Finding.error(
-              "service",
+          CheckCode.SERVICE.error(
               set.item(),
               "it has no serviceName, and without a governing Service the members have no names",
               "Add a headless Service, and its name as serviceName. That can't be changed in an"
@@ -36,26 +37,23 @@ final class ServiceCheck implements Check {
         .orElseGet(() -> Stream.of(missing(set, scope)));
   }
 
-  private static Finding missing(DeclaredSet set, Scope scope) {
+  private static Diagnostic missing(DeclaredSet set, Scope scope) {
     Item item = set.item();
-    return new Finding(
-        "service",
+    return CheckCode.SERVICE.of(
         scope.missing("Service"),
-        item.file(),
-        item.toString(),
+        item,
         "its Service %s is not in %s: the members' names would not resolve"
             .formatted(set.service(), scope.place("Service")),
         "Add a Service %s with clusterIP: None and publishNotReadyAddresses: true"
             .formatted(set.service()));
   }
 
-  private static Stream<Finding> service(DeclaredSet set, Item service) {
-    List<Finding> findings = new ArrayList<>();
+  private static Stream<Diagnostic> service(DeclaredSet set, Item service) {
+    List<Diagnostic> findings = new ArrayList<>();
     String type = Json.text(service.tree(), "spec", "type");
     if (!HeadlessService.isHeadless(service)) {
       findings.add(
-          Finding.error(
-              "headless-service",
+          CheckCode.HEADLESS_SERVICE.error(
               service,
               "it is not headless, so the members of StatefulSet %s have no names"
                   .formatted(set.name()),
@@ -69,8 +67,7 @@ final class ServiceCheck implements Check {
     Map<String, String> selector = Fields.strings(service.tree(), "spec", "selector");
     if (selector.isEmpty() || !Fields.matches(selector, set.labels())) {
       findings.add(
-          Finding.error(
-              "service-selector",
+          CheckCode.SERVICE_SELECTOR.error(
               service,
               "its selector %s does not select the pods of StatefulSet %s, which have %s"
                   .formatted(selector, set.name(), set.labels()),

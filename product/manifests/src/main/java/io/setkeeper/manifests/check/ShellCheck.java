@@ -1,5 +1,7 @@
 package io.setkeeper.manifests.check;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
+import io.setkeeper.manifests.CheckCode;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.template.ShellOfMongo;
 import java.util.Optional;
@@ -7,7 +9,6 @@ import java.util.stream.Stream;
 
 /** The check for probes and hooks that call a client which the image does not have. */
 final class ShellCheck implements Check {
-  private static final String NAME = "missing-shell";
 
   private static final String PROBE =
       "Use a tcpSocket probe for readiness, and let the sidecar answer the liveness probe: setkeeper modernize does that";
@@ -16,11 +17,11 @@ final class ShellCheck implements Check {
       "Let the sidecar answer the hook: setkeeper modernize does that";
 
   @Override
-  public Stream<Finding> findings(DeclaredSet set, Scope scope) {
+  public Stream<Diagnostic> findings(DeclaredSet set, Scope scope) {
     return ShellOfMongo.calls(set.mongod()).flatMap(call -> finding(set, call).stream());
   }
 
-  private static Optional<Finding> finding(DeclaredSet set, ShellOfMongo.Call call) {
+  private static Optional<Diagnostic> finding(DeclaredSet set, ShellOfMongo.Call call) {
     String image = set.mongod().image();
     String what = call.name();
     return ShellOfMongo.missing(call.command(), image)
@@ -31,9 +32,10 @@ final class ShellCheck implements Check {
         .map(
             problem ->
                 switch (what) {
-                  case "preStop" -> Finding.warning(NAME, set.item(), problem, HOOK);
-                  case "postStart" -> Finding.error(NAME, set.item(), problem, "Remove the hook");
-                  default -> Finding.error(NAME, set.item(), problem, PROBE);
+                  case "preStop" -> CheckCode.MISSING_SHELL.warning(set.item(), problem, HOOK);
+                  case "postStart" ->
+                      CheckCode.MISSING_SHELL.error(set.item(), problem, "Remove the hook");
+                  default -> CheckCode.MISSING_SHELL.error(set.item(), problem, PROBE);
                 });
   }
 }

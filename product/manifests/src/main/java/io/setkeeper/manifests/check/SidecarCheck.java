@@ -1,5 +1,7 @@
 package io.setkeeper.manifests.check;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
+import io.setkeeper.manifests.CheckCode;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Item;
 import io.setkeeper.manifests.template.Container;
@@ -14,12 +16,11 @@ final class SidecarCheck implements Check {
   private static final String MODERNIZE = "setkeeper modernize corrects it";
 
   @Override
-  public Stream<Finding> findings(DeclaredSet set, Scope scope) {
+  public Stream<Diagnostic> findings(DeclaredSet set, Scope scope) {
     Item item = set.item();
     if (set.keeper().isEmpty()) {
       return Stream.of(
-          Finding.error(
-              "no-sidecar",
+          CheckCode.NO_SIDECAR.error(
               item,
               "no sidecar: nothing forms the replica set, and its members do not follow the pods",
               "setkeeper modernize adds the sidecar"));
@@ -27,8 +28,7 @@ final class SidecarCheck implements Check {
     List<Container> sidecars = set.template().knownSidecars();
     if (sidecars.size() > 1) {
       return Stream.of(
-          Finding.error(
-              "two-sidecars",
+          CheckCode.TWO_SIDECARS.error(
               item,
               "more than one sidecar, and they would undo each other's changes: "
                   + sidecars.stream().map(Container::name).collect(Collectors.joining(" and ")),
@@ -37,16 +37,15 @@ final class SidecarCheck implements Check {
     return variables(set, set.keeper().get());
   }
 
-  private static Stream<Finding> variables(DeclaredSet set, Container sidecar) {
-    List<Finding> findings = new ArrayList<>();
+  private static Stream<Diagnostic> variables(DeclaredSet set, Container sidecar) {
+    List<Diagnostic> findings = new ArrayList<>();
     String container = "container " + sidecar.name();
     boolean hasLabels =
         sidecar.mayHaveMoreVariables()
             || SidecarContract.POD_LABELS.stream().anyMatch(sidecar::hasVariable);
     if (!hasLabels) {
       findings.add(
-          Finding.error(
-              "sidecar-labels",
+          CheckCode.SIDECAR_LABELS.error(
               set.item(),
               "%s has no %s, and exits immediately"
                   .formatted(container, SidecarContract.POD_LABELS.getFirst()),
@@ -58,8 +57,7 @@ final class SidecarCheck implements Check {
         .ifPresent(
             labels ->
                 findings.add(
-                    Finding.error(
-                        "sidecar-labels",
+                    CheckCode.SIDECAR_LABELS.error(
                         set.item(),
                         "%s looks for pods with %s, and its own pods have %s"
                             .formatted(container, labels, SidecarContract.text(set.labels())),
@@ -70,8 +68,7 @@ final class SidecarCheck implements Check {
         .ifPresent(
             service ->
                 findings.add(
-                    Finding.error(
-                        "sidecar-service",
+                    CheckCode.SIDECAR_SERVICE.error(
                         set.item(),
                         ("%s names the members by Service %s, but pods have names only under the"
                                 + " StatefulSet's serviceName, %s: mongod refuses such a set")
@@ -83,7 +80,7 @@ final class SidecarCheck implements Check {
     return findings.stream();
   }
 
-  private static Stream<Finding> port(DeclaredSet set, Container sidecar) {
+  private static Stream<Diagnostic> port(DeclaredSet set, Container sidecar) {
     String port = Integer.toString(set.port());
     String given = sidecar.variable("MONGO_PORT").orElse("27017");
     return given.equals(port)
@@ -91,8 +88,7 @@ final class SidecarCheck implements Check {
             || (sidecar.hasVariable("MONGO_PORT") && sidecar.variable("MONGO_PORT").isEmpty())
         ? Stream.empty()
         : Stream.of(
-            Finding.error(
-                "sidecar-port",
+            CheckCode.SIDECAR_PORT.error(
                 set.item(),
                 "container %s connects to port %s, and mongod listens on %s"
                     .formatted(sidecar.name(), given, port),

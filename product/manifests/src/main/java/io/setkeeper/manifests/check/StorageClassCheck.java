@@ -1,6 +1,8 @@
 package io.setkeeper.manifests.check;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.keys.Annotations;
+import io.setkeeper.manifests.CheckCode;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.DeclaredSet;
@@ -13,7 +15,6 @@ import java.util.stream.Stream;
 
 /** The check that somebody provisions the volumes. */
 final class StorageClassCheck implements Check {
-  static final String NAME = "storage-class";
   private static final String KIND = "StorageClass";
 
   /** The provisioners that need a CSI driver, which clusters may or may not have. */
@@ -28,7 +29,7 @@ final class StorageClassCheck implements Check {
           "kubernetes.io/portworx-volume", "pxd.portworx.com");
 
   @Override
-  public Stream<Finding> findings(DeclaredSet set, Scope scope) {
+  public Stream<Diagnostic> findings(DeclaredSet set, Scope scope) {
     return set.claims().stream()
         .flatMap(claim -> PvcStorageClasses.of(claim).stream())
         .filter(name -> !name.isEmpty() && !scope.storageClasses().contains(name))
@@ -40,11 +41,9 @@ final class StorageClassCheck implements Check {
         .filter(name -> scope.objects().items(KIND).noneMatch(c -> c.name().equals(name)))
         .map(
             name ->
-                new Finding(
-                    NAME,
+                CheckCode.STORAGE_CLASS.of(
                     scope.missing(KIND),
-                    set.item().file(),
-                    set.item().toString(),
+                    set.item(),
                     ("its PVCs have StorageClass %s, which is not in %s: without it they stay"
                             + " pending")
                         .formatted(name, scope.place(KIND)),
@@ -53,7 +52,7 @@ final class StorageClassCheck implements Check {
   }
 
   /** The findings about the classes themselves. */
-  static Stream<Finding> ofClasses(Scope scope) {
+  static Stream<Diagnostic> ofClasses(Scope scope) {
     return scope
         .objects()
         .items(KIND)
@@ -62,7 +61,7 @@ final class StorageClassCheck implements Check {
                 Stream.concat(provisioner(item, scope), GlusterfsClasses.findings(item, scope)));
   }
 
-  private static Stream<Finding> provisioner(Item item, Scope scope) {
+  private static Stream<Diagnostic> provisioner(Item item, Scope scope) {
     String provisioner = Json.text(item.tree(), "provisioner");
     return Stream.concat(
         RemovedProvisioners.gone(item)
@@ -70,8 +69,7 @@ final class StorageClassCheck implements Check {
             .filter(gone -> scope.kubernetes().map(v -> v.has(gone)).orElse(true))
             .map(
                 gone ->
-                    Finding.warning(
-                        NAME,
+                    CheckCode.STORAGE_CLASS.warning(
                         item,
                         ("from Kubernetes %s on nothing provisions this class, and its PVCs"
                                 + " stay pending")
@@ -82,8 +80,7 @@ final class StorageClassCheck implements Check {
         Stream.ofNullable(DRIVERS.get(provisioner))
             .map(
                 driver ->
-                    Finding.warning(
-                        NAME,
+                    CheckCode.STORAGE_CLASS.warning(
                         item,
                         "current versions of Kubernetes provision %s by the CSI driver %s"
                             .formatted(provisioner, driver),
@@ -96,24 +93,23 @@ final class StorageClassCheck implements Check {
         "On local disks, MongoDB writes faster and replaces a lost primary sooner, because it"
             + " replicates by itself: --storage-class NAME";
 
-    static Stream<Finding> findings(Item storageClass, Scope scope) {
+    static Stream<Diagnostic> findings(Item storageClass, Scope scope) {
       return RemovedProvisioners.isGlusterfs(storageClass)
           ? Stream.concat(
               Stream.of(provisioner(storageClass, scope)), service(storageClass).stream())
           : Stream.empty();
     }
 
-    private static Finding provisioner(Item storageClass, Scope scope) {
+    private static Diagnostic provisioner(Item storageClass, Scope scope) {
       boolean inTree =
           scope
               .kubernetes()
               .filter(version -> !version.has(RemovedProvisioners.GLUSTERFS))
               .isPresent();
       return inTree
-          ? Finding.warning(
-              StorageClassCheck.NAME, storageClass, "its volumes are on GlusterFS", LOCAL_DISKS)
-          : Finding.warning(
-              StorageClassCheck.NAME,
+          ? CheckCode.STORAGE_CLASS.warning(
+              storageClass, "its volumes are on GlusterFS", LOCAL_DISKS)
+          : CheckCode.STORAGE_CLASS.warning(
               storageClass,
               "from Kubernetes %s on, only Setkeeper's provisioner serves this class"
                   .formatted(RemovedProvisioners.GLUSTERFS),
@@ -121,7 +117,7 @@ final class StorageClassCheck implements Check {
     }
 
     /** The recipe has a placeholder there. */
-    private static Optional<Finding> service(Item storageClass) {
+    private static Optional<Diagnostic> service(Item storageClass) {
       boolean usable =
           Json.at(storageClass.tree(), "parameters").properties().stream()
               .filter(parameter -> parameter.getKey().equalsIgnoreCase("resturl"))
@@ -130,8 +126,7 @@ final class StorageClassCheck implements Check {
       return usable
           ? Optional.empty()
           : Optional.of(
-              Finding.warning(
-                  StorageClassCheck.NAME,
+              CheckCode.STORAGE_CLASS.warning(
                   storageClass,
                   "its resturl is not a URL, and its PVCs stay pending",
                   "Write the URL that setkeeper glusterfs serve prints on the storage machine"));

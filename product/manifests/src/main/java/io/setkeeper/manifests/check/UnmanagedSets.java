@@ -1,5 +1,7 @@
 package io.setkeeper.manifests.check;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
+import io.setkeeper.manifests.CheckCode;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.DeclaredSet;
@@ -39,7 +41,7 @@ public final class UnmanagedSets {
     }
   }
 
-  private final List<Finding> findings = new ArrayList<>();
+  private final List<Diagnostic> findings = new ArrayList<>();
   private final Set<Item> parts = new HashSet<>();
 
   /** Searches objects whose variables are written out. */
@@ -82,7 +84,7 @@ public final class UnmanagedSets {
   }
 
   /** What keeps a sidecar from each of these sets. */
-  public List<Finding> findings() {
+  public List<Diagnostic> findings() {
     return List.copyOf(findings);
   }
 
@@ -123,9 +125,8 @@ public final class UnmanagedSets {
                 other -> Spelling.distance(other.item().name(), part.item().name())));
   }
 
-  private static Finding split(Group main, Group part) {
-    return Finding.error(
-        "split-set",
+  private static Diagnostic split(Group main, Group part) {
+    return CheckCode.SPLIT_SET.error(
         main.item(),
         "its replica set has more members in %s, and the sidecar maintains those of one StatefulSet only"
             .formatted(part.item()),
@@ -134,9 +135,8 @@ public final class UnmanagedSets {
             + orJoin(main.item()));
   }
 
-  private static Finding scripted(Group group) {
-    return Finding.error(
-        "second-initiator",
+  private static Diagnostic scripted(Group group) {
+    return CheckCode.SECOND_INITIATOR.error(
         group.item(),
         "the scripts of image %s start mongod and form the replica set, and a sidecar would work against them"
             .formatted(group.mongod().image()),

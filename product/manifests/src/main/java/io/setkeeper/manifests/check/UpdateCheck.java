@@ -1,5 +1,7 @@
 package io.setkeeper.manifests.check;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
+import io.setkeeper.manifests.CheckCode;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.RollingUpdate;
 import java.util.stream.Stream;
@@ -7,12 +9,11 @@ import java.util.stream.Stream;
 /** The check that a rolling update replaces one pod at a time. */
 final class UpdateCheck implements Check {
   @Override
-  public Stream<Finding> findings(DeclaredSet set, Scope scope) {
+  public Stream<Diagnostic> findings(DeclaredSet set, Scope scope) {
     return RollingUpdate.ofSeveralPods(set.item().tree()).stream()
         .map(
             update ->
-                Finding.warning(
-                    "max-unavailable",
+                CheckCode.MAX_UNAVAILABLE.warning(
                     set.item(),
                     ("with maxUnavailable %s, a rolling update may replace %d pods at a time: a"
                             + " wrong image or certificate then stops all of them")

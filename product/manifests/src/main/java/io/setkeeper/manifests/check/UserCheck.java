@@ -1,9 +1,11 @@
 package io.setkeeper.manifests.check;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.users.BuiltInRoles;
 import io.setkeeper.core.users.Declaration;
 import io.setkeeper.core.users.Principal;
 import io.setkeeper.core.users.UserAnnotations;
+import io.setkeeper.manifests.CheckCode;
 import io.setkeeper.manifests.UnusableManifest;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
@@ -28,17 +30,16 @@ import tools.jackson.databind.JsonNode;
  * Secret of a user.
  */
 final class UserCheck implements Check {
-  private static final String NAME = "users";
   private static final String MODERNIZE = "Run setkeeper modernize on the manifests, which adds it";
 
   @Override
-  public Stream<Finding> findings(DeclaredSet set, Scope scope) {
+  public Stream<Diagnostic> findings(DeclaredSet set, Scope scope) {
     if (!scope.complete().isEmpty()) {
       return Stream.empty(); // in a cluster, the sidecar reads the Secrets and reports their faults
     }
     UserAnnotations named =
         UserAnnotations.of(Fields.strings(set.item().tree(), "metadata", "annotations"));
-    List<Finding> findings = new ArrayList<>();
+    List<Diagnostic> findings = new ArrayList<>();
     Map<Principal, Item> declared = new HashMap<>();
     Map<Principal, Item> granted = new LinkedHashMap<>();
     for (Principal.Kind kind : Principal.Kind.values()) {
@@ -47,15 +48,16 @@ final class UserCheck implements Check {
           .ifPresent(
               fault ->
                   findings.add(
-                      Finding.error(
-                          NAME, set.item(), fault, "Use a comma-separated list of Secret names")));
+                      CheckCode.USERS.error(
+                          set.item(), fault, "Use a comma-separated list of Secret names")));
       List<Item> secrets =
           named.secrets(kind).stream()
               .flatMap(name -> scope.objects().find("Secret", name, set.item()).stream())
               .toList();
       for (Item secret : secrets) {
         Declarations.unknownKeys(kind, secret.tree())
-            .ifPresent(it -> findings.add(Finding.warning(NAME, secret, it.what(), it.remedy())));
+            .ifPresent(
+                it -> findings.add(CheckCode.USERS.warning(secret, it.cause(), it.remedy())));
       }
       for (Item secret : readable(secrets)) {
         try {
@@ -64,14 +66,13 @@ final class UserCheck implements Check {
           Item first = declared.putIfAbsent(declaration.principal(), secret);
           if (first != null) {
             findings.add(
-                Finding.error(
-                    NAME,
+                CheckCode.USERS.error(
                     secret,
                     "%s declares %s, too".formatted(first, declaration.principal().described()),
                     "Change the name in one of them"));
           }
         } catch (UnusableManifest e) {
-          findings.add(Finding.error(NAME, secret, e.what(), e.remedy()));
+          findings.add(CheckCode.USERS.error(secret, e.what(), e.remedy()));
         }
       }
     }
@@ -81,8 +82,7 @@ final class UserCheck implements Check {
       granted.forEach(
           (role, secret) ->
               findings.add(
-                  Finding.warning(
-                      NAME,
+                  CheckCode.USERS.warning(
                       secret,
                       role.described() + " is neither built in nor declared",
                       BuiltInRoles.remedy(role))));
@@ -102,8 +102,9 @@ final class UserCheck implements Check {
         .toList();
   }
 
-  private static Stream<Finding> companions(UserAnnotations named, DeclaredSet set, Scope scope) {
-    List<Finding> findings = new ArrayList<>();
+  private static Stream<Diagnostic> companions(
+      UserAnnotations named, DeclaredSet set, Scope scope) {
+    List<Diagnostic> findings = new ArrayList<>();
     for (String name : named.connections()) {
       Optional<Item> secret = scope.objects().find("Secret", name, set.item());
       if (secret.isEmpty()) {
@@ -115,8 +116,7 @@ final class UserCheck implements Check {
                 "the connection Secret %s is not in %s".formatted(name, scope.place("Secret"))));
       } else if (!Json.text(secret.get().tree(), "type").equals(UserObjects.CONNECTION_TYPE)) {
         findings.add(
-            Finding.error(
-                NAME,
+            CheckCode.USERS.error(
                 secret.get(),
                 "the sidecar writes no connection string into a Secret of this type",
                 "Create it with type: " + UserObjects.CONNECTION_TYPE));
@@ -129,8 +129,7 @@ final class UserCheck implements Check {
                 "--tlsAllowConnectionsWithoutCertificates",
                 "--sslAllowConnectionsWithoutCertificates")) {
       findings.add(
-          Finding.warning(
-              NAME,
+          CheckCode.USERS.warning(
               set.item(),
               "mongod demands a certificate of each client with TLS, and connection Secrets have none",
               "Add --tlsAllowConnectionsWithoutCertificates, unless the applications have their own"));
@@ -148,9 +147,8 @@ final class UserCheck implements Check {
     return findings.stream();
   }
 
-  private static Finding lacks(String kind, DeclaredSet set, Scope scope, String problem) {
-    return new Finding(
-        NAME, scope.missing(kind), set.item().file(), set.item().toString(), problem, MODERNIZE);
+  private static Diagnostic lacks(String kind, DeclaredSet set, Scope scope, String problem) {
+    return CheckCode.USERS.of(scope.missing(kind), set.item(), problem, MODERNIZE);
   }
 
   private static List<JsonNode> boundRoles(DeclaredSet set, Bundle objects) {

@@ -1,5 +1,7 @@
 package io.setkeeper.manifests.check;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
+import io.setkeeper.manifests.CheckCode;
 import io.setkeeper.manifests.model.Item;
 import java.util.Map;
 import java.util.Set;
@@ -14,11 +16,6 @@ import tools.jackson.databind.JsonNode;
  * of another type.
  */
 final class ValueTypeCheck {
-  /** The check for a number or a boolean where a string is needed. */
-  static final String UNQUOTED = "unquoted-value";
-
-  /** The check for a string where a number or a boolean is needed. */
-  static final String QUOTED = "quoted-value";
 
   /** The kinds whose fields are known. */
   private static final Set<String> KINDS =
@@ -102,15 +99,15 @@ final class ValueTypeCheck {
   private ValueTypeCheck() {}
 
   /** The findings in all objects, for every value that has another type than its field. */
-  static Stream<Finding> ofObjects(Scope scope) {
+  static Stream<Diagnostic> ofObjects(Scope scope) {
     return scope.objects().items().stream()
         .filter(item -> !item.isCustom() && KINDS.contains(item.kind()))
         .flatMap(Walk::of);
   }
 
   /** The fields of an object, and what was found in them. */
-  private record Walk(Item item, Stream.Builder<Finding> findings) {
-    static Stream<Finding> of(Item item) {
+  private record Walk(Item item, Stream.Builder<Diagnostic> findings) {
+    static Stream<Diagnostic> of(Item item) {
       Walk walk = new Walk(item, Stream.builder());
       walk.object(item.tree(), "");
       return walk.findings.build();
@@ -152,8 +149,7 @@ final class ValueTypeCheck {
     private void string(JsonNode value, String path) {
       if (value.isNumber() || value.isBoolean()) {
         findings.add(
-            Finding.error(
-                UNQUOTED,
+            CheckCode.UNQUOTED_VALUE.error(
                 item,
                 "%s is a %s, and must be a string"
                     .formatted(path, value.isNumber() ? "number" : "boolean"),
@@ -166,8 +162,7 @@ final class ValueTypeCheck {
     private void notString(JsonNode value, String path, String type) {
       if (value.isString()) {
         findings.add(
-            Finding.error(
-                QUOTED,
+            CheckCode.QUOTED_VALUE.error(
                 item,
                 "%s is a string, and must be a %s".formatted(path, type),
                 "Write a %s, without quotes".formatted(type)));

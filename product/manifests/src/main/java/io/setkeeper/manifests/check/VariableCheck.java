@@ -1,5 +1,7 @@
 package io.setkeeper.manifests.check;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
+import io.setkeeper.manifests.CheckCode;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.DeclaredSet;
@@ -21,7 +23,7 @@ final class VariableCheck implements Check {
   private static final int MOST_TYPOS = 2;
 
   @Override
-  public Stream<Finding> findings(DeclaredSet set, Scope scope) {
+  public Stream<Diagnostic> findings(DeclaredSet set, Scope scope) {
     return set.keeper().stream()
         .flatMap(sidecar -> unread(sidecar).map(name -> finding(set, sidecar, name)));
   }
@@ -50,9 +52,8 @@ final class VariableCheck implements Check {
         .min(Comparator.comparingInt(known -> Spelling.distance(typed, known)));
   }
 
-  private static Finding finding(DeclaredSet set, Container sidecar, String name) {
-    return Finding.warning(
-        "unknown-variable",
+  private static Diagnostic finding(DeclaredSet set, Container sidecar, String name) {
+    return CheckCode.UNKNOWN_VARIABLE.warning(
         set.item(),
         "container %s has the variable %s, which Setkeeper's sidecar does not read"
             .formatted(sidecar.name(), name),

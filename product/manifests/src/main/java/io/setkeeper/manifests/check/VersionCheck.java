@@ -1,6 +1,8 @@
 package io.setkeeper.manifests.check;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.state.MongoVersion;
+import io.setkeeper.manifests.CheckCode;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.template.ImageName;
 import io.setkeeper.manifests.template.ImageVersion;
@@ -9,10 +11,9 @@ import java.util.stream.Stream;
 
 /** The check of the image: the release of MongoDB that it has. */
 final class VersionCheck implements Check {
-  private static final String NAME = "mongodb-version";
 
   @Override
-  public Stream<Finding> findings(DeclaredSet set, Scope scope) {
+  public Stream<Diagnostic> findings(DeclaredSet set, Scope scope) {
     String image = set.mongod().image();
     return set.member()
         .version()
@@ -20,14 +21,13 @@ final class VersionCheck implements Check {
         .orElseGet(() -> unknown(set, image));
   }
 
-  private static Stream<Finding> unknown(DeclaredSet set, String image) {
+  private static Stream<Diagnostic> unknown(DeclaredSet set, String image) {
     if (!ImageVersion.floats(image) && !lacksVersion(image)) {
       return Stream.empty();
     }
     String fault = hasNumber(image) ? "moves to each minor release" : "has no version";
     return Stream.of(
-        Finding.warning(
-            NAME,
+        CheckCode.MONGODB_VERSION.warning(
             set.item(),
             "image %s %s: a pod that moves may get another MongoDB than the others"
                 .formatted(image, fault),
@@ -43,21 +43,19 @@ final class VersionCheck implements Check {
     return ImageName.tag(image).matches("v?\\d.*");
   }
 
-  private static Stream<Finding> version(DeclaredSet set, String image, MongoVersion version) {
+  private static Stream<Diagnostic> version(DeclaredSet set, String image, MongoVersion version) {
     if (version.isSince(5, 0)) {
       return Stream.empty();
     }
     return Stream.of(
         version.isSince(4, 4)
-            ? Finding.warning(
-                NAME,
+            ? CheckCode.MONGODB_VERSION.warning(
                 set.item(),
                 ("the image is %s. Before MongoDB 5.0, the sidecar can maintain a set that has all"
                         + " its members, but it can't form one or add a member")
                     .formatted(image),
                 "Form a new set with MongoDB 5.0 or later")
-            : Finding.error(
-                NAME,
+            : CheckCode.MONGODB_VERSION.error(
                 set.item(),
                 ("the image is %s, but the sidecar needs MongoDB 5.0 or later, or 4.4 for a"
                         + " running set")

@@ -1,5 +1,7 @@
 package io.setkeeper.manifests.check;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
+import io.setkeeper.manifests.CheckCode;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.template.Mongod;
@@ -10,7 +12,7 @@ import tools.jackson.databind.JsonNode;
 /** The check that each member keeps its data on a volume of its own. */
 final class VolumeCheck implements Check {
   @Override
-  public Stream<Finding> findings(DeclaredSet set, Scope scope) {
+  public Stream<Diagnostic> findings(DeclaredSet set, Scope scope) {
     if (!set.member().gaps().isEmpty()) {
       return Stream.empty();
     }
@@ -30,9 +32,8 @@ final class VolumeCheck implements Check {
     return claim.isEmpty() || own ? Stream.empty() : shared(set, claim);
   }
 
-  private static Finding none(DeclaredSet set, String problem) {
-    return Finding.warning(
-        "no-volume",
+  private static Diagnostic none(DeclaredSet set, String problem) {
+    return CheckCode.NO_VOLUME.warning(
         set.item(),
         ("%s: a member loses its data when its pod is deleted, and all data is lost if you delete"
                     + " all")
@@ -41,12 +42,11 @@ final class VolumeCheck implements Check {
         "Add a volumeClaimTemplate, and mount it there");
   }
 
-  private static Stream<Finding> shared(DeclaredSet set, String claim) {
+  private static Stream<Diagnostic> shared(DeclaredSet set, String claim) {
     return set.replicas() < 2
         ? Stream.empty()
         : Stream.of(
-            Finding.error(
-                "shared-claim",
+            CheckCode.SHARED_CLAIM.error(
                 set.item(),
                 ("all its pods keep their data on one PVC, %s: only one mongod can use it,"
                         + " and the others exit immediately")

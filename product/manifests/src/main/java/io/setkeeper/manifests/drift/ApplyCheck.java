@@ -1,6 +1,7 @@
 package io.setkeeper.manifests.drift;
 
-import io.setkeeper.manifests.check.Finding;
+import io.setkeeper.core.diagnostic.Diagnostic;
+import io.setkeeper.manifests.CheckCode;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Bundle;
@@ -31,18 +32,17 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public record ApplyCheck(Bundle files, Function<String, LiveNamespace> namespaces, String fix) {
   /** The findings for all replica sets and routers in the files. */
-  public List<Finding> findings() {
+  public List<Diagnostic> findings() {
     return files.setsAndRouters().flatMap(this::findings).distinct().toList();
   }
 
-  private Stream<Finding> findings(DeclaredSet set) {
+  private Stream<Diagnostic> findings(DeclaredSet set) {
     String namespace = files.namespace(set.item());
     LiveNamespace live = namespaces.apply(namespace);
     Optional<ObjectNode> running = live.find(Kind.STATEFUL_SET, set.name());
     if (running.isEmpty()) {
       return Stream.of(
-          Finding.warning(
-              "apply-new",
+          CheckCode.APPLY_NEW.warning(
               set.item(),
               "it does not exist in namespace '%s', so an apply would create it"
                   .formatted(namespace),
@@ -68,14 +68,13 @@ public record ApplyCheck(Bundle files, Function<String, LiveNamespace> namespace
         .flatMap(it -> it);
   }
 
-  private static Stream<Finding> immutable(DeclaredSet set, JsonNode live, ApplyEffects pods) {
+  private static Stream<Diagnostic> immutable(DeclaredSet set, JsonNode live, ApplyEffects pods) {
     Map<String, String> declared = immutableFields(set.item().tree(), pods.declared());
     return immutableFields(live, pods.live()).entrySet().stream()
         .filter(it -> !declared.getOrDefault(it.getKey(), it.getValue()).equals(it.getValue()))
         .map(
             it ->
-                Finding.error(
-                    "apply-immutable",
+                CheckCode.APPLY_IMMUTABLE.error(
                     set.item(),
                     "an apply would change %s to '%s', but it can't be changed"
                         .formatted(it.getKey(), declared.get(it.getKey())),
@@ -102,13 +101,12 @@ public record ApplyCheck(Bundle files, Function<String, LiveNamespace> namespace
   }
 
   /** kubectl removes only a container that it has applied. */
-  private static Stream<Finding> backups(DeclaredSet set, JsonNode live, ApplyEffects pods) {
+  private static Stream<Diagnostic> backups(DeclaredSet set, JsonNode live, ApplyEffects pods) {
     PodTemplate applied =
         new StatefulSetObject(PatchText.lastApplied(live).orElse(live)).template(ConfigMaps.NONE);
     return hasBackups(pods.live()) && hasBackups(applied) && !hasBackups(pods.declared())
         ? Stream.of(
-            Finding.warning(
-                "apply-backup",
+            CheckCode.APPLY_BACKUP.warning(
                 set.item(),
                 "an apply would remove the backup container, and backups would stop",
                 "To keep them, add it to the files with setkeeper modernize --in-place --backup REPOSITORY"))

@@ -1,9 +1,10 @@
 package io.setkeeper.manifests.drift;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
+import io.setkeeper.core.diagnostic.Diagnostic.Severity;
 import io.setkeeper.core.plan.TlsMode;
 import io.setkeeper.core.state.MongoVersion;
-import io.setkeeper.manifests.check.Finding;
-import io.setkeeper.manifests.check.Severity;
+import io.setkeeper.manifests.CheckCode;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.rule.PvcStorageClasses;
@@ -27,17 +28,23 @@ import tools.jackson.databind.JsonNode;
 record ApplyEffects(PodTemplate declared, PodTemplate live, String fix) {
   private record Effect(Severity severity, String text) {}
 
-  Optional<Finding> of(Drift drift) {
+  Optional<Diagnostic> of(Drift drift) {
     return switch (drift.aspect()) {
-      case REPLICAS -> finding("replicas", drift, replicas(drift));
+      case REPLICAS -> finding(CheckCode.APPLY_REPLICAS, drift, replicas(drift));
       case VERSION ->
-          finding("version", drift, version().or(() -> fields(drift, Severity.WARNING, "change")));
-      case STORAGE -> finding("storage", drift, storage(drift));
+          finding(
+              CheckCode.APPLY_VERSION,
+              drift,
+              version().or(() -> fields(drift, Severity.WARNING, "change")));
+      case STORAGE -> finding(CheckCode.APPLY_STORAGE, drift, storage(drift));
       case TLS ->
-          finding("tls", drift, mode(drift, "TLS", List.of(TlsMode.values()), Mongod::tlsMode));
+          finding(
+              CheckCode.APPLY_TLS,
+              drift,
+              mode(drift, "TLS", List.of(TlsMode.values()), Mongod::tlsMode));
       case AUTHENTICATION ->
           finding(
-              "authentication",
+              CheckCode.APPLY_AUTHENTICATION,
               drift,
               mode(
                   drift,
@@ -46,12 +53,12 @@ record ApplyEffects(PodTemplate declared, PodTemplate live, String fix) {
                   it -> it.loginMode().name().toLowerCase(Locale.ROOT)));
       case SHARDING ->
           finding(
-              "sharding",
+              CheckCode.APPLY_SHARDING,
               drift,
               fields(drift, Severity.ERROR, "change its role in the sharded cluster:"));
       case JOIN ->
           finding(
-              "join",
+              CheckCode.APPLY_JOIN,
               drift,
               fields(
                   drift,
@@ -59,7 +66,7 @@ record ApplyEffects(PodTemplate declared, PodTemplate live, String fix) {
                   "add annotations that make a recreated set wait for a migration's source:"));
       case KEY_FILE, PASSWORD, CERTIFICATES, USER_PASSWORDS ->
           finding(
-              "credentials",
+              CheckCode.APPLY_CREDENTIALS,
               drift,
               drift.item().is("Secret")
                   ? fields(drift, Severity.ERROR, "overwrite credentials that are in use:")
@@ -67,7 +74,7 @@ record ApplyEffects(PodTemplate declared, PodTemplate live, String fix) {
     };
   }
 
-  private Optional<Finding> finding(String name, Drift drift, Optional<Effect> effect) {
+  private Optional<Diagnostic> finding(CheckCode code, Drift drift, Optional<Effect> effect) {
     String remedy =
         !drift.isWritable()
             ? "It has placeholder values. Remove the Secret from the files that you apply"
@@ -75,14 +82,7 @@ record ApplyEffects(PodTemplate declared, PodTemplate live, String fix) {
                 ? "To copy the live values into the files: " + fix
                 : "Correct mongod's config file";
     return effect.map(
-        it ->
-            new Finding(
-                "apply-" + name,
-                it.severity(),
-                drift.item().file(),
-                drift.item().toString(),
-                "an apply would " + it.text(),
-                remedy));
+        it -> code.of(it.severity(), drift.item(), "an apply would " + it.text(), remedy));
   }
 
   private static Optional<Effect> effect(boolean isError, String text) {

@@ -1,5 +1,6 @@
 package io.setkeeper.manifests.model;
 
+import io.setkeeper.manifests.CheckCode;
 import io.setkeeper.manifests.UnusableManifest;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.text.ObjectText;
@@ -14,7 +15,7 @@ import tools.jackson.databind.JsonNode;
  * @param fileIndex the index of the file
  * @param text the object's text in the file
  */
-public record Item(String file, int fileIndex, ObjectText text) {
+public record Item(String file, int fileIndex, ObjectText text) implements CheckCode.Declared {
   /**
    * Checks that this is a Kubernetes object, and that its kind is not mistyped.
    *

@@ -1,6 +1,6 @@
 package io.setkeeper.manifests.modernize;
 
-import io.setkeeper.manifests.check.Finding;
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.manifests.check.FindingText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -91,7 +91,7 @@ public final class Report {
           .put("note", note.what());
     }
     ArrayNode findings = root.putArray("findings");
-    for (Finding finding : result.findings()) {
+    for (Diagnostic finding : result.findings()) {
       findings.add(FindingText.json(finding));
     }
     return root;

@@ -1,7 +1,7 @@
 package io.setkeeper.manifests.modernize;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.manifests.UnusableManifest;
-import io.setkeeper.manifests.check.Finding;
 import io.setkeeper.manifests.check.OperatorCheck;
 import io.setkeeper.manifests.check.UnmanagedSets;
 import io.setkeeper.manifests.json.Json;
@@ -60,11 +60,11 @@ public final class Requirements {
    * @throws UnusableManifest if scripts form one, or if it is spread over several StatefulSets
    */
   public static void checkManageable(Bundle bundle) {
-    List<Finding> unmanaged = new UnmanagedSets(bundle.withVariables()).findings();
+    List<Diagnostic> unmanaged = new UnmanagedSets(bundle.withVariables()).findings();
     if (!unmanaged.isEmpty()) {
-      Finding first = unmanaged.getFirst();
+      Diagnostic first = unmanaged.getFirst();
       throw new UnusableManifest(
-          "%s in %s: %s".formatted(first.object(), first.file(), first.problem()), first.remedy());
+          "%s in %s: %s".formatted(first.object(), first.file(), first.cause()), first.remedy());
     }
   }
 

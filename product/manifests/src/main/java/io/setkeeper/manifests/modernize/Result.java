@@ -1,6 +1,6 @@
 package io.setkeeper.manifests.modernize;
 
-import io.setkeeper.manifests.check.Finding;
+import io.setkeeper.core.diagnostic.Diagnostic;
 import java.util.List;
 
 /**
@@ -13,7 +13,7 @@ import java.util.List;
  * @param findings what the checks find in the result
  */
 public record Result(
-    List<Source> files, List<ObjectChange> changes, List<Note> notes, List<Finding> findings) {
+    List<Source> files, List<ObjectChange> changes, List<Note> notes, List<Diagnostic> findings) {
   /** Copies the lists. */
   public Result {
     files = List.copyOf(files);

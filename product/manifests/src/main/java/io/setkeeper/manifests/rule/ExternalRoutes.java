@@ -1,5 +1,6 @@
 package io.setkeeper.manifests.rule;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.AuthMode;
 import io.setkeeper.core.plan.TlsMode;
@@ -172,12 +173,12 @@ public final class ExternalRoutes implements Rule.OfSet {
   }
 
   /** What the files do not show of TLS and an enforced login; empty if they show both. */
-  public static Optional<Protection.Lack> lacks(DeclaredSet set) {
+  public static Optional<Diagnostic> lacks(DeclaredSet set) {
     return lacks(set.member());
   }
 
   /** The same for the options of a mongod. */
-  public static Optional<Protection.Lack> lacks(Mongod mongod) {
+  public static Optional<Diagnostic> lacks(Mongod mongod) {
     boolean tls = mongod.tlsMode() != TlsMode.DISABLED;
     boolean login = mongod.loginMode() == AuthMode.REQUIRED;
     return new Protection(login, tls, Set.of()).lack();
@@ -200,7 +201,7 @@ public final class ExternalRoutes implements Rule.OfSet {
         .ifPresent(
             lack -> {
               throw new UnusableManifest(
-                  "%s %s, so it must not be reachable from outside".formatted(place, lack.what()),
+                  "%s %s, so it must not be reachable from outside".formatted(place, lack.cause()),
                   set.member().gaps().isEmpty()
                       ? "First run %s, and update these files".formatted(lack.remedy())
                       : "Name all files with mongod's options: " + set.member().gaps().getFirst());

@@ -1,5 +1,7 @@
 package io.setkeeper.manifests.template;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
+import io.setkeeper.manifests.CheckCode;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import java.util.Optional;
@@ -23,11 +25,8 @@ public record KeyFileAccess(JsonNode pod, Mongod mongod) {
       "Let an init container copy the key to an emptyDir, for mongod's user and with the mode 0400,"
           + " and point --keyFile at the copy. The Helm chart does that (docs/security/authentication.md#enable-authentication-manually)";
 
-  /** Why mongod does not start, and what helps. */
-  public record Fault(String problem, String remedy) {}
-
   /** Empty if mongod accepts its key file, has none, or gets it in a way that does not show it. */
-  public Optional<Fault> fault() {
+  public Optional<Diagnostic> fault() {
     return mongod
         .option("--keyFile")
         .filter(MongodOption::known)
@@ -35,11 +34,11 @@ public record KeyFileAccess(JsonNode pod, Mongod mongod) {
         .flatMap(path -> mongod.mount(pod, path).flatMap(mount -> ofFile(mount, path)));
   }
 
-  private static Optional<Fault> fault(String problem, String remedy) {
-    return Optional.of(new Fault(problem, remedy));
+  private static Optional<Diagnostic> fault(String problem, String remedy) {
+    return Optional.of(CheckCode.KEY_FILE.error(problem, remedy));
   }
 
-  private Optional<Fault> ofFile(Mongod.Mount mount, String path) {
+  private Optional<Diagnostic> ofFile(Mongod.Mount mount, String path) {
     Optional<JsonNode> source =
         Stream.of("secret", "configMap", "projected")
             .map(mount.volume()::path)

@@ -1,9 +1,11 @@
 package io.setkeeper.manifests.users;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.users.ConnectionOptions;
 import io.setkeeper.core.users.Declaration;
 import io.setkeeper.core.users.Principal;
 import io.setkeeper.core.users.Privilege;
+import io.setkeeper.manifests.CheckCode;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -61,14 +63,11 @@ public final class Declarations {
     return new Declarations(Principal.Kind.USER, secret).user();
   }
 
-  /** A warning about a Secret. */
-  public record Warning(String what, String remedy) {}
-
   /**
    * The warning about keys that have no effect. They are not a fault, because another program may
    * read them.
    */
-  public static Optional<Warning> unknownKeys(Principal.Kind kind, JsonNode secret) {
+  public static Optional<Diagnostic> unknownKeys(Principal.Kind kind, JsonNode secret) {
     SecretData data = new SecretData(secret);
     List<String> known = kind == Principal.Kind.USER ? USER_KEYS : ROLE_KEYS;
     List<String> unknown = data.keys().stream().filter(key -> !known.contains(key)).toList();
@@ -77,7 +76,8 @@ public final class Declarations {
     }
     boolean isOne = unknown.size() == 1;
     return Optional.of(
-        new Warning(
+        CheckCode.USERS.warning(
+            "secret/" + data.name(),
             "the %s %s of Secret %s %s no effect"
                 .formatted(
                     isOne ? "key" : "keys",

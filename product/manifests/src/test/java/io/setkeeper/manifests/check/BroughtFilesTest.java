@@ -104,7 +104,9 @@ class BroughtFilesTest {
 
     String text = KEYED.replace(what, by);
     assertThat(check(text)).singleElement().asString().contains("ERROR", problem, remedy);
-    assertThat(modernize(text).findings()).extracting(Finding::check).containsExactly("key-file");
+    assertThat(modernize(text).findings())
+        .extracting(it -> it.code().label())
+        .containsExactly("key-file");
   }
 
   @Test
@@ -229,7 +231,9 @@ class BroughtFilesTest {
         .singleElement()
         .asString()
         .contains("ERROR", "the apiVersion " + version, "Write apiVersion: apps/v1");
-    assertThat(modernize(text).findings()).extracting(Finding::check).contains("api-version");
+    assertThat(modernize(text).findings())
+        .extracting(it -> it.code().label())
+        .contains("api-version");
   }
 
   @ParameterizedTest
@@ -244,7 +248,7 @@ class BroughtFilesTest {
     String text = SET.replace("MONGODB_USERNAME", name);
     assertThat(check(text)).singleElement().asString().contains("WARNING", name, remedy);
     assertThat(modernize(text).findings())
-        .extracting(Finding::check)
+        .extracting(it -> it.code().label())
         .containsExactly("unknown-variable");
   }
 

@@ -2,6 +2,7 @@ package io.setkeeper.manifests.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.ModernizeOptions;
 import io.setkeeper.manifests.modernize.Modernizer;
@@ -25,8 +26,8 @@ class CasesTest {
       new ModernizeOptions(
           "setkeeper/keeper:1.0", false, Optional.empty(), Optional.empty(), "default");
 
-  private static List<String> names(List<Finding> findings) {
-    return findings.stream().map(Finding::check).distinct().sorted().toList();
+  private static List<String> names(List<Diagnostic> findings) {
+    return findings.stream().map(it -> it.code().label()).distinct().sorted().toList();
   }
 
   private static List<String> words(String names) {

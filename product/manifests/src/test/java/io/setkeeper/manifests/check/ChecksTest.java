@@ -3,6 +3,8 @@ package io.setkeeper.manifests.check;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
+import io.setkeeper.core.diagnostic.Diagnostic.Severity;
 import io.setkeeper.manifests.UnusableManifest;
 import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.modernize.Requirements;
@@ -32,7 +34,7 @@ class ChecksTest {
                 env: [{name: MONGO_SIDECAR_POD_LABELS, value: app=db}]
               """);
 
-  private static List<Finding> findings(String text) {
+  private static List<Diagnostic> findings(String text) {
     return Checks.run(Scope.ofFiles(bundle(text), Optional.empty()));
   }
 
@@ -64,7 +66,7 @@ class ChecksTest {
 
     assertThat(findings(text)).isEmpty();
     assertThat(findings(text.replace("mongo:8.0\n        command", "mongo:7.0\n        command")))
-        .extracting(Finding::check)
+        .extracting(it -> it.code().label())
         .containsExactly("backup");
   }
 
@@ -158,7 +160,7 @@ class ChecksTest {
             .replace("StatefulSet, metadata", "StatefulSet\nmetadata")
             .replace("], args:", "]\n        args:")
             .replace("true, containers:", "true\n      containers:");
-    List<String> names = findings(text).stream().map(Finding::check).toList();
+    List<String> names = findings(text).stream().map(it -> it.code().label()).toList();
     if (check.equals("-")) {
       assertThat(names).isEmpty();
     } else {
@@ -169,13 +171,13 @@ class ChecksTest {
   @Test
   void whatIsMissingInACompleteViewIsAnError() {
     String text = SOUND.substring(SOUND.indexOf("---"));
-    assertThat(findings(text)).extracting(Finding::severity).containsExactly(Severity.WARNING);
+    assertThat(findings(text)).extracting(Diagnostic::severity).containsExactly(Severity.WARNING);
 
     Scope cluster = new Scope(bundle(text), Set.of("Service"), Optional.empty());
     assertThat(Checks.run(cluster))
         .singleElement()
         .satisfies(finding -> assertThat(finding.isError()).isTrue())
-        .extracting(Finding::problem)
+        .extracting(Diagnostic::cause)
         .asString()
         .contains("is not in the cluster");
   }
@@ -204,7 +206,7 @@ class ChecksTest {
         spec: {maxUnavailable: 1, selector: {matchLabels: {app: db}}}
         """;
     assertThat(findings(SOUND + budget.replace("NAME", "a") + budget.replace("NAME", "b")))
-        .extracting(Finding::check)
+        .extracting(it -> it.code().label())
         .containsExactly("two-budgets");
   }
 
@@ -221,7 +223,7 @@ class ChecksTest {
     assertThat(findings(SOUND + job))
         .singleElement()
         .satisfies(finding -> assertThat(finding.object()).isEqualTo("Job init"))
-        .extracting(Finding::check)
+        .extracting(it -> it.code().label())
         .isEqualTo("second-initiator");
   }
 
@@ -234,7 +236,9 @@ class ChecksTest {
         kind: Namespace
         metadata: {name: default, labels: {pod-security.kubernetes.io/enforce: restricted}}
         """;
-    assertThat(findings(SOUND + namespace)).extracting(Finding::check).containsOnly("pod-security");
+    assertThat(findings(SOUND + namespace))
+        .extracting(it -> it.code().label())
+        .containsOnly("pod-security");
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.setkeeper.manifests.check;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.keys.WellKnownKeys;
 import io.setkeeper.core.state.ExternalAccess;
 import io.setkeeper.manifests.UnusableManifest;
@@ -87,8 +88,8 @@ class ExternalTest {
 
   private static String check(String text) {
     return Checks.run(Scope.ofFiles(bundle(text), Optional.empty())).stream()
-        .filter(it -> it.check().matches("external.*|network-policy"))
-        .map(Finding::problem)
+        .filter(it -> it.code().label().matches("external.*|network-policy"))
+        .map(Diagnostic::cause)
         .collect(Collectors.joining("\n"));
   }
 

@@ -77,7 +77,9 @@ class NetworkTest {
   private static List<String> check(String text) {
     Bundle bundle = new Bundle(List.of(ParsedFile.of("db.yaml", text)), "default");
     return Checks.run(Scope.ofFiles(bundle, Optional.empty())).stream()
-        .map(it -> "%s %s %s. %s".formatted(it.severity(), it.check(), it.problem(), it.remedy()))
+        .map(
+            it ->
+                "%s %s %s. %s".formatted(it.severity(), it.code().label(), it.cause(), it.remedy()))
         .toList();
   }
 
@@ -237,7 +239,7 @@ class NetworkTest {
         modernize(SET + AMBIENT + policy, new NetworkSettings(false, false, List.of(9216)));
 
     assertThat(result.files().getFirst().text()).contains(policy);
-    assertThat(result.findings()).anyMatch(it -> it.isError() && it.problem().contains("15008"));
+    assertThat(result.findings()).anyMatch(it -> it.isError() && it.cause().contains("15008"));
     assertThat(result.notes()).anyMatch(it -> it.what().contains("allow port 9216 yourself"));
   }
 

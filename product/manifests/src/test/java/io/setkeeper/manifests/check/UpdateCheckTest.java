@@ -2,6 +2,7 @@ package io.setkeeper.manifests.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.text.ParsedFile;
 import java.util.List;
@@ -27,8 +28,8 @@ class UpdateCheckTest {
             .formatted(replicas, type, maxUnavailable);
     Bundle bundle = new Bundle(List.of(ParsedFile.of("db.yaml", text)), "default");
     return Checks.run(Scope.ofFiles(bundle, Optional.empty())).stream()
-        .filter(finding -> finding.check().equals("max-unavailable"))
-        .map(Finding::problem)
+        .filter(finding -> finding.code().label().equals("max-unavailable"))
+        .map(Diagnostic::cause)
         .toList();
   }
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.setkeeper.manifests.UnusableManifest;
-import io.setkeeper.manifests.check.Finding;
 import io.setkeeper.manifests.model.ModernizeOptions;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -104,7 +103,7 @@ class OwnImagesTest {
     Result local = Runs.of(OLD, Runs.backup());
     Result mixed = Runs.of(local.files().getFirst().text(), options(HELPER, "", false));
 
-    assertThat(local.findings()).extracting(Finding::check).doesNotContain("backup-image");
-    assertThat(mixed.findings()).extracting(Finding::check).contains("backup-image");
+    assertThat(local.findings()).extracting(it -> it.code().label()).doesNotContain("backup-image");
+    assertThat(mixed.findings()).extracting(it -> it.code().label()).contains("backup-image");
   }
 }

@@ -2,7 +2,6 @@ package io.setkeeper.manifests.modernize;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.setkeeper.manifests.check.Finding;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.text.ParsedFile;
@@ -64,7 +63,9 @@ class RestrictedNamespaceTest {
         .map(field -> Json.text(context(result), field))
         .containsExactly(user, user, group);
     assertThat(result.notes().toString()).contains(note);
-    assertThat(result.findings()).extracting(Finding::check).doesNotContain("pod-security");
+    assertThat(result.findings())
+        .extracting(it -> it.code().label())
+        .doesNotContain("pod-security");
   }
 
   @Test
@@ -92,6 +93,6 @@ class RestrictedNamespaceTest {
     Result kept = Runs.of(answered, Runs.PLAIN);
 
     assertThat(Json.text(context(kept), "fsGroup")).isEqualTo("998");
-    assertThat(kept.findings()).extracting(Finding::check).doesNotContain("pod-security");
+    assertThat(kept.findings()).extracting(it -> it.code().label()).doesNotContain("pod-security");
   }
 }

@@ -1,6 +1,6 @@
 package io.setkeeper.manifests.modernize;
 
-import io.setkeeper.manifests.check.Finding;
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.manifests.model.BackupOptions;
 import io.setkeeper.manifests.model.KubernetesVersion;
 import io.setkeeper.manifests.model.ModernizeOptions;
@@ -110,7 +110,7 @@ public final class Runs {
   }
 
   static String findings(Result result) {
-    return String.join("\n", result.findings().stream().map(Finding::problem).toList());
+    return String.join("\n", result.findings().stream().map(Diagnostic::cause).toList());
   }
 
   static String notes(Result result) {

@@ -45,8 +45,8 @@ class UserPermissionsTest {
   private static List<String> findings(String text) {
     Bundle files = new Bundle(List.of(ParsedFile.of("shop.yaml", text)), "default");
     return Checks.run(Scope.ofFiles(files, Optional.empty())).stream()
-        .filter(it -> it.check().equals("users"))
-        .map(it -> it.problem() + ". " + it.remedy())
+        .filter(it -> it.code().label().equals("users"))
+        .map(it -> it.cause() + ". " + it.remedy())
         .toList();
   }
 

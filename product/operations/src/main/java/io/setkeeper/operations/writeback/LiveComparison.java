@@ -1,6 +1,6 @@
 package io.setkeeper.operations.writeback;
 
-import io.setkeeper.manifests.check.Finding;
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.manifests.drift.ApplyCheck;
 import io.setkeeper.manifests.drift.Aspect;
 import io.setkeeper.manifests.drift.LiveNamespace;
@@ -22,7 +22,7 @@ public record LiveComparison(KubeSession at, List<String> paths) {
       "get on statefulsets.apps, and on the secrets and configmaps that the files declare or mount";
 
   /** What an apply of the files would undo or break. */
-  public List<Finding> findings(Bundle files) {
+  public List<Diagnostic> findings(Bundle files) {
     String fix = EditedFiles.fixCommand(paths, at.place().options(at.namespace()));
     return new ApplyCheck(files, this::namespace, fix).findings();
   }

@@ -3,6 +3,7 @@ package io.setkeeper.operations.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.RollOutReason;
 import io.setkeeper.core.plan.StepReason;
@@ -17,7 +18,6 @@ import io.setkeeper.engine.Plan;
 import io.setkeeper.engine.ProcedureFixture;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.status.SetStatus;
-import io.setkeeper.status.problem.Problem;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -244,7 +244,7 @@ class UpgradeProcedureTest {
       assertThat(operation.step())
           .isEqualTo(new StepResult.Waiting(RollOutReason.PODS_REPLACED.with(1, 1)));
       assertThat(operation.problems())
-          .extracting(Problem::cause)
+          .extracting(Diagnostic::cause)
           .containsExactly("the pod can't be scheduled");
       assertThat(operation.advice()).containsExactly(OperationReason.RUN_AGAIN.with());
     }

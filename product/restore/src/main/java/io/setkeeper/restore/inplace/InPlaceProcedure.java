@@ -1,5 +1,6 @@
 package io.setkeeper.restore.inplace;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.plan.RollOutReason;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.engine.BlockedException;
@@ -27,7 +28,6 @@ import io.setkeeper.restore.inplace.InPlacePlan.Task;
 import io.setkeeper.restore.inplace.InPlaceState.Phase;
 import io.setkeeper.restore.inplace.InPlaceState.Side;
 import io.setkeeper.status.DeploymentStatus;
-import io.setkeeper.status.problem.Problem;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -66,7 +66,7 @@ public final class InPlaceProcedure implements Procedure<InPlaceProcedure.Readin
   private final InPlaceClient client;
   private final Servers servers;
   private final Staging staging;
-  private List<Problem> problems = List.of();
+  private List<Diagnostic> problems = List.of();
   private List<StepReason> leftovers = List.of();
   private boolean hasBegun;
   private boolean isAborted;
@@ -403,7 +403,7 @@ public final class InPlaceProcedure implements Procedure<InPlaceProcedure.Readin
   }
 
   @Override
-  public List<Problem> problems(Reading reading) {
+  public List<Diagnostic> problems(Reading reading) {
     return problems;
   }
 

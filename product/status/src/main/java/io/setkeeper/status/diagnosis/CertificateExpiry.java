@@ -6,8 +6,8 @@ import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.MaintenanceAnnotations;
 import io.setkeeper.mongodb.tls.Validity;
-import io.setkeeper.status.problem.ProblemText;
 import io.setkeeper.status.problem.RemedyCommands;
+import io.setkeeper.status.problem.StatusCode;
 import io.setkeeper.status.vitals.CertificateStatus;
 import io.setkeeper.system.DurationText;
 import java.time.Duration;
@@ -42,10 +42,13 @@ record CertificateExpiry(
         Stream.of(
                 served
                     .filter(it -> expiresWithin(it, notice(it), now))
-                    .map(it -> new ProblemText(cause("certificate", it, now), renewal(it))),
+                    .map(
+                        it ->
+                            StatusCode.CERTIFICATE_EXPIRING.warning(
+                                cause("certificate", it, now), renewal(it))),
                 authority
                     .filter(it -> expiresWithin(it, caNotice(it), now))
-                    .map(it -> new ProblemText(cause("CA", it, now), replacement())))
+                    .map(it -> StatusCode.CA_EXPIRING.warning(cause("CA", it, now), replacement())))
             .flatMap(Optional::stream)
             .toList());
   }

@@ -1,12 +1,12 @@
 package io.setkeeper.status.diagnosis;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.SecretEntry;
 import io.setkeeper.mongodb.connection.AccessFailure;
-import io.setkeeper.status.problem.Problem;
-import io.setkeeper.status.problem.ProblemText;
+import io.setkeeper.status.problem.StatusCode;
 import io.setkeeper.status.vitals.CertificateStatus;
 import java.time.Instant;
 import java.util.List;
@@ -23,13 +23,13 @@ import tools.jackson.databind.JsonNode;
 record Diagnosis(
     Subject subject, ObjectLookup objects, List<PodTemplate> templates, List<Server> servers) {
   /** The problems, causes before their effects. */
-  List<Problem> problems(Instant now) {
+  List<Diagnostic> problems(Instant now) {
     List<TlsProblems> tls =
         templates.stream()
             .flatMap(it -> TlsProblems.of(subject, objects, it, servers).stream())
             .distinct()
             .toList();
-    List<Problem> causes =
+    List<Diagnostic> causes =
         Stream.of(
                 missing(tls),
                 tls.stream().flatMap(it -> it.problem(now).stream()),
@@ -48,14 +48,14 @@ record Diagnosis(
     Optional<TlsProblems> tls = TlsProblems.of(subject, objects, templates.getFirst(), servers);
     CertificateStatus status =
         new CertificateExpiry(subject, statefulSet, tls, servers).status(now);
-    Optional<ProblemText> issuer =
+    Optional<Diagnostic> issuer =
         new IssuerWarning(subject.commands(), objects, templates.getFirst()).at(now);
     return new CertificateStatus(
         status.expiry(), Stream.concat(issuer.stream(), status.warnings().stream()).toList());
   }
 
   /** A sandbox starts pods without their ServiceAccount. */
-  private Stream<Problem> missing(List<TlsProblems> tls) {
+  private Stream<Diagnostic> missing(List<TlsProblems> tls) {
     return templates.stream()
         .flatMap(Dependency::of)
         .filter(it -> it.kind() != Kind.SERVICE_ACCOUNT || !subject.commands().place().isLocal())
@@ -65,7 +65,7 @@ record Diagnosis(
                     .fault(objects)
                     .map(
                         why ->
-                            Problem.of(
+                            StatusCode.DEPENDENCY_MISSING.error(
                                 it.object(),
                                 why + ", so pods that need it can't start",
                                 restore(it, tls)))
@@ -82,14 +82,14 @@ record Diagnosis(
             "Apply its manifest again, with the values that the pods last used. Do not restart any pod until then");
   }
 
-  private Optional<Problem> keyFile() {
+  private Optional<Diagnostic> keyFile() {
     List<Server> rejecting = servers.stream().filter(Server::rejectsKeyFile).toList();
     return rejecting.stream()
         .findFirst()
         .flatMap(it -> it.spec().serverFile("--keyFile"))
         .map(
             entry ->
-                Problem.of(
+                StatusCode.KEY_FILE_REJECTED.error(
                     "secret/" + entry.secret(),
                     "its key file is rejected by %s, so a pod that starts with it can't authenticate there"
                         .formatted(Server.names(rejecting)),
@@ -99,18 +99,18 @@ record Diagnosis(
                         + subject.commands().deletePods(Server.pods(rejecting))));
   }
 
-  private Optional<Problem> password() {
+  private Optional<Diagnostic> password() {
     return servers.stream().filter(Server::rejectsPassword).findFirst().map(this::password);
   }
 
   /** A rotation authenticates with the key file, so it does not need the current password. */
-  private Problem password(Server server) {
+  private Diagnostic password(Server server) {
     Container sidecar = server.spec().sidecars().getFirst();
     Optional<SecretEntry> entry =
         SecretEntry.ofVariable(sidecar, List.of("MONGODB_PASSWORD", "MONGO_PASSWORD"));
     boolean canRotate =
         entry.isPresent() && sidecar.hasVariable("SETKEEPER_KEY_FILE") && !server.rejectsKeyFile();
-    return Problem.of(
+    return StatusCode.PASSWORD_REJECTED.error(
         entry.map(it -> "secret/" + it.secret()).orElse("pod/" + server.pod()),
         "MongoDB on %s rejects the sidecar's password".formatted(server.pod()),
         canRotate
@@ -119,7 +119,7 @@ record Diagnosis(
             : "Set the sidecar's MONGODB_PASSWORD to the password that its user has in MongoDB, and restart the pods one at a time");
   }
 
-  private static Optional<Problem> unqueried(Server server, List<Problem> causes) {
+  private static Optional<Diagnostic> unqueried(Server server, List<Diagnostic> causes) {
     return server
         .failure()
         .flatMap(
@@ -127,16 +127,15 @@ record Diagnosis(
                 AccessFailure.kindOf(why)
                     .map(
                         kind ->
-                            new Problem(
-                                "pod/" + server.pod(),
-                                Optional.empty(),
-                                "the server is running, but this command can't query it, because "
-                                    + kind.text(),
-                                causes.isEmpty()
-                                    ? settings(kind)
-                                    : "Fix %s first".formatted(causes.getFirst().object()),
-                                causes.isEmpty() ? List.of(why) : List.of(),
-                                false)));
+                            StatusCode.UNREADABLE
+                                .error(
+                                    "pod/" + server.pod(),
+                                    "the server is running, but this command can't query it, because "
+                                        + kind.text(),
+                                    causes.isEmpty()
+                                        ? settings(kind)
+                                        : "Fix %s first".formatted(causes.getFirst().object()))
+                                .withLog(causes.isEmpty() ? List.of(why) : List.of())));
   }
 
   private static String settings(AccessFailure.Kind kind) {

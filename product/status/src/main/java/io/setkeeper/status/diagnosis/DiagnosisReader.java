@@ -1,5 +1,6 @@
 package io.setkeeper.status.diagnosis;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.model.StatefulSetObject;
@@ -9,7 +10,6 @@ import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.remote.cluster.Ref;
-import io.setkeeper.status.problem.Problem;
 import io.setkeeper.status.problem.RemedyCommands;
 import io.setkeeper.status.vitals.CertificateStatus;
 import io.setkeeper.system.Parallel;
@@ -32,7 +32,7 @@ public final class DiagnosisReader {
   private final Kube kube;
   private final RemedyCommands commands;
   private List<PodState> checked = List.of();
-  private List<Problem> problems = List.of();
+  private List<Diagnostic> problems = List.of();
   private CertificateStatus certificate = CertificateStatus.UNKNOWN;
   private Instant expiry = Instant.MIN;
 
@@ -46,7 +46,7 @@ public final class DiagnosisReader {
    * The problems of StatefulSets that share their Secrets. Objects that the caller may not read are
    * not checked.
    */
-  public List<Problem> read(List<MongoSet> sets, List<Target> targets, Instant now) {
+  public List<Diagnostic> read(List<MongoSet> sets, List<Target> targets, Instant now) {
     List<Target> reachable = targets.stream().filter(Target::isReachable).toList();
     List<PodState> states =
         reachable.stream().map(it -> new PodState(it.pod().uid(), it.failedStep())).toList();
@@ -63,7 +63,7 @@ public final class DiagnosisReader {
     return certificate;
   }
 
-  private List<Problem> diagnose(List<MongoSet> sets, List<Target> targets, Instant now) {
+  private List<Diagnostic> diagnose(List<MongoSet> sets, List<Target> targets, Instant now) {
     ObjectLookup objects =
         new ObjectLookup((kind, name) -> kube.find(Ref.to(kind, commands.namespace(), name)));
     ConfigMaps configMaps = name -> objects.find(Kind.CONFIG_MAP, name);

@@ -1,5 +1,6 @@
 package io.setkeeper.status.diagnosis;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
@@ -7,7 +8,7 @@ import io.setkeeper.manifests.template.ActiveTlsSecret;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.SecretEntry;
 import io.setkeeper.mongodb.tls.CertificateText;
-import io.setkeeper.status.problem.Problem;
+import io.setkeeper.status.problem.StatusCode;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -53,7 +54,7 @@ record TlsProblems(
             subject, objects, certificate.get(), ca.get(), ActiveTlsSecret.of(template), servers));
   }
 
-  Optional<Problem> problem(Instant now) {
+  Optional<Diagnostic> problem(Instant now) {
     return read(ca)
         .flatMap(
             trusted ->
@@ -65,12 +66,12 @@ record TlsProblems(
                                 .or(() -> expired(next, trusted, now))));
   }
 
-  private Optional<Problem> unusable(CertificateText next, CertificateText trusted) {
+  private Optional<Diagnostic> unusable(CertificateText next, CertificateText trusted) {
     return fault(next, trusted)
         .map(
             why ->
-                problem(
-                    certificate,
+                StatusCode.CERTIFICATE_UNUSABLE.error(
+                    object(certificate),
                     "a pod that restarts can't use TLS: " + why,
                     reissue()
                         .orElse(
@@ -95,7 +96,7 @@ record TlsProblems(
   }
 
   /** The remedy restarts the smaller group, so that a working majority stays up. */
-  private Optional<Problem> mismatch(CertificateText trusted) {
+  private Optional<Diagnostic> mismatch(CertificateText trusted) {
     List<Server> others = notSignedBy(trusted);
     if (others.isEmpty()) {
       return Optional.empty();
@@ -111,12 +112,14 @@ record TlsProblems(
     String restart = subject.commands().deletePods(Server.pods(others));
     if (others.size() < matching.size()) {
       return Optional.of(
-          problem(
-              ca, cause, "Restart the pods that use a CA that is not in the Secret: " + restart));
+          StatusCode.CA_MISMATCH.error(
+              object(ca),
+              cause,
+              "Restart the pods that use a CA that is not in the Secret: " + restart));
     }
     return Optional.of(
-        problem(
-            ca,
+        StatusCode.CA_MISMATCH.error(
+            object(ca),
             cause,
             reissue()
                 .filter(_ -> ownCa().filter(own -> others.getFirst().isSignedBy(own)).isPresent())
@@ -126,13 +129,13 @@ record TlsProblems(
                             + restart)));
   }
 
-  private Optional<Problem> expired(CertificateText next, CertificateText trusted, Instant now) {
+  private Optional<Diagnostic> expired(CertificateText next, CertificateText trusted, Instant now) {
     return Optional.of(next.view(trusted).until())
         .filter(now::isAfter)
         .map(
             until ->
-                problem(
-                    certificate,
+                StatusCode.CERTIFICATE_EXPIRED.error(
+                    object(certificate),
                     "its certificate expired at %s, so TLS handshakes with a pod that uses it fail"
                         .formatted(until),
                     ownCa().filter(it -> it.trusts(next)).isPresent()
@@ -186,8 +189,7 @@ record TlsProblems(
         .orElse(entry);
   }
 
-  private Problem problem(SecretEntry entry, String cause, String remedy) {
-    return Problem.of("secret/" + mounted(entry).secret(), cause, remedy)
-        .about(Problem.Topic.CERTIFICATE);
+  private String object(SecretEntry entry) {
+    return "secret/" + mounted(entry).secret();
   }
 }

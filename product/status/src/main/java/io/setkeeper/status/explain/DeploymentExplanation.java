@@ -1,11 +1,11 @@
 package io.setkeeper.status.explain;
 
 import io.setkeeper.core.decision.Decision;
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.quorum.NodeFailure;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.manifests.check.Checks;
-import io.setkeeper.manifests.check.Finding;
 import io.setkeeper.manifests.check.FindingText;
 import io.setkeeper.manifests.check.Scope;
 import io.setkeeper.manifests.json.Json;
@@ -24,11 +24,9 @@ import io.setkeeper.status.diagnosis.DiagnosisReader;
 import io.setkeeper.status.diagnosis.Target;
 import io.setkeeper.status.migration.MigrationStatus;
 import io.setkeeper.status.problem.CredentialsProblem;
-import io.setkeeper.status.problem.Problem;
 import io.setkeeper.status.problem.ProblemReader;
-import io.setkeeper.status.problem.ProblemText;
+import io.setkeeper.status.problem.Problems;
 import io.setkeeper.status.problem.RemedyCommands;
-import io.setkeeper.status.problem.RootCauses;
 import io.setkeeper.status.view.ClusterTable;
 import io.setkeeper.status.vitals.MemberRollbacks;
 import java.time.Instant;
@@ -60,23 +58,23 @@ public record DeploymentExplanation(ObjectNode json, List<String> lines) {
   }
 
   private static DeploymentExplanation of(
-      MongoDeployment deployment, ObjectNode json, List<String> text, List<Problem> problems) {
+      MongoDeployment deployment, ObjectNode json, List<String> text, List<Diagnostic> problems) {
     Scope scope = NamespaceObjects.of(deployment);
-    List<Finding> findings =
+    List<Diagnostic> findings =
         deployment.place().isLocal() ? Checks.runInSandbox(scope) : Checks.run(scope);
-    json.putArray("problems").addAll(problems.stream().map(Problem::json).toList());
+    json.putArray("problems").addAll(problems.stream().map(Problems::json).toList());
     json.putArray("findings").addAll(findings.stream().map(FindingText::json).toList());
     List<String> lines = new ArrayList<>(text);
-    ProblemText.of(problems).forEach(it -> lines.addAll(it.lines()));
-    for (ProblemText rollback : rollbacks(deployment)) {
-      Json.list(json, "rollbacks").add(rollback.json());
+    lines.addAll(Problems.lines(problems));
+    for (Diagnostic rollback : rollbacks(deployment)) {
+      Json.list(json, "rollbacks").add(Problems.json(rollback));
       lines.addAll(rollback.lines());
     }
     findings.forEach(it -> lines.addAll(FindingText.lines(it)));
     return new DeploymentExplanation(json, List.copyOf(lines));
   }
 
-  private static List<ProblemText> rollbacks(MongoDeployment deployment) {
+  private static List<Diagnostic> rollbacks(MongoDeployment deployment) {
     return MemberRollbacks.warnings(
         deployment.replicaSets().stream()
             .flatMap(it -> it.pods(deployment.kube()).stream())
@@ -98,7 +96,7 @@ public record DeploymentExplanation(ObjectNode json, List<String> lines) {
   private static DeploymentExplanation ofSet(MongoDeployment.ReplicaSet opened, SetReader reader) {
     MongoSet set = opened.set();
     Snapshot snapshot = reader.snapshot();
-    List<Problem> problems =
+    List<Diagnostic> problems =
         new ArrayList<>(
             new DiagnosisReader(opened.kube(), opened.place(), set.namespace())
                 .read(List.of(set), Target.of(snapshot, reader::send), Instant.now()));
@@ -128,10 +126,10 @@ public record DeploymentExplanation(ObjectNode json, List<String> lines) {
             snapshot, List.of(), new RemedyCommands(opened.place(), set.namespace()));
     migration.ifPresent(it -> json.set("migration", it.json()));
     migration.map(MigrationStatus::lines).ifPresent(lines::addAll);
-    return of(opened, json, lines, RootCauses.of(problems.stream()));
+    return of(opened, json, lines, Problems.rootCauses(problems.stream()));
   }
 
-  private static List<Problem> problems(
+  private static List<Diagnostic> problems(
       MongoDeployment.ReplicaSet opened, SetReader reader, SetExplanation explanation) {
     if (explanation.explanation().decision() instanceof Decision.Converged
         && NodeFailure.of(explanation.snapshot(), explanation.at()).isEmpty()) {

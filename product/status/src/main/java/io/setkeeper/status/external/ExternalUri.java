@@ -1,5 +1,6 @@
 package io.setkeeper.status.external;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
@@ -98,8 +99,8 @@ public record ExternalUri(
         .forEachOrdered(
             answer -> {
               OutsideAddress own = answer.getKey();
-              Optional<RouteFault> fault =
-                  RouteFault.of(
+              Optional<Diagnostic> fault =
+                  RouteProblems.of(
                       opened.servers(),
                       own,
                       answer.getValue(),
@@ -107,9 +108,9 @@ public record ExternalUri(
                       opened.place().kubectlOptions());
               err.printf(
                   "  %s  %s  %s%n",
-                  own.member(), own.address(), fault.map(RouteFault::cause).orElse("ok"));
+                  own.member(), own.address(), fault.map(Diagnostic::cause).orElse("ok"));
               err.flush();
-              fault.map(RouteFault::remedy).ifPresent(remedies::add);
+              fault.map(Diagnostic::remedy).ifPresent(remedies::add);
             });
     remedies.forEach(err::println);
     if (remedies.isEmpty() && tls.ca().isPresent()) {

@@ -83,7 +83,7 @@ public final class ExternalWarnings {
             : snapshot.protections().values().stream()
                 .flatMap(it -> it.lack().stream())
                 .findFirst()
-                .map(it -> "mongod " + it.what());
+                .map(it -> "mongod " + it.cause());
     return why.flatMap(
         text ->
             services(kube, statefulSet)

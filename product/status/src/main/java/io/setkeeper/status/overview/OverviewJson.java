@@ -5,6 +5,7 @@ import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.backup.RestoreTestResult;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.status.StatusJson;
+import io.setkeeper.status.problem.Problems;
 import java.util.Optional;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -23,7 +24,7 @@ public final class OverviewJson {
     for (SetSummary set : all.sets()) {
       ObjectNode entry = list.addObject();
       put(entry, set);
-      set.vitalWarnings().forEach(it -> Json.list(entry, "warnings").add(it.json()));
+      set.vitalWarnings().forEach(it -> Json.list(entry, "warnings").add(Problems.json(it)));
       all.clusterOf(set).ifPresent(it -> entry.put("cluster", it.name()));
     }
     all.clusters().forEach(it -> Json.list(json, "clusters").add(of(it)));
@@ -49,6 +50,7 @@ public final class OverviewJson {
     json.put("replicas", summary.set().replicas());
     json.put("readyReplicas", summary.ready());
     json.put("health", summary.health().toString());
+    summary.diagnostic().ifPresent(it -> json.put("code", it.code().label()));
     json.put("reason", summary.reason());
     json.put("remedy", summary.remedy());
     summary.versions().forEach(json.putArray("versions")::add);

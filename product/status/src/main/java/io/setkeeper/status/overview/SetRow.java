@@ -1,5 +1,6 @@
 package io.setkeeper.status.overview;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Pod;
@@ -13,7 +14,7 @@ import io.setkeeper.status.BackupFaults;
 import io.setkeeper.status.Redaction;
 import io.setkeeper.status.SetStatus;
 import io.setkeeper.status.StatusSnapshot;
-import io.setkeeper.status.problem.ProblemText;
+import io.setkeeper.status.problem.Problems;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -89,12 +90,12 @@ public record SetRow(SetSummary summary, Optional<Answers> answers, Optional<Cre
         .flatMap(
             status ->
                 Stream.concat(
-                    ProblemText.of(status.problems()).stream().map(ProblemText::cause),
+                    Problems.grouped(status.problems()).stream().map(Diagnostic::cause),
                     status.users().stream()
                         .filter(it -> it.state() == UserStatus.State.PROBLEM)
                         .map(UserStatus::text)))
         .findFirst()
-        .or(() -> summary.vitalWarnings().stream().map(ProblemText::cause).findFirst());
+        .or(() -> summary.vitalWarnings().stream().map(Diagnostic::cause).findFirst());
   }
 
   /** The lag of a member beyond its intended delay. */
@@ -107,13 +108,16 @@ public record SetRow(SetSummary summary, Optional<Answers> answers, Optional<Cre
   }
 
   /** The failures of the backups, the worst first. */
-  public List<String> backupFaults(Instant now) {
+  public List<Diagnostic> backupFaults(Instant now) {
     List<Pod> pods = answers.map(it -> BackupFaults.podsOf(it.snapshot())).orElse(List.of());
-    return summary.backups().map(it -> new BackupFaults(it, pods, now).all()).orElse(List.of());
+    return summary
+        .backups()
+        .map(it -> new BackupFaults(it, pods, now).warnings("setkeeper backup now"))
+        .orElse(List.of());
   }
 
   private Optional<String> backupFault(Instant now) {
-    return backupFaults(now).stream().findFirst();
+    return backupFaults(now).stream().map(Diagnostic::cause).findFirst();
   }
 
   /** The fields of {@link OverviewJson}, with the condition, the primary and the longest lag. */

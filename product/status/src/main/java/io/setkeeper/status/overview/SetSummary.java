@@ -1,13 +1,13 @@
 package io.setkeeper.status.overview;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.pod.BackupContainer;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.status.SetStatus;
 import io.setkeeper.status.StatusSnapshot;
-import io.setkeeper.status.problem.Problem;
-import io.setkeeper.status.problem.ProblemText;
+import io.setkeeper.status.problem.StatusCode;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -20,8 +20,8 @@ import tools.jackson.databind.JsonNode;
  * @param hasBackups whether its pods make backups
  * @param backups what they report on them; empty if they make none, or if they can't be read
  * @param versions the versions of its mongods; none if they are not known
- * @param reason why it is not healthy, or why that is not known; empty if it is healthy
- * @param remedy what lets the caller read the set; empty if it was read
+ * @param diagnostic why it is not healthy, or why that is not known; empty if it is healthy or not
+ *     read yet
  * @param state empty if its health is not known
  */
 public record SetSummary(
@@ -31,8 +31,7 @@ public record SetSummary(
     Optional<BackupReport> backups,
     List<String> versions,
     Health health,
-    String reason,
-    String remedy,
+    Optional<Diagnostic> diagnostic,
     Optional<StatusSnapshot> state) {
   /** The health of a set. One that can't be read is not taken for unhealthy. */
   public enum Health {
@@ -50,8 +49,18 @@ public record SetSummary(
     versions = List.copyOf(versions);
   }
 
+  /** The cause of its diagnostic; empty without one. */
+  public String reason() {
+    return diagnostic.map(Diagnostic::cause).orElse("");
+  }
+
+  /** What lets the caller read the set; empty if it was read. */
+  public String remedy() {
+    return diagnostic.filter(_ -> health == Health.UNKNOWN).map(Diagnostic::remedy).orElse("");
+  }
+
   /** The warnings about its vital signs. */
-  public List<ProblemText> vitalWarnings() {
+  public List<Diagnostic> vitalWarnings() {
     return state.map(it -> it.vitals().warnings()).orElse(List.of());
   }
 
@@ -64,22 +73,24 @@ public record SetSummary(
         Optional.empty(),
         List.of(),
         Health.UNKNOWN,
-        "",
-        "",
+        Optional.empty(),
         Optional.empty());
   }
 
   /** The same summary with the report of the pods. */
   SetSummary with(BackupReport report) {
     return new SetSummary(
-        set, ready, hasBackups, Optional.of(report), versions, health, reason, remedy, state);
+        set, ready, hasBackups, Optional.of(report), versions, health, diagnostic, state);
   }
 
   /** The same summary with the versions and the health of a status. */
   SetSummary with(StatusSnapshot read) {
     SetStatus status = read.status();
-    String why =
-        status.problems().stream().findFirst().map(SetSummary::text).orElseGet(status::obstacle);
+    Diagnostic why =
+        status.problems().stream()
+            .findFirst()
+            .map(it -> it.withCause(it.object() + ": " + it.cause()))
+            .orElseGet(() -> StatusCode.UNHEALTHY.error(status.obstacle(), ""));
     return new SetSummary(
         set,
         ready,
@@ -87,18 +98,24 @@ public record SetSummary(
         backups,
         status.mongodb().versions(),
         status.healthy() ? Health.HEALTHY : Health.UNHEALTHY,
-        status.healthy() ? "" : why,
-        "",
+        status.healthy() ? Optional.empty() : Optional.of(why),
         Optional.of(read));
   }
 
-  private static String text(Problem problem) {
-    return problem.object() + ": " + problem.cause();
+  /** The same summary for a set whose health can't be read. */
+  SetSummary unknown(String cause, String remedy) {
+    return unknown(StatusCode.UNREADABLE.error(cause, remedy));
   }
 
-  /** The same summary for a set whose health can't be read. */
-  SetSummary unknown(String why, String help) {
+  SetSummary unknown(Diagnostic why) {
     return new SetSummary(
-        set, ready, hasBackups, backups, versions, Health.UNKNOWN, why, help, Optional.empty());
+        set,
+        ready,
+        hasBackups,
+        backups,
+        versions,
+        Health.UNKNOWN,
+        Optional.of(why),
+        Optional.empty());
   }
 }

@@ -1,5 +1,6 @@
 package io.setkeeper.status.overview;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
@@ -15,8 +16,8 @@ import io.setkeeper.status.StatusSnapshot;
 import io.setkeeper.status.backup.SetBackups;
 import io.setkeeper.status.diagnosis.DiagnosisReader;
 import io.setkeeper.status.problem.CredentialsProblem;
-import io.setkeeper.status.problem.Problem;
-import io.setkeeper.status.problem.ProblemText;
+import io.setkeeper.status.problem.Problems;
+import io.setkeeper.status.problem.StatusCode;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -69,14 +70,15 @@ final class SummaryReader implements Runnable {
       SetSummary summary, MongodAccess access, ReaderCache<StatusReader> connections) {
     MongoSet set = summary.set();
     if (set.demandsTls() && access.tls().isEmpty()) {
-      List<Problem> causes =
+      List<Diagnostic> causes =
           new DiagnosisReader(all.kube(), all.place(), set.namespace())
               .read(List.of(set), List.of(), Instant.now());
       return unknown(
           summary,
           causes,
-          "its mongods require TLS",
-          "Set MONGO_SSL_ENABLED=true and MONGO_TLS_CA=FILE in this command's environment");
+          StatusCode.UNREADABLE.error(
+              "its mongods require TLS",
+              "Set MONGO_SSL_ENABLED=true and MONGO_TLS_CA=FILE in this command's environment"));
     }
     StatusReader reader =
         connections.orOpen(
@@ -85,29 +87,25 @@ final class SummaryReader implements Runnable {
     answers = Optional.of(new SetRow.Answers(Instant.now(), state, reader.snapshot()));
     SetStatus status = state.status();
     SetSummary read = summary.with(state);
-    Problem login = CredentialsProblem.of(set);
+    Diagnostic login = CredentialsProblem.of(set);
     if (status.problems().contains(login)) {
       return unknown(
           read,
           status.problems().subList(0, status.problems().indexOf(login)),
-          "its mongods require authentication",
-          login.remedy());
+          login.withCause("its mongods require authentication"));
     }
     if (reader.snapshot().statefulSet() instanceof StatefulSetView.Unknown(String why)) {
       return read.unknown(why, "This command needs these permissions: " + all.permissions());
     }
     return silence(read, reader.snapshot())
-        .map(why -> unknown(read, status.problems(), why, alone()))
+        .map(why -> unknown(read, status.problems(), StatusCode.UNREADABLE.error(why, alone())))
         .orElse(read);
   }
 
   /** A set whose members can't be queried. A known cause replaces the symptom. */
   private static SetSummary unknown(
-      SetSummary summary, List<Problem> causes, String symptom, String remedy) {
-    return ProblemText.of(causes).stream()
-        .findFirst()
-        .map(it -> summary.unknown(it.cause(), it.remedy()))
-        .orElseGet(() -> summary.unknown(symptom, remedy));
+      SetSummary summary, List<Diagnostic> causes, Diagnostic symptom) {
+    return summary.unknown(Problems.grouped(causes).stream().findFirst().orElse(symptom));
   }
 
   /** Why no mongod answers. With all pods ready, the fault may be on the way to them. */

@@ -1,5 +1,6 @@
 package io.setkeeper.status.problem;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.reconcile.StallRecovery;
 import io.setkeeper.core.stall.MemberCondition;
@@ -15,18 +16,26 @@ import java.util.stream.Stream;
 
 /** The problems that the sidecars report of their own members. Pure. */
 record ConditionProblems(SetObjects set, RemedyCommands commands) {
-  Optional<Problem> of(PodObject pod) {
+  Optional<Diagnostic> of(PodObject pod) {
     return OwnPod.condition(pod)
         .map(
             it ->
-                Problem.of(
+                code(it.kind())
+                    .error(
                         "pod/" + pod.name(),
                         "%s (since %s)".formatted(it.kind().cause(), it.since()),
-                        remedy(pod, it.kind()))
-                    .about(
-                        it.kind() == MemberCondition.Kind.DISK_FULL
-                            ? Problem.Topic.DISK_FULL
-                            : Problem.Topic.OTHER));
+                        remedy(pod, it.kind())));
+  }
+
+  private static StatusCode code(MemberCondition.Kind kind) {
+    return switch (kind) {
+      case LOCKED -> StatusCode.MEMBER_LOCKED;
+      case DISK_STALLED -> StatusCode.DISK_STALLED;
+      case NOT_RESPONDING -> StatusCode.MEMBER_NOT_RESPONDING;
+      case DISK_FULL -> StatusCode.DISK_FULL;
+      case NO_CONNECTIONS -> StatusCode.CONNECTIONS_EXHAUSTED;
+      case DISK_SLOW -> StatusCode.DISK_SLOW;
+    };
   }
 
   private String remedy(PodObject pod, MemberCondition.Kind kind) {

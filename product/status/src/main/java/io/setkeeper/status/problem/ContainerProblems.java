@@ -1,7 +1,9 @@
 package io.setkeeper.status.problem;
 
+import io.setkeeper.core.diagnostic.DataFault;
+import io.setkeeper.core.diagnostic.Diagnostic;
+import io.setkeeper.core.diagnostic.DiagnosticCode;
 import io.setkeeper.core.sharding.ClusterRole;
-import io.setkeeper.core.state.DataFault;
 import io.setkeeper.kubernetes.exit.ExitReason;
 import io.setkeeper.kubernetes.exit.LogLine;
 import io.setkeeper.kubernetes.exit.MongodTermination;
@@ -34,13 +36,13 @@ record ContainerProblems(SetObjects set, Function<Run, String> logs, RemedyComma
   private static final Set<Integer> AFTER_A_SIGNAL = Set.of(0, 137, 143);
 
   /** The causes to which the last lines of the log would add only their effects. */
-  private static final Set<ExitReason.Kind> EXPLAINED =
+  private static final Set<DiagnosticCode> EXPLAINED =
       Set.of(
-          ExitReason.Kind.DAMAGED_DATA,
-          ExitReason.Kind.DISK_FULL,
-          ExitReason.Kind.CERTIFICATE,
-          ExitReason.Kind.KEY_FILE,
-          ExitReason.Kind.MEMORY);
+          ExitReason.DAMAGED_DATA,
+          ExitReason.DISK_FULL,
+          ExitReason.CERTIFICATE,
+          ExitReason.KEY_FILE,
+          ExitReason.MEMORY);
 
   /**
    * A run of a container that has ended.
@@ -49,26 +51,38 @@ record ContainerProblems(SetObjects set, Function<Run, String> logs, RemedyComma
    */
   record Run(String pod, String podUid, String container, int restarts) {}
 
-  Stream<Problem> of(JsonNode pod) {
+  Stream<Diagnostic> of(JsonNode pod) {
     return new PodObject(pod).allStatuses().stream().flatMap(status -> of(pod, status).stream());
   }
 
-  private Optional<Problem> of(JsonNode pod, JsonNode status) {
+  private Optional<Diagnostic> of(JsonNode pod, JsonNode status) {
     String container = Json.text(status, "name");
     String message = Json.text(status, "state", "waiting", "message");
     return switch (Json.text(status, "state", "waiting", "reason")) {
       case "ErrImagePull", "ImagePullBackOff", "InvalidImageName", "ErrImageNeverPull" ->
           Optional.of(
-              cannotRun(pod, container, message, "Correct the image in %s".formatted(set.name())));
+              cannotRun(
+                  StatusCode.IMAGE_PULL_FAILED,
+                  pod,
+                  container,
+                  message,
+                  "Correct the image in %s".formatted(set.name())));
       case "CreateContainerConfigError" ->
           Optional.of(
               cannotRun(
+                  StatusCode.CONTAINER_CANNOT_RUN,
                   pod,
                   container,
                   message,
                   "Create the missing Secret, ConfigMap or key, or correct " + set.name()));
       case "CreateContainerError", "RunContainerError" ->
-          Optional.of(cannotRun(pod, container, message, "Correct it in " + set.name()));
+          Optional.of(
+              cannotRun(
+                  StatusCode.CONTAINER_CANNOT_RUN,
+                  pod,
+                  container,
+                  message,
+                  "Correct it in " + set.name()));
       case "CrashLoopBackOff" ->
           shutDownRouter(pod, status, container)
               .or(() -> Optional.of(crash(pod, status, container)));
@@ -80,7 +94,7 @@ record ContainerProblems(SetObjects set, Function<Run, String> logs, RemedyComma
   }
 
   /** The kubelet also delays the start of a router that the coordinator has shut down again. */
-  private Optional<Problem> shutDownRouter(JsonNode pod, JsonNode status, String container) {
+  private Optional<Diagnostic> shutDownRouter(JsonNode pod, JsonNode status, String container) {
     JsonNode ended = Json.at(status, "lastState", "terminated");
     PodTemplate template = new PodObject(pod).template(ConfigMaps.NONE);
     return Fields.number(ended, -1, "exitCode") == 0
@@ -88,7 +102,7 @@ record ContainerProblems(SetObjects set, Function<Run, String> logs, RemedyComma
             && template.server().filter(it -> it.container().name().equals(container)).isPresent()
             && killingProbe(pod, container, ended).isEmpty()
         ? Optional.of(
-            Problem.of(
+            StatusCode.ROUTER_BACKOFF.error(
                 SetObjects.name(pod),
                 "the router was shut down again, and the kubelet delays its start",
                 "Wait. If Setkeeper has restarted it, the config servers' history says why"))
@@ -102,53 +116,45 @@ record ContainerProblems(SetObjects set, Function<Run, String> logs, RemedyComma
             .allMatch(state -> Fields.number(status, 0, state, "terminated", "exitCode") != 0);
   }
 
-  private static Problem cannotRun(JsonNode pod, String container, String why, String remedy) {
-    return Problem.of(
+  private static Diagnostic cannotRun(
+      StatusCode code, JsonNode pod, String container, String why, String remedy) {
+    return code.error(
             SetObjects.name(pod),
             "the container %s can't run: %s".formatted(container, why),
             remedy)
         .untilSolved();
   }
 
-  private Problem crash(JsonNode pod, JsonNode status, String container) {
+  private Diagnostic crash(JsonNode pod, JsonNode status, String container) {
     Run run =
         new Run(Json.name(pod), Json.uid(pod), container, Fields.number(status, 0, "restartCount"));
     JsonNode ended =
         Json.at(
             status, Json.has(status, "state", "terminated") ? "state" : "lastState", "terminated");
     String log = logs.apply(run);
-    ExitReason why =
+    Diagnostic why =
         killingProbe(pod, container, ended)
             .or(() -> mongod(pod, container, log))
             .orElseGet(() -> other(ended));
-    boolean isDamaged = why.kind() == ExitReason.Kind.DAMAGED_DATA;
-    Problem problem =
-        Problem.of(
+    boolean isDamaged = why.is(ExitReason.DAMAGED_DATA);
+    Diagnostic problem =
+        why.code()
+            .error(
                 SetObjects.name(pod),
-                "the container %s keeps crashing, %s".formatted(container, why.how()),
+                "the container %s keeps crashing, %s".formatted(container, ExitReason.how(why)),
                 "%s\nFull log: %s"
                     .formatted(
                         new MongodRemedies(set, commands).of(new PodObject(pod), why),
                         commands.logs(run.pod(), container)))
-            .in(container)
-            .about(
-                switch (why.kind()) {
-                  case CERTIFICATE -> Problem.Topic.CERTIFICATE;
-                  case DISK_FULL -> Problem.Topic.DISK_FULL;
-                  default -> Problem.Topic.OTHER;
-                });
-    if (!EXPLAINED.contains(why.kind())) {
-      problem = problem.with(LastLines.of(log.isBlank() ? Json.text(ended, "message") : log));
+            .inContainer(container);
+    if (!EXPLAINED.contains(why.code())) {
+      problem = problem.withLog(LastLines.of(log.isBlank() ? Json.text(ended, "message") : log));
     }
     // A single bad read may be a fault of the node's memory, which a restart gets past.
     if (isDamaged && run.restarts() > 0 && !Json.terminating(pod)) {
       problem =
-          problem.with(
-              new DataFault(
-                  run.pod(),
-                  run.podUid(),
-                  DataFault.Kind.DAMAGED,
-                  why.how().replaceFirst("^because ", "")));
+          problem.withFault(
+              new DataFault(run.pod(), run.podUid(), DataFault.Kind.DAMAGED, why.cause()));
     }
     return run.restarts() >= TRIES ? problem.untilSolved() : problem;
   }
@@ -156,7 +162,7 @@ record ContainerProblems(SetObjects set, Function<Run, String> logs, RemedyComma
   /**
    * The failure of the probe for which the node has ended the container, if that was the reason.
    */
-  private Optional<ExitReason> killingProbe(JsonNode pod, String container, JsonNode ended) {
+  private Optional<Diagnostic> killingProbe(JsonNode pod, String container, JsonNode ended) {
     return ProbeProblems.failure(set, pod, container, Json.text(ended, "startedAt"))
         .filter(failure -> !failure.kind().equals("readiness"))
         .filter(failure -> !diedWithItsContainer(pod, container, failure))
@@ -164,14 +170,12 @@ record ContainerProblems(SetObjects set, Function<Run, String> logs, RemedyComma
         .map(
             failure ->
                 failure.why().contains(RestartProbe.MESSAGE)
-                    ? new ExitReason(
-                        ExitReason.Kind.KILLED,
-                        "because its sidecar had it restarted after a stall",
+                    ? ExitReason.KILLED.error(
+                        "its sidecar had it restarted after a stall",
                         "Check its volume and its node. The history lists the stalls: "
                             + commands.setkeeper("history", set.name()))
-                    : new ExitReason(
-                        ExitReason.Kind.KILLED,
-                        "because its " + failure,
+                    : ExitReason.KILLED.error(
+                        "its " + failure,
                         "Correct the probe, or the endpoint that it checks, in " + set.name()));
   }
 
@@ -199,19 +203,17 @@ record ContainerProblems(SetObjects set, Function<Run, String> logs, RemedyComma
   }
 
   /** The reason for the end of a mongod. The log says more than the pod's status. */
-  private static Optional<ExitReason> mongod(JsonNode pod, String container, String log) {
+  private static Optional<Diagnostic> mongod(JsonNode pod, String container, String log) {
     return MongodTermination.of(pod)
         .filter(end -> end.container().name().equals(container))
         .map(end -> end.withLog(log).why());
   }
 
-  private ExitReason other(JsonNode ended) {
-    return new ExitReason(
-        ExitReason.Kind.OTHER,
-        Json.text(ended, "reason").equals("OOMKilled")
-            ? "because it needs more memory than its limit allows"
-            : "with exit code " + Fields.number(ended, 0, "exitCode"),
-        "Correct the cause in " + set.name());
+  private Diagnostic other(JsonNode ended) {
+    String remedy = "Correct the cause in " + set.name();
+    return Json.text(ended, "reason").equals("OOMKilled")
+        ? ExitReason.OTHER.error("it needs more memory than its limit allows", remedy)
+        : ExitReason.UNKNOWN.error("exit code " + Fields.number(ended, 0, "exitCode"), remedy);
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.setkeeper.status.problem;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.remote.cluster.MongoSet;
 
 /** The problem of a caller who has no login for the mongods. Pure. */
@@ -7,8 +8,8 @@ public final class CredentialsProblem {
   private CredentialsProblem() {}
 
   /** The problem. The replica set itself may be healthy. */
-  public static Problem of(MongoSet set) {
-    return Problem.of(
+  public static Diagnostic of(MongoSet set) {
+    return StatusCode.CREDENTIALS_MISSING.error(
         "statefulset/" + set.name(),
         "its mongods require authentication, and this command has no credentials, so the state"
             + " of the replica set is unknown",

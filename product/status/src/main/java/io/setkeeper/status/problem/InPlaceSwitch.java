@@ -1,5 +1,6 @@
 package io.setkeeper.status.problem;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.keys.Labels;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
@@ -49,7 +50,7 @@ public final class InPlaceSwitch {
   }
 
   /** The problem; empty if no switch is in progress, or if the user may not read its state. */
-  static Optional<Problem> read(Kube kube, StatefulSetObject set, RemedyCommands commands) {
+  static Optional<Diagnostic> read(Kube kube, StatefulSetObject set, RemedyCommands commands) {
     String object = restored(set);
     try {
       return kube.find(state(commands.namespace(), object))
@@ -61,12 +62,11 @@ public final class InPlaceSwitch {
     }
   }
 
-  private static Problem problem(String object, boolean isBack, RemedyCommands commands) {
-    return Problem.of(
-            object,
-            "it is stopped while an in-place restore switches its volumes. All volumes are retained, even if their PVCs are Terminating or Lost",
-            "If the restore was interrupted, resume it: "
-                + commands.setkeeper("restore", object + " --in-place" + (isBack ? " --back" : "")))
-        .about(Problem.Topic.STOPPED);
+  private static Diagnostic problem(String object, boolean isBack, RemedyCommands commands) {
+    return StatusCode.IN_PLACE_SWITCH.error(
+        object,
+        "it is stopped while an in-place restore switches its volumes. All volumes are retained, even if their PVCs are Terminating or Lost",
+        "If the restore was interrupted, resume it: "
+            + commands.setkeeper("restore", object + " --in-place" + (isBack ? " --back" : "")));
   }
 }

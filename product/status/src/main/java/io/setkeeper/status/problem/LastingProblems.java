@@ -1,5 +1,6 @@
 package io.setkeeper.status.problem;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -20,9 +21,9 @@ public final class LastingProblems {
   private final Set<String> reported = new HashSet<>();
 
   /** Returns the lines that are due now, given all present problems. */
-  public List<String> report(List<Problem> problems, Instant now) {
-    List<ProblemText> texts = ProblemText.of(problems);
-    since.keySet().retainAll(texts.stream().map(ProblemText::cause).toList());
+  public List<String> report(List<Diagnostic> problems, Instant now) {
+    List<Diagnostic> texts = Problems.grouped(problems);
+    since.keySet().retainAll(texts.stream().map(Diagnostic::cause).toList());
     return texts.stream()
         .filter(text -> !now.isBefore(began(text, now).plus(LASTING)))
         .filter(text -> reported.add(text.cause()))
@@ -30,7 +31,7 @@ public final class LastingProblems {
         .toList();
   }
 
-  private Instant began(ProblemText text, Instant now) {
+  private Instant began(Diagnostic text, Instant now) {
     return since.computeIfAbsent(text.cause(), _ -> now);
   }
 }

@@ -1,5 +1,6 @@
 package io.setkeeper.status.problem;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.kubernetes.exit.ExitReason;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Quantity;
@@ -20,12 +21,12 @@ record MongodRemedies(SetObjects set, RemedyCommands commands) {
         + commands.setkeeper("replace", "pod/" + pod);
   }
 
-  String of(PodObject pod, ExitReason why) {
-    return switch (why.kind()) {
-      case DAMAGED_DATA -> newData(pod);
-      case DISK_FAILURE ->
+  String of(PodObject pod, Diagnostic why) {
+    return switch (why.code()) {
+      case ExitReason.DAMAGED_DATA -> newData(pod);
+      case ExitReason.DISK_FAILURE ->
           "Check the volume and its node, and continue only if the volume is lost\n" + newData(pod);
-      case DISK_FULL -> expand(pod).orElse(why.remedy());
+      case ExitReason.DISK_FULL -> expand(pod).orElse(why.remedy());
       default -> why.remedy();
     };
   }

@@ -1,5 +1,7 @@
 package io.setkeeper.status.problem;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
+import io.setkeeper.manifests.CheckCode;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.network.Ipv6Options;
 import io.setkeeper.manifests.template.ConfigMaps;
@@ -11,7 +13,7 @@ final class NetworkProblems {
   private NetworkProblems() {}
 
   /** The kubelet and the sidecars use the first address of a pod. */
-  static Optional<Problem> of(SetObjects set, JsonNode object) {
+  static Optional<Diagnostic> of(SetObjects set, JsonNode object) {
     PodObject pod = new PodObject(object);
     return pod.ip()
         .filter(address -> address.contains(":"))
@@ -19,7 +21,8 @@ final class NetworkProblems {
         .flatMap(mongod -> new Ipv6Options(mongod).remedy())
         .map(
             remedy ->
-                Problem.of(
+                CheckCode.IPV6
+                    .error(
                         SetObjects.name(object),
                         "its address is IPv6, and mongod listens only with IPv4",
                         "%s in %s (the chart has mongod.ipv6). Then delete the pod"

@@ -1,5 +1,6 @@
 package io.setkeeper.status.problem;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.quorum.NodeFailure;
 import io.setkeeper.core.state.Placement;
 import io.setkeeper.kubernetes.Placements;
@@ -26,7 +27,7 @@ record NodeProblems(
     Optional<JsonNode> find(Kind kind, String name);
   }
 
-  Optional<Problem> of(JsonNode object) {
+  Optional<Diagnostic> of(JsonNode object) {
     PodObject pod = new PodObject(object);
     Placement placement = Placements.of(pod);
     if (pod.isReady() && placement.failedSince(now).isEmpty()) {
@@ -40,7 +41,7 @@ record NodeProblems(
         .map(since -> new NodeFailure(pod.name(), node, since, state(pod)))
         .map(
             failure ->
-                Problem.of(
+                StatusCode.NODE_FAILED.error(
                     SetObjects.name(object),
                     failure.cause(),
                     commands.remedy(failure, volumes.kind())));

@@ -1,5 +1,6 @@
 package io.setkeeper.status.problem;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import java.util.Optional;
@@ -14,7 +15,7 @@ final class PodProblems {
   private PodProblems() {}
 
   /** The problem of a StatefulSet with too few pods. */
-  static Optional<Problem> missing(SetObjects set) {
+  static Optional<Diagnostic> missing(SetObjects set) {
     // A later success means that the failure is over.
     return ObjectEvent.latest(
             set.events(),
@@ -23,7 +24,7 @@ final class PodProblems {
         .filter(event -> event.warning() && set.pods().size() < set.replicas())
         .map(
             event ->
-                Problem.of(
+                StatusCode.POD_NOT_CREATED.error(
                     set.name(),
                     "a pod can't be created: " + event.message(),
                     "After you fix the cause, Kubernetes creates the pod"));
@@ -33,7 +34,7 @@ final class PodProblems {
    * The problem of a pod that no node takes. It also waits for the volumes of its PVCs, and these
    * have problems of their own.
    */
-  static Optional<Problem> unscheduled(SetObjects set, JsonNode pod, RemedyCommands commands) {
+  static Optional<Diagnostic> unscheduled(SetObjects set, JsonNode pod, RemedyCommands commands) {
     return Fields.objects(pod, "status", "conditions").stream()
         .filter(condition -> Json.text(condition, "reason").equals("Unschedulable"))
         .map(condition -> Json.text(condition, "message"))
@@ -41,7 +42,7 @@ final class PodProblems {
         .findFirst()
         .map(
             why ->
-                Problem.of(
+                StatusCode.POD_UNSCHEDULABLE.error(
                     SetObjects.name(pod),
                     "the pod can't be scheduled: " + why,
                     remedy(set, why, commands)));

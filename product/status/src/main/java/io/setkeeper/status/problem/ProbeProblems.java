@@ -1,5 +1,6 @@
 package io.setkeeper.status.problem;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.PodObject;
@@ -43,7 +44,7 @@ record ProbeProblems(SetObjects set, RemedyCommands commands, Instant now) {
     }
   }
 
-  Stream<Problem> of(JsonNode pod) {
+  Stream<Diagnostic> of(JsonNode pod) {
     return new PodObject(pod)
         .allStatuses().stream()
             .filter(status -> Json.has(status, "state", "running") && !Fields.flag(status, "ready"))
@@ -56,7 +57,7 @@ record ProbeProblems(SetObjects set, RemedyCommands commands, Instant now) {
     return now.isBefore(begun.plus(START));
   }
 
-  private Optional<Problem> of(JsonNode pod, JsonNode status) {
+  private Optional<Diagnostic> of(JsonNode pod, JsonNode status) {
     String container = Json.text(status, "name");
     String begun = Json.text(status, "state", "running", "startedAt");
     int failures =
@@ -69,13 +70,13 @@ record ProbeProblems(SetObjects set, RemedyCommands commands, Instant now) {
         .filter(failure -> failures >= TRIES && !failure.kind().equals("startup"))
         .map(
             failure ->
-                Problem.of(
+                StatusCode.PROBE_FAILED
+                    .error(
                         SetObjects.name(pod),
                         "the container %s is not ready, because its %s"
                             .formatted(container, failure),
                         remedy(pod, container, failure))
-                    .in(container)
-                    .about(Problem.Topic.PROBE));
+                    .inContainer(container));
   }
 
   /** A mongod may replay its journal for long, and a new member copies all data. */

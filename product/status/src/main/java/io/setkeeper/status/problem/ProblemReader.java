@@ -1,5 +1,6 @@
 package io.setkeeper.status.problem;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.history.History;
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.quorum.NodeFailure;
@@ -49,10 +50,10 @@ public final class ProblemReader {
   }
 
   /** The problems of a StatefulSet's own objects: claims, pods and containers. */
-  public List<Problem> of(SetObjects set, Instant now) {
+  public List<Diagnostic> of(SetObjects set, Instant now) {
     return set.replicas() == 0
         ? stopped(set, List.of())
-        : RootCauses.of(ofObjects(set, List.of(), now));
+        : Problems.rootCauses(ofObjects(set, List.of(), now));
   }
 
   /**
@@ -63,14 +64,14 @@ public final class ProblemReader {
    * @param snapshot what the members reported
    * @param members asks them for more
    */
-  public List<Problem> of(
+  public List<Diagnostic> of(
       MongoSet mongo,
       String decision,
       boolean formed,
       Snapshot snapshot,
       SetReader members,
       Instant now) {
-    Stream<Problem> stale =
+    Stream<Diagnostic> stale =
         StaleMembers.of(
             snapshot,
             pod -> members.send(pod, Mongods::isTooStale).orElse(false),
@@ -80,7 +81,7 @@ public final class ProblemReader {
             set ->
                 set.replicas() == 0
                     ? stopped(set, snapshot.claims())
-                    : RootCauses.of(
+                    : Problems.rootCauses(
                         Stream.of(
                                 stale,
                                 ofObjects(set, ofNodes(set, snapshot, now), now),
@@ -90,12 +91,12 @@ public final class ProblemReader {
   }
 
   /** The reason why the volume of a StatefulSet's PVC does not grow; empty if none is known. */
-  public Optional<Problem> ofGrowth(String statefulSet, JsonNode claim) {
+  public Optional<Diagnostic> ofGrowth(String statefulSet, JsonNode claim) {
     return SetObjects.read(kube, namespace, statefulSet)
         .flatMap(set -> PvcProblems.ofGrowth(set, claim));
   }
 
-  private List<Problem> stopped(SetObjects set, List<Pvc> claims) {
+  private List<Diagnostic> stopped(SetObjects set, List<Pvc> claims) {
     RemedyCommands commands = new RemedyCommands(place, namespace);
     return List.of(
         InPlaceSwitch.read(kube, new StatefulSetObject(set.statefulSet()), commands)
@@ -115,12 +116,13 @@ public final class ProblemReader {
     }
   }
 
-  private Stream<Problem> refusal(SetObjects set, MongoSet mongo, String decision, boolean formed) {
+  private Stream<Diagnostic> refusal(
+      SetObjects set, MongoSet mongo, String decision, boolean formed) {
     return new RefusalProblems(set, mongo, place.domain()).of(decision, formed).stream();
   }
 
   /** The node of a sandbox is this machine. */
-  private List<Problem> ofNodes(SetObjects set, Snapshot snapshot, Instant now) {
+  private List<Diagnostic> ofNodes(SetObjects set, Snapshot snapshot, Instant now) {
     if (place.isLocal()) {
       return List.of();
     }
@@ -136,7 +138,7 @@ public final class ProblemReader {
   }
 
   /** The status of a pod on a failed node is out of date, and its log can't be read. */
-  private Stream<Problem> ofObjects(SetObjects set, List<Problem> ofNodes, Instant now) {
+  private Stream<Diagnostic> ofObjects(SetObjects set, List<Diagnostic> ofNodes, Instant now) {
     List<JsonNode> pods =
         set.pods().stream()
             .filter(

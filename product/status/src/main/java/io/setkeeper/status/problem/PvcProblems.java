@@ -1,5 +1,6 @@
 package io.setkeeper.status.problem;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.rule.PvcStorageClasses;
@@ -11,7 +12,7 @@ import tools.jackson.databind.JsonNode;
 final class PvcProblems {
   private PvcProblems() {}
 
-  static Stream<Problem> of(SetObjects set) {
+  static Stream<Diagnostic> of(SetObjects set) {
     return set.claims().stream()
         .filter(claim -> !isBound(claim))
         .flatMap(claim -> problem(set, claim).stream());
@@ -22,12 +23,12 @@ final class PvcProblems {
   }
 
   /** Without an Event, the PVC is new, and its volume may come at any moment. */
-  private static Optional<Problem> problem(SetObjects set, JsonNode claim) {
+  private static Optional<Diagnostic> problem(SetObjects set, JsonNode claim) {
     return ObjectEvent.latest(
             set.events(), claim, event -> event.warning() || event.reason().equals("FailedBinding"))
         .map(
             event ->
-                Problem.of(
+                StatusCode.PVC_UNBOUND.error(
                     "persistentvolumeclaim/" + Json.name(claim),
                     "the PVC is not bound: " + event.message(),
                     remedy(set, claim, event)));
@@ -37,7 +38,7 @@ final class PvcProblems {
    * Why the volume of a PVC does not grow: what the driver or the kubelet says. Empty if nothing is
    * said against it.
    */
-  static Optional<Problem> ofGrowth(SetObjects set, JsonNode claim) {
+  static Optional<Diagnostic> ofGrowth(SetObjects set, JsonNode claim) {
     Optional<String> condition =
         Fields.objects(claim, "status", "conditions").stream()
             .filter(it -> Json.text(it, "type").endsWith("ResizeError"))
@@ -53,7 +54,7 @@ final class PvcProblems {
                     .map(ObjectEvent::message))
         .map(
             why ->
-                Problem.of(
+                StatusCode.PVC_EXPANSION_FAILED.error(
                     "persistentvolumeclaim/" + Json.name(claim),
                     "its volume can't be expanded: " + why,
                     "After you fix the cause, Kubernetes expands the volume"));

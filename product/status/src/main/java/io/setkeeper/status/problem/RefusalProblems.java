@@ -1,5 +1,6 @@
 package io.setkeeper.status.problem;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.remote.cluster.MongoSet;
 import java.util.Optional;
@@ -23,7 +24,7 @@ record RefusalProblems(SetObjects set, MongoSet mongo, Optional<String> domain) 
    * @param decision what the sidecar does now; an Event about another change is out of date
    * @param formed whether the replica set is initiated
    */
-  Optional<Problem> of(String decision, boolean formed) {
+  Optional<Diagnostic> of(String decision, boolean formed) {
     return ObjectEvent.latest(
             set.events(),
             set.statefulSet(),
@@ -35,21 +36,21 @@ record RefusalProblems(SetObjects set, MongoSet mongo, Optional<String> domain) 
         .map(event -> problem(decision, formed, event.message()));
   }
 
-  private Problem problem(String decision, boolean formed, String message) {
+  private Diagnostic problem(String decision, boolean formed, String message) {
     String answer = message.substring(message.lastIndexOf(REFUSED) + REFUSED.length());
     return otherService()
         .or(this::otherDomain)
         .filter(_ -> !formed)
         .orElseGet(
             () ->
-                Problem.of(
+                StatusCode.RECONFIG_REFUSED.error(
                     set.name(),
                     "MongoDB refuses a change: %s (%s)".formatted(answer, decision),
                     "After you fix the cause, the sidecar retries the change"));
   }
 
   /** A pod has a name only in the Service that its StatefulSet names. */
-  private Optional<Problem> otherService() {
+  private Optional<Diagnostic> otherService() {
     String governing = Json.text(set.statefulSet(), "spec", "serviceName");
     return governing.isEmpty() || governing.equals(mongo.service())
         ? Optional.empty()
@@ -61,7 +62,7 @@ record RefusalProblems(SetObjects set, MongoSet mongo, Optional<String> domain) 
                     .formatted(governing, set.name())));
   }
 
-  private Optional<Problem> otherDomain() {
+  private Optional<Diagnostic> otherDomain() {
     return domain
         .filter(known -> !known.equals(mongo.domain()))
         .map(
@@ -73,8 +74,9 @@ record RefusalProblems(SetObjects set, MongoSet mongo, Optional<String> domain) 
                         .formatted(known, set.name())));
   }
 
-  private Problem unresolved(String why, String remedy) {
-    return Problem.of(
+  private Diagnostic unresolved(String why, String remedy) {
+    return StatusCode.NAMES_UNRESOLVED
+        .error(
             set.name(),
             "the replica set can't be initiated, because the members' names do not resolve: " + why,
             remedy)

@@ -1,6 +1,7 @@
 package io.setkeeper.status.problem;
 
-import io.setkeeper.core.state.DataFault;
+import io.setkeeper.core.diagnostic.DataFault;
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Pod;
@@ -18,7 +19,7 @@ final class StaleMembers {
    *
    * @param reportsTooStale asks a pod's mongod; false without an answer
    */
-  static Stream<Problem> of(
+  static Stream<Diagnostic> of(
       Snapshot snapshot, Predicate<Pod> reportsTooStale, RemedyCommands commands) {
     return snapshot.pods().stream()
         .filter(
@@ -31,10 +32,11 @@ final class StaleMembers {
         .map(pod -> problem(pod, commands));
   }
 
-  private static Problem problem(Pod pod, RemedyCommands commands) {
+  private static Diagnostic problem(Pod pod, RemedyCommands commands) {
     String cause =
         "it is too stale to catch up: the other members' oplogs no longer have the writes that it missed";
-    return Problem.of("pod/" + pod.name(), cause, MongodRemedies.replace(pod.name(), commands))
-        .with(new DataFault(pod.name(), pod.uid(), DataFault.Kind.TOO_STALE, cause));
+    return StatusCode.MEMBER_TOO_STALE
+        .error("pod/" + pod.name(), cause, MongodRemedies.replace(pod.name(), commands))
+        .withFault(new DataFault(pod.name(), pod.uid(), DataFault.Kind.TOO_STALE, cause));
   }
 }

@@ -1,5 +1,6 @@
 package io.setkeeper.status.problem;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.sharding.ClusterLayout;
 import io.setkeeper.core.sharding.RouterPools;
 import io.setkeeper.core.sharding.RouterRestarts;
@@ -23,7 +24,7 @@ public final class StalledRouters {
    *
    * @param answers by the name of the router's pod
    */
-  public static Optional<Problem> problem(
+  public static Optional<Diagnostic> problem(
       String cluster,
       ClusterLayout layout,
       Map<String, RouterPools> answers,
@@ -55,6 +56,6 @@ public final class StalledRouters {
         stuck.keySet().stream()
             .map(router -> commands.deletePods(List.of(router)))
             .collect(Collectors.joining("\nWhen that router is ready again: "));
-    return Optional.of(Problem.of(cluster, cause, remedy + restarts));
+    return Optional.of(StatusCode.ROUTER_STUCK.error(cluster, cause, remedy + restarts));
   }
 }

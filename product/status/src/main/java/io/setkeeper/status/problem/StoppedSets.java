@@ -1,5 +1,6 @@
 package io.setkeeper.status.problem;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.history.History;
 import io.setkeeper.core.history.LaneState;
 import io.setkeeper.core.state.Pvc;
@@ -27,7 +28,7 @@ public final class StoppedSets {
    * The history knows the last members. The manifest may be older than the last scaling, and PVCs
    * outlive their members, so these come after it.
    */
-  static Problem of(
+  static Diagnostic of(
       JsonNode statefulSet, History history, List<Pvc> claims, RemedyCommands commands) {
     StatefulSetObject set = new StatefulSetObject(statefulSet);
     IntStream members =
@@ -40,13 +41,12 @@ public final class StoppedSets {
             .or(() -> covering(claims.stream().mapToInt(Pvc::ordinal), set))
             .orElse(USUAL_MEMBERS);
     String object = "statefulset/" + set.name();
-    return Problem.of(
-            object,
-            "it is stopped: it has 0 replicas, so no member runs",
-            "Start %s: %s"
-                .formatted(
-                    set.name(), commands.setkeeper("scale", object + " --replicas=" + replicas)))
-        .about(Problem.Topic.STOPPED);
+    return StatusCode.STOPPED.error(
+        object,
+        "it is stopped: it has 0 replicas, so no member runs",
+        "Start %s: %s"
+            .formatted(
+                set.name(), commands.setkeeper("scale", object + " --replicas=" + replicas)));
   }
 
   private static Optional<Integer> covering(IntStream ordinals, StatefulSetObject set) {

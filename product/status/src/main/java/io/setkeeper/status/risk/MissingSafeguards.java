@@ -1,20 +1,23 @@
 package io.setkeeper.status.risk;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
+import io.setkeeper.core.diagnostic.Diagnostic.Severity;
 import io.setkeeper.core.plan.AuthMode;
 import io.setkeeper.core.plan.TlsMode;
 import io.setkeeper.manifests.drift.ChartValues;
+import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.Mongod;
 import io.setkeeper.manifests.template.MongodOption;
 import io.setkeeper.manifests.template.PodTemplate;
-import io.setkeeper.status.risk.MissingSafeguard.Protection;
-import io.setkeeper.status.risk.MissingSafeguard.State;
+import io.setkeeper.status.problem.StatusCode;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The search for the safeguards that a set lacks. The weakest pod counts. Pure.
@@ -49,47 +52,43 @@ public record MissingSafeguards(
    *
    * @param reported asks a mongod, if the manifests do not show all of its options
    */
-  public List<MissingSafeguard> find(Supplier<Optional<AuthMode>> reported) {
+  public List<Diagnostic> find(Supplier<Optional<AuthMode>> reported) {
     List<Mongod> mongods = templates.stream().flatMap(it -> it.server().stream()).toList();
     return Stream.of(login(mongods, reported), tls(mongods), backup())
         .flatMap(Optional::stream)
         .toList();
   }
 
-  private Optional<MissingSafeguard> login(
-      List<Mongod> mongods, Supplier<Optional<AuthMode>> reported) {
+  private Optional<Diagnostic> login(List<Mongod> mongods, Supplier<Optional<AuthMode>> reported) {
     Optional<AuthMode> mode =
         mongods.stream().allMatch(Mongod::showsAllOptions)
             ? mongods.stream().map(Mongod::loginMode).min(Comparator.naturalOrder())
             : reported.get();
     if (mode.isEmpty()) {
-      return unknown(Protection.LOGIN, "authentication");
+      return unknown(StatusCode.AUTHENTICATION_UNKNOWN, "authentication");
     }
     return switch (mode.get()) {
-      case OFF ->
-          open(Protection.LOGIN, State.OFF, "authentication is disabled", "auth on " + arguments);
+      case OFF -> open(StatusCode.AUTHENTICATION_DISABLED, "authentication is disabled", "auth on");
       case TRANSITION ->
           open(
-              Protection.LOGIN,
-              State.OPTIONAL,
+              StatusCode.AUTHENTICATION_OPTIONAL,
               "authentication is optional",
-              "auth on --require " + arguments);
+              "auth on --require");
       case REQUIRED -> Optional.empty();
     };
   }
 
-  private Optional<MissingSafeguard> tls(List<Mongod> mongods) {
+  private Optional<Diagnostic> tls(List<Mongod> mongods) {
     Optional<TlsMode> mode =
         mongods.stream().allMatch(MissingSafeguards::showsTlsMode)
             ? mongods.stream().map(Mongod::tlsMode).min(Comparator.naturalOrder())
             : Optional.empty();
     if (mode.isEmpty()) {
-      return unknown(Protection.TLS, "TLS");
+      return unknown(StatusCode.TLS_UNKNOWN, "TLS");
     }
     return switch (mode.get()) {
-      case DISABLED -> open(Protection.TLS, State.OFF, "TLS is disabled", "tls on " + arguments);
-      case ALLOW, PREFER ->
-          open(Protection.TLS, State.OPTIONAL, "TLS is optional", "tls on --require " + arguments);
+      case DISABLED -> open(StatusCode.TLS_DISABLED, "TLS is disabled", "tls on");
+      case ALLOW, PREFER -> open(StatusCode.TLS_OPTIONAL, "TLS is optional", "tls on --require");
       case REQUIRE -> Optional.empty();
     };
   }
@@ -101,28 +100,60 @@ public record MissingSafeguards(
         .orElseGet(mongod::showsAllOptions);
   }
 
-  private Optional<MissingSafeguard> backup() {
+  private Optional<Diagnostic> backup() {
     return templates.getFirst().containers().stream().anyMatch(Container::isBackup)
         ? Optional.empty()
         : Optional.of(
-            new MissingSafeguard(
-                Protection.BACKUP,
-                State.OFF,
-                "backups are disabled",
-                Optional.of(installation.backupRemedy)));
+            StatusCode.BACKUP_DISABLED.warning("backups are disabled", installation.backupRemedy));
   }
 
-  private static Optional<MissingSafeguard> open(
-      Protection what, State state, String text, String verb) {
-    return Optional.of(new MissingSafeguard(what, state, text, Optional.of("setkeeper " + verb)));
+  private Optional<Diagnostic> open(StatusCode code, String cause, String command) {
+    return Optional.of(code.warning(cause, "setkeeper %s %s".formatted(command, arguments)));
   }
 
-  private static Optional<MissingSafeguard> unknown(Protection what, String name) {
+  private static Optional<Diagnostic> unknown(StatusCode code, String name) {
     return Optional.of(
-        new MissingSafeguard(
-            what,
-            State.UNKNOWN,
-            "it is unknown whether %s is required".formatted(name),
-            Optional.empty()));
+        code.of(Severity.NOTE, "", "it is unknown whether %s is required".formatted(name), ""));
+  }
+
+  /** A missing safeguard without a command that is refused until a migration has finished. */
+  public static Diagnostic duringMigration(Diagnostic missing) {
+    return missing.is(StatusCode.BACKUP_DISABLED) ? missing : missing.withRemedy("");
+  }
+
+  /** The line of {@code status}; empty if nothing is missing. */
+  public static Optional<String> line(List<Diagnostic> all) {
+    String start = known(all).findAny().isEmpty() ? "Note: " : "Warning: ";
+    return all.stream()
+        .map(it -> it.cause() + (it.remedy().isEmpty() ? "" : " (" + it.remedy() + ")"))
+        .reduce("%s, %s"::formatted)
+        .map(start::concat);
+  }
+
+  /** The safeguards that are known to be missing. */
+  public static Stream<Diagnostic> known(List<Diagnostic> all) {
+    return all.stream().filter(it -> it.severity() != Severity.NOTE);
+  }
+
+  /** An entry of {@code open} in the JSON output of {@code status}. */
+  public static ObjectNode json(Diagnostic missing) {
+    String what =
+        switch (missing.code()) {
+          case StatusCode.BACKUP_DISABLED -> "backup";
+          case StatusCode.TLS_DISABLED, StatusCode.TLS_OPTIONAL, StatusCode.TLS_UNKNOWN -> "tls";
+          default -> "login";
+        };
+    String state =
+        switch (missing.code()) {
+          case StatusCode.AUTHENTICATION_OPTIONAL, StatusCode.TLS_OPTIONAL -> "optional";
+          case StatusCode.AUTHENTICATION_UNKNOWN, StatusCode.TLS_UNKNOWN -> "unknown";
+          default -> "off";
+        };
+    return Json.object()
+        .put("code", missing.code().label())
+        .put("what", what)
+        .put("state", state)
+        .put("text", missing.cause())
+        .put("remedy", missing.remedy().isEmpty() ? null : missing.remedy());
   }
 }

@@ -9,6 +9,7 @@ import io.setkeeper.manifests.json.PodSelector;
 import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.status.problem.StatusCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -115,6 +116,7 @@ public record Risks(List<Risk> known, List<String> withoutZone, List<String> ext
     point.pods().forEach(json.putArray("pods")::add);
     json.put("voters", point.voters()).put("keepsPrimary", point.keepsPrimary());
     json.put("heldBack", risk.heldBack().orElse(null)).put("cause", risk.cause());
+    json.put("code", StatusCode.SINGLE_POINT_OF_FAILURE.label());
   }
 
   private static boolean isDrain(SinglePoint point) {

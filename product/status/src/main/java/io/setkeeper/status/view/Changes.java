@@ -1,16 +1,17 @@
 package io.setkeeper.status.view;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.state.Plural;
 import io.setkeeper.remote.cluster.PodInfo;
 import io.setkeeper.status.SetStatus;
 import io.setkeeper.status.StatusSnapshot;
 import io.setkeeper.status.Symptoms;
 import io.setkeeper.status.migration.MigrationStatus;
-import io.setkeeper.status.problem.ProblemText;
+import io.setkeeper.status.problem.Problems;
+import io.setkeeper.status.problem.StatusCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The changes between two snapshots, one line each, for logs and pipes. Pure. */
@@ -53,17 +54,28 @@ public final class Changes {
     return List.copyOf(lines);
   }
 
-  /** The figures in a warning change all the time, so it is reported once. */
-  private static List<ProblemText> newWarnings(StatusSnapshot before, StatusSnapshot now) {
-    Function<ProblemText, String> topic = it -> it.cause().replaceFirst("(?s) [0-9].*", "");
-    List<String> known = before.vitals().warnings().stream().map(topic).toList();
-    return now.vitals().warnings().stream().filter(it -> !known.contains(topic.apply(it))).toList();
+  private static List<Diagnostic> newWarnings(StatusSnapshot before, StatusSnapshot now) {
+    return now.vitals().warnings().stream()
+        .filter(it -> before.vitals().warnings().stream().noneMatch(known -> repeats(it, known)))
+        .toList();
+  }
+
+  /**
+   * The figures in most warnings change all the time, so only a few are compared by their cause.
+   */
+  private static boolean repeats(Diagnostic warning, Diagnostic known) {
+    return warning.is(
+            StatusCode.MAINTENANCE_FAILED,
+            StatusCode.CA_SWITCH_PENDING,
+            StatusCode.CERTIFICATE_NOT_ACTIVATED)
+        ? warning.equals(known)
+        : warning.is(known.code()) && warning.object().equals(known.object());
   }
 
   /** The texts for problems that are new. */
   static List<String> problems(StatusSnapshot before, StatusSnapshot now) {
-    List<ProblemText> known = ProblemText.of(before.status().problems());
-    return ProblemText.of(now.status().problems()).stream()
+    List<Diagnostic> known = Problems.grouped(before.status().problems());
+    return Problems.grouped(now.status().problems()).stream()
         .filter(text -> known.stream().noneMatch(k -> k.cause().equals(text.cause())))
         .flatMap(text -> text.lines().stream())
         .toList();

@@ -13,8 +13,8 @@ import io.setkeeper.status.RouterStatus;
 import io.setkeeper.status.SetStatus;
 import io.setkeeper.status.ShardStatus;
 import io.setkeeper.status.UserOutput;
-import io.setkeeper.status.problem.ProblemText;
-import io.setkeeper.status.risk.MissingSafeguard;
+import io.setkeeper.status.problem.Problems;
+import io.setkeeper.status.risk.MissingSafeguards;
 import io.setkeeper.status.vitals.SetVitals;
 import io.setkeeper.system.Columns;
 import java.time.ZoneId;
@@ -34,11 +34,11 @@ public final class ClusterTable {
   /** The lines, with advice below the users. */
   public static List<String> render(ClusterStatus status, Colours colours, List<String> advice) {
     if (status.isStopped()) {
-      return ProblemText.of(status.problems()).stream().flatMap(it -> it.lines().stream()).toList();
+      return Problems.lines(status.problems());
     }
     List<String> lines = new ArrayList<>(tables(status, colours));
     lines.addAll(health(status, colours));
-    ProblemText.of(status.problems()).forEach(text -> lines.addAll(text.lines()));
+    lines.addAll(Problems.lines(status.problems()));
     ShardStatus.all(status).forEach(it -> it.progress().ifPresent(lines::add));
     ClusterDecision next = status.routing().decision();
     if (status.healthy() && !(next instanceof ClusterDecision.Converged)) {
@@ -53,7 +53,7 @@ public final class ClusterTable {
     lines.addAll(SetTable.warnings(status.vitalWarnings(), colours));
     lines.addAll(SetTable.warnings(status.backupWarnings(), colours));
     lines.addAll(SetTable.warnings(warnings.risks(), colours));
-    MissingSafeguard.line(warnings.open()).ifPresent(lines::add);
+    MissingSafeguards.line(warnings.open()).ifPresent(lines::add);
     lines.addAll(UserOutput.lines(status.users()));
     lines.addAll(advice);
     status.restorable(ZoneId.systemDefault()).ifPresent(lines::add);

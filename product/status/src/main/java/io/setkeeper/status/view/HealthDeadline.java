@@ -1,8 +1,8 @@
 package io.setkeeper.status.view;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.remote.CommandException;
-import io.setkeeper.status.problem.Problem;
-import io.setkeeper.status.problem.ProblemText;
+import io.setkeeper.status.problem.Problems;
 import io.setkeeper.system.Poll;
 import java.time.Duration;
 import java.util.List;
@@ -25,13 +25,14 @@ public record HealthDeadline(String failure, Duration timeout, Poll clock) {
    * @param obstacle the cause, if no problem says more
    * @param advice the remedy, if no problem says more
    */
-  public void check(List<Problem> problems, String obstacle, String advice) {
-    List<ProblemText> lasting = ProblemText.of(problems.stream().filter(Problem::lasting).toList());
+  public void check(List<Diagnostic> problems, String obstacle, String advice) {
+    List<Diagnostic> lasting =
+        Problems.grouped(problems.stream().filter(Diagnostic::lasting).toList());
     if (!lasting.isEmpty()) {
       throw new CommandException(lasting.getFirst().causeAndLog(), remedy(lasting));
     }
     if (clock.isOver()) {
-      List<ProblemText> texts = ProblemText.of(problems);
+      List<Diagnostic> texts = Problems.grouped(problems);
       String cause = texts.isEmpty() ? obstacle : texts.getFirst().causeAndLog();
       throw CommandException.notHealthy(
           "%s after %d s: %s".formatted(failure, timeout.toSeconds(), cause),
@@ -40,7 +41,7 @@ public record HealthDeadline(String failure, Duration timeout, Poll clock) {
   }
 
   /** The first problem's remedy, and then the other problems. */
-  private static String remedy(List<ProblemText> texts) {
+  private static String remedy(List<Diagnostic> texts) {
     return String.join(
         "\n",
         Stream.concat(

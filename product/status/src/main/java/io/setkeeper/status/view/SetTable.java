@@ -1,5 +1,6 @@
 package io.setkeeper.status.view;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.remote.cluster.PodInfo;
 import io.setkeeper.status.BackupStatus;
 import io.setkeeper.status.SetStatus;
@@ -7,8 +8,8 @@ import io.setkeeper.status.StatusSnapshot;
 import io.setkeeper.status.Symptoms;
 import io.setkeeper.status.UserOutput;
 import io.setkeeper.status.migration.MigrationStatus;
-import io.setkeeper.status.problem.ProblemText;
-import io.setkeeper.status.risk.MissingSafeguard;
+import io.setkeeper.status.problem.Problems;
+import io.setkeeper.status.risk.MissingSafeguards;
 import io.setkeeper.status.vitals.MemberVitals;
 import io.setkeeper.status.vitals.SetVitals;
 import io.setkeeper.system.Columns;
@@ -26,9 +27,7 @@ public final class SetTable {
   /** The lines, with advice below the users. */
   public static List<String> render(StatusSnapshot snapshot, Colours colours, List<String> advice) {
     if (snapshot.isStopped() && snapshot.pods().isEmpty()) {
-      return ProblemText.of(snapshot.problems()).stream()
-          .flatMap(it -> it.lines().stream())
-          .toList();
+      return Problems.lines(snapshot.problems());
     }
     SetVitals vitals = snapshot.vitals();
     List<List<String>> rows = new ArrayList<>();
@@ -60,12 +59,12 @@ public final class SetTable {
     } else if (!snapshot.status().issues().isEmpty()) {
       lines.add(colours.waiting(Changes.health(snapshot)));
     }
-    ProblemText.of(snapshot.status().problems()).forEach(text -> lines.addAll(text.lines()));
+    lines.addAll(Problems.lines(snapshot.status().problems()));
     snapshot.status().migration().map(MigrationStatus::lines).ifPresent(lines::addAll);
     lines.addAll(warnings(vitals.warnings(), colours));
     snapshot.status().backup().ifPresent(it -> lines.addAll(warnings(it.warnings(), colours)));
     snapshot.status().risks().lines().forEach(line -> lines.add(colours.waiting(line)));
-    MissingSafeguard.line(snapshot.status().open()).ifPresent(lines::add);
+    MissingSafeguards.line(snapshot.status().open()).ifPresent(lines::add);
     lines.addAll(UserOutput.lines(snapshot.status().users()));
     lines.addAll(advice);
     snapshot.status().backup().map(BackupStatus::lines).ifPresent(lines::addAll);
@@ -88,7 +87,7 @@ public final class SetTable {
   }
 
   /** A line for each warning, with its remedy below it. */
-  static List<String> warnings(List<ProblemText> all, Colours colours) {
+  static List<String> warnings(List<Diagnostic> all, Colours colours) {
     return all.stream()
         .flatMap(
             it ->

@@ -1,6 +1,6 @@
 package io.setkeeper.status.vitals;
 
-import io.setkeeper.status.problem.ProblemText;
+import io.setkeeper.core.diagnostic.Diagnostic;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -10,7 +10,7 @@ import java.util.Optional;
  *
  * @param expiry the earliest expiry of those in use; empty without TLS
  */
-public record CertificateStatus(Optional<Instant> expiry, List<ProblemText> warnings) {
+public record CertificateStatus(Optional<Instant> expiry, List<Diagnostic> warnings) {
   public static final CertificateStatus UNKNOWN =
       new CertificateStatus(Optional.empty(), List.of());
 

@@ -1,5 +1,6 @@
 package io.setkeeper.status.vitals;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.state.Plural;
 import io.setkeeper.core.vitals.RolledBackWrites;
 import io.setkeeper.core.vitals.VolumeRollbacks;
@@ -8,8 +9,8 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.remote.ShellWord;
-import io.setkeeper.status.problem.ProblemText;
 import io.setkeeper.status.problem.RemedyCommands;
+import io.setkeeper.status.problem.StatusCode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -33,12 +34,12 @@ public record MemberRollbacks(String pod, Optional<String> container, VolumeRoll
   }
 
   /** A warning for each pod with a recent rollback. */
-  public static List<ProblemText> warnings(
+  public static List<Diagnostic> warnings(
       List<JsonNode> pods, RemedyCommands commands, Instant now) {
     return pods.stream().flatMap(it -> of(it).warning(commands, now).stream()).toList();
   }
 
-  private Optional<ProblemText> warning(RemedyCommands commands, Instant now) {
+  private Optional<Diagnostic> warning(RemedyCommands commands, Instant now) {
     List<RolledBackWrites> recent = rollbacks.since(now.minus(RECENT));
     if (recent.isEmpty()) {
       return Optional.empty();
@@ -56,7 +57,8 @@ public record MemberRollbacks(String pod, Optional<String> container, VolumeRoll
                 .formatted(rollbacks.directory(), fetch(commands), copy())
             : "mongod saved no documents, as after a delete or a drop\n";
     return Optional.of(
-        new ProblemText(
+        StatusCode.WRITES_ROLLED_BACK.warning(
+            "pod/" + pod,
             "%s lost writes in a failover: %s%s"
                 .formatted(pod, recent.getLast().sentence("it"), earlier),
             files

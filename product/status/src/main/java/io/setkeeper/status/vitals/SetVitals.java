@@ -1,8 +1,9 @@
 package io.setkeeper.status.vitals;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.vitals.DiskUse;
 import io.setkeeper.manifests.json.Fields;
-import io.setkeeper.status.problem.ProblemText;
+import io.setkeeper.status.problem.Problems;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -16,7 +17,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param warnings about its volumes, oplog, certificates, rollbacks and scheduled maintenance
  */
 public record SetVitals(
-    List<MemberVitals> members, CertificateStatus certificate, List<ProblemText> warnings) {
+    List<MemberVitals> members, CertificateStatus certificate, List<Diagnostic> warnings) {
   public static final SetVitals UNKNOWN =
       new SetVitals(List.of(), CertificateStatus.UNKNOWN, List.of());
 
@@ -50,7 +51,7 @@ public record SetVitals(
 
   /** Adds them to the JSON output of {@code status} for their set. */
   public ObjectNode addTo(ObjectNode status) {
-    status.putArray("warnings").addAll(warnings.stream().map(ProblemText::json).toList());
+    status.putArray("warnings").addAll(warnings.stream().map(Problems::json).toList());
     status
         .putObject(FIELD)
         .put("certificateExpiry", certificate.expiry().map(Instant::getEpochSecond).orElse(null))

@@ -1,5 +1,6 @@
 package io.setkeeper.status.vitals;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.state.SizeText;
 import io.setkeeper.core.vitals.DiskUse;
 import io.setkeeper.core.vitals.MaintenanceDeadline;
@@ -9,8 +10,8 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.MaintenanceAnnotations;
 import io.setkeeper.manifests.model.StatefulSetObject;
-import io.setkeeper.status.problem.ProblemText;
 import io.setkeeper.status.problem.RemedyCommands;
+import io.setkeeper.status.problem.StatusCode;
 import io.setkeeper.system.DurationText;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,7 +35,7 @@ record VitalWarnings(JsonNode statefulSet, List<MemberVitals> members, RemedyCom
   private static final long LEAST_FREE = 500 * MIB;
 
   /** A sandbox has no CronJob, and an initial sync costs little there. */
-  List<ProblemText> all(Instant now) {
+  List<Diagnostic> all(Instant now) {
     return (commands.place().isLocal()
             ? Stream.of(disk())
             : Stream.of(disk(), oplog(), maintenance(now)))
@@ -42,7 +43,7 @@ record VitalWarnings(JsonNode statefulSet, List<MemberVitals> members, RemedyCom
         .toList();
   }
 
-  private Optional<ProblemText> disk() {
+  private Optional<Diagnostic> disk() {
     return members.stream()
         .filter(it -> it.disk().isPresent() && runsOutOfSpace(it, it.disk().get()))
         .min(Comparator.comparingLong(it -> it.disk().orElseThrow().freeBytes()))
@@ -58,8 +59,9 @@ record VitalWarnings(JsonNode statefulSet, List<MemberVitals> members, RemedyCom
         || member.untilFull().filter(left -> left.compareTo(FULL_SOON) < 0).isPresent();
   }
 
-  private ProblemText diskWarning(MemberVitals member, DiskUse disk) {
-    return new ProblemText(
+  private Diagnostic diskWarning(MemberVitals member, DiskUse disk) {
+    return StatusCode.DISK_FILLING.warning(
+        "pod/" + member.pod(),
         "the disk of %s is %d%% full, with %s free%s"
             .formatted(
                 member.pod(),
@@ -98,7 +100,7 @@ record VitalWarnings(JsonNode statefulSet, List<MemberVitals> members, RemedyCom
                     hasSeveral ? " --claim " + volume.claimTemplate() : ""));
   }
 
-  private Optional<ProblemText> oplog() {
+  private Optional<Diagnostic> oplog() {
     return members.stream()
         .filter(it -> it.oplog().filter(OplogWindow::isShort).isPresent())
         .min(Comparator.comparing(it -> it.oplog().orElseThrow().span()))
@@ -106,7 +108,7 @@ record VitalWarnings(JsonNode statefulSet, List<MemberVitals> members, RemedyCom
   }
 
   /** Proposes a size for one day, but at most half of the free space. */
-  private ProblemText oplogWarning(String pod, OplogWindow oplog) {
+  private Diagnostic oplogWarning(String pod, OplogWindow oplog) {
     long room =
         members.stream()
             .flatMap(it -> it.disk().stream())
@@ -114,7 +116,8 @@ record VitalWarnings(JsonNode statefulSet, List<MemberVitals> members, RemedyCom
             .min()
             .orElse(oplog.maxBytes());
     long bytes = Math.min(oplog.bytesFor(Duration.ofDays(1)), oplog.maxBytes() + room);
-    return new ProblemText(
+    return StatusCode.OPLOG_SHORT.warning(
+        "pod/" + pod,
         "the oplog of %s covers only %s, so a member that is unavailable for longer needs an initial sync"
             .formatted(pod, MemberVitals.text(oplog.span())),
         "Unless a bulk load caused this, run db.adminCommand({replSetResizeOplog: 1, size: %d}) on each member: docs/operate/storage.md#enlarge-the-oplog"
@@ -133,7 +136,7 @@ record VitalWarnings(JsonNode statefulSet, List<MemberVitals> members, RemedyCom
         .orElseGet(() -> Meta.created(statefulSet));
   }
 
-  private Optional<ProblemText> maintenance(Instant now) {
+  private Optional<Diagnostic> maintenance(Instant now) {
     if (!MaintenanceAnnotations.isScheduled(statefulSet)) {
       return Optional.empty();
     }
@@ -141,7 +144,7 @@ record VitalWarnings(JsonNode statefulSet, List<MemberVitals> members, RemedyCom
     String schedule = Meta.annotation(statefulSet, MaintenanceAnnotations.SCHEDULE);
     if (now.isAfter(MaintenanceDeadline.of(schedule, last.orElseGet(this::scheduledSince)))) {
       return Optional.of(
-          new ProblemText(
+          StatusCode.MAINTENANCE_OVERDUE.warning(
               "scheduled maintenance has not run "
                   + last.map(it -> "for " + DurationText.age(it, now)).orElse("yet"),
               "Check that its CronJob exists, is not suspended, and can start pods: kubectl get cronjobs,jobs,pods -n %s%s"
@@ -155,7 +158,7 @@ record VitalWarnings(JsonNode statefulSet, List<MemberVitals> members, RemedyCom
     return MaintenanceAnnotations.failure(statefulSet)
         .map(
             why ->
-                new ProblemText(
+                StatusCode.MAINTENANCE_FAILED.warning(
                     "the last maintenance run failed: " + why,
                     "After you fix the cause, run it again: "
                         + commands.setkeeper("maintain", deployment)));

@@ -1,5 +1,6 @@
 package io.setkeeper.status.vitals;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Pod;
@@ -18,7 +19,6 @@ import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.remote.cluster.SetReader;
-import io.setkeeper.status.problem.ProblemText;
 import io.setkeeper.status.problem.RemedyCommands;
 import io.setkeeper.system.Parallel;
 import java.time.Duration;
@@ -45,8 +45,8 @@ public final class VitalsReader {
   private final RemedyCommands commands;
   private List<Member> queried = List.of();
   private List<MemberVitals> members = List.of();
-  private List<ProblemText> warnings = List.of();
-  private List<ProblemText> rollbacks = List.of();
+  private List<Diagnostic> warnings = List.of();
+  private List<Diagnostic> rollbacks = List.of();
   private Instant expiry = Instant.MIN;
 
   /** A reader that sends no request yet. */

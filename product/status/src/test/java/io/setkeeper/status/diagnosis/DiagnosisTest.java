@@ -14,7 +14,7 @@ import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.tls.CertificateText;
 import io.setkeeper.mongodb.tls.Validity;
 import io.setkeeper.status.problem.FolderPlace;
-import io.setkeeper.status.problem.ProblemText;
+import io.setkeeper.status.problem.Problems;
 import io.setkeeper.status.problem.RemedyCommands;
 import io.setkeeper.testkit.Authority;
 import java.time.Duration;
@@ -271,7 +271,7 @@ class DiagnosisTest {
   private String text(List<Server> servers) {
     Subject subject =
         new Subject("statefulset", "db", new RemedyCommands(new FolderPlace(), "shop"));
-    return ProblemText.of(
+    return Problems.grouped(
             new Diagnosis(subject, new ObjectLookup(api), List.of(POD), servers)
                 .problems(Instant.now()))
         .stream()

@@ -4,6 +4,8 @@ import static io.setkeeper.status.problem.Objects.COMMANDS;
 import static io.setkeeper.status.problem.Objects.read;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
+import io.setkeeper.kubernetes.exit.ExitReason;
 import io.setkeeper.manifests.model.PodObject;
 import java.util.List;
 import java.util.stream.Stream;
@@ -16,7 +18,7 @@ class ConditionProblemsTest {
 
   @Test
   void aStalledDiskIsNamedWithItsTimeAndWhatTheSidecarDoes() {
-    Problem problem = problem("disk-stalled", PROBE);
+    Diagnostic problem = problem("disk-stalled", PROBE);
 
     assertThat(problem.cause()).contains("disk has stalled", "since 2026-12-01T12:00:00Z");
     assertThat(problem.remedy()).endsWith("\nIts sidecar: Waiting for a working majority");
@@ -30,17 +32,21 @@ class ConditionProblemsTest {
 
   @Test
   void aVolumeWithoutFreeSpaceIsFullWhateverTheLogOfTheCrashSays() {
-    Problem full = problem("disk-full", PROBE);
-    Problem otherCrash = Problem.of("pod/tea-0", "FileStreamFailed", "Read it").in("mongod");
-    Problem fullCrash = otherCrash.about(Problem.Topic.DISK_FULL);
+    Diagnostic full = problem("disk-full", PROBE);
+    Diagnostic otherCrash =
+        ExitReason.OTHER.error("pod/tea-0", "FileStreamFailed", "Read it").inContainer("mongod");
+    Diagnostic fullCrash =
+        ExitReason.DISK_FULL
+            .error("pod/tea-0", "FileStreamFailed", "Read it")
+            .inContainer("mongod");
 
-    assertThat(full.topic()).isEqualTo(Problem.Topic.DISK_FULL);
+    assertThat(full.code()).isEqualTo(StatusCode.DISK_FULL);
     assertThat(full.remedy()).contains("setkeeper resize statefulset/tea --storage 200Gi");
-    assertThat(RootCauses.of(Stream.of(full, otherCrash))).containsExactly(full, otherCrash);
-    assertThat(RootCauses.of(Stream.of(full, fullCrash))).containsExactly(fullCrash);
+    assertThat(Problems.rootCauses(Stream.of(full, otherCrash))).containsExactly(full, otherCrash);
+    assertThat(Problems.rootCauses(Stream.of(full, fullCrash))).containsExactly(fullCrash);
   }
 
-  private static Problem problem(String condition, String probe) {
+  private static Diagnostic problem(String condition, String probe) {
     JsonNode pod =
         read(
             """

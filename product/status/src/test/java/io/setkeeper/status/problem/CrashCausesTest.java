@@ -6,7 +6,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.setkeeper.core.state.DataFault;
+import io.setkeeper.core.diagnostic.DataFault;
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.manifests.json.Json;
 import java.io.IOException;
 import java.util.List;
@@ -31,11 +32,11 @@ class CrashCausesTest {
     return Json.object().put("s", "E").put("c", component).put("msg", text) + "\n";
   }
 
-  private static Problem crash(String log) {
+  private static Diagnostic crash(String log) {
     return crash(log, ABORTED, 1, 3);
   }
 
-  private static Problem crash(String log, int exitCode, int restarts, int members) {
+  private static Diagnostic crash(String log, int exitCode, int restarts, int members) {
     JsonNode pod =
         read(
             """
@@ -74,7 +75,7 @@ class CrashCausesTest {
   })
   void aDamagedFileIsNamedOnceWithTheCommandThatReplacesTheMember(String log, String damage)
       throws IOException {
-    Problem problem = crash(recorded(log));
+    Diagnostic problem = crash(recorded(log));
 
     String evidence = "its data files are damaged: " + damage;
     assertThat(problem.fault())
@@ -137,14 +138,14 @@ class CrashCausesTest {
 
   @Test
   void anExpiredCertificateIsReportedOnlyForItsSecret() {
-    Problem secret =
-        Problem.of("secret/tea-tls", "expired", "Renew it").about(Problem.Topic.CERTIFICATE);
-    Problem crash =
+    Diagnostic secret =
+        StatusCode.CERTIFICATE_EXPIRED.error("secret/tea-tls", "expired", "Renew it");
+    Diagnostic crash =
         crash(error("CONTROL", "The provided SSL certificate is expired or not yet valid"));
-    Problem probe = Problem.of("pod/tea-0", "not ready", "Wait").about(Problem.Topic.PROBE);
+    Diagnostic probe = StatusCode.PROBE_FAILED.error("pod/tea-0", "not ready", "Wait");
 
-    assertThat(RootCauses.of(Stream.of(secret, crash, probe))).containsExactly(secret);
-    assertThat(RootCauses.of(Stream.of(crash, probe))).containsExactly(crash);
-    assertThat(RootCauses.of(Stream.of(secret, probe))).containsExactly(secret, probe);
+    assertThat(Problems.rootCauses(Stream.of(secret, crash, probe))).containsExactly(secret);
+    assertThat(Problems.rootCauses(Stream.of(crash, probe))).containsExactly(crash);
+    assertThat(Problems.rootCauses(Stream.of(secret, probe))).containsExactly(secret, probe);
   }
 }

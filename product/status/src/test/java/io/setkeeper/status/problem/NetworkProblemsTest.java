@@ -2,6 +2,7 @@ package io.setkeeper.status.problem;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -10,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
 class NetworkProblemsTest {
-  private static Optional<Problem> problem(String address, String options) {
+  private static Optional<Diagnostic> problem(String address, String options) {
     JsonNode pod =
         Objects.read(
             """
@@ -24,7 +25,7 @@ class NetworkProblemsTest {
 
   @Test
   void aPodWithAnIpv6AddressNeedsTheOptionAndWaitingIsOfNoUse() {
-    Problem problem = problem("fd00::5", "--bind_ip_all").orElseThrow();
+    Diagnostic problem = problem("fd00::5", "--bind_ip_all").orElseThrow();
 
     assertThat(problem.remedy()).startsWith("Start mongod with --ipv6 in statefulset/tea");
     assertThat(problem.lasting()).isTrue();

@@ -76,7 +76,7 @@ class NodeProblemsTest {
             COMMANDS,
             Instant.parse("2026-12-01T12:01:00Z"))
         .of(pod)
-        .map(problem -> String.join("\n", ProblemText.of(List.of(problem)).getFirst().lines()))
+        .map(problem -> String.join("\n", Problems.grouped(List.of(problem)).getFirst().lines()))
         .orElse("");
   }
 

@@ -1,5 +1,6 @@
 package io.setkeeper.status.problem;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.manifests.json.Json;
 import java.util.List;
 import java.util.stream.Stream;
@@ -50,7 +51,7 @@ final class Objects {
         statefulSet(1, "tea"), pods, List.of(), List.of("standard"), List.of(events));
   }
 
-  static List<String> causes(Stream<Problem> problems) {
+  static List<String> causes(Stream<Diagnostic> problems) {
     return problems.map(problem -> problem.object() + ": " + problem.cause()).toList();
   }
 }

@@ -6,6 +6,7 @@ import static io.setkeeper.status.problem.Objects.read;
 import static io.setkeeper.status.problem.Objects.set;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -30,7 +31,7 @@ class ProbeProblemsTest {
     SetObjects set = set(List.of(pod), event("tea-0", "Unhealthy", failure));
     return new ProbeProblems(set, COMMANDS, STARTED.plusSeconds(age))
         .of(pod)
-        .map(Problem::remedy)
+        .map(Diagnostic::remedy)
         .toList();
   }
 

@@ -8,6 +8,7 @@ import static io.setkeeper.status.problem.Objects.read;
 import static io.setkeeper.status.problem.Objects.set;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.status.problem.ContainerProblems.LastLines;
 import java.time.Instant;
 import java.util.List;
@@ -35,7 +36,7 @@ class ProblemsTest {
         List.of(events));
   }
 
-  private static Stream<Problem> containers(JsonNode pod, String log, ObjectEvent... events) {
+  private static Stream<Diagnostic> containers(JsonNode pod, String log, ObjectEvent... events) {
     return new ContainerProblems(set(List.of(pod), events), _ -> log, COMMANDS).of(pod);
   }
 
@@ -48,7 +49,7 @@ class ProblemsTest {
 
     assertThat(PvcProblems.of(set))
         .containsExactly(
-            Problem.of(
+            StatusCode.PVC_UNBOUND.error(
                 "persistentvolumeclaim/data",
                 "the PVC is not bound: storageclass \"fast\" not found",
                 "Create the StorageClass fast, or specify another one in statefulset/tea;"
@@ -73,8 +74,8 @@ class ProblemsTest {
 
     assertThat(containers(pod, ""))
         .singleElement()
-        .matches(Problem::lasting)
-        .extracting(Problem::cause)
+        .matches(Diagnostic::lasting)
+        .extracting(Diagnostic::cause)
         .isEqualTo("the container mongod can't run: no x");
   }
 
@@ -85,21 +86,21 @@ class ProblemsTest {
             + " lastState: {terminated: {exitCode: %d}}}]";
 
     assertThat(containers(pod(ended.formatted(2)), ""))
-        .extracting(Problem::cause)
+        .extracting(Diagnostic::cause)
         .containsExactly("the container mongod keeps crashing, with exit code 3");
     assertThat(containers(pod(ended.formatted(0)), "")).isEmpty();
   }
 
   @Test
   void aContainerThatEndsAgainAndAgainShowsItsLastWords() {
-    Problem problem =
+    Diagnostic problem =
         containers(pod(CRASHED.formatted(1)), "begun\nno such flag\n").findAny().get();
 
     assertThat(problem.cause()).isEqualTo("the container mongod keeps crashing, with exit code 2");
     assertThat(problem.log()).containsExactly("begun", "no such flag");
     assertThat(problem.remedy()).endsWith("setkeeper logs tea-0 -c mongod --state /srv/box");
     assertThat(problem.lasting()).isFalse();
-    assertThat(containers(pod(CRASHED.formatted(3)), "")).allMatch(Problem::lasting);
+    assertThat(containers(pod(CRASHED.formatted(3)), "")).allMatch(Diagnostic::lasting);
   }
 
   @Test
@@ -136,7 +137,7 @@ class ProblemsTest {
     assertThat(containers(read(router.replace("exitCode: 2", "exitCode: 0")), ""))
         .singleElement()
         .matches(problem -> !problem.lasting())
-        .extracting(Problem::cause)
+        .extracting(Diagnostic::cause)
         .isEqualTo("the router was shut down again, and the kubelet delays its start");
     assertThat(causes(containers(read(router), "")))
         .containsExactly("pod/tea-0: the container mongod keeps crashing, with exit code 2");
@@ -188,7 +189,8 @@ class ProblemsTest {
     JsonNode early =
         pod(condition.formatted("pod has unbound immediate PersistentVolumeClaims: data"));
 
-    assertThat(PodProblems.unscheduled(set(List.of(tooBig)), tooBig, COMMANDS).map(Problem::cause))
+    assertThat(
+            PodProblems.unscheduled(set(List.of(tooBig)), tooBig, COMMANDS).map(Diagnostic::cause))
         .contains("the pod can't be scheduled: 0/3 nodes are available: 3 Insufficient cpu.");
     assertThat(PodProblems.unscheduled(set(List.of(early)), early, COMMANDS)).isEmpty();
   }
@@ -210,7 +212,7 @@ class ProblemsTest {
   void aPodThatCannotBeCreatedSaysWhy() {
     ObjectEvent quota = event("tea", "FailedCreate", "exceeded quota");
 
-    assertThat(PodProblems.missing(set(List.of(), quota)).map(Problem::cause))
+    assertThat(PodProblems.missing(set(List.of(), quota)).map(Diagnostic::cause))
         .isEqualTo(Optional.of("a pod can't be created: exceeded quota"));
     assertThat(PodProblems.missing(set(List.of(pod("")), quota))).isEmpty();
   }

@@ -2,6 +2,7 @@ package io.setkeeper.status.problem;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.remote.cluster.MongoSet;
 import java.util.List;
 import java.util.Optional;
@@ -13,7 +14,7 @@ class RefusalProblemsTest {
   private static final String REFUSED =
       INITIATING + ": these pods answer -> refused: 93 No host maps to this node";
 
-  private static Optional<Problem> problem(
+  private static Optional<Diagnostic> problem(
       String service, String domain, String decision, boolean formed) {
     MongoSet mongo =
         new MongoSet(
@@ -25,7 +26,7 @@ class RefusalProblemsTest {
 
   @Test
   void anInitiationUnderTheNamesOfAnotherServiceNamesBoth() {
-    Problem problem = problem("tea-client", "cluster.local", INITIATING, false).orElseThrow();
+    Diagnostic problem = problem("tea-client", "cluster.local", INITIATING, false).orElseThrow();
 
     assertThat(problem.cause())
         .contains("names do not resolve", "from the Service tea,", "use tea-client");
@@ -35,7 +36,7 @@ class RefusalProblemsTest {
 
   @Test
   void anInitiationUnderNamesOfAnotherDomainNamesBoth() {
-    Problem problem = problem("tea", "example.org", INITIATING, false).orElseThrow();
+    Diagnostic problem = problem("tea", "example.org", INITIATING, false).orElseThrow();
 
     assertThat(problem.cause()).contains("domain is cluster.local", "sidecars use example.org");
     assertThat(problem.remedy()).startsWith("Set KUBERNETES_CLUSTER_DOMAIN to cluster.local");
@@ -43,7 +44,7 @@ class RefusalProblemsTest {
 
   @Test
   void anyOtherRefusalIsShownAsMongodbSaysIt() {
-    assertThat(problem("tea", "cluster.local", INITIATING, false).map(Problem::cause))
+    assertThat(problem("tea", "cluster.local", INITIATING, false).map(Diagnostic::cause))
         .contains(
             "MongoDB refuses a change: 93 No host maps to this node (Initiating rs0 with tea-0)");
   }

@@ -2,7 +2,8 @@ package io.setkeeper.status.problem;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.setkeeper.core.state.DataFault;
+import io.setkeeper.core.diagnostic.DataFault;
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.LeaseView;
 import io.setkeeper.core.state.Member;
@@ -40,7 +41,7 @@ class StaleMembersTest {
         false);
   }
 
-  private static List<Problem> problems(Mongod answer, boolean reportsTooStale) {
+  private static List<Diagnostic> problems(Mongod answer, boolean reportsTooStale) {
     Pod pod =
         new Pod(
             "tea-1",
@@ -65,7 +66,7 @@ class StaleMembersTest {
 
   @Test
   void aMemberThatReportsItWhileItSeesThePrimaryIsTooStale() {
-    Problem problem =
+    Diagnostic problem =
         problems(member(MemberState.RECOVERING, MemberState.PRIMARY), true).getFirst();
 
     assertThat(problem.fault().map(DataFault::kind)).contains(DataFault.Kind.TOO_STALE);

@@ -2,6 +2,7 @@ package io.setkeeper.status.problem;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.sharding.ClusterLayout;
 import io.setkeeper.core.sharding.RouterPools;
 import io.setkeeper.core.state.HostPort;
@@ -21,7 +22,7 @@ class StalledRoutersTest {
 
   @Test
   void eachStuckRouterHasItsOwnRestart() {
-    Problem problem =
+    Diagnostic problem =
         problem(Map.of("db-router-0", STUCK, "db-router-1", FREE, "db-router-2", STUCK))
             .orElseThrow();
 
@@ -37,7 +38,7 @@ class StalledRoutersTest {
     assertThat(problem(Map.of("db-router-0", FREE))).isEmpty();
   }
 
-  private static Optional<Problem> problem(Map<String, RouterPools> answers) {
+  private static Optional<Diagnostic> problem(Map<String, RouterPools> answers) {
     return StalledRouters.problem(
         "cluster/db",
         ClusterLayout.of("db", List.of()),

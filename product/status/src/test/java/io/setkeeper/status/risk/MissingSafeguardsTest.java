@@ -2,11 +2,13 @@ package io.setkeeper.status.risk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.plan.AuthMode;
 import io.setkeeper.manifests.drift.ChartValues;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.status.problem.StatusCode;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -28,7 +30,7 @@ class MissingSafeguardsTest {
     return new PodTemplate(spec, ConfigMaps.NONE);
   }
 
-  private static List<MissingSafeguard> of(PodTemplate... pods) {
+  private static List<Diagnostic> of(PodTemplate... pods) {
     return new MissingSafeguards(
             List.of(pods), "db -n shop", MissingSafeguards.Installation.MANIFESTS)
         .find(Optional::empty);
@@ -39,7 +41,7 @@ class MissingSafeguardsTest {
     PodTemplate bare = pod("--quiet");
     bare.spec().withArray("/containers").remove(1);
 
-    assertThat(MissingSafeguard.line(of(bare)))
+    assertThat(MissingSafeguards.line(of(bare)))
         .contains(
             "Warning: authentication is disabled (setkeeper auth on db -n shop), TLS is disabled (setkeeper tls on db -n shop),"
                 + " backups are disabled (setkeeper modernize --backup REPOSITORY)");
@@ -53,7 +55,7 @@ class MissingSafeguardsTest {
     Json.with(release, "metadata", "annotations").put(ChartValues.APPLIED, "{}");
 
     assertThat(
-            MissingSafeguard.line(
+            MissingSafeguards.line(
                 new MissingSafeguards(
                         List.of(bare), "db", MissingSafeguards.Installation.of(release, false))
                     .find(Optional::empty)))
@@ -62,13 +64,13 @@ class MissingSafeguardsTest {
 
   @Test
   void aProtectedSetHasNoLine() {
-    assertThat(MissingSafeguard.line(of(pod(SECURE)))).isEmpty();
+    assertThat(MissingSafeguards.line(of(pod(SECURE)))).isEmpty();
   }
 
   @Test
   void aPodThatIsNotReplacedYetKeepsTheSetOpen() {
     assertThat(of(pod(SECURE), pod("--keyFile /k --transitionToAuth --tlsMode preferTLS")))
-        .extracting(MissingSafeguard::text)
+        .extracting(Diagnostic::cause)
         .containsExactly("authentication is optional", "TLS is optional");
   }
 
@@ -78,13 +80,13 @@ class MissingSafeguardsTest {
         .hasSize(2)
         .allSatisfy(
             it ->
-                assertThat(it.json().toString())
+                assertThat(MissingSafeguards.json(it).toString())
                     .contains("\"state\":\"unknown\"", "\"remedy\":null"));
   }
 
   @Test
   void aModeFromAVariableIsUnknown() {
-    assertThat(MissingSafeguard.line(of(pod("--keyFile /k --tlsMode $(MODE)"))))
+    assertThat(MissingSafeguards.line(of(pod("--keyFile /k --tlsMode $(MODE)"))))
         .contains("Note: it is unknown whether TLS is required");
   }
 
@@ -97,7 +99,7 @@ class MissingSafeguardsTest {
             MissingSafeguards.Installation.MANIFESTS);
 
     assertThat(hidden.find(() -> Optional.of(AuthMode.REQUIRED)))
-        .extracting(MissingSafeguard::what)
-        .containsExactly(MissingSafeguard.Protection.TLS);
+        .extracting(Diagnostic::code)
+        .containsExactly(StatusCode.TLS_UNKNOWN);
   }
 }

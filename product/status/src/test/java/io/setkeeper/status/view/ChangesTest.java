@@ -2,12 +2,13 @@ package io.setkeeper.status.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.state.ConfigVersion;
 import io.setkeeper.remote.cluster.PodInfo;
 import io.setkeeper.status.MongodVersion;
 import io.setkeeper.status.SetStatus;
 import io.setkeeper.status.StatusSnapshot;
-import io.setkeeper.status.problem.Problem;
+import io.setkeeper.status.problem.StatusCode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -97,14 +98,9 @@ class ChangesTest {
 
   @Test
   void aTableNamesTheProblemsWithTheirRemedies() {
-    Problem missing =
-        new Problem(
-            "persistentvolumeclaim/data-mongo-0",
-            Optional.empty(),
-            "the PVC is not bound",
-            "Create one",
-            List.of(),
-            false);
+    Diagnostic missing =
+        StatusCode.PVC_UNBOUND.error(
+            "persistentvolumeclaim/data-mongo-0", "the PVC is not bound", "Create one");
     StatusSnapshot before = snapshot("STARTUP", false);
     StatusSnapshot now = before.with(before.status().withProblems(List.of(missing)));
 

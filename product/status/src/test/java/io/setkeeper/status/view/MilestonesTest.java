@@ -2,12 +2,13 @@ package io.setkeeper.status.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.state.ConfigVersion;
+import io.setkeeper.kubernetes.exit.ExitReason;
 import io.setkeeper.remote.cluster.PodInfo;
 import io.setkeeper.status.MongodVersion;
 import io.setkeeper.status.SetStatus;
 import io.setkeeper.status.StatusSnapshot;
-import io.setkeeper.status.problem.Problem;
 import io.setkeeper.status.view.StartDisplay.Milestones;
 import java.time.Instant;
 import java.util.List;
@@ -85,14 +86,11 @@ class MilestonesTest {
     assertThat(after(40, fails)).isEmpty();
   }
 
-  private static Problem crash(String pod) {
-    return new Problem(
-        "pod/" + pod,
-        Optional.of("mongo"),
-        "the container mongo keeps crashing",
-        "Correct it",
-        List.of("no such flag"),
-        false);
+  private static Diagnostic crash(String pod) {
+    return ExitReason.OPTIONS
+        .error("pod/" + pod, "the container mongo keeps crashing", "Correct it")
+        .inContainer("mongo")
+        .withLog(List.of("no such flag"));
   }
 
   @Test

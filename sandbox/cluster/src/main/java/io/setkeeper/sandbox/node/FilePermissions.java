@@ -1,5 +1,6 @@
 package io.setkeeper.sandbox.node;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.keys.Labels;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
@@ -39,12 +40,12 @@ record FilePermissions(ObjectNode pod, Environment.Objects objects) {
    * @throws CannotRunException if it would not
    */
   void check(String container) {
-    Optional<KeyFileAccess.Fault> fault =
+    Optional<Diagnostic> fault =
         keyFile()
             .filter(it -> it.mongod().container().name().equals(container))
             .flatMap(KeyFileAccess::fault);
     if (fault.isPresent()) {
-      throw new CannotRunException(fault.get().problem() + ". " + fault.get().remedy());
+      throw new CannotRunException(fault.get().cause() + ". " + fault.get().remedy());
     }
   }
 

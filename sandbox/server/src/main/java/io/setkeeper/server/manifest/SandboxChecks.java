@@ -1,7 +1,9 @@
 package io.setkeeper.server.manifest;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
+import io.setkeeper.core.diagnostic.DiagnosticCode;
+import io.setkeeper.manifests.CheckCode;
 import io.setkeeper.manifests.check.Checks;
-import io.setkeeper.manifests.check.Finding;
 import io.setkeeper.manifests.check.Scope;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
@@ -23,25 +25,25 @@ import java.util.stream.Stream;
 /** The checks of the user's files before the sandbox creates anything from them. */
 final class SandboxChecks {
   /** The faults with which no replica set forms in a sandbox either. */
-  private static final Set<String> FATAL =
+  private static final Set<DiagnosticCode> FATAL =
       Set.of(
-          "api-version",
-          "cluster-key",
-          "cluster-tls",
-          "configdb",
-          "key-file",
-          "missing-shell",
-          "no-sidecar",
-          "quoted-value",
-          "selector",
-          "shared-claim",
-          "sidecar-labels",
-          "sidecar-port",
-          "sidecar-service",
-          "two-sidecars");
+          CheckCode.API_VERSION,
+          CheckCode.CLUSTER_KEY,
+          CheckCode.CLUSTER_TLS,
+          CheckCode.CONFIGDB,
+          CheckCode.KEY_FILE,
+          CheckCode.MISSING_SHELL,
+          CheckCode.NO_SIDECAR,
+          CheckCode.QUOTED_VALUE,
+          CheckCode.SELECTOR,
+          CheckCode.SHARED_CLAIM,
+          CheckCode.SIDECAR_LABELS,
+          CheckCode.SIDECAR_PORT,
+          CheckCode.SIDECAR_SERVICE,
+          CheckCode.TWO_SIDECARS);
 
   /** A Service may be in the sandbox already. */
-  private static final String SERVICE = "service";
+  private static final CheckCode SERVICE = CheckCode.SERVICE;
 
   private SandboxChecks() {}
 
@@ -53,39 +55,37 @@ final class SandboxChecks {
    */
   static void run(Bundle bundle, Consumer<String> out) {
     Requirements.checkManageable(bundle);
-    List<Finding> asWritten = findings(bundle);
-    List<Finding> withVariables =
+    List<Diagnostic> asWritten = findings(bundle);
+    List<Diagnostic> withVariables =
         hasStoredVariables(bundle) ? findings(bundle.withVariables()) : asWritten;
     // A running sandbox keeps its own ConfigMaps, so what those of the files cause is not certain.
-    List<Finding> certain =
+    List<Diagnostic> certain =
         Stream.concat(
                 withVariables.stream().filter(SandboxChecks::isOfFiles),
                 asWritten.stream().filter(finding -> !isOfFiles(finding)))
             .toList();
-    for (Finding finding : certain) {
-      if (finding.isError() && FATAL.contains(finding.check())) {
+    for (Diagnostic finding : certain) {
+      if (finding.isError() && FATAL.contains(finding.code())) {
         throw new CommandException(
-            "%s in %s: %s".formatted(finding.object(), finding.file(), finding.problem()),
+            "%s in %s: %s".formatted(finding.object(), finding.file(), finding.cause()),
             finding.remedy());
       }
     }
     Stream.concat(certain.stream(), withVariables.stream())
         .distinct()
-        .filter(finding -> !finding.check().equals(SERVICE))
+        .filter(finding -> !finding.is(SERVICE))
         .map(
-            f ->
-                "Warning: %s in %s: %s. %s"
-                    .formatted(f.object(), f.file(), f.problem(), f.remedy()))
+            f -> "Warning: %s in %s: %s. %s".formatted(f.object(), f.file(), f.cause(), f.remedy()))
         .forEach(out);
     bundle.sets().forEach(set -> EntryPoint.warnings(set, bundle).forEach(out));
   }
 
-  private static List<Finding> findings(Bundle bundle) {
+  private static List<Diagnostic> findings(Bundle bundle) {
     return Checks.runBeforeSandbox(Scope.ofFiles(bundle, Optional.empty()));
   }
 
-  private static boolean isOfFiles(Finding finding) {
-    return Checks.OF_FILES.contains(finding.check());
+  private static boolean isOfFiles(Diagnostic finding) {
+    return Checks.OF_FILES.contains(finding.code());
   }
 
   /** Whether a container has variables that {@link Bundle#withVariables} writes out. */

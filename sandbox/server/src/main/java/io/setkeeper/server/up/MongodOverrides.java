@@ -1,5 +1,6 @@
 package io.setkeeper.server.up;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.kubernetes.exit.ExitReason;
 import io.setkeeper.kubernetes.exit.MongodTermination;
@@ -97,14 +98,14 @@ public record MongodOverrides(List<String> options, List<String> parameters) {
   void checkAccepted(Kube kube, MongoSet set) {
     for (JsonNode pod : set.pods(kube)) {
       Ref ref = Ref.to(Kind.POD, set.namespace(), Json.name(pod));
-      Optional<ExitReason> why =
+      Optional<Diagnostic> why =
           MongodTermination.of(pod)
               .filter(_ -> awaitsRestart(pod, set.container()))
               .map(end -> end.withLog(kube.lastLines(ref, set.container(), LOG_LINES)).why())
-              .filter(it -> it.kind() == ExitReason.Kind.OPTIONS);
+              .filter(it -> it.is(ExitReason.OPTIONS));
       if (why.isPresent()) {
         throw new CommandException(
-            "The mongod of %s exited %s".formatted(ref, why.get().how()),
+            "The mongod of %s exited %s".formatted(ref, ExitReason.how(why.get())),
             "Correct %s. Unless the sandbox is temporary, delete it first: setkeeper down --volumes"
                 .formatted(name()));
       }

@@ -1,5 +1,6 @@
 package io.setkeeper.server.up;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.state.Plural;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.Kube;
@@ -7,7 +8,6 @@ import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.remote.cluster.PodInfo;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.status.problem.LastingProblems;
-import io.setkeeper.status.problem.Problem;
 import io.setkeeper.status.problem.ProblemReader;
 import io.setkeeper.status.problem.SetObjects;
 import io.setkeeper.status.view.Changes;
@@ -57,7 +57,7 @@ record PlainSet(Kube kube, Place place, Ref ref, PrintWriter out) {
         return;
       }
       if (!complete) {
-        List<Problem> found = problems.of(set.get(), Instant.now());
+        List<Diagnostic> found = problems.of(set.get(), Instant.now());
         lasting.report(found, Instant.now()).forEach(out::println);
         deadline.check(
             found,

@@ -1,5 +1,6 @@
 package io.setkeeper.simulator.maintenance;
 
+import io.setkeeper.core.diagnostic.DataFault;
 import io.setkeeper.core.maintenance.Maintenance;
 import io.setkeeper.core.maintenance.MaintenancePolicy;
 import io.setkeeper.core.maintenance.MaintenanceState;
@@ -13,7 +14,6 @@ import io.setkeeper.core.plan.SetState;
 import io.setkeeper.core.plan.storage.Replace;
 import io.setkeeper.core.plan.storage.ReplaceState;
 import io.setkeeper.core.plan.storage.ReplaceStep;
-import io.setkeeper.core.state.DataFault;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

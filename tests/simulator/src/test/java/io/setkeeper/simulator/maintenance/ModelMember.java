@@ -1,10 +1,10 @@
 package io.setkeeper.simulator.maintenance;
 
+import io.setkeeper.core.diagnostic.DataFault;
 import io.setkeeper.core.maintenance.MaintenanceState.Health;
 import io.setkeeper.core.maintenance.MaintenanceState.RebuildStage;
 import io.setkeeper.core.maintenance.MaintenanceState.Replica;
 import io.setkeeper.core.maintenance.MaintenanceState.Volume;
-import io.setkeeper.core.state.DataFault;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.vitals.DiskUse;

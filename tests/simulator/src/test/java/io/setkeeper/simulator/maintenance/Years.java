@@ -1,7 +1,7 @@
 package io.setkeeper.simulator.maintenance;
 
+import io.setkeeper.core.diagnostic.DataFault;
 import io.setkeeper.core.plan.StepReason;
-import io.setkeeper.core.state.DataFault;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -2,6 +2,7 @@ package io.setkeeper.stories.page;
 
 import static io.setkeeper.stories.page.MadeUpSet.NOW;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.sharding.Balancer;
 import io.setkeeper.core.sharding.Candidate;
@@ -33,7 +34,6 @@ import io.setkeeper.status.Routing;
 import io.setkeeper.status.StatusSnapshot;
 import io.setkeeper.status.history.DeploymentHistory;
 import io.setkeeper.status.overview.ClusterRow;
-import io.setkeeper.status.problem.Problem;
 import io.setkeeper.web.ClusterDetail;
 import io.setkeeper.web.WebJson;
 import java.util.HashMap;
@@ -64,7 +64,7 @@ final class MadeUpCluster {
   private final Map<String, Candidate> candidates = new HashMap<>();
   private int serving = 2;
   private Optional<String> routerFailure = Optional.empty();
-  private List<Problem> diagnosis = List.of();
+  private List<Diagnostic> diagnosis = List.of();
 
   MadeUpCluster() {
     parts.put(CONFIG, new MadeUpSet("shop", CONFIG, 3));
@@ -127,7 +127,7 @@ final class MadeUpCluster {
   }
 
   /** The second router is ready, but can't be queried. */
-  MadeUpCluster withRouterFailure(String why, Problem... found) {
+  MadeUpCluster withRouterFailure(String why, Diagnostic... found) {
     routerFailure = Optional.of(why);
     diagnosis = List.of(found);
     return this;

@@ -1,5 +1,6 @@
 package io.setkeeper.stories.page;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.core.state.ConfigVersion;
 import io.setkeeper.core.state.HostPort;
@@ -34,7 +35,7 @@ import io.setkeeper.status.history.SetHistory;
 import io.setkeeper.status.overview.SetRow;
 import io.setkeeper.status.overview.SetSummary;
 import io.setkeeper.status.problem.CredentialsProblem;
-import io.setkeeper.status.problem.Problem;
+import io.setkeeper.status.problem.StatusCode;
 import io.setkeeper.status.vitals.SetVitals;
 import io.setkeeper.testkit.FakeApi;
 import io.setkeeper.testkit.TempDirectory;
@@ -66,9 +67,9 @@ final class MadeUpSet {
   private final Map<Integer, Integer> sources = new HashMap<>();
   private final ObjectNode statefulSet = Json.object();
   private SetVitals vitals = SetVitals.UNKNOWN;
-  private List<Problem> problems = List.of();
+  private List<Diagnostic> problems = List.of();
   private Optional<BackupReport> backups = Optional.of(MadeUpPast.PROVED);
-  private Optional<Problem> unreadable = Optional.empty();
+  private Optional<Diagnostic> unreadable = Optional.empty();
 
   private final Map<Integer, String> failures = new HashMap<>();
 
@@ -86,7 +87,7 @@ final class MadeUpSet {
     return this;
   }
 
-  MadeUpSet with(Problem... all) {
+  MadeUpSet with(Diagnostic... all) {
     problems = List.of(all);
     return this;
   }
@@ -149,8 +150,7 @@ final class MadeUpSet {
                         backups,
                         List.of(),
                         SetSummary.Health.UNKNOWN,
-                        "its mongods require authentication",
-                        it.remedy(),
+                        Optional.of(it.withCause("its mongods require authentication")),
                         Optional.empty()),
                     Optional.empty(),
                     Optional.empty()))
@@ -164,8 +164,8 @@ final class MadeUpSet {
                         backups,
                         status.mongodb().versions(),
                         health,
-                        status.obstacle(),
-                        "",
+                        Optional.of(StatusCode.UNHEALTHY.error(status.obstacle(), ""))
+                            .filter(_ -> !status.healthy()),
                         Optional.of(state)),
                     Optional.of(new SetRow.Answers(NOW, state, snapshot())),
                     Optional.of(Credentials.of("setkeeper", "sesame"))));

@@ -7,12 +7,13 @@ import io.setkeeper.core.state.MemberState;
 import io.setkeeper.engine.OperationKind;
 import io.setkeeper.engine.progress.OperationProgress;
 import io.setkeeper.engine.progress.ProgressReason;
+import io.setkeeper.kubernetes.exit.ExitReason;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.server.control.LatencyWriter;
 import io.setkeeper.server.control.SandboxPlayground;
 import io.setkeeper.status.overview.ClusterRow;
 import io.setkeeper.status.overview.SetRow;
-import io.setkeeper.status.problem.Problem;
+import io.setkeeper.status.problem.StatusCode;
 import io.setkeeper.web.SetList;
 import io.setkeeper.web.WebJson;
 import java.time.Duration;
@@ -120,11 +121,11 @@ record PageState(String name, String selector, String text, ObjectNode answer) {
     return new MadeUpCluster()
         .withRouterFailure(
             "TLS failed",
-            Problem.of(
+            StatusCode.DEPENDENCY_MISSING.error(
                 "secret/orders-tls",
                 "the Secret orders-tls does not exist",
                 "Issue a new certificate: setkeeper rotate certificates cluster/orders -n shop"),
-            Problem.of(
+            StatusCode.UNREADABLE.error(
                 "pod/orders-router-1", "the TLS handshake fails", "Fix secret/orders-tls first"));
   }
 
@@ -138,16 +139,18 @@ record PageState(String name, String selector, String text, ObjectNode answer) {
         .with(3, MemberState.STARTUP2)
         .annotated("setkeeper.io/member-4", "{\"tags\": {\"use\": \"reports\"}}")
         .with(
-            new Problem(
-                "pod/orders-2",
-                Optional.of("mongod"),
-                "the container mongod keeps crashing, because its volume is full",
-                "Give it more room: setkeeper resize orders --size 200Gi -n shop. Full log:"
-                    + " setkeeper logs orders-2 -c mongod -n shop",
-                List.of(
-                    "WiredTiger error: pwrite: No space left on device",
-                    "<b>seed</b> failed for mongodb://shop:hunter2@orders/shop"),
-                true));
+            ExitReason.DISK_FULL
+                .error(
+                    "pod/orders-2",
+                    "the container mongod keeps crashing, because its volume is full",
+                    "Give it more room: setkeeper resize orders --size 200Gi -n shop. Full log:"
+                        + " setkeeper logs orders-2 -c mongod -n shop")
+                .inContainer("mongod")
+                .withLog(
+                    List.of(
+                        "WiredTiger error: pwrite: No space left on device",
+                        "<b>seed</b> failed for mongodb://shop:hunter2@orders/shop"))
+                .untilSolved());
   }
 
   static ObjectNode set(MadeUpSet set) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.setkeeper.core.vitals.DiskUse;
 import io.setkeeper.core.vitals.OplogWindow;
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.status.problem.ProblemText;
+import io.setkeeper.status.problem.StatusCode;
 import io.setkeeper.status.vitals.CertificateStatus;
 import io.setkeeper.status.vitals.MemberVitals;
 import io.setkeeper.status.vitals.SetVitals;
@@ -125,7 +125,7 @@ class PageStatesIT {
             List.of(member),
             new CertificateStatus(Optional.of(MadeUpSet.NOW.plus(Duration.ofDays(400))), List.of()),
             List.of(
-                new ProblemText(
+                StatusCode.DISK_FILLING.warning(
                     "the disk of orders-0 is 90% full", "Expand it: setkeeper resize")));
     show(PageState.set(PageState.orders(3).with(vitals)));
 

@@ -6,7 +6,7 @@ import io.setkeeper.core.state.MemberState;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.status.overview.SetRow;
-import io.setkeeper.status.problem.Problem;
+import io.setkeeper.status.problem.StatusCode;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -33,9 +33,7 @@ class SetDetailTest {
     String event = "command \"mongosh -u root -p hunter2 --eval login('sesame')\" timed out";
     MadeUpSet set =
         PageState.orders(3)
-            .with(
-                new Problem(
-                    "pod/orders-0", Optional.empty(), event, "Correct it", List.of(), false));
+            .with(StatusCode.CONTAINER_CANNOT_RUN.error("pod/orders-0", event, "Correct it"));
 
     assertThat(set.row().condition(MadeUpSet.NOW)).isEqualTo(SetRow.Condition.PROBLEM);
     assertThat(List.of(set.row().json(MadeUpSet.NOW), set.detail()))

@@ -1,6 +1,7 @@
 package io.setkeeper.manifests.check.rbac;
 
-import io.setkeeper.manifests.check.Finding;
+import io.setkeeper.core.diagnostic.Diagnostic;
+import io.setkeeper.manifests.CheckCode;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Bundle;
@@ -18,13 +19,11 @@ import java.util.stream.Stream;
  * The check that the pods have the API access that the sidecar needs, and no more. It only warns.
  */
 public final class PrivilegeCheck {
-  private static final String TOKEN = "service-account-token";
-  private static final String ROLE = "pod-permissions";
 
   private PrivilegeCheck() {}
 
   /** The warnings for the sets that have Setkeeper's sidecar. */
-  public static List<Finding> findings(Bundle files) {
+  public static List<Diagnostic> findings(Bundle files) {
     return files
         .sets()
         .filter(set -> set.keeper().filter(Container::isSetkeeper).isPresent())
@@ -32,19 +31,17 @@ public final class PrivilegeCheck {
         .toList();
   }
 
-  private static Stream<Finding> token(DeclaredSet set) {
+  private static Stream<Diagnostic> token(DeclaredSet set) {
     if (ServiceAccountToken.isMissing(set.template())) {
       return Stream.of(
-          Finding.warning(
-              TOKEN,
+          CheckCode.SERVICE_ACCOUNT_TOKEN.warning(
               set.item(),
               "the sidecar has no ServiceAccount token, so it can't use the API server",
               "Mount it in the sidecar: setkeeper modernize"));
     }
     return ServiceAccountToken.isInEveryContainer(set.template())
         ? Stream.of(
-            Finding.warning(
-                TOKEN,
+            CheckCode.SERVICE_ACCOUNT_TOKEN.warning(
                 set.item(),
                 "container %s has the ServiceAccount's token, which mongod does not need"
                     .formatted(set.mongod().name()),
@@ -52,14 +49,13 @@ public final class PrivilegeCheck {
         : Stream.empty();
   }
 
-  private static Stream<Finding> roles(DeclaredSet set, Bundle bundle) {
+  private static Stream<Diagnostic> roles(DeclaredSet set, Bundle bundle) {
     Optional<Item> fixable = OwnPodsOnly.step(set, bundle).map(Step::item);
     return Stream.concat(
         fixable.stream()
             .map(
                 role ->
-                    Finding.warning(
-                        ROLE,
+                    CheckCode.POD_PERMISSIONS.warning(
                         role,
                         "its permission to patch pods does not name the pods of " + set.item(),
                         "Limit it to those: setkeeper modernize")),
@@ -67,8 +63,7 @@ public final class PrivilegeCheck {
             .filter(role -> !fixable.map(Item::tree).equals(Optional.of(role)))
             .map(
                 role ->
-                    Finding.warning(
-                        ROLE,
+                    CheckCode.POD_PERMISSIONS.warning(
                         set.item(),
                         "%s %s lets its pods patch every pod of the namespace"
                             .formatted(Meta.kind(role), Json.name(role)),

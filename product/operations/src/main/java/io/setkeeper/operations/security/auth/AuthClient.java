@@ -1,6 +1,7 @@
 package io.setkeeper.operations.security.auth;
 
 import io.setkeeper.core.decision.Outcome;
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.plan.AuthMode;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.state.Pod;
@@ -18,7 +19,6 @@ import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.remote.cluster.SetCredentials;
 import io.setkeeper.status.problem.CredentialsProblem;
-import io.setkeeper.status.problem.Problem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -86,7 +86,7 @@ final class AuthClient implements AuthMembers {
     }
     ObservedSet seen = client.read();
     // A pod may have begun to require the login during the read.
-    Problem login = CredentialsProblem.of(target.set());
+    Diagnostic login = CredentialsProblem.of(target.set());
     if (seen.status().problems().contains(login) && accessNow().equals(access)) {
       throw new BlockedException(
           OperationReason.NO_ACCESS.with(login.object() + ": " + login.cause(), login.remedy()));

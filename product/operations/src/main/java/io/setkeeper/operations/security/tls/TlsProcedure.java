@@ -1,5 +1,6 @@
 package io.setkeeper.operations.security.tls;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.Next;
 import io.setkeeper.core.plan.StepReason;
@@ -19,7 +20,6 @@ import io.setkeeper.manifests.pod.PodTls;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.status.problem.CredentialsProblem;
-import io.setkeeper.status.problem.Problem;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -60,7 +60,7 @@ final class TlsProcedure implements SetProcedure {
     if (set.status().mongodb().standIn()) {
       throw new BlockedException(TlsReason.STAND_IN.with());
     }
-    Problem login = CredentialsProblem.of(reader.set());
+    Diagnostic login = CredentialsProblem.of(reader.set());
     if (set.status().problems().contains(login)) {
       throw new BlockedException(
           TlsReason.NO_LOGIN.with(login.object(), login.cause(), login.remedy()));

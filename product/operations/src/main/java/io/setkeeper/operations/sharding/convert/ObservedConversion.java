@@ -1,5 +1,6 @@
 package io.setkeeper.operations.sharding.convert;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.sharding.Conversion;
 import io.setkeeper.core.plan.sharding.ConversionStep;
@@ -13,7 +14,6 @@ import io.setkeeper.remote.cluster.ShardedCluster;
 import io.setkeeper.status.ClusterStatus;
 import io.setkeeper.status.Routing;
 import io.setkeeper.status.SetStatus;
-import io.setkeeper.status.problem.Problem;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -78,7 +78,7 @@ record ObservedConversion(
     Routing routing = status.routing();
     Optional<String> fault =
         Stream.concat(configStatus().problems().stream(), routing.podProblems().stream())
-            .filter(Problem::lasting)
+            .filter(Diagnostic::lasting)
             .findFirst()
             .map(it -> it.object() + ": " + it.cause());
     if (!configStatus().healthy()) {

@@ -2,6 +2,7 @@ package io.setkeeper.operations.storage.replace;
 
 import static io.setkeeper.engine.FakeSet.host;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
@@ -16,7 +17,6 @@ import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.ProcedureFixture;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.mongodb.StoredData;
-import io.setkeeper.status.problem.Problem;
 import io.setkeeper.testkit.FakeApi;
 import io.setkeeper.testkit.kubernetes.FakeObjects;
 import java.time.Duration;
@@ -41,7 +41,7 @@ final class DeadNodeSet implements ReplaceClient {
 
   final ObjectNode annotations;
   long bytes = 1L << 30;
-  List<Problem> problems = List.of();
+  List<Diagnostic> problems = List.of();
   private final FakeSet set;
   private final FakeObjects objects;
 

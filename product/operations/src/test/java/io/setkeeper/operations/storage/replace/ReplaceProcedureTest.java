@@ -2,12 +2,12 @@ package io.setkeeper.operations.storage.replace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.diagnostic.DataFault;
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.maintenance.MaintenanceReason;
 import io.setkeeper.core.maintenance.MaintenanceState.RebuildStage;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.storage.ReplacePlanReason;
-import io.setkeeper.core.state.DataFault;
 import io.setkeeper.engine.Operation;
 import io.setkeeper.engine.OperationReason;
 import io.setkeeper.engine.Plan;
@@ -15,13 +15,12 @@ import io.setkeeper.engine.ProcedureFixture;
 import io.setkeeper.engine.RollbackFilesReason;
 import io.setkeeper.engine.StatefulSetPatches;
 import io.setkeeper.engine.StepResult;
+import io.setkeeper.kubernetes.exit.ExitReason;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.ExpandedStorage;
 import io.setkeeper.operations.storage.resize.VolumeReason;
-import io.setkeeper.status.problem.Problem;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -269,16 +268,7 @@ class ReplaceProcedureTest {
   private ReplaceProcedure rebuild(String faultyPod) {
     DataFault fault = new DataFault("db-2", faultyPod, DataFault.Kind.DAMAGED, "it is damaged");
     set.problems =
-        List.of(
-            new Problem(
-                "pod/db-2",
-                Optional.empty(),
-                "",
-                "",
-                List.of(),
-                true,
-                Problem.Topic.OTHER,
-                Optional.of(fault)));
+        List.of(ExitReason.DAMAGED_DATA.error("pod/db-2", "", "").untilSolved().withFault(fault));
     return new ReplaceProcedure(set, patches, () -> now, new ReplaceRequest(2, false, true));
   }
 

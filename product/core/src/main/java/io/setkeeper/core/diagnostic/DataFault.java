@@ -1,4 +1,4 @@
-package io.setkeeper.core.state;
+package io.setkeeper.core.diagnostic;
 
 /**
  * Evidence that a member can't rejoin its set with the data on its volume. It always comes from the

@@ -3,6 +3,7 @@ package io.setkeeper.status.external;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.core.state.ExternalAccess;
 import io.setkeeper.core.state.HostPort;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class RouteFaultTest {
+class RouteProblemsTest {
   private static final MongoSet SET =
       new MongoSet(
           "shop", "db", "rs0", 2, 0, "db", "cluster.local", "mongo", 27017, true, true, List.of());
@@ -54,7 +55,9 @@ class RouteFaultTest {
     List<OutsideAddress> all = addresses("b");
     RouteProbe.Result result = new RouteProbe.Result(RouteProbe.Stage.ANSWERED, me, "rs0");
     assertThat(
-            RouteFault.of(SET, all.getFirst(), result, all, "").map(RouteFault::cause).orElse("ok"))
+            RouteProblems.of(SET, all.getFirst(), result, all, "")
+                .map(Diagnostic::cause)
+                .orElse("ok"))
         .startsWith(cause);
   }
 
@@ -74,8 +77,8 @@ class RouteFaultTest {
     OutsideAddress own = new OutsideAddress("db-0", HostPort.parse("db.org:30000"), isRouter);
 
     assertThat(
-            RouteFault.of(SET, own, new RouteProbe.Result(stage, "", ""), List.of(own), "")
-                .map(RouteFault::cause)
+            RouteProblems.of(SET, own, new RouteProbe.Result(stage, "", ""), List.of(own), "")
+                .map(Diagnostic::cause)
                 .orElse("ok"))
         .isEqualTo(cause);
   }
