@@ -8,7 +8,7 @@ import io.setkeeper.engine.ManifestSync;
 import io.setkeeper.manifests.drift.Aspect;
 import io.setkeeper.operations.sharding.convert.ConversionProcedure;
 import io.setkeeper.operations.sharding.convert.ConversionRequest;
-import io.setkeeper.operations.sharding.convert.FinishProcedure;
+import io.setkeeper.operations.sharding.convert.FinishConversionProcedure;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
@@ -120,7 +120,10 @@ public final class ShardCommand implements Callable<Integer> {
             manifests.isGiven());
     return steps.run(
         opened,
-        it -> finishes ? FinishProcedure.of(it, ignored) : ConversionProcedure.of(it, request),
+        it ->
+            finishes
+                ? FinishConversionProcedure.of(it, ignored)
+                : ConversionProcedure.of(it, request),
         sync);
   }
 }

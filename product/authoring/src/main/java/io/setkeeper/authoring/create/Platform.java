@@ -1,6 +1,6 @@
 package io.setkeeper.authoring.create;
 
-import io.setkeeper.engine.Kernels;
+import io.setkeeper.engine.NodeKernels;
 import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.template.ImageVersion;
 import io.setkeeper.manifests.template.Mongod;
@@ -30,7 +30,7 @@ public record Platform(Map<String, String> env, boolean isOpenShift) {
   public Platform adaptTo(KubeContext context, String image) {
     try (Kube kube = context.open()) {
       Map<String, String> variables = new TreeMap<>(env);
-      if (dependsOnKernel(image) && Kernels.ofAllNodes(kube).mayBeRefused()) {
+      if (dependsOnKernel(image) && NodeKernels.ofAllNodes(kube).mayBeRefused()) {
         variables.putIfAbsent(Mongod.TUNABLES, KERNEL_WORKAROUND);
       }
       return new Platform(variables, isOpenShift || servesOpenShift(kube));

@@ -77,7 +77,7 @@ public final class DeploymentClient implements AutoCloseable {
   /** The part that an operation waits for, or else the first. */
   public static ObservedSet focus(List<ObservedSet> parts) {
     return Stream.of(
-            parts.stream().filter(it -> it.isRollingOut()),
+            parts.stream().filter(ObservedSet::isRollingOut),
             parts.stream().filter(it -> !it.status().healthy()),
             parts.stream())
         .flatMap(Function.identity())

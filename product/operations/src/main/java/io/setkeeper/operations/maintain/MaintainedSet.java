@@ -25,7 +25,7 @@ import io.setkeeper.manifests.model.ExpandedStorage;
 import io.setkeeper.manifests.model.MaintenanceAnnotations;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.operations.inventory.OperationInventory;
-import io.setkeeper.operations.storage.replace.RebuildRecord;
+import io.setkeeper.operations.storage.replace.RebuildAnnotations;
 import io.setkeeper.operations.storage.resize.PvcExpansion;
 import io.setkeeper.status.migration.MigrationStatus;
 import java.time.Duration;
@@ -61,7 +61,7 @@ record MaintainedSet(
         set.name(),
         policy(),
         isPaused(set.statefulSet()),
-        operation(it -> new RebuildRecord(set, it).stage(claims) == RebuildStage.NONE),
+        operation(it -> new RebuildAnnotations(set, it).stage(claims) == RebuildStage.NONE),
         set.status().primary().flatMap(this::pod).map(it -> DiskGrowth.of(it).orElse(0)).orElse(0L),
         replicas());
   }
@@ -155,7 +155,7 @@ record MaintainedSet(
 
   private Replica replica(int ordinal) {
     String pod = set.name() + "-" + ordinal;
-    RebuildRecord rebuild = new RebuildRecord(set, ordinal);
+    RebuildAnnotations rebuild = new RebuildAnnotations(set, ordinal);
     return new Replica(
         ordinal,
         pod,

@@ -19,7 +19,7 @@ import io.setkeeper.manifests.model.MaintenanceAnnotations;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.operations.security.certificate.SelfIssuedCertificate;
-import io.setkeeper.operations.storage.replace.RebuildRecord;
+import io.setkeeper.operations.storage.replace.RebuildAnnotations;
 import io.setkeeper.operations.storage.replace.ReplaceProcedure;
 import io.setkeeper.operations.storage.replace.ReplaceReason;
 import io.setkeeper.operations.storage.replace.ReplaceRequest;
@@ -273,7 +273,7 @@ public final class MaintenanceRun implements AutoCloseable {
       }
       case MaintenanceTask.CancelRebuild(String name, int ordinal, StepReason why) -> {
         ObservedSet set = seen.set(name).set();
-        target(set(name)).patches().annotate(set, new RebuildRecord(set, ordinal).cancelled());
+        target(set(name)).patches().annotate(set, new RebuildAnnotations(set, ordinal).cancelled());
         // If the fault returns, the next run begins a new operation.
         closed.add(subject(new MaintenanceTask.Rebuild(name, ordinal, why)));
         done(task, "Member rebuild cancelled", why);

@@ -149,7 +149,7 @@ final class ConnectedClientCheck {
     String host = member.host().host();
     boolean isPod =
         set.snapshot().pod(member.host()).isPresent()
-            || OldInstallation.address(set).isPresent()
+            || SourceInstallation.address(set).isPresent()
             || host.contains(".svc.");
     return isPod
         && !LOOPBACK.matcher(host).matches()
@@ -160,7 +160,7 @@ final class ConnectedClientCheck {
     Map<String, String> pods = new HashMap<>();
     Stream.concat(
             Stream.of(Json.namespace(set.statefulSet())),
-            OldInstallation.address(set).map(JoinAddress.Workload::namespace).stream())
+            SourceInstallation.address(set).map(JoinAddress.Workload::namespace).stream())
         .distinct()
         .flatMap(namespace -> kube.listIfAllowed(Kind.POD, namespace).orElse(List.of()).stream())
         .filter(

@@ -241,7 +241,7 @@ public final class MigrateProcedure implements SetProcedure {
 
   private Optional<StepReason> activeSource(ObservedSet set) {
     return movesForward(set)
-        ? OldInstallation.read(patches.kube(), set).flatMap(OldInstallation::activeSidecars)
+        ? SourceInstallation.read(patches.kube(), set).flatMap(SourceInstallation::activeSidecars)
         : Optional.empty();
   }
 
@@ -346,9 +346,9 @@ public final class MigrateProcedure implements SetProcedure {
   private List<StepReason> finished(ObservedSet set, String seeds) {
     List<StepReason> removal = new ArrayList<>(List.of(MigrateReason.CHECK_SEEDS.with(seeds)));
     removal.addAll(
-        OldInstallation.read(patches.kube(), set)
+        SourceInstallation.read(patches.kube(), set)
             .map(it -> it.removal(kubectlOptions))
-            .orElse(OldInstallation.UNKNOWN));
+            .orElse(SourceInstallation.UNKNOWN));
     List<StepReason> lines =
         new ArrayList<>(List.of(MigrateReason.FINISHED.with(), MigrateReason.REMOVE_OLD.with()));
     for (int i = 0; i < removal.size(); i++) {

@@ -47,7 +47,7 @@ record ClusterRollbackProcedure(ClusterUpgradeClient cluster, Optional<String> n
         List.of(),
         List.of(),
         Stream.concat(
-                new ClusterChecks(cluster.parts())
+                new ClusterUpgradeChecks(cluster.parts())
                     .obstacleToReturn(cluster.unmanaged(), image).stream(),
                 left.stream()
                     .flatMap(it -> RollOutChecks.severalAtATime(it).map(it::about).stream()))

@@ -89,7 +89,8 @@ final class ClusterUpgradeClient implements AutoCloseable {
     List<String> names = all.stream().filter(it -> !belongs(it)).map(ObservedSet::name).toList();
     return Stream.concat(
             Stream.of(ClusterUpgradeReason.LEFT_OUT.with(names)).filter(_ -> !names.isEmpty()),
-            new ClusterChecks(all).idleRouters(target.cluster().orElseThrow().routers()).stream())
+            new ClusterUpgradeChecks(all)
+                .idleRouters(target.cluster().orElseThrow().routers()).stream())
         .toList();
   }
 

@@ -85,7 +85,7 @@ final class ClusterUpgradeProcedure implements SetProcedure {
     BlockedException.throwIfPresent(
         upgrade.refusal().or(() -> upgrade.incomplete().filter(_ -> request.target().isEmpty())));
     if (!upgrade.hold().hasBegun()) {
-      new ClusterChecks(cluster.parts()).requireHealth();
+      new ClusterUpgradeChecks(cluster.parts()).requireHealth();
       procedure(cluster.config()).checkWay(cluster.config());
     }
   }
@@ -95,7 +95,7 @@ final class ClusterUpgradeProcedure implements SetProcedure {
     if (upgrade.hold().hasBegun() && !cluster.config().status().healthy()) {
       return List.of();
     }
-    return new ClusterChecks(cluster.parts())
+    return new ClusterUpgradeChecks(cluster.parts())
         .obstacles(
             cluster.client().unmanaged(cluster.config()),
             upgrade.left().stream().map(Lockstep.Turn::step).toList());
@@ -225,7 +225,7 @@ final class ClusterUpgradeProcedure implements SetProcedure {
   /** If the user names no target, it is the release of the config servers at the first read. */
   private TargetVersion target() {
     if (target.isEmpty()) {
-      new ClusterChecks(cluster.parts()).requireHealth();
+      new ClusterUpgradeChecks(cluster.parts()).requireHealth();
       MongoVersion release = UpgradeProcedure.versions(cluster.config()).release();
       target = Optional.of(new TargetVersion(release, release.toString(), Optional.empty()));
     }

@@ -4,7 +4,7 @@ import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.state.DefaultWriteConcern;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.core.state.Mongod;
-import io.setkeeper.engine.Kernels;
+import io.setkeeper.engine.NodeKernels;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.engine.RollOutChecks;
@@ -28,7 +28,7 @@ record UpgradeChecks(
     PodTemplate template,
     boolean dropsOptions,
     List<StepReason> common,
-    Kernels kernels) {
+    NodeKernels kernels) {
 
   /** Reads what the checks need beside the state of the set. */
   static UpgradeChecks read(OperationTarget target, ObservedSet set, List<StepReason> common) {
@@ -37,7 +37,7 @@ record UpgradeChecks(
         MongoSet.template(target.kube(), set.statefulSet()),
         target.place().isLocal(),
         common,
-        Kernels.of(target.kube(), set));
+        NodeKernels.of(target.kube(), set));
   }
 
   /** What keeps the pods from being replaced by those of this release. */
@@ -109,7 +109,7 @@ record UpgradeChecks(
   }
 
   /** What a user should know before these nodes run MongoDB 8.0 or later. */
-  private static Optional<StepReason> warning(Kernels kernels) {
+  private static Optional<StepReason> warning(NodeKernels kernels) {
     if (kernels.versions().isEmpty()) {
       return Optional.of(UpgradeReason.KERNELS_UNKNOWN.with());
     }

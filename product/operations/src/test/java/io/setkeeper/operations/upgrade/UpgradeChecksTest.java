@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.engine.FakeSet;
-import io.setkeeper.engine.Kernels;
+import io.setkeeper.engine.NodeKernels;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.template.ConfigMaps;
@@ -26,7 +26,7 @@ class UpgradeChecksTest {
 
   private UpgradeChecks on(String... kernels) {
     PodTemplate template = new PodTemplate(pod, ConfigMaps.NONE);
-    return new UpgradeChecks(set, template, false, List.of(), new Kernels(List.of(kernels)));
+    return new UpgradeChecks(set, template, false, List.of(), new NodeKernels(List.of(kernels)));
   }
 
   @Test

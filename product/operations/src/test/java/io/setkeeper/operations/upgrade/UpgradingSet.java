@@ -4,7 +4,7 @@ import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.state.Compatibility;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.engine.FakeSet;
-import io.setkeeper.engine.Kernels;
+import io.setkeeper.engine.NodeKernels;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.ProcedureFixture;
 import io.setkeeper.manifests.json.Meta;
@@ -57,7 +57,7 @@ final class UpgradingSet {
                 seen.view().template(ConfigMaps.NONE),
                 false,
                 List.of(),
-                new Kernels(List.of("6.8.0"))),
+                new NodeKernels(List.of("6.8.0"))),
         fixture.patches(),
         () -> {});
   }

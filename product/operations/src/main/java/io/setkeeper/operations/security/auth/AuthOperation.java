@@ -3,7 +3,7 @@ package io.setkeeper.operations.security.auth;
 import io.setkeeper.core.plan.AuthMode;
 import io.setkeeper.core.plan.AuthTransition;
 import io.setkeeper.engine.BlockedException;
-import io.setkeeper.engine.OpenServices;
+import io.setkeeper.engine.ExternalServiceCheck;
 import io.setkeeper.engine.Operation;
 import io.setkeeper.engine.OperationKind;
 import io.setkeeper.engine.OperationTarget;
@@ -42,7 +42,7 @@ public final class AuthOperation {
     }
     AuthMode strictest = Collections.max(parts.stream().map(AuthOperation::mode).toList());
     if (strictest == AuthMode.REQUIRED && request.target(AuthMode.REQUIRED) != AuthMode.REQUIRED) {
-      target.statefulSets().forEach(it -> OpenServices.requireNone(it.kube(), it.set()));
+      target.statefulSets().forEach(it -> ExternalServiceCheck.requireNone(it.kube(), it.set()));
     }
     if (request.target(strictest) != AuthMode.OFF && parts.size() > 1 && needsUnknownKey(present)) {
       throw new BlockedException(AuthReason.OPTIONS_ELSEWHERE.with());

@@ -3,8 +3,8 @@ package io.setkeeper.operations.security.tls;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.TlsMode;
 import io.setkeeper.engine.BlockedException;
+import io.setkeeper.engine.ExternalServiceCheck;
 import io.setkeeper.engine.ObservedSet;
-import io.setkeeper.engine.OpenServices;
 import io.setkeeper.engine.Operation;
 import io.setkeeper.engine.OperationKind;
 import io.setkeeper.engine.OperationTarget;
@@ -87,7 +87,7 @@ public final class TlsOperation {
             it -> {
               ManualTlsSteps.requireNone(it.template(), goal, createSecret);
               return new TlsProcedure(
-                  TlsClients.open(it, Optional.empty()),
+                  TlsClient.open(it, Optional.empty()),
                   it.patches(),
                   new TlsChecks(goal, List.of(), !request.shutOut()),
                   List.of());
@@ -108,7 +108,7 @@ public final class TlsOperation {
     TlsGoal goal = goal(now, strictest, request);
     ManualTlsSteps.requireNone(template, goal);
     if (goal.mode() == TlsMode.DISABLED && now.use().mode().connectsWithTls()) {
-      OpenServices.requireNone(target.kube(), target.set());
+      ExternalServiceCheck.requireNone(target.kube(), target.set());
     }
     List<StepReason> notes = new ArrayList<>(known);
     Optional<TlsSecretFiles> content =
@@ -124,7 +124,7 @@ public final class TlsOperation {
                         target.set().hostNames(),
                         target.clock().instant()))
             .orElse(List.of());
-    TlsClients clients = TlsClients.open(target, content);
+    TlsClient clients = TlsClient.open(target, content);
     boolean isRequired = goal.mode() == TlsMode.REQUIRE || now.use().mode() == TlsMode.REQUIRE;
     if (isRequired && clients.withTls().isEmpty() && faults.isEmpty()) {
       clients.close();

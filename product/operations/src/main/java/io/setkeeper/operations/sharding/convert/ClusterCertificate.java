@@ -6,7 +6,7 @@ import io.setkeeper.engine.certificate.SetNames;
 import io.setkeeper.engine.progress.ConversionReason;
 import io.setkeeper.manifests.sharding.ClusterParts;
 import io.setkeeper.manifests.sharding.PartNames;
-import io.setkeeper.operations.security.certificate.CertificateExtension;
+import io.setkeeper.operations.security.certificate.CertificateHostNames;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
 import java.util.List;
@@ -23,9 +23,9 @@ import java.util.stream.Stream;
  * @param wildcards the names that cover these, and the next shard
  */
 record ClusterCertificate(
-    CertificateExtension extension, List<String> needed, List<String> wildcards) {
+    CertificateHostNames extension, List<String> needed, List<String> wildcards) {
   /** Reads it; empty for a set without TLS. */
-  static Optional<ClusterCertificate> read(Kube kube, MongoSet set, NewCluster cluster) {
+  static Optional<ClusterCertificate> read(Kube kube, MongoSet set, ConversionManifests cluster) {
     if (cluster.template().member().orElseThrow().tlsMode() == TlsMode.DISABLED) {
       return Optional.empty();
     }
@@ -40,7 +40,7 @@ record ClusterCertificate(
         SetNames.ofCluster(set.namespace(), set.name(), set.domain(), List.of(set.service()));
     return Optional.of(
         new ClusterCertificate(
-            new CertificateExtension(kube, cluster.template(), names),
+            new CertificateHostNames(kube, cluster.template(), names),
             Stream.concat(
                     hosts.apply(
                         parts.config(), Math.min(set.replicas(), ClusterParts.CONFIG_SERVERS)),

@@ -95,8 +95,8 @@ public final class ConversionProcedure implements SetProcedure {
     if (request.routers().orElse(routers) != routers) {
       throw new BlockedException(ConversionReason.OTHER_ROUTERS.with(routers));
     }
-    NewCluster wanted =
-        new NewCluster(
+    ConversionManifests wanted =
+        new ConversionManifests(
             set.statefulSet(),
             template,
             routers,
@@ -229,8 +229,8 @@ public final class ConversionProcedure implements SetProcedure {
     target.patches().annotate(now.set(), removed);
   }
 
-  private NewClusterClient objects(ObservedConversion now) {
-    return new NewClusterClient(target.kube(), target.set().namespace(), now.wanted());
+  private ConversionApiClient objects(ObservedConversion now) {
+    return new ConversionApiClient(target.kube(), target.set().namespace(), now.wanted());
   }
 
   private ConversionFiles folder(ObservedConversion now) {

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  */
 record ObservedConversion(
     ObservedSet set,
-    NewCluster wanted,
+    ConversionManifests wanted,
     Optional<ClusterCertificate> certificate,
     Optional<ClusterStatus> cluster) {
   Conversion forPlan() {
@@ -48,7 +48,9 @@ record ObservedConversion(
           cluster
               .filter(
                   it ->
-                      !it.routing().hold().equals(Optional.of(NewCluster.hold(set.view().name()))))
+                      !it.routing()
+                          .hold()
+                          .equals(Optional.of(ConversionManifests.hold(set.view().name()))))
               .isPresent();
       case HAND_OVER -> isDone(ConversionStep.GIVE_ROLE) && !isDone(ConversionStep.BEGIN);
     };

@@ -225,7 +225,7 @@ public final class ReplaceProcedure implements SetProcedure {
 
   private StepResult apply(ReplaceStep step, MemberObjects member) {
     ObservedSet set = member.set();
-    RebuildRecord rebuild = new RebuildRecord(set, member.ordinal());
+    RebuildAnnotations rebuild = new RebuildAnnotations(set, member.ordinal());
     return switch (step) {
       case TAKE_VOTE -> {
         patches.annotate(

@@ -33,7 +33,7 @@ public record InitialSync(StoredData data) {
   /** The size of the largest of some claim templates. */
   public static Quantity largest(List<? extends JsonNode> templates) {
     return templates.stream()
-        .map(WantedVolume::requested)
+        .map(DesiredVolume::requested)
         .max(Quantity::compareTo)
         .orElse(Quantity.NONE);
   }

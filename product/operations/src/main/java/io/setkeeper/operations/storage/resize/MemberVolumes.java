@@ -22,7 +22,7 @@ import tools.jackson.databind.JsonNode;
  *
  * @param claims the namespace's PVCs, by name
  */
-record MemberVolumes(ObservedSet set, WantedVolume wanted, Map<String, JsonNode> claims) {
+record MemberVolumes(ObservedSet set, DesiredVolume wanted, Map<String, JsonNode> claims) {
   MemberVolumes {
     claims = Map.copyOf(claims);
   }
@@ -74,7 +74,7 @@ record MemberVolumes(ObservedSet set, WantedVolume wanted, Map<String, JsonNode>
     Optional<JsonNode> pod = set.pod(pod(ordinal));
     Optional<Instant> fileSystemPending =
         claim(ordinal)
-            .filter(claim -> WantedVolume.requested(claim).compareTo(wanted.size()) >= 0)
+            .filter(claim -> DesiredVolume.requested(claim).compareTo(wanted.size()) >= 0)
             .flatMap(MemberVolumes::fileSystemPendingSince)
             .filter(since -> pod.filter(it -> Meta.created(it).isBefore(since)).isPresent());
     Optional<Instant> withoutClaim =

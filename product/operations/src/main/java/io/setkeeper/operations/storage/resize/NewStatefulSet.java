@@ -35,7 +35,7 @@ final class NewStatefulSet {
 
   private NewStatefulSet() {}
 
-  static ObjectNode of(JsonNode live, WantedVolume wanted) {
+  static ObjectNode of(JsonNode live, DesiredVolume wanted) {
     ObjectNode fresh = (ObjectNode) live.deepCopy();
     fresh.remove("status");
     ObjectNode metadata = Json.with(fresh, "metadata");

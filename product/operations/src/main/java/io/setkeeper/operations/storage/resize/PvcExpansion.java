@@ -23,15 +23,15 @@ public record PvcExpansion(JsonNode claim) {
 
   /** Kubernetes expands only a bound PVC. */
   public boolean isPossible() {
-    return WantedVolume.capacity(claim).bytes() > 0 && !Json.terminating(claim);
+    return DesiredVolume.capacity(claim).bytes() > 0 && !Json.terminating(claim);
   }
 
   /** The PVC as the maintenance rules need it. */
   public Volume forMaintenance(Optional<JsonNode> pod, Optional<DiskUse> use) {
     return new Volume(
         Json.name(claim),
-        WantedVolume.requested(claim).bytes(),
-        WantedVolume.capacity(claim).bytes(),
+        DesiredVolume.requested(claim).bytes(),
+        DesiredVolume.capacity(claim).bytes(),
         use,
         MaintenanceAnnotations.time(Meta.annotation(claim, EXPANDED_AT)),
         MemberVolumes.fileSystemPendingSince(claim)
@@ -77,7 +77,7 @@ public record PvcExpansion(JsonNode claim) {
    * @throws BlockedException if a quota does not allow it
    */
   public boolean allowsSuccessor(Kube kube, String namespace, Quantity size) {
-    long requested = WantedVolume.requested(claim).bytes();
+    long requested = DesiredVolume.requested(claim).bytes();
     ObjectNode patch = Json.object();
     // Kubernetes checks the StorageClass only if the request grows.
     Json.with(patch, "spec", "resources", "requests")

@@ -30,13 +30,13 @@ record ResizeChecks(
    * @param request the request, which the user can repeat for new volumes
    */
   List<StepReason> obstaclesToGrowth(StepReason request) {
-    WantedVolume wanted = volumes.wanted();
+    DesiredVolume wanted = volumes.wanted();
     if (wanted.storageClass().isPresent()) {
       return List.of(VolumeReason.CLASS_IS_FIXED.with(request));
     }
     List<StepReason> found = new ArrayList<>();
     for (JsonNode claim : volumes.ofPods()) {
-      Quantity size = WantedVolume.requested(claim);
+      Quantity size = DesiredVolume.requested(claim);
       if (size.compareTo(wanted.size()) > 0) {
         return List.of(VolumeReason.CANT_SHRINK.with(Json.name(claim), size, request));
       }

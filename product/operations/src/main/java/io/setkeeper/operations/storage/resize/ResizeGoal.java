@@ -16,13 +16,13 @@ import tools.jackson.databind.JsonNode;
 final class ResizeGoal {
   private final ResizeRequest request;
   private final Set<String> newClaimUids = new HashSet<>();
-  private Optional<WantedVolume> wanted = Optional.empty();
+  private Optional<DesiredVolume> wanted = Optional.empty();
 
   ResizeGoal(ResizeRequest request) {
     this.request = request;
   }
 
-  WantedVolume of(JsonNode statefulSet) {
+  DesiredVolume of(JsonNode statefulSet) {
     if (wanted.isEmpty()) {
       wanted = Optional.of(request.of(statefulSet));
     }

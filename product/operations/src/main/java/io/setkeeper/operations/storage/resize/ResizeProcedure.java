@@ -199,7 +199,7 @@ public final class ResizeProcedure implements SetProcedure {
       case ResizeStep.GrowVolume(int ordinal) ->
           VolumeReason.GROW.with(
               volumes.pod(ordinal),
-              volumes.claim(ordinal).map(WantedVolume::requested).orElseThrow(),
+              volumes.claim(ordinal).map(DesiredVolume::requested).orElseThrow(),
               volumes.wanted().size());
       case ResizeStep.ReplaceStatefulSet() -> VolumeReason.REPLACE.with(volumes.wanted().asFact());
       case ResizeStep.TakeVote(int ordinal) ->
@@ -223,12 +223,12 @@ public final class ResizeProcedure implements SetProcedure {
     JsonNode claim = volumes.claim(ordinal).orElseThrow();
     String pod = volumes.pod(ordinal);
     Quantity size = volumes.wanted().size();
-    if (WantedVolume.requested(claim).compareTo(size) < 0) {
+    if (DesiredVolume.requested(claim).compareTo(size) < 0) {
       new PvcExpansion(claim)
           .request(
               target.kube(), target.set().namespace(), size, target.clock().instant(), request);
       return new StepResult.Applied(
-          VolumeReason.GROWING.with(pod, WantedVolume.requested(claim), size));
+          VolumeReason.GROWING.with(pod, DesiredVolume.requested(claim), size));
     }
     return new StepResult.Waiting(
         new ProblemReader(target.kube(), target.place(), target.set().namespace())

@@ -36,8 +36,8 @@ public final class ResizeProgress {
                 it ->
                     new MemberVolumes(
                         set,
-                        new WantedVolume(
-                            Json.name(it), WantedVolume.requested(it), PvcStorageClasses.of(it)),
+                        new DesiredVolume(
+                            Json.name(it), DesiredVolume.requested(it), PvcStorageClasses.of(it)),
                         byName))
             .toList();
     return Stream.<Function<MemberVolumes, Optional<OperationProgress>>>of(
@@ -97,8 +97,8 @@ public final class ResizeProgress {
         .filter(
             it ->
                 Json.has(it, "status", "capacity")
-                    && WantedVolume.capacity(it).compareTo(WantedVolume.requested(it)) < 0)
-        .map(WantedVolume::requested)
+                    && DesiredVolume.capacity(it).compareTo(DesiredVolume.requested(it)) < 0)
+        .map(DesiredVolume::requested)
         .max(Comparator.naturalOrder())
         .map(
             size -> {
@@ -106,7 +106,7 @@ public final class ResizeProgress {
               List<Resize.Volume> all =
                   new MemberVolumes(
                           volumes.set(),
-                          new WantedVolume(template, size, Optional.empty()),
+                          new DesiredVolume(template, size, Optional.empty()),
                           volumes.claims())
                       .growing();
               List<StepReason> steps =
@@ -132,7 +132,7 @@ public final class ResizeProgress {
             .filter(it -> Json.has(it, "status", "capacity"))
             .map(
                 it ->
-                    new WantedVolume("", WantedVolume.requested(it), PvcStorageClasses.of(it))
+                    new DesiredVolume("", DesiredVolume.requested(it), PvcStorageClasses.of(it))
                         .asFact())
             .distinct()
             .toList();

@@ -29,14 +29,14 @@ public record ResizeRequest(
     boolean suspended) {
 
   /** The volumes that this means for a StatefulSet. */
-  WantedVolume of(JsonNode statefulSet) {
+  DesiredVolume of(JsonNode statefulSet) {
     ObjectNode template = template(statefulSet);
     Quantity current =
         ExpandedStorage.of(statefulSet)
             .filter(it -> it.claimTemplate().equals(Json.name(template)))
             .map(ExpandedStorage::size)
-            .orElseGet(() -> WantedVolume.requested(template));
-    return new WantedVolume(Json.name(template), storage.orElse(current), storageClass);
+            .orElseGet(() -> DesiredVolume.requested(template));
+    return new DesiredVolume(Json.name(template), storage.orElse(current), storageClass);
   }
 
   private ObjectNode template(JsonNode statefulSet) {

@@ -2,7 +2,7 @@ package io.setkeeper.operations.security.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.setkeeper.operations.security.tls.TlsClients.NonTlsClients;
+import io.setkeeper.operations.security.tls.TlsClient.NonTlsClients;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

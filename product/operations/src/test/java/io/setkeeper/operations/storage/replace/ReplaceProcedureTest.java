@@ -243,12 +243,12 @@ class ReplaceProcedureTest {
   void anAutomaticRebuildLeavesThePodOfASilentNodeToAPerson() {
     assertThat(ProcedureFixture.results(rebuild("pod-2")))
         .endsWith(new StepResult.Waiting(ReplaceReason.NOT_FORCED.with("db-2")));
-    assertThat(new RebuildRecord(set.read(), 2).stage(List.of()))
+    assertThat(new RebuildAnnotations(set.read(), 2).stage(List.of()))
         .isEqualTo(RebuildStage.VOLUME_DELETED);
 
     assertThat(run(false)).endsWith(DONE);
 
-    assertThat(new RebuildRecord(set.read(), 2).begunAt()).contains(now);
+    assertThat(new RebuildAnnotations(set.read(), 2).begunAt()).contains(now);
     assertThat(set.annotations).hasSize(1);
   }
 
@@ -260,7 +260,7 @@ class ReplaceProcedureTest {
       assertThat(operation.step()).isInstanceOf(StepResult.Applied.class);
     }
 
-    patches.annotate(set.read(), new RebuildRecord(set.read(), 2).cancelled());
+    patches.annotate(set.read(), new RebuildAnnotations(set.read(), 2).cancelled());
 
     assertThat(set.annotations).isEqualTo(Json.object().put(MEMBER, "{\"priority\":2}"));
   }

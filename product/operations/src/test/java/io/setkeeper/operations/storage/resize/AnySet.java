@@ -42,7 +42,7 @@ final class AnySet {
   }
 
   /** The set's volumes, with a StorageClass {@code disks}. */
-  static MemberVolumes volumes(ObservedSet set, WantedVolume wanted) {
+  static MemberVolumes volumes(ObservedSet set, DesiredVolume wanted) {
     return new MemberVolumes(
         set,
         wanted,

@@ -32,7 +32,7 @@ class MemberVolumesTest {
     return new MemberVolumes(
             new ObservedSet(
                 any.statefulSet(), any.container(), any.snapshot(), any.status(), List.of(pod)),
-            new WantedVolume("data", Quantity.parse("200Gi").orElseThrow(), Optional.empty()),
+            new DesiredVolume("data", Quantity.parse("200Gi").orElseThrow(), Optional.empty()),
             claims)
         .forPlan(NOW)
         .replicas()

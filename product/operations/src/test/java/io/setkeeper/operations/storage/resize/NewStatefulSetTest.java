@@ -9,8 +9,8 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.ObjectNode;
 
 class NewStatefulSetTest {
-  private static final WantedVolume WANTED =
-      new WantedVolume("data", new Quantity("2Gi", 2L << 30), Optional.of("fast"));
+  private static final DesiredVolume WANTED =
+      new DesiredVolume("data", new Quantity("2Gi", 2L << 30), Optional.of("fast"));
 
   private static ObjectNode live() {
     return Json.parse(

@@ -29,8 +29,8 @@ class ResizeChecksTest {
 
   private static ResizeChecks requirements(
       ObservedSet set, String size, Optional<String> storageClass, boolean mayGrow) {
-    WantedVolume wanted =
-        new WantedVolume("data", Quantity.parse(size).orElseThrow(), storageClass);
+    DesiredVolume wanted =
+        new DesiredVolume("data", Quantity.parse(size).orElseThrow(), storageClass);
     return new ResizeChecks(
         AnySet.volumes(set, wanted),
         name ->

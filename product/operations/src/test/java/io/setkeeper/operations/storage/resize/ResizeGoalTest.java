@@ -26,7 +26,7 @@ class ResizeGoalTest {
 
   @Test
   void theSizeStaysWhenAnotherProgramChangesTheStatefulSetDuringAMoveToAnotherClass() {
-    WantedVolume first = goal.of(statefulSet("100Gi"));
+    DesiredVolume first = goal.of(statefulSet("100Gi"));
 
     assertThat(goal.of(statefulSet("10Gi")))
         .isEqualTo(first)

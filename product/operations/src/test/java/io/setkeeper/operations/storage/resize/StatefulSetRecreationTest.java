@@ -27,7 +27,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** The replacement of a StatefulSet whose PVCs are deleted with it. */
 class StatefulSetRecreationTest {
   private static final Ref SET = Ref.to(Kind.STATEFUL_SET, "shop", "db");
-  private static final WantedVolume WANTED = wanted("2Gi");
+  private static final DesiredVolume WANTED = wanted("2Gi");
   private static final StepResult REPLACED =
       new StepResult.Applied(VolumeReason.REPLACED.with(WANTED.asFact()));
 
@@ -35,8 +35,8 @@ class StatefulSetRecreationTest {
   private final Kube kube = fixture.kube();
   private int steps;
 
-  private static WantedVolume wanted(String size) {
-    return new WantedVolume("data", Quantity.parse(size).orElseThrow(), Optional.empty());
+  private static DesiredVolume wanted(String size) {
+    return new DesiredVolume("data", Quantity.parse(size).orElseThrow(), Optional.empty());
   }
 
   StatefulSetRecreationTest() {

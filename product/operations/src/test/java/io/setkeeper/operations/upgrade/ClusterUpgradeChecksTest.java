@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-class ClusterChecksTest {
+class ClusterUpgradeChecksTest {
   private static final MongoVersion V83 = new MongoVersion(8, 3);
   private static final UpgradeStep PODS = new UpgradeStep.ReplacePods(V83);
   private static final UpgradeStep FEATURES = new UpgradeStep.RaiseFeatures(V83);
@@ -30,7 +30,7 @@ class ClusterChecksTest {
   private final ObservedSet config = FakeSet.example();
 
   private List<StepReason> obstacles(ClusterRegistry registry, UpgradeStep... left) {
-    return new ClusterChecks(List.of(config))
+    return new ClusterUpgradeChecks(List.of(config))
         .obstacles(new UnmanagedParts(registry, OWN, false), List.of(left));
   }
 
@@ -70,7 +70,7 @@ class ClusterChecksTest {
 
   @Test
   void theWayBackLeavesNoShardBehindButNeedsNoConfigServers() {
-    ClusterChecks checks = new ClusterChecks(List.of(config));
+    ClusterUpgradeChecks checks = new ClusterUpgradeChecks(List.of(config));
     Optional<UnmanagedParts> others =
         Optional.of(
             new UnmanagedParts(
@@ -88,7 +88,7 @@ class ClusterChecksTest {
 
   @Test
   void routersThatKeepTheirImageAreNamed() {
-    ClusterChecks checks = new ClusterChecks(List.of(config));
+    ClusterUpgradeChecks checks = new ClusterUpgradeChecks(List.of(config));
     MongoSet replaced = FakeSet.described(config.name(), "", 2);
 
     assertThat(checks.idleRouters(List.of(replaced))).isEmpty();

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The removal steps that {@code migrate --finish} prints for each kind of source. */
-class OldInstallationTest {
+class SourceInstallationTest {
   private static final MongoSet SET = FakeSet.described("db", "rs0", 1);
   private static final String HELM =
       "'metadata': {'annotations': {'meta.helm.sh/release-name': 'mongodb'}}";
@@ -32,7 +32,7 @@ class OldInstallationTest {
   private final Kube kube = fixture.kube();
   private final JoinedSet set = new JoinedSet(kube);
 
-  OldInstallationTest() {
+  SourceInstallationTest() {
     for (String claim : List.of("data-old-0", "data", "config", "backups")) {
       fixture.create(Kind.PERSISTENT_VOLUME_CLAIM, "legacy", claim, "{}");
     }

@@ -16,7 +16,7 @@ import java.util.Optional;
  * The addition of host names to the members' certificate. Its CA and its present names stay, so no
  * client notices.
  */
-public final class CertificateExtension {
+public final class CertificateHostNames {
   private final CertificateEntries files;
   private final CertificateEntries.Read present;
   private final SetNames names;
@@ -26,7 +26,7 @@ public final class CertificateExtension {
    *
    * @throws BlockedException if it is not in a Secret
    */
-  public CertificateExtension(Kube kube, PodTemplate template, SetNames names) {
+  public CertificateHostNames(Kube kube, PodTemplate template, SetNames names) {
     this.files = CertificateEntries.of(kube, names.namespace(), template);
     this.present = files.read();
     this.names = names;

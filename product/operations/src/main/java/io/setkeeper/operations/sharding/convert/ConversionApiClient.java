@@ -23,8 +23,8 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The requests to the API server for the objects of a {@link NewCluster}. */
-record NewClusterClient(Kube kube, String namespace, NewCluster cluster) {
+/** The requests to the API server for the objects of a {@link ConversionManifests}. */
+record ConversionApiClient(Kube kube, String namespace, ConversionManifests cluster) {
   /** What is in their way, before any exists. The server checks each in a dry run. */
   List<StepReason> obstacles() {
     List<ObjectNode> objects = cluster.objects();

@@ -9,8 +9,8 @@ import io.setkeeper.remote.cluster.MongoSet;
 import java.util.List;
 
 /** The check that no Service leads to a set from outside, before it loses its login or its TLS. */
-public final class OpenServices {
-  private OpenServices() {}
+public final class ExternalServiceCheck {
+  private ExternalServiceCheck() {}
 
   /**
    * A caller that may not list Services passes only if the set has no annotation for outside

@@ -35,7 +35,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param claims the names of their PVCs and the workload's
  * @param policies the names of the NetworkPolicies that admit the new members
  */
-record OldInstallation(
+record SourceInstallation(
     JoinAddress.Workload address,
     JsonNode workload,
     List<String> companions,
@@ -52,7 +52,7 @@ record OldInstallation(
   }
 
   /** Empty also if the workload is gone, or if the user may not read it. */
-  static Optional<OldInstallation> read(Kube kube, ObservedSet set) {
+  static Optional<SourceInstallation> read(Kube kube, ObservedSet set) {
     return Kube.ifAllowed(
             () ->
                 address(set)
@@ -63,7 +63,7 @@ record OldInstallation(
         .flatMap(it -> it);
   }
 
-  private static OldInstallation read(
+  private static SourceInstallation read(
       Kube kube, ObservedSet set, JoinAddress.Workload address, JsonNode workload) {
     Function<Kind, Stream<JsonNode>> all =
         kind -> kube.listIfAllowed(kind, address.namespace()).orElse(List.of()).stream();
@@ -74,7 +74,7 @@ record OldInstallation(
                     JoinObjects.companionsOf(address.name()).contains(Json.name(it))
                         && isSameInstallation(it, workload))
             .toList();
-    return new OldInstallation(
+    return new SourceInstallation(
         address,
         workload,
         companions.stream().map(Json::name).toList(),

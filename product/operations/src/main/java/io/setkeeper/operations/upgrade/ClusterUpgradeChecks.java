@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  *
  * @param parts the config servers come first
  */
-record ClusterChecks(List<ObservedSet> parts) {
+record ClusterUpgradeChecks(List<ObservedSet> parts) {
   /** An upgrade that has not begun waits for nothing. */
   void requireHealth() {
     ObservedSet part = DeploymentClient.focus(parts);

@@ -11,10 +11,10 @@ import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-class FinishProcedureTest {
+class FinishConversionProcedureTest {
   @AutoClose private final FakeShardedCluster cluster = new FakeShardedCluster().complete();
 
-  FinishProcedureTest() {
+  FinishConversionProcedureTest() {
     cluster
         .statefulSet("db-shard")
         .withObject("/metadata/annotations")
@@ -23,7 +23,7 @@ class FinishProcedureTest {
 
   private StepResult finish(String... ignored) {
     return ProcedureFixture.results(
-            FinishProcedure.of(cluster.target("db-shard"), List.of(ignored)))
+            FinishConversionProcedure.of(cluster.target("db-shard"), List.of(ignored)))
         .getLast();
   }
 

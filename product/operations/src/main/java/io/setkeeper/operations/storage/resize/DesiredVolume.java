@@ -16,7 +16,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param template the name of the StatefulSet's claim template
  * @param storageClass the StorageClass; empty to keep the present one
  */
-record WantedVolume(String template, Quantity size, Optional<String> storageClass) {
+record DesiredVolume(String template, Quantity size, Optional<String> storageClass) {
 
   /** The storage that a PVC or a claim template asks for. */
   static Quantity requested(JsonNode claim) {

@@ -18,7 +18,7 @@ import tools.jackson.databind.JsonNode;
  * The annotations that mark a member's replacement as automatic. They change in the same patches as
  * the replacement's own, so a run never takes a person's replacement for its own. Pure.
  */
-public record RebuildRecord(ObservedSet set, int ordinal) {
+public record RebuildAnnotations(ObservedSet set, int ordinal) {
   private static final String IN_PROGRESS = MaintenanceAnnotations.STATUS + "rebuilding-";
   private static final String BEGUN_AT = MaintenanceAnnotations.STATUS + "rebuilt-at-";
 

@@ -14,41 +14,41 @@ import tools.jackson.databind.JsonNode;
  *
  * @param versions as the nodes report them; empty if they can't be read
  */
-public record Kernels(List<String> versions) {
+public record NodeKernels(List<String> versions) {
   /** From 6.19, the last one of its major version, to 7.0.13. */
   private static final Pattern REFUSED = Pattern.compile("(6\\.19|7\\.0\\.(\\d|1[0-3]))(\\D.*)?");
 
   /** Those after them. They have the fix, but many builds refuse every kernel from 6.19 on. */
   private static final Pattern LATER = Pattern.compile("([7-9]|\\d{2,})\\.\\d.*");
 
-  public Kernels {
+  public NodeKernels {
     versions = List.copyOf(versions);
   }
 
   /** Reads them with the caller's permissions, which may end at the namespace. */
-  public static Kernels of(Kube kube, ObservedSet set) {
-    return new Kernels(
+  public static NodeKernels of(Kube kube, ObservedSet set) {
+    return new NodeKernels(
         set.podObjects().stream()
             .map(pod -> Json.text(pod, "spec", "nodeName"))
             .filter(node -> !node.isEmpty())
             .distinct()
             .flatMap(node -> kube.findIfAllowed(Kind.NODE, node).stream())
-            .map(Kernels::version)
+            .map(NodeKernels::version)
             .toList());
   }
 
   /** Reads those of all nodes, for a set that has no pods yet. */
-  public static Kernels ofAllNodes(Kube kube) {
+  public static NodeKernels ofAllNodes(Kube kube) {
     try {
-      return new Kernels(
+      return new NodeKernels(
           kube.list(Kind.NODE, "").stream()
               .filter(
                   node ->
                       !Json.text(node, "status", "nodeInfo", "operatingSystem").equals("windows"))
-              .map(Kernels::version)
+              .map(NodeKernels::version)
               .toList());
     } catch (ApiException forbidden) {
-      return new Kernels(List.of());
+      return new NodeKernels(List.of());
     }
   }
 

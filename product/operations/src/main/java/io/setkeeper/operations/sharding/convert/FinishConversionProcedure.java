@@ -30,12 +30,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /** The end of a conversion, as {@link ConversionEnd} decides it. */
-public final class FinishProcedure implements SetProcedure {
+public final class FinishConversionProcedure implements SetProcedure {
   private final OperationTarget target;
   private final List<String> ignored;
   private final ConversionClient client;
 
-  private FinishProcedure(OperationTarget target, List<String> ignored) {
+  private FinishConversionProcedure(OperationTarget target, List<String> ignored) {
     this.target = target;
     this.ignored = List.copyOf(ignored);
     this.client = new ConversionClient(target);
@@ -48,7 +48,7 @@ public final class FinishProcedure implements SetProcedure {
    *     driver
    */
   public static Operation of(OperationTarget target, List<String> ignored) {
-    return new Operation(() -> new FinishProcedure(target, ignored));
+    return new Operation(() -> new FinishConversionProcedure(target, ignored));
   }
 
   @Override

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-class NewClusterTest {
+class ConversionManifestsTest {
   private final ObjectNode set =
       yaml(
           """
@@ -48,12 +48,12 @@ class NewClusterTest {
     return (ObjectNode) ParsedFile.of("", text).trees().getFirst().deepCopy();
   }
 
-  private NewCluster cluster(JsonNode... policies) {
-    return new NewCluster(
+  private ConversionManifests cluster(JsonNode... policies) {
+    return new ConversionManifests(
         set, new StatefulSetObject(set).template(ConfigMaps.NONE), 2, List.of(policies));
   }
 
-  private static JsonNode object(NewCluster cluster, String kind, String name) {
+  private static JsonNode object(ConversionManifests cluster, String kind, String name) {
     return cluster.objects().stream()
         .filter(it -> Meta.kind(it).equals(kind) && Json.name(it).equals(name))
         .findFirst()
@@ -90,7 +90,7 @@ class NewClusterTest {
 
   @Test
   void theRoutersAdmitWhomTheSetAdmitsAndThePartsReachEachOther() {
-    NewCluster cluster =
+    ConversionManifests cluster =
         cluster(
             yaml(
                 """

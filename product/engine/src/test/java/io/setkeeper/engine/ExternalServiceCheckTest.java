@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-class OpenServicesTest {
+class ExternalServiceCheckTest {
   @AutoClose private final ProcedureFixture fixture = new ProcedureFixture();
   private final FakeSet set = new FakeSet(fixture, "db", 3);
 
@@ -19,7 +19,7 @@ class OpenServicesTest {
         {"apiVersion": "v1", "kind": "ServiceList", "items": [{"metadata": {"name": "%s"},
           "spec": {"type": "NodePort", "selector": {"statefulset.kubernetes.io/pod-name": "db-4"}}}]}"""
                 .formatted(service));
-    OpenServices.requireNone(fixture.kube(), FakeSet.described("db", "rs0", 3));
+    ExternalServiceCheck.requireNone(fixture.kube(), FakeSet.described("db", "rs0", 3));
   }
 
   @Test

@@ -40,7 +40,8 @@ import tools.jackson.databind.node.ObjectNode;
  * @param set the StatefulSet, with or without its role
  * @param policies the NetworkPolicies of the namespace
  */
-record NewCluster(ObjectNode set, PodTemplate template, int routers, List<JsonNode> policies) {
+record ConversionManifests(
+    ObjectNode set, PodTemplate template, int routers, List<JsonNode> policies) {
   /** The hold of the config servers: the command that continues. */
   static String hold(String statefulSet) {
     return "shard statefulset/" + statefulSet;

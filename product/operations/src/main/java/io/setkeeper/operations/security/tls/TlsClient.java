@@ -30,7 +30,7 @@ import tools.jackson.databind.JsonNode;
  *
  * @param withTls empty if the files for TLS are not known, or not valid
  */
-record TlsClients(OperationTarget target, SetClient plain, Optional<SetClient> withTls)
+record TlsClient(OperationTarget target, SetClient plain, Optional<SetClient> withTls)
     implements TlsMembers {
   /** More lines than a mongod writes in an hour in which nothing special happens. */
   private static final int LOG_LINES = 20_000;
@@ -39,19 +39,19 @@ record TlsClients(OperationTarget target, SetClient plain, Optional<SetClient> w
    * Opens the clients. The files of the Secret are those of the members, so they come before the
    * user's. The files are read at once, and not again if they are gone later.
    */
-  static TlsClients open(OperationTarget target, Optional<TlsSecretFiles> content) {
+  static TlsClient open(OperationTarget target, Optional<TlsSecretFiles> content) {
     MongodAccess user = target.access();
     Function<Optional<TlsSettings>, SetClient> client =
         tls -> target.open(new MongodAccess(user.credentials(), tls, user.keyFile()));
     Function<TlsSettings, SetClient> secured = files -> client.apply(Optional.of(files));
     SetClient plain = client.apply(Optional.empty());
     try {
-      return new TlsClients(
+      return new TlsClient(
           target,
           plain,
           content.map(files -> files.with(secured)).or(() -> user.tls().map(secured)));
     } catch (IllegalArgumentException invalid) {
-      return new TlsClients(target, plain, Optional.empty());
+      return new TlsClient(target, plain, Optional.empty());
     }
   }
 
