@@ -1,5 +1,7 @@
 package io.setkeeper.mongodb;
 
+import static io.setkeeper.mongodb.connection.Replies.answer;
+
 import com.mongodb.MongoException;
 import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.core.plan.AuthMode;
@@ -14,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bson.BsonDocument;
@@ -96,14 +97,6 @@ public final class AuthCommands {
 
   static String name(BsonDocument entry, String field) {
     return Replies.text(entry, field).orElse("") + "@" + Replies.text(entry, "db").orElse("");
-  }
-
-  private static <T> Optional<T> answer(Supplier<T> request) {
-    try {
-      return Optional.of(request.get());
-    } catch (MongoException unanswered) {
-      return Optional.empty();
-    }
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.setkeeper.mongodb;
 
 import static io.setkeeper.mongodb.connection.Queries.text;
+import static io.setkeeper.mongodb.connection.Replies.answer;
 
 import com.mongodb.MongoException;
 import com.mongodb.client.model.Filters;
@@ -19,7 +20,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bson.BsonDocument;
@@ -46,7 +46,7 @@ final class CatalogProbe {
             .toList();
     MongoVersion features = features();
     boolean anyDrains = listed.stream().anyMatch(it -> Replies.flag(it, "draining"));
-    Optional<List<String>> moves = anyDrains ? ofShards(this::moves) : Optional.empty();
+    Optional<List<String>> moves = anyDrains ? answer(this::moves) : Optional.empty();
     int limit = detail == Router.Detail.FULL ? Integer.MAX_VALUE : Queries.PAGE;
     ShardDatabases databases = ShardDatabases.read(queries, limit);
     ChunkPlacement placement = new ChunkPlacement(queries, limit);
@@ -70,7 +70,7 @@ final class CatalogProbe {
                   .filter(_ -> draining && databases.hasSizes())
                   .flatMap(
                       _ ->
-                          ofShards(
+                          answer(
                               () ->
                                   remaining(
                                       name, databases.withPrimary(name), placement, features)))));
@@ -206,14 +206,5 @@ final class CatalogProbe {
     return found.stream()
         .findFirst()
         .orElseThrow(() -> new MongoException("the cluster has no " + what + " yet"));
-  }
-
-  /** The result of a request; empty if it fails, as it does while any shard is unavailable. */
-  static <T> Optional<T> ofShards(Supplier<T> request) {
-    try {
-      return Optional.of(request.get());
-    } catch (MongoException unanswered) {
-      return Optional.empty();
-    }
   }
 }

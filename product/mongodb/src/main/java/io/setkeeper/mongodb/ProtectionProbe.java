@@ -1,5 +1,7 @@
 package io.setkeeper.mongodb;
 
+import static io.setkeeper.mongodb.connection.Replies.section;
+
 import com.mongodb.MongoException;
 import io.setkeeper.core.plan.AuthMode;
 import io.setkeeper.core.state.Protection;
@@ -39,9 +41,5 @@ final class ProtectionProbe {
     return Stream.of("tls", "ssl")
         .flatMap(name -> Replies.text(section(net, name), "mode").stream())
         .anyMatch(mode -> !mode.equals("disabled"));
-  }
-
-  private static BsonDocument section(BsonDocument options, String name) {
-    return Replies.document(options, name).orElseGet(BsonDocument::new);
   }
 }

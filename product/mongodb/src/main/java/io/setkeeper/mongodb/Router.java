@@ -72,14 +72,14 @@ public final class Router {
 
   /** Reads the namespaces that have open change streams; empty without an answer. */
   public Optional<NameList> changeStreams() {
-    return CatalogProbe.ofShards(new CatalogProbe(mongos)::changeStreams);
+    return Replies.answer(new CatalogProbe(mongos)::changeStreams);
   }
 
   /**
    * Reads the unsharded collections that {@code moveCollection} rejects; empty without an answer.
    */
   public Optional<NameList> immovableIn(List<String> databases) {
-    return CatalogProbe.ofShards(
+    return Replies.answer(
         () ->
             new ChunkPlacement(new Queries(mongos), Queries.PAGE)
                 .immovable(databases, new CatalogProbe(mongos).version()));

@@ -1,5 +1,7 @@
 package io.setkeeper.mongodb;
 
+import static io.setkeeper.mongodb.connection.Replies.answer;
+
 import com.mongodb.MongoException;
 import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.core.users.Principal;
@@ -10,7 +12,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import org.bson.BsonDocument;
 import org.bson.BsonString;
 
@@ -85,13 +86,5 @@ public final class ShardCommands {
     BsonDocument command = BsonDocument.parse("{getParameter: 1, orphanCleanupDelaySecs: 1}");
     return answer(() -> server.ask("admin", command))
         .map(it -> Duration.ofSeconds(Replies.integer(it, "orphanCleanupDelaySecs", 0)));
-  }
-
-  private static <T> Optional<T> answer(Supplier<T> request) {
-    try {
-      return Optional.of(request.get());
-    } catch (MongoException unanswered) {
-      return Optional.empty();
-    }
   }
 }

@@ -38,7 +38,7 @@ class ReportedVersionsTest {
                 Optional.empty(),
                 Optional.empty())
             .withMongod(
-                Optional.of(new MongodContainer("mongo", Instant.ofEpochSecond(startedAt))));
+                Optional.of(new MongodContainer("mongo", Instant.ofEpochSecond(startedAt), false)));
     return versions.of(
         new Snapshot(
             "db-0",

@@ -190,6 +190,7 @@ class RouterIT {
             role,
             new StatefulSetView.Known("default", name, 1, 0, false, true, AnnotationSpec.NONE),
             name,
+            "",
             ClusterRequests.of(Map.of(Annotations.DRAIN, String.valueOf(name.equals("leaving")))),
             List.of(host),
             List.of(

@@ -5,6 +5,8 @@ import io.setkeeper.backup.disk.DataFiles;
 import io.setkeeper.backup.log.LogServer;
 import io.setkeeper.backup.log.RecentOplog;
 import io.setkeeper.core.backup.SetShutdown;
+import io.setkeeper.core.backup.SnapshotAnswer;
+import io.setkeeper.core.backup.SnapshotRequest;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.mongodb.Mongods;
 import io.setkeeper.mongodb.backup.BackupReport;
@@ -16,6 +18,8 @@ import io.setkeeper.repository.BackupSettings;
 import io.setkeeper.repository.history.Backups;
 import io.setkeeper.repository.history.Schedule;
 import io.setkeeper.repository.restic.Repository;
+import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,6 +29,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -206,5 +211,36 @@ public record Agent(BackupSettings settings, Path work) {
                 }
               }
             });
+  }
+
+  /**
+   * The client of this pod's sidecar, which talks to Kubernetes about VolumeSnapshots.
+   *
+   * @param sidecar any address of the sidecar; empty if it does not listen
+   */
+  private record SnapshotClient(Optional<URI> sidecar)
+      implements Function<SnapshotRequest, SnapshotAnswer> {
+
+    @Override
+    public SnapshotAnswer apply(SnapshotRequest request) {
+      if (sidecar.isEmpty()) {
+        return SnapshotAnswer.failed(
+            "the sidecar's HTTP port is disabled: SETKEEPER_HTTP_PORT is 0");
+      }
+      try {
+        return read(new SidecarClient(sidecar.get()).post(SnapshotRequest.PATH, request.text()));
+      } catch (IOException e) {
+        return SnapshotAnswer.troubled("the sidecar does not answer: " + e.getMessage());
+      }
+    }
+
+    private static SnapshotAnswer read(SidecarClient.Answer answer) {
+      return switch (answer.status()) {
+        case HttpURLConnection.HTTP_OK -> SnapshotAnswer.parse(answer.text());
+        case HttpURLConnection.HTTP_NOT_FOUND ->
+            SnapshotAnswer.failed("the sidecar is too old for snapshots: update its image");
+        default -> SnapshotAnswer.failed("the sidecar returned HTTP status " + answer.status());
+      };
+    }
   }
 }

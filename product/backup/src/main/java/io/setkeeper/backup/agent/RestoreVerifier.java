@@ -38,6 +38,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.concurrent.atomic.LongAccumulator;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -264,6 +265,61 @@ record RestoreVerifier(
           : Optional.of(
               "the cluster can't be restored: this repository has no recent backup of "
                   + String.join(", ", lacking));
+    }
+  }
+
+  /**
+   * The check of the backups whose proofs have failed or were left out. A proof replays only the
+   * oplog between the last two copies. Without this check, the next one would succeed although a
+   * damaged file still blocks seconds that are offered.
+   *
+   * @param own the backups of one replica set
+   * @param folder a directory for the fetched files, which is emptied
+   * @param opens whether the mongod of a restore can open a copy
+   */
+  private record UnverifiedBackups(
+      Repository repository, Backups own, Path folder, Predicate<BaseBackup> opens) {
+    /** Why a second before this copy can't be restored; empty if all their files can be read. */
+    Optional<String> fault(BaseBackup upTo) throws InterruptedException {
+      List<String> damage = new ArrayList<>();
+      for (RecoveryPlan plan : own.unproved(upTo)) {
+        try {
+          SpaceWatch.of("the restore test", DataFiles.empty(folder))
+              .during(() -> damage(plan).ifPresent(damage::add));
+        } catch (AbortedException noSpace) {
+          return Optional.of(
+              "the newest data is identical, but earlier backups are not checked: "
+                  + FailureReason.of(noSpace));
+        }
+        if (!damage.isEmpty()) {
+          return Optional.of(damage.getFirst());
+        }
+      }
+      return Optional.empty();
+    }
+
+    private Optional<String> damage(RecoveryPlan plan) throws InterruptedException {
+      try {
+        read(plan);
+        return Optional.empty();
+      } catch (BackupFailure | AbortedException e) {
+        Interruption.check();
+        return Optional.of(
+            "%s. That affects restores from %s to %s; the newest data is identical"
+                .formatted(
+                    FailureReason.of(e),
+                    Instant.ofEpochSecond(plan.copy().at().seconds()),
+                    Instant.ofEpochSecond(plan.limit().second())));
+      }
+    }
+
+    private void read(RecoveryPlan plan) throws InterruptedException {
+      FetchedBackup parts = new FetchedBackup(repository, plan, folder.resolve("oplog"));
+      var _ = parts.read(plan.copy().at(), _ -> {});
+      // A restore takes an older copy instead of a damaged one, if one leads here.
+      if (own.proofOf(plan.copy()).map(RecoveryPlan::copy).filter(opens).isEmpty()) {
+        parts.fetchCopy(folder.resolve("files"));
+      }
     }
   }
 }

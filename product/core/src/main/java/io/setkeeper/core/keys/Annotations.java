@@ -36,8 +36,8 @@ public final class Annotations {
   public static final String RECOVER_FROM = "setkeeper.io/recover-from";
 
   /**
-   * The order to form a new set when no volume has the recorded set any more. The value is {@link
-   * PersistedState#identity}, which the sidecar prints when it refuses to initiate.
+   * The order to form a new set when no volume has the recorded set any more. The value is {@code
+   * PersistedState.identity}, which the sidecar prints when it refuses to initiate.
    */
   public static final String START_AFRESH = "setkeeper.io/start-afresh";
 

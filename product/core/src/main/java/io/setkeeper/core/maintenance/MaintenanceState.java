@@ -66,19 +66,7 @@ public record MaintenanceState(
       Optional<Volume> volume,
       RebuildStage rebuild,
       Optional<Instant> rebuiltAt,
-      Optional<Instant> rolledBackAt) {
-    /** A member without rollback files. */
-    public Replica(
-        int ordinal,
-        String pod,
-        Health health,
-        Optional<DataFault> fault,
-        Optional<Volume> volume,
-        RebuildStage rebuild,
-        Optional<Instant> rebuiltAt) {
-      this(ordinal, pod, health, fault, volume, rebuild, rebuiltAt, Optional.empty());
-    }
-  }
+      Optional<Instant> rolledBackAt) {}
 
   /** What a member's own mongod reports. */
   public enum Health {

@@ -73,17 +73,13 @@ final class MemberAttributes {
     boolean hidden = annotations.hidden().orElse(member.hidden());
     long delay = annotations.delaySecs().orElse(member.delaySecs());
     double priority = member.votes() == 0 ? 0 : priority(view, member);
-    return new Member(
-        member.id(),
-        member.host(),
-        member.votes(),
-        hidden || delay > 0 ? 0 : priority,
-        hidden,
-        delay,
-        member.arbiterOnly(),
-        member.newlyAdded(),
-        tags(view, member),
-        member.horizons());
+    return member
+        .with()
+        .priority(hidden || delay > 0 ? 0 : priority)
+        .hidden(hidden)
+        .delaySecs(delay)
+        .tags(tags(view, member))
+        .build();
   }
 
   /** The priority of a member that votes. */

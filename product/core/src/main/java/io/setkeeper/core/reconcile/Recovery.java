@@ -275,17 +275,10 @@ public final class Recovery {
 
     /** The member with a vote and a priority. It must not be hidden or delayed for that. */
     static Member electable(Member m) {
-      return new Member(
-          m.id(),
-          m.host(),
-          1,
-          Math.max(1, m.priority()),
-          false,
-          0,
-          m.arbiterOnly(),
-          false,
-          m.tags(),
-          m.horizons());
+      return m.with(1, Math.max(1, m.priority()))
+          .withHidden(false)
+          .withDelaySecs(0)
+          .withNewlyAdded(false);
     }
   }
 }

@@ -29,17 +29,6 @@ public record ClusterPart(
     pods = List.copyOf(pods);
   }
 
-  /** A part whose resourceVersion is not known. */
-  public ClusterPart(
-      ClusterRole role,
-      StatefulSetView.Known statefulSet,
-      String uid,
-      ClusterRequests orders,
-      List<HostPort> hosts,
-      List<Pod> pods) {
-    this(role, statefulSet, uid, "", orders, hosts, pods);
-  }
-
   /** The name of the StatefulSet. */
   public String name() {
     return statefulSet.name();

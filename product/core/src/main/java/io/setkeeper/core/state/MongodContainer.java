@@ -9,9 +9,4 @@ import java.time.Instant;
  * @param since when it was started
  * @param hasRestartProbe whether it has the liveness probe through which the sidecar restarts it
  */
-public record MongodContainer(String image, Instant since, boolean hasRestartProbe) {
-  /** A container without the restart probe. */
-  public MongodContainer(String image, Instant since) {
-    this(image, since, false);
-  }
-}
+public record MongodContainer(String image, Instant since, boolean hasRestartProbe) {}

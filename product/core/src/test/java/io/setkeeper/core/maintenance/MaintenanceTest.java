@@ -124,6 +124,7 @@ class MaintenanceTest {
             Optional.of(new DataFault("db-1", "uid", DataFault.Kind.DAMAGED, "damaged")),
             Optional.empty(),
             RebuildStage.NONE,
+            Optional.empty(),
             Optional.empty());
 
     assertThat(
@@ -166,7 +167,8 @@ class MaintenanceTest {
             Optional.empty(),
             Optional.empty(),
             RebuildStage.BEGUN,
-            Optional.of(minutes(-61)));
+            Optional.of(minutes(-61)),
+            Optional.empty());
 
     assertThat(decide(ALL, false, silent))
         .containsExactly(
@@ -229,6 +231,7 @@ class MaintenanceTest {
         Optional.empty(),
         Optional.of(volume),
         RebuildStage.NONE,
+        Optional.empty(),
         Optional.empty());
   }
 

@@ -126,7 +126,7 @@ public final class Scene {
 
   /** The pod's mongod container has run this image for this time. */
   Scene runs(int ordinal, String image, Duration time) {
-    MongodContainer container = new MongodContainer(image, NOW.minus(time));
+    MongodContainer container = new MongodContainer(image, NOW.minus(time), false);
     return change(ordinal, pod -> pod.withMongod(Optional.of(container)));
   }
 

@@ -228,6 +228,7 @@ class ClusterReconcilerTest {
         role,
         new StatefulSetView.Known("test", name, 1, 0, false, true, AnnotationSpec.NONE),
         name,
+        "",
         ClusterRequests.of(orders),
         List.of(host(name)),
         List.of(

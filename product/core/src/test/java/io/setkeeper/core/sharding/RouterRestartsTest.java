@@ -203,6 +203,7 @@ class RouterRestartsTest {
             true,
             AnnotationSpec.NONE.withPaused(name.equals(paused)).withStallTimeout(timeout)),
         name,
+        "",
         ClusterRequests.of(Map.of()),
         pods.stream().map(Pod::host).toList(),
         pods);

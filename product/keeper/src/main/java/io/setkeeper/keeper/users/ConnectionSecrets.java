@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.core.keys.Labels;
-import io.setkeeper.core.state.SetAddress;
 import io.setkeeper.core.users.ConnectionOptions;
 import io.setkeeper.core.users.Declaration;
 import io.setkeeper.core.users.UserAnnotations;
@@ -14,6 +13,7 @@ import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.users.SecretData;
 import io.setkeeper.manifests.users.UserObjects;
+import io.setkeeper.mongodb.connection.SetAddress;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;

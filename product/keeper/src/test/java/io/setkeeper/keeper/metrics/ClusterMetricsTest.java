@@ -80,6 +80,7 @@ class ClusterMetricsTest {
         role,
         new StatefulSetView.Known("shop", name, 1, 0, false, true, AnnotationSpec.NONE),
         name,
+        "",
         ClusterRequests.NONE,
         hosts(name),
         List.of(

@@ -42,7 +42,7 @@ public final class KnownImages {
 
   /**
    * Whether the image is named after Setkeeper, or is {@code keeper} in a repository that is. Under
-   * other names, {@link SidecarMarks} tell the sidecar.
+   * other names, {@code Container.SidecarMarks} tell the sidecar.
    */
   static boolean isSetkeeper(String image) {
     return SETKEEPERS.contains(ImageName.lastPart(image)) || isOurs(image, "keeper");

@@ -1,5 +1,6 @@
 package io.setkeeper.mongodb.connection;
 
+import com.mongodb.MongoException;
 import io.setkeeper.core.state.ConfigVersion;
 import io.setkeeper.core.state.FailoverSettings;
 import io.setkeeper.core.state.HostPort;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bson.BsonBoolean;
@@ -26,6 +28,22 @@ import org.bson.BsonValue;
 /** The mapping from MongoDB's documents to core's values. */
 public final class Replies {
   private Replies() {}
+
+  /** A nested document; an empty one if it is missing. */
+  public static BsonDocument section(BsonDocument reply, String field) {
+    return document(reply, field).orElseGet(BsonDocument::new);
+  }
+
+  /**
+   * The result of a request; empty if it fails, as a router's does while any shard is unavailable.
+   */
+  public static <T> Optional<T> answer(Supplier<T> request) {
+    try {
+      return Optional.of(request.get());
+    } catch (MongoException unanswered) {
+      return Optional.empty();
+    }
+  }
 
   /**
    * The config in a document.

@@ -2,7 +2,7 @@ package io.setkeeper.mongodb.vitals;
 
 import static io.setkeeper.mongodb.connection.Replies.flag;
 import static io.setkeeper.mongodb.connection.Replies.integer;
-import static io.setkeeper.mongodb.vitals.VitalsProbe.section;
+import static io.setkeeper.mongodb.connection.Replies.section;
 
 import com.mongodb.MongoException;
 import io.setkeeper.core.stall.ProgressSample;

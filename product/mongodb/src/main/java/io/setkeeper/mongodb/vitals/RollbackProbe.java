@@ -1,5 +1,7 @@
 package io.setkeeper.mongodb.vitals;
 
+import static io.setkeeper.mongodb.connection.Replies.section;
+
 import com.mongodb.MongoException;
 import io.setkeeper.core.vitals.RolledBackWrites;
 import io.setkeeper.core.vitals.VolumeRollbacks;
@@ -191,9 +193,5 @@ public record RollbackProbe(Commands mongod) {
     return document.get(field) instanceof BsonArray array
         ? array.stream().filter(BsonValue::isString).map(it -> it.asString().getValue()).toList()
         : List.of();
-  }
-
-  private static BsonDocument section(BsonDocument document, String field) {
-    return Replies.document(document, field).orElseGet(BsonDocument::new);
   }
 }

@@ -1,13 +1,12 @@
 package io.setkeeper.mongodb.vitals;
 
 import static io.setkeeper.mongodb.connection.Replies.integer;
+import static io.setkeeper.mongodb.connection.Replies.section;
 import static java.util.stream.Collectors.toMap;
 
 import com.mongodb.MongoException;
 import io.setkeeper.core.vitals.DiskUse;
 import io.setkeeper.core.vitals.OplogWindow;
-import io.setkeeper.core.vitals.ServerLoad;
-import io.setkeeper.core.vitals.SyncProgress;
 import io.setkeeper.mongodb.connection.Commands;
 import io.setkeeper.mongodb.connection.Replies;
 import java.time.Duration;
@@ -139,10 +138,6 @@ public record VitalsProbe(Commands mongod) {
     BsonDocument command = new BsonDocument("serverStatus", ON);
     UNUSED_SECTIONS.forEach(section -> command.append(section, OFF));
     return command;
-  }
-
-  static BsonDocument section(BsonDocument reply, String name) {
-    return Replies.document(reply, name).orElseGet(BsonDocument::new);
   }
 
   /** Under the localhost exception, each command would only cause a failed authentication. */

@@ -3,6 +3,7 @@ package io.setkeeper.remote.connect;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.kubernetes.PodInformer;
+import io.setkeeper.mongodb.connection.HelloStream;
 import io.setkeeper.mongodb.connection.HelloStream.News;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.mongodb.tls.TlsSockets;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -67,18 +69,14 @@ public final class Connect implements AutoCloseable {
   /**
    * Opens the watches. The proxies are opened when the members are known.
    *
-   * @param kube is not closed before this object
+   * @param deployment a replica set, or a sharded cluster whose routers are used. Its client is not
+   *     closed before this object
    * @param access the TLS settings; its login is not used
    * @param ports the ports for the proxies
    * @throws CommandException if the StatefulSet no longer exists, or if the API server does not
    *     answer
    * @throws IllegalArgumentException if a file that {@code access} names is not valid
    */
-  public static Connect open(Kube kube, MongoSet set, MongodAccess access, ProxyPorts ports) {
-    return new Connect(kube, Optional.empty(), set, access, ports);
-  }
-
-  /** Does the same for the members of a replica set, or the routers of a sharded cluster. */
   public static Connect open(MongoDeployment deployment, MongodAccess access, ProxyPorts ports) {
     return new Connect(
         deployment.kube(), deployment.clusterName(), deployment.servers(), access, ports);
@@ -231,5 +229,71 @@ public final class Connect implements AutoCloseable {
     listening.close();
     watch.close();
     forwards.close();
+  }
+
+  /** The hello streams of the mongods whose pods run. Used by one thread. */
+  private static final class HelloListeners implements AutoCloseable {
+    private final MongoSet set;
+    private final Forwards forwards;
+    private final MongodAccess access;
+    private final Runnable onNews;
+    private final Map<String, Subscription> subscriptions = new HashMap<>();
+    private final Map<String, News> heard = new ConcurrentHashMap<>();
+
+    /** The stream of one incarnation of a pod. */
+    private record Subscription(String uid, HelloStream watch) {}
+
+    HelloListeners(MongoSet set, Forwards forwards, MongodAccess access, Runnable onNews) {
+      this.set = set;
+      this.forwards = forwards;
+      this.access = access;
+      this.onNews = onNews;
+    }
+
+    /**
+     * Listens to the mongods of these pods, and to no others.
+     *
+     * @throws IllegalArgumentException if a file that the access settings name is not valid
+     */
+    void follow(List<Pod> pods) {
+      Map<String, Pod> running = new HashMap<>();
+      pods.stream().filter(Pod::running).forEach(pod -> running.put(pod.name(), pod));
+      subscriptions
+          .entrySet()
+          .removeIf(
+              subscription -> {
+                Pod pod = running.get(subscription.getKey());
+                boolean gone = pod == null || !pod.uid().equals(subscription.getValue().uid());
+                if (gone) {
+                  subscription.getValue().watch().close();
+                  heard.remove(subscription.getKey());
+                }
+                return gone;
+              });
+      running.forEach((name, pod) -> subscriptions.computeIfAbsent(name, _ -> subscribe(pod)));
+    }
+
+    private Subscription subscribe(Pod pod) {
+      return new Subscription(
+          pod.uid(),
+          new HelloStream(
+              forwards.to(pod.name(), set.port()),
+              pod.clusterHost().host(),
+              access,
+              news -> {
+                heard.put(pod.name(), news);
+                onNews.run();
+              }));
+    }
+
+    /** The last answer of each pod's mongod. */
+    Map<String, News> heard() {
+      return Map.copyOf(heard);
+    }
+
+    @Override
+    public void close() {
+      subscriptions.values().forEach(subscription -> subscription.watch().close());
+    }
   }
 }

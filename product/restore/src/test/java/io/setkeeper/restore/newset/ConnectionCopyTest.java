@@ -4,12 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.keys.Annotations;
-import io.setkeeper.core.state.SetAddress;
 import io.setkeeper.core.users.Declaration;
 import io.setkeeper.core.users.Principal;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.users.UserObjects;
+import io.setkeeper.mongodb.connection.SetAddress;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.restore.common.Original;
 import java.util.Base64;

@@ -110,6 +110,7 @@ enum Maintainer {
             : it.fault(),
         it.volume().filter(_ -> this != IGNORES_NEW_VOLUMES || it.health() != Health.RECOVERING),
         it.rebuild(),
-        it.rebuiltAt().filter(_ -> this != FORGETS_REBUILDS));
+        it.rebuiltAt().filter(_ -> this != FORGETS_REBUILDS),
+        Optional.empty());
   }
 }

@@ -73,7 +73,8 @@ final class ModelMember {
         fault.map(it -> new DataFault(pod, pod, it, it.name())),
         Optional.of(new Volume(pod, requested, capacity, use, expandedAt, Optional.empty())),
         rebuild,
-        rebuiltAt);
+        rebuiltAt,
+        Optional.empty());
   }
 
   MemberState state() {

@@ -239,6 +239,7 @@ final class MadeUpCluster {
         new StatefulSetView.Known(
             "shop", name, part(name).set().replicas(), 0, false, true, AnnotationSpec.NONE),
         name,
+        "",
         orders.getOrDefault(name, ClusterRequests.NONE),
         hosts(name),
         List.of());

@@ -268,7 +268,7 @@ final class MadeUpSet {
             Optional.empty(),
             Optional.empty())
         .withMongod(
-            Optional.of(new MongodContainer("mongo:8.0", NOW.minusSeconds(3600)))
+            Optional.of(new MongodContainer("mongo:8.0", NOW.minusSeconds(3600), false))
                 .filter(_ -> runs(id)))
         .withPlacement(Placement.on("worker-" + (id % 27 + 1)));
   }

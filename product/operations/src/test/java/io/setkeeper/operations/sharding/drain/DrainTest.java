@@ -67,6 +67,7 @@ class DrainTest {
         role,
         new StatefulSetView.Known("shop", name, 1, 0, false, true, AnnotationSpec.NONE),
         name,
+        "",
         ClusterRequests.of(annotations.getOrDefault(name, Map.of())),
         hosts(name),
         List.of(

@@ -1,7 +1,8 @@
-package io.setkeeper.core.state;
+package io.setkeeper.mongodb.connection;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.users.Declaration;
 import java.util.List;
 import java.util.Map;

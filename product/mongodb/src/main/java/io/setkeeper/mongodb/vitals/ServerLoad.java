@@ -1,4 +1,4 @@
-package io.setkeeper.core.vitals;
+package io.setkeeper.mongodb.vitals;
 
 import java.util.Map;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package io.setkeeper.core.vitals;
+package io.setkeeper.mongodb.vitals;
 
 /** The progress of an initial sync, as mongod estimates it. */
 public record SyncProgress(long copiedBytes, long totalBytes) {
