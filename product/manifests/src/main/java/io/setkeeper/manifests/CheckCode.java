@@ -91,7 +91,7 @@ public enum CheckCode implements DiagnosticCode {
   }
 
   public Diagnostic of(Severity severity, Declared object, String cause, String remedy) {
-    return of(severity, object.toString(), cause, remedy).inFile(object.file());
+    return of(severity, object.toString(), cause, remedy).withFile(object.file());
   }
 
   public Diagnostic error(Declared object, String cause, String remedy) {

@@ -15,6 +15,7 @@ import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.PodInfo;
+import io.setkeeper.status.SetStatus.Issue;
 import io.setkeeper.status.migration.SourceDryRun;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -59,7 +60,8 @@ public final class Assessment {
         new SetStatus.SidecarStatus(
             primary.or(() -> SourcePrimary.of(snapshot).map(_ -> SourceDryRun.sidecar(snapshot))),
             decision.reason().what(),
-            decision.reason().why()),
+            decision.reason().why(),
+            decision.reason().awaited()),
         processes(pods, rss),
         MongodVersion.UNKNOWN,
         List.of(),
@@ -147,42 +149,45 @@ public final class Assessment {
    * @param policy its limit for the lag of a new member that gets its vote; a smaller lag is not an
    *     issue
    */
-  private static List<String> issues(
+  private static List<Issue> issues(
       ReplicaSetConfig config,
       List<SetStatus.MemberStatus> members,
       List<PodInfo> pods,
       Policy policy) {
-    List<String> issues = new ArrayList<>();
+    List<Issue> issues = new ArrayList<>();
     for (SetStatus.MemberStatus member : members) {
       String name = member.pod().orElse(member.host());
       pods.stream()
           .filter(pod -> pod.name().equals(name) && !pod.isReady())
-          .map(pod -> "%s is not ready: %s %s".formatted(name, pod.readiness(), pod.status()))
+          .map(
+              pod ->
+                  new Issue(name, "is not ready: %s %s".formatted(pod.readiness(), pod.status())))
           .forEach(issues::add);
       MemberState state = MemberState.of(member.state());
       if (state == MemberState.STARTUP2) {
-        issues.add(name + " is syncing: its state is STARTUP2");
+        issues.add(new Issue(name, "is syncing: its state is STARTUP2"));
       } else if (!state.readable() && state != MemberState.ARBITER) {
-        issues.add("%s is %s".formatted(name, state));
+        issues.add(new Issue(name, "is " + state));
       }
       long mayLag = policy.promotionLag().toSeconds() + delay(config, member.id());
       if (member.lagSeconds().orElse(0) > mayLag) {
         issues.add(
-            "%s is %d s behind the primary".formatted(name, member.lagSeconds().getAsLong()));
+            new Issue(
+                name, "is %d s behind the primary".formatted(member.lagSeconds().getAsLong())));
       }
     }
     return List.copyOf(issues);
   }
 
   /** A slow disk is no issue: all disks may be slow, and operations must still be possible. */
-  private static Stream<String> conditions(Snapshot snapshot) {
+  private static Stream<Issue> conditions(Snapshot snapshot) {
     return snapshot.pods().stream()
         .flatMap(
             pod ->
                 pod.condition().stream()
                     .map(MemberCondition::kind)
                     .filter(it -> it != MemberCondition.Kind.DISK_SLOW)
-                    .map(it -> "%s is impaired: %s".formatted(pod.name(), it.cause())));
+                    .map(it -> new Issue(pod.name(), "is impaired: " + it.cause())));
   }
 
   /** The intended delay of a member in seconds. */

@@ -5,6 +5,7 @@ import io.setkeeper.core.state.Compatibility;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.repository.report.ReportText;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Optional;
 
@@ -15,24 +16,16 @@ import java.util.Optional;
  * @param needsAccount whether a cloud identity opens the repository, which a new namespace lacks
  * @param warnings the failures of the backups
  */
+@RecordBuilder
 public record BackupStatus(
-    BackupReport report, String sentence, boolean needsAccount, List<Diagnostic> warnings) {
+    BackupReport report, String sentence, boolean needsAccount, List<Diagnostic> warnings)
+    implements BackupStatusBuilder.With {
   private static final String NEEDS_ACCOUNT =
       "The pods access the backup repository with a cloud identity, so a restore needs a"
           + " ServiceAccount that has one, too: --into NAMESPACE --service-account NAME.";
 
   public BackupStatus(BackupReport report, String sentence) {
     this(report, sentence, false, List.of());
-  }
-
-  /** The same state, with or without a cloud identity. */
-  BackupStatus withIdentity(boolean isUsed) {
-    return new BackupStatus(report, sentence, isUsed, warnings);
-  }
-
-  /** The same state, with its failures. */
-  public BackupStatus withWarnings(List<Diagnostic> found) {
-    return new BackupStatus(report, sentence, needsAccount, found);
   }
 
   /** The sentence, and what a restore needs that no proof shows. */

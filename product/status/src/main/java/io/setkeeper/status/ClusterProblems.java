@@ -1,8 +1,6 @@
 package io.setkeeper.status;
 
-import io.setkeeper.core.decision.Reason;
 import io.setkeeper.core.diagnostic.Diagnostic;
-import io.setkeeper.core.diagnostic.SidecarCode;
 import io.setkeeper.core.keys.Labels;
 import io.setkeeper.core.sharding.Catalog;
 import io.setkeeper.core.sharding.ClusterDecision;
@@ -114,8 +112,9 @@ record ClusterProblems(Routing routing) {
           StatusCode.ROUTERS_MISSING.error(
               cluster(), "it has no router, so no client can reach it", startRouters()));
     }
-    if (cluster.parts(ClusterRole.CONFIG).size() > 1) {
-      all.add(refusal(cluster.toString(), routing.decision().reason()));
+    if (cluster.parts(ClusterRole.CONFIG).size() > 1
+        && routing.decision() instanceof ClusterDecision.Refuse refused) {
+      all.add(refusal(cluster(), refused));
     }
     return all;
   }
@@ -147,8 +146,8 @@ record ClusterProblems(Routing routing) {
   private Optional<Diagnostic> ofShard(String name, Catalog.Known catalog) {
     String object = "statefulset/" + name;
     ClusterDecision decision = ClusterReconciler.decide(routing.snapshot(), name);
-    if (decision instanceof ClusterDecision.Refuse) {
-      return Optional.of(refusal(object, decision.reason()));
+    if (decision instanceof ClusterDecision.Refuse refused) {
+      return Optional.of(refusal(object, refused));
     }
     // The operation that holds a further shard back waits for a healthy cluster.
     boolean isHeld = routing.hold().isPresent() && !catalog.shards().isEmpty();
@@ -169,19 +168,15 @@ record ClusterProblems(Routing routing) {
                     + routing.command("explain", name)));
   }
 
-  /** The reason of a refusal has the remedy after its first semicolon. */
-  private Diagnostic refusal(String object, Reason reason) {
-    String[] parts = reason.why().split("; ", 2);
+  private Diagnostic refusal(String object, ClusterDecision.Refuse refused) {
+    Diagnostic why = refused.diagnostic();
     String remedy =
-        parts.length < 2
-            ? "See the details: " + routing.command("explain")
-            : COMMAND
-                .matcher(parts[1])
-                .replaceAll("run: $1" + Matcher.quoteReplacement(routing.options()));
-    return SidecarCode.SHARD_CHANGE_REFUSED.error(
-        object,
-        reason.what() + ": " + parts[0],
-        Character.toUpperCase(remedy.charAt(0)) + remedy.substring(1));
+        COMMAND
+            .matcher(why.remedy())
+            .replaceAll("run: $1" + Matcher.quoteReplacement(routing.options()));
+    return why.withObject(object)
+        .withCause(refused.what() + ": " + why.cause())
+        .withRemedy(Character.toUpperCase(remedy.charAt(0)) + remedy.substring(1));
   }
 
   private String apply(String what) {

@@ -9,7 +9,7 @@ import java.util.function.Function;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The MongoDB that a set runs. Pure.
+ * The MongoDB that a set runs. Its components are fields of the JSON output. Pure.
  *
  * @param versions the different versions of the members, sorted: several during an upgrade, and
  *     none if no version is known

@@ -80,6 +80,15 @@ public record Routing(
         .toList();
   }
 
+  /** The first of its issues, without the name of the sharded cluster. */
+  public Optional<String> obstacle() {
+    return new ClusterProblems(this)
+        .all()
+        .map(it -> (it.object().equals(cluster.toString()) ? "" : it.object() + ": ") + it.cause())
+        .findFirst()
+        .or(() -> routerIssues().findFirst());
+  }
+
   /** The routers that are missing, or do not serve. */
   public Stream<String> routerIssues() {
     return Stream.concat(

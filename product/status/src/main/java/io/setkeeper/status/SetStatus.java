@@ -19,7 +19,7 @@ import java.util.OptionalLong;
  * @param set the replica set's name
  * @param whole whether the set has its wanted members, one writable primary and otherwise SECONDARY
  *     members, the config is committed, and no step is due
- * @param issues the members that are not ready, are syncing or lag behind, in a few words each
+ * @param memberIssues the members that are not ready, are syncing or lag behind
  * @param primary the pod of the writable primary; empty if there is none
  * @param config empty if no member reports one
  * @param members in the config's order; empty before the set is initiated
@@ -36,7 +36,7 @@ import java.util.OptionalLong;
 public record SetStatus(
     String set,
     boolean whole,
-    List<String> issues,
+    List<Issue> memberIssues,
     Optional<String> primary,
     Optional<ConfigVersion> config,
     List<MemberStatus> members,
@@ -53,7 +53,7 @@ public record SetStatus(
     implements SetStatusBuilder.With {
 
   public SetStatus {
-    issues = List.copyOf(issues);
+    memberIssues = List.copyOf(memberIssues);
     members = List.copyOf(members);
     processes = List.copyOf(processes);
     problems = List.copyOf(problems);
@@ -65,7 +65,7 @@ public record SetStatus(
   public SetStatus(
       String set,
       boolean whole,
-      List<String> issues,
+      List<Issue> memberIssues,
       Optional<String> primary,
       Optional<ConfigVersion> config,
       List<MemberStatus> members,
@@ -77,7 +77,7 @@ public record SetStatus(
     this(
         set,
         whole,
-        issues,
+        memberIssues,
         primary,
         config,
         members,
@@ -109,9 +109,9 @@ public record SetStatus(
         Optional.empty());
   }
 
-  /** The same status, with the protections that it lacks, its users and its sharded cluster. */
-  SetStatus with(List<Diagnostic> lacks, List<UserStatus> declared, Optional<String> partOf) {
-    return with().open(lacks).users(declared).cluster(partOf).build();
+  /** What is wrong with the members, in a few words each. */
+  public List<String> issues() {
+    return memberIssues.stream().map(Issue::text).toList();
   }
 
   /** The pod of the primary, or its host if it belongs to the source of a migration. */
@@ -126,7 +126,7 @@ public record SetStatus(
 
   /** Whether the set is whole, each member's pod is ready, and its data is that of the primary. */
   public boolean healthy() {
-    return whole && issues.isEmpty();
+    return whole && memberIssues.isEmpty();
   }
 
   /** Whether the volume of a pod's mongod is full. */
@@ -146,13 +146,13 @@ public record SetStatus(
   /** The reason why the set is not healthy; empty before anything is known. */
   public String obstacle() {
     if (whole) {
-      return String.join("; ", issues);
+      return String.join("; ", issues());
     }
     return keeper.decision() + (keeper.reason().isEmpty() ? "" : " (" + keeper.reason() + ")");
   }
 
   /**
-   * A member of the config.
+   * A member of the config. Its components are fields of the JSON output.
    *
    * @param id its {@code _id}
    * @param host {@code name:port}
@@ -177,11 +177,24 @@ public record SetStatus(
    * @param writer the pod whose sidecar may act now; empty if there is none
    * @param decision the decision that it takes now
    * @param reason the reason for that decision
+   * @param awaited the member that it waits for
    */
-  public record SidecarStatus(Optional<String> writer, String decision, String reason) {}
+  public record SidecarStatus(
+      Optional<String> writer, String decision, String reason, Optional<String> awaited) {
+    public SidecarStatus(Optional<String> writer, String decision, String reason) {
+      this(writer, decision, reason, Optional.empty());
+    }
+  }
+
+  /** A sign that a member is not healthy, such as {@code is DOWN}. */
+  public record Issue(String member, String state) {
+    String text() {
+      return member + " " + state;
+    }
+  }
 
   /**
-   * A process of the sandbox.
+   * A process of the sandbox. Its components are fields of the JSON output.
    *
    * @param rssMiB its resident memory; empty if the machine does not report it
    */

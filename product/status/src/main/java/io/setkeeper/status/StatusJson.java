@@ -8,7 +8,6 @@ import io.setkeeper.mongodb.backup.Window;
 import io.setkeeper.status.problem.Problems;
 import io.setkeeper.status.risk.MissingSafeguards;
 import java.util.Optional;
-import java.util.OptionalLong;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -29,17 +28,13 @@ public final class StatusJson {
     ObjectNode config = json.putObject("config");
     config.put("version", status.config().map(it -> it.version()).orElse(null));
     config.put("term", status.config().map(it -> it.term()).orElse(null));
-    var members = json.putArray("members");
-    status.members().forEach(member -> put(members.addObject(), member));
+    json.set("members", Json.MAPPER.valueToTree(status.members()));
     ObjectNode keeper = json.putObject("keeper");
     keeper.put("writer", status.keeper().writer().orElse(null));
     keeper.put("decision", status.keeper().decision());
     keeper.put("reason", status.keeper().reason());
-    var processes = json.putArray("processes");
-    status.processes().forEach(process -> put(processes.addObject(), process));
-    ObjectNode mongodb = json.putObject("mongodb");
-    status.mongodb().versions().forEach(mongodb.putArray("versions")::add);
-    mongodb.put("standIn", status.mongodb().standIn());
+    json.set("processes", Json.MAPPER.valueToTree(status.processes()));
+    json.set("mongodb", Json.MAPPER.valueToTree(status.mongodb()));
     json.putArray("problems").addAll(status.problems().stream().map(Problems::json).toList());
     json.set("risks", status.risks().json());
     json.putArray("open").addAll(status.open().stream().map(MissingSafeguards::json).toList());
@@ -87,28 +82,5 @@ public final class StatusJson {
           .put("to", set.seconds().to());
     }
     json.putArray("warnings").addAll(backup.warnings().stream().map(Problems::json).toList());
-  }
-
-  private static void put(ObjectNode json, SetStatus.MemberStatus member) {
-    json.put("id", member.id());
-    json.put("host", member.host());
-    json.put("pod", member.pod().orElse(null));
-    json.put("state", member.state());
-    json.put("votes", member.votes());
-    json.put("priority", member.priority());
-    json.put("health", member.health());
-    put(json, "lagSeconds", member.lagSeconds());
-  }
-
-  private static void put(ObjectNode json, SetStatus.PodProcess process) {
-    json.put("pod", process.pod());
-    json.put("container", process.container());
-    json.put("pid", process.pid());
-    put(json, "rssMiB", process.rssMiB());
-    json.put("restarts", process.restarts());
-  }
-
-  private static void put(ObjectNode json, String field, OptionalLong value) {
-    value.ifPresentOrElse(number -> json.put(field, number), () -> json.putNull(field));
   }
 }

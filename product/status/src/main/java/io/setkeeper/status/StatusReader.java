@@ -128,10 +128,9 @@ public final class StatusReader implements DeploymentReader {
     last = Optional.of(snapshot);
     SetStatus status =
         Assessment.of(set, snapshot, pods, clock.instant(), place::rssMiB)
-            .with(
-                statefulSet.map(it -> exposures(it, own, snapshot)).orElse(List.of()),
-                UserStatus.of(snapshot.users()),
-                statefulSet.flatMap(it -> new StatefulSetObject(it).cluster()))
+            .withOpen(statefulSet.map(it -> missingSafeguards(it, own, snapshot)).orElse(List.of()))
+            .withUsers(UserStatus.of(snapshot.users()))
+            .withCluster(statefulSet.flatMap(it -> new StatefulSetObject(it).cluster()))
             .withMongodb(MongodVersion.of(set, own, pod -> versions.of(snapshot, pod)))
             .withBackup(
                 statefulSet
@@ -198,7 +197,7 @@ public final class StatusReader implements DeploymentReader {
 
   private BackupStatus backup(JsonNode statefulSet, List<JsonNode> own, Snapshot snapshot) {
     BackupReport report = SetBackups.report(own.stream());
-    String target = target(statefulSet);
+    String target = new StatefulSetObject(statefulSet).deployment();
     return BackupStatus.of(
             set.setName(),
             report,
@@ -209,10 +208,11 @@ public final class StatusReader implements DeploymentReader {
             new BackupFaults(report, BackupFaults.podsOf(snapshot), clock.instant())
                 .warnings(
                     new RemedyCommands(place, set.namespace()).setkeeper("backup now", target)))
-        .withIdentity(identity.isUsed(statefulSet, own, clock.instant()));
+        .withNeedsAccount(identity.isUsed(statefulSet, own, clock.instant()));
   }
 
-  private List<Diagnostic> exposures(JsonNode statefulSet, List<JsonNode> own, Snapshot snapshot) {
+  private List<Diagnostic> missingSafeguards(
+      JsonNode statefulSet, List<JsonNode> own, Snapshot snapshot) {
     PodTemplate template = MongoSet.template(kube, statefulSet);
     Map<String, Optional<? extends JsonNode>> read = new HashMap<>();
     ConfigMaps once = name -> read.computeIfAbsent(name, template.configMaps()::find);
@@ -222,19 +222,11 @@ public final class StatusReader implements DeploymentReader {
             .toList();
     return new MissingSafeguards(
             templates,
-            target(statefulSet) + place.options(set.namespace()),
+            new StatefulSetObject(statefulSet).deployment() + place.options(set.namespace()),
             MissingSafeguards.Installation.of(statefulSet, place.isLocal()))
         .find(() -> reportedLogin(snapshot)).stream()
             .map(it -> snapshot.join().isPresent() ? MissingSafeguards.duringMigration(it) : it)
             .toList();
-  }
-
-  /** The set, or its sharded cluster, as a command names it. */
-  private String target(JsonNode statefulSet) {
-    return new StatefulSetObject(statefulSet)
-        .cluster()
-        .map("cluster/"::concat)
-        .orElse("statefulset/" + set.name());
   }
 
   private Optional<AuthMode> reportedLogin(Snapshot snapshot) {

@@ -13,20 +13,21 @@ import java.util.Optional;
 public record Symptoms(StatusSnapshot snapshot) {
   /** The issues of the members whose pods have no known problem. */
   public List<String> issues() {
-    return snapshot.status().issues().stream()
-        .filter(issue -> !isExplained(issue.split(" ", 2)[0]))
+    return snapshot.status().memberIssues().stream()
+        .filter(issue -> !isExplained(issue.member()))
+        .map(SetStatus.Issue::text)
         .toList();
   }
 
   /** What the sidecars do or wait for; empty if they only wait for a problem to be solved. */
   public Optional<String> obstacle() {
     SetStatus status = snapshot.status();
-    String decision = status.keeper().decision();
+
     boolean isEffect =
         status.members().isEmpty()
             ? !status.problems().isEmpty()
                 && snapshot.pods().stream().allMatch(it -> isExplained(it.name()))
-            : isExplained(decision.replaceFirst("^Waiting for ", ""));
+            : status.keeper().awaited().filter(this::isExplained).isPresent();
     return isEffect ? Optional.empty() : Optional.of(status.obstacle());
   }
 

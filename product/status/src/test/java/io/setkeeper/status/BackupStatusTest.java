@@ -63,15 +63,15 @@ class BackupStatusTest {
   void aCloudIdentityIsNamedBesideTheProof() {
     BackupStatus status = new BackupStatus(BackupReport.newest(Stream.empty()), "identical.");
 
-    assertThat(status.withIdentity(false).lines()).containsExactly("identical.");
-    assertThat(status.withIdentity(true).lines())
+    assertThat(status.withNeedsAccount(false).lines()).containsExactly("identical.");
+    assertThat(status.withNeedsAccount(true).lines())
         .hasSize(2)
         .last()
         .asString()
         .contains("--into", "--service-account");
     assertThat(
             StatusJson.of(
-                    SetStatus.unknown("rs0").withBackup(Optional.of(status.withIdentity(true))))
+                    SetStatus.unknown("rs0").withBackup(Optional.of(status.withNeedsAccount(true))))
                 .at("/backup/restoreNeedsAccount")
                 .asBoolean(false))
         .isTrue();

@@ -70,7 +70,7 @@ class StatusJsonTest {
         new SetStatus(
             "rs0",
             false,
-            List.of("mongo-0 is DOWN"),
+            List.of(new SetStatus.Issue("mongo-0", "is DOWN")),
             Optional.empty(),
             Optional.empty(),
             List.of(),

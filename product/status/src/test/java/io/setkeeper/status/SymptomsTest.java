@@ -9,6 +9,7 @@ import io.setkeeper.status.problem.StatusCode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 /** What a status leaves out, because a problem explains it. */
@@ -35,5 +36,33 @@ class SymptomsTest {
     assertThat(obstacle("Running", problem)).isEmpty();
     assertThat(obstacle("Running", StatusCode.PROBE_FAILED.error("pod/db-0", "it fails", "Fix it")))
         .isPresent();
+  }
+
+  @Test
+  void aProblemExplainsTheIssuesOfItsPodAndTheWaitForIt() {
+    SetStatus status =
+        SetStatus.unknown("rs0")
+            .withMembers(
+                List.of(
+                    new SetStatus.MemberStatus(
+                        0,
+                        "db-0:27017",
+                        Optional.of("db-0"),
+                        "DOWN",
+                        1,
+                        1,
+                        0,
+                        OptionalLong.empty())))
+            .withMemberIssues(
+                List.of(
+                    new SetStatus.Issue("db-0", "is DOWN"), new SetStatus.Issue("db-1", "is DOWN")))
+            .withKeeper(
+                new SetStatus.SidecarStatus(Optional.empty(), "Any text", "", Optional.of("db-0")))
+            .withProblems(List.of(StatusCode.NODE_FAILED.error("pod/db-0", "it fails", "Fix it")));
+    Symptoms symptoms =
+        new Symptoms(new StatusSnapshot(2, List.of(), Map.of(), status, Optional.empty()));
+
+    assertThat(symptoms.issues()).containsExactly("db-1 is DOWN");
+    assertThat(symptoms.obstacle()).isEmpty();
   }
 }

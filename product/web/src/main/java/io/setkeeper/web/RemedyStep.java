@@ -47,8 +47,6 @@ public record RemedyStep(String text, String command) {
 
   /** The array for these steps. */
   public static ArrayNode json(List<RemedyStep> steps) {
-    ArrayNode json = Json.array();
-    steps.forEach(step -> json.addObject().put("text", step.text).put("command", step.command));
-    return json;
+    return Json.MAPPER.valueToTree(steps);
   }
 }

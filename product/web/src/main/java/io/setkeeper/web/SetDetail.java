@@ -10,6 +10,7 @@ import io.setkeeper.remote.connect.ClientUri;
 import io.setkeeper.repository.report.ReportText;
 import io.setkeeper.status.BackupStatus;
 import io.setkeeper.status.StatusSnapshot;
+import io.setkeeper.status.explain.ExplainJson;
 import io.setkeeper.status.explain.SetExplanation;
 import io.setkeeper.status.history.HistoryJson;
 import io.setkeeper.status.history.SetHistory;
@@ -92,14 +93,7 @@ public record SetDetail(
     json.put("mongodb", members.state().status().mongodb().toString());
     json.putArray("members").addAll(new MemberJson(members).all());
     json.set("vitals", VitalsJson.of(members.state().vitals()));
-    explanation
-        .before()
-        .ifPresent(
-            it ->
-                json.putObject("quorum")
-                    .put("voters", it.voters())
-                    .put("healthy", it.healthy())
-                    .put("majority", it.majority()));
+    explanation.before().ifPresent(it -> json.set("quorum", ExplainJson.quorum(it)));
     ObjectNode next = json.putObject("next").put("isPaused", explanation.paused());
     next.put("what", explanation.reason().what());
     next.set("why", RemedyStep.json(RemedyStep.of(explanation.reason().why())));

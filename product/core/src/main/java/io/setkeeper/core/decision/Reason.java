@@ -11,18 +11,31 @@ import java.util.Optional;
  * @param why the facts that lead to it
  * @param before the quorum before the change
  * @param after the quorum after the change
+ * @param awaited the member whose pod or mongod is waited for
  */
 public record Reason(
-    String rule, String what, String why, Optional<Quorum> before, Optional<Quorum> after) {
+    String rule,
+    String what,
+    String why,
+    Optional<Quorum> before,
+    Optional<Quorum> after,
+    Optional<String> awaited) {
 
   /** A reason without a change of the quorum. */
   public static Reason of(String rule, String what, String why) {
-    return new Reason(rule, what, why, Optional.empty(), Optional.empty());
+    return new Reason(rule, what, why, Optional.empty(), Optional.empty(), Optional.empty());
+  }
+
+  /** The reason for a wait for one member. */
+  public static Reason waitingFor(String rule, String member, String why) {
+    String what = "Waiting for " + member;
+    return new Reason(rule, what, why, Optional.empty(), Optional.empty(), Optional.of(member));
   }
 
   /** The same reason with the quorum before and after. */
   public Reason with(Quorum quorumBefore, Quorum quorumAfter) {
-    return new Reason(rule, what, why, Optional.of(quorumBefore), Optional.of(quorumAfter));
+    return new Reason(
+        rule, what, why, Optional.of(quorumBefore), Optional.of(quorumAfter), awaited);
   }
 
   @Override

@@ -1,13 +1,14 @@
 package io.setkeeper.core.diagnostic;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * An error or a warning, with its cause and its remedy. Its {@link DiagnosticCode} creates it. Code
- * decides by that code and by the object, never by the text.
+ * An error or a warning, with its cause and its remedy. Its {@link DiagnosticCode} creates it.
+ * Decide by its code and its object, not by its text.
  *
  * @param object such as {@code pod/mongo-0}; empty if it is about all that was examined
  * @param remedy a sentence in each line; empty if there is none
@@ -17,6 +18,7 @@ import java.util.stream.Collectors;
  * @param lasting whether it stays until a person changes something
  * @param fault the evidence that only a new volume solves it
  */
+@RecordBuilder
 public record Diagnostic(
     DiagnosticCode code,
     Severity severity,
@@ -27,7 +29,8 @@ public record Diagnostic(
     Optional<String> container,
     List<String> log,
     boolean lasting,
-    Optional<DataFault> fault) {
+    Optional<DataFault> fault)
+    implements DiagnosticBuilder.With {
   /** Whether something fails, may fail, or could not be checked. */
   public enum Severity {
     ERROR,
@@ -53,38 +56,16 @@ public record Diagnostic(
     return List.of(codes).contains(code);
   }
 
-  public Diagnostic withCause(String text) {
-    return new Diagnostic(
-        code, severity, object, text, remedy, file, container, log, lasting, fault);
-  }
-
-  public Diagnostic withRemedy(String text) {
-    return new Diagnostic(
-        code, severity, object, cause, text, file, container, log, lasting, fault);
-  }
-
-  public Diagnostic inFile(String path) {
-    return new Diagnostic(
-        code, severity, object, cause, remedy, path, container, log, lasting, fault);
-  }
-
   public Diagnostic inContainer(String name) {
-    return new Diagnostic(
-        code, severity, object, cause, remedy, file, Optional.of(name), log, lasting, fault);
-  }
-
-  public Diagnostic withLog(List<String> lines) {
-    return new Diagnostic(
-        code, severity, object, cause, remedy, file, container, lines, lasting, fault);
+    return withContainer(Optional.of(name));
   }
 
   public Diagnostic untilSolved() {
-    return new Diagnostic(code, severity, object, cause, remedy, file, container, log, true, fault);
+    return withLasting(true);
   }
 
   public Diagnostic withFault(DataFault found) {
-    return new Diagnostic(
-        code, severity, object, cause, remedy, file, container, log, lasting, Optional.of(found));
+    return withFault(Optional.of(found));
   }
 
   /** The cause with the lines of the log below it. */

@@ -64,7 +64,7 @@ final class ConvergenceStatus {
     return view.config().members().stream()
         .filter(m -> !isHealthy(view, m))
         .findFirst()
-        .map(m -> waits("Waiting for " + view.name(m), describe(view, m)))
+        .map(m -> waitsFor(view.name(m), describe(view, m)))
         .or(() -> pendingVote(view));
   }
 
@@ -171,8 +171,8 @@ final class ConvergenceStatus {
     if (pod.isEmpty()) {
       boolean never = ordinal >= view.wanted().firstOrdinal() + view.wanted().replicas();
       return Optional.of(
-          waits(
-              "Waiting for " + name,
+          waitsFor(
+              name,
               never
                   ? "its pod does not exist: %s asks for %d members, but spec.replicas is %d"
                       .formatted(Annotations.SIZE, view.wanted().size(), view.wanted().replicas())
@@ -193,7 +193,7 @@ final class ConvergenceStatus {
               "its mongod may have data: " + EmptyVolumeCheck.UNSEEN_REMEDY;
           default -> "its pod is terminating, or its mongod is not ready to join yet";
         };
-    return Optional.of(waits("Waiting for " + name, why));
+    return Optional.of(waitsFor(name, why));
   }
 
   private static Decision noArbiter(String name) {
@@ -213,5 +213,9 @@ final class ConvergenceStatus {
 
   private static Decision waits(String what, String why) {
     return new Decision.Wait(Reason.of(RULE, what, why));
+  }
+
+  private static Decision waitsFor(String member, String why) {
+    return new Decision.Wait(Reason.waitingFor(RULE, member, why));
   }
 }

@@ -24,8 +24,9 @@ public record DesiredMembers(List<Wanted> members) {
    * A member in the end state.
    *
    * @param why the reason why it is a member, and why it votes or not
+   * @param isUnmanaged whether it is no pod of the set, or was configured manually
    */
-  public record Wanted(Member member, String why) {}
+  public record Wanted(Member member, String why, boolean isUnmanaged) {}
 
   public DesiredMembers {
     members = List.copyOf(members);
@@ -48,21 +49,23 @@ public record DesiredMembers(List<Wanted> members) {
   private static Wanted wanted(PrimaryView end, boolean votes, Member member) {
     if (end.ordinal(member).isEmpty()) {
       return new Wanted(
-          member, "kept: it is not a pod of this StatefulSet, and no annotation removes it");
+          member, "kept: it is not a pod of this StatefulSet, and no annotation removes it", true);
     }
     if (end.snapshot().join().filter(it -> !it.phase().takesOver()).isPresent()) {
-      return new Wanted(member.with(0, 0), "wanted, without a vote until the take-over");
+      return new Wanted(member.with(0, 0), "wanted, without a vote until the take-over", false);
     }
     if (member.arbiterOnly()) {
-      return new Wanted(member, "an arbiter, kept as it is");
+      return new Wanted(member, "an arbiter, kept as it is", false);
     }
     if (!VoteAssignment.isManaged(end, member)) {
-      return new Wanted(member, "kept as it is: it was configured manually");
+      return new Wanted(member, "kept as it is: it was configured manually", true);
     }
     double priority = votes ? MemberAttributes.priority(end, member.with(1, member.priority())) : 0;
     Member desired = MemberAttributes.desired(end, member.with(votes ? 1 : 0, priority));
     return new Wanted(
-        desired, votes ? "wanted, with a vote" : "wanted, without a vote: " + why(end, member));
+        desired,
+        votes ? "wanted, with a vote" : "wanted, without a vote: " + why(end, member),
+        false);
   }
 
   private static String why(PrimaryView end, Member member) {

@@ -1,6 +1,8 @@
 package io.setkeeper.core.sharding;
 
 import io.setkeeper.core.decision.Reason;
+import io.setkeeper.core.diagnostic.Diagnostic;
+import io.setkeeper.core.diagnostic.SidecarCode;
 
 /** The result of a pass over a sharded cluster, with its reason. */
 public sealed interface ClusterDecision {
@@ -17,9 +19,14 @@ public sealed interface ClusterDecision {
   }
 
   /** Do nothing until a person helps. The reason says what is wrong, and what to do. */
-  record Refuse(Reason reason) implements ClusterDecision {
-    Refuse(String rule, String what, String why) {
-      this(Reason.of(rule, what, why));
+  record Refuse(String rule, String what, Diagnostic diagnostic) implements ClusterDecision {
+    Refuse(String rule, String what, String cause, String remedy) {
+      this(rule, what, SidecarCode.SHARD_CHANGE_REFUSED.error(cause, remedy));
+    }
+
+    @Override
+    public Reason reason() {
+      return Reason.of(rule, what, diagnostic.cause() + "; " + diagnostic.remedy());
     }
   }
 

@@ -65,8 +65,9 @@ public final class ClusterReconciler {
       return new ClusterDecision.Refuse(
           "cluster-parts",
           "change no shard",
-          "a cluster has one set of config servers, but %s have the label %s; give each cluster its own name"
-              .formatted(String.join(" and ", configs), label(layout)));
+          "a cluster has one set of config servers, but %s have the label %s"
+              .formatted(String.join(" and ", configs), label(layout)),
+          "give each cluster its own name");
     }
     if (configs.isEmpty() || layout.routers().isEmpty()) {
       return absent(layout, configs.isEmpty() ? "config servers" : "routers");
@@ -158,8 +159,9 @@ public final class ClusterReconciler {
     return new ClusterDecision.Refuse(
         "shard-missing",
         "keep shard " + shard,
-        "no StatefulSet with the label %s runs it, and it may have data; apply its StatefulSet again, with its volumes; to remove it, then run setkeeper drain shard %s"
-            .formatted(label(layout), shard));
+        "no StatefulSet with the label %s runs it, and it may have data".formatted(label(layout)),
+        "apply its StatefulSet again, with its volumes; to remove it, then run setkeeper drain shard "
+            + shard);
   }
 
   private static String label(ClusterLayout layout) {

@@ -1,5 +1,8 @@
 package io.setkeeper.core.sharding;
 
+import static io.setkeeper.core.diagnostic.SidecarCode.SHARD_CHANGE_REFUSED;
+
+import io.setkeeper.core.diagnostic.Diagnostic;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -16,14 +19,18 @@ public record CommandFailure(String what, String why, int times) {
 
   /** What to do in place of the command. */
   ClusterDecision instead(ClusterDecision.Act act) {
-    Optional<String> remedy = Remedies.known(act.action(), why);
-    return remedy.isEmpty() && times <= TOLERATED
+    Optional<Diagnostic> known = Remedies.known(act.action(), why);
+    return known.isEmpty() && times <= TOLERATED
         ? new ClusterDecision.Wait(
             "shard-retry", "wait to " + what, "the last attempt failed: " + why)
         : new ClusterDecision.Refuse(
             "shard-refused",
             "can't " + what,
-            "%s (%s)".formatted(remedy.orElseGet(() -> Remedies.general(act.action())), why));
+            known.map(Diagnostic::cause).orElse("the command keeps failing"),
+            "%s (%s)"
+                .formatted(
+                    known.map(Diagnostic::remedy).orElseGet(() -> Remedies.general(act.action())),
+                    why));
   }
 
   /**
@@ -34,59 +41,68 @@ public record CommandFailure(String what, String why, int times) {
   private static final class Remedies {
 
     /** The cause and the remedy of a refusal that will not pass by itself. */
-    static Optional<String> known(ClusterAction action, String refusal) {
+    static Optional<Diagnostic> known(ClusterAction action, String refusal) {
       String text = refusal.toLowerCase(Locale.ROOT);
       if (text.startsWith("13 ")) {
         return Optional.of(
-            "the sidecar's user lacks a permission; give it the role root on a router");
+            SHARD_CHANGE_REFUSED.error(
+                "the sidecar's user lacks a permission", "give it the role root on a router"));
       }
       return action instanceof ClusterAction.AddShard ? ofAddition(text) : Optional.empty();
     }
 
     /** The codes 20 and 96 each stand for several causes. */
-    private static Optional<String> ofAddition(String text) {
+    private static Optional<Diagnostic> ofAddition(String text) {
       if (text.contains("implicit default write concern")) {
         return Optional.of(
-            "an arbiter makes w: 1 the set's default write concern; replace it by a member with data, or choose the cluster's default with setDefaultRWConcern on a router");
+            SHARD_CHANGE_REFUSED.error(
+                "an arbiter makes w: 1 the set's default write concern",
+                "replace it by a member with data, or choose the cluster's default with setDefaultRWConcern on a router"));
       }
       if (text.matches("(?s).*cluster.wide write concern.*")) {
         return Optional.of(
-            "the set has another default write concern than the cluster; give the cluster the same one with setDefaultRWConcern on a router");
+            SHARD_CHANGE_REFUSED.error(
+                "the set has another default write concern than the cluster",
+                "give the cluster the same one with setDefaultRWConcern on a router"));
       }
       if (text.contains("local database")
           || text.contains("not empty")
           || text.contains("sharding data")) {
         return Optional.of(
-            "the set has data that the cluster can't take; give the shard new volumes, and copy what you need through a router");
+            SHARD_CHANGE_REFUSED.error(
+                "the set has data that the cluster can't take",
+                "give the shard new volumes, and copy what you need through a router"));
       }
       if (text.startsWith("50876 ")) {
         return Optional.of(
-            "its mongod does not run as a shard; add --shardsvr, and keep its --port");
+            SHARD_CHANGE_REFUSED.error(
+                "its mongod does not run as a shard", "add --shardsvr, and keep its --port"));
       }
       if (text.startsWith("188 ") || text.matches("(?s).*(wire|binary) version.*")) {
         return Optional.of(
-            "the set runs a different MongoDB version; give it the image of the config servers");
+            SHARD_CHANGE_REFUSED.error(
+                "the set runs a different MongoDB version",
+                "give it the image of the config servers"));
       }
       return Optional.empty();
     }
 
     /** The remedy for a command that fails again and again. */
     static String general(ClusterAction action) {
-      return "the command keeps failing; "
-          + switch (action) {
-            case ClusterAction.AddShard _ ->
-                "check that the config servers reach the set's members, and that both have the"
-                    + " same key file, CA and MongoDB version";
-            case ClusterAction.MoveCollection(String namespace, String to) ->
-                "check that %s is healthy and has room; if MongoDB can't move this collection, stop the writes to its database, and run on a router: db.adminCommand({movePrimary: \"%s\", to: \"%s\"})"
-                    .formatted(to, Recipients.databaseOf(namespace), to);
-            case ClusterAction.MovePrimary move ->
-                "check that %s is healthy and has room".formatted(move.to());
-            case ClusterAction.StartDrain _,
-                ClusterAction.StartBalancer _,
-                ClusterAction.RemoveShard _ ->
-                "check that all sets are healthy, and read the log of the config servers' primary";
-          };
+      return switch (action) {
+        case ClusterAction.AddShard _ ->
+            "check that the config servers reach the set's members, and that both have the"
+                + " same key file, CA and MongoDB version";
+        case ClusterAction.MoveCollection(String namespace, String to) ->
+            "check that %s is healthy and has room; if MongoDB can't move this collection, stop the writes to its database, and run on a router: db.adminCommand({movePrimary: \"%s\", to: \"%s\"})"
+                .formatted(to, Recipients.databaseOf(namespace), to);
+        case ClusterAction.MovePrimary move ->
+            "check that %s is healthy and has room".formatted(move.to());
+        case ClusterAction.StartDrain _,
+            ClusterAction.StartBalancer _,
+            ClusterAction.RemoveShard _ ->
+            "check that all sets are healthy, and read the log of the config servers' primary";
+      };
     }
   }
 }

@@ -52,8 +52,9 @@ record ShardAddition(ClusterLayout layout, Catalog.Known catalog, ClusterPart pa
       case Candidate.Foreign(String id) ->
           refuse(
               "shard-foreign",
-              "its volumes belong to the cluster with the ID %s, and this one has %s; bring back the config servers of that cluster, or give the shard new volumes"
-                  .formatted(id, catalog.clusterId()));
+              "its volumes belong to the cluster with the ID %s, and this one has %s"
+                  .formatted(id, catalog.clusterId()),
+              "bring back the config servers of that cluster, or give the shard new volumes");
       case Candidate.New _, Candidate.Unknown _ when part.orders().staysOut() ->
           new ClusterDecision.Converged(
               "shard-outside",
@@ -73,8 +74,8 @@ record ShardAddition(ClusterLayout layout, Catalog.Known catalog, ClusterPart pa
       return Optional.of(
           refuse(
               DIRECT,
-              "a set with direct clients can only be the first shard; remove its label %s, and copy its data through a router"
-                  .formatted(Labels.CLUSTER)));
+              "a set with direct clients can only be the first shard",
+              "remove its label %s, and copy its data through a router".formatted(Labels.CLUSTER)));
     }
     if (shards.size() == 1 && layout.partOf(shards.getFirst()).isEmpty()) {
       return Optional.of(
@@ -90,10 +91,10 @@ record ShardAddition(ClusterLayout layout, Catalog.Known catalog, ClusterPart pa
             other ->
                 refuse(
                     DIRECT,
-                    ("a second shard would break the clients that connect to %s directly; move"
-                            + " them to the routers, then run setkeeper shard statefulset/%s --finish"
-                            + " -n %s")
-                        .formatted(other.name(), other.name(), other.statefulSet().namespace())));
+                    "a second shard would break the clients that connect to %s directly"
+                        .formatted(other.name()),
+                    "move them to the routers, then run setkeeper shard statefulset/%s --finish -n %s"
+                        .formatted(other.name(), other.statefulSet().namespace())));
   }
 
   private Optional<String> lack(Candidate.New set) {
@@ -136,16 +137,16 @@ record ShardAddition(ClusterLayout layout, Catalog.Known catalog, ClusterPart pa
   private ClusterDecision nameTaken(String name) {
     return refuse(
         RULE,
-        "a shard with other members has the name %s; give this set another --replSet, and new volumes"
-            .formatted(name));
+        "a shard with other members has the name " + name,
+        "give this set another --replSet, and new volumes");
   }
 
   private ClusterDecision await(String rule, String why) {
     return new ClusterDecision.Wait(rule, "wait to add shard " + part.name(), why);
   }
 
-  private ClusterDecision refuse(String rule, String why) {
-    return new ClusterDecision.Refuse(rule, "can't add shard " + part.name(), why);
+  private ClusterDecision refuse(String rule, String cause, String remedy) {
+    return new ClusterDecision.Refuse(rule, "can't add shard " + part.name(), cause, remedy);
   }
 
   /** The check that another StatefulSet's replica set is whole, by the answer of its primary. */

@@ -1,6 +1,9 @@
 package io.setkeeper.core.sharding;
 
+import static io.setkeeper.core.diagnostic.SidecarCode.SHARD_CHANGE_REFUSED;
+
 import io.setkeeper.core.decision.Reason;
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.state.Plural;
 import java.util.List;
@@ -56,38 +59,50 @@ public record ShardDrain(
                             catalog
                                 .shardOf(part)
                                 .map(shard -> new ShardDrain(layout, catalog, part, shard))))
-        .flatMap(it -> it.obstacle());
+        .flatMap(it -> it.obstacle())
+        .map(it -> it.cause() + "; " + it.remedy());
   }
 
-  private Optional<String> obstacle() {
+  private Optional<Diagnostic> obstacle() {
     if (part.role() == ClusterRole.CONFIG) {
       return Optional.of(
-          "it is a config shard, which Setkeeper does not drain; run transitionToDedicatedConfigServer on a router");
+          SHARD_CHANGE_REFUSED.error(
+              "it is a config shard, which Setkeeper does not drain",
+              "run transitionToDedicatedConfigServer on a router"));
     }
     if (recipients().shards().isEmpty()) {
       return Optional.of(
-          "no other shard can take its data; add one, or keep one running that is neither paused nor to be drained");
+          SHARD_CHANGE_REFUSED.error(
+              "no other shard can take its data",
+              "add one, or keep one running that is neither paused nor to be drained"));
     }
     if (part.orders().directClients()) {
       return Optional.of(
-          "clients may connect to it directly; move them to the routers, then run setkeeper shard statefulset/%s --finish -n %s"
-              .formatted(part.name(), part.statefulSet().namespace()));
+          SHARD_CHANGE_REFUSED.error(
+              "clients may connect to it directly",
+              "move them to the routers, then run setkeeper shard statefulset/%s --finish -n %s"
+                  .formatted(part.name(), part.statefulSet().namespace())));
     }
     if (part.statefulSet().removesAllPods()) {
       return Optional.of(
-          "statefulset/%s runs no pods to read the data from; scale it up".formatted(part.name()));
+          SHARD_CHANGE_REFUSED.error(
+              "statefulset/%s runs no pods to read the data from".formatted(part.name()),
+              "scale it up"));
     }
     if (!shard.strays().isEmpty()) {
       return Optional.of(
-          "it has databases that the cluster does not know: %s; copy what you need through a router, and drop them on the shard itself"
-              .formatted(shard.strays().summary()));
+          SHARD_CHANGE_REFUSED.error(
+              "it has databases that the cluster does not know: " + shard.strays().summary(),
+              "copy what you need through a router, and drop them on the shard itself"));
     }
     return recipients()
         .missingZone(shard)
         .map(
             zone ->
-                "no shard that stays is in its zone %s; run on a router: sh.addShardToZone(\"%s\", \"%s\")"
-                    .formatted(zone, recipients().shards().getFirst().name(), zone));
+                SHARD_CHANGE_REFUSED.error(
+                    "no shard that stays is in its zone " + zone,
+                    "run on a router: sh.addShardToZone(\"%s\", \"%s\")"
+                        .formatted(recipients().shards().getFirst().name(), zone)));
   }
 
   ClusterDecision decide() {
@@ -95,15 +110,16 @@ public record ShardDrain(
       return shard.draining()
           ? refuse(
               "drain-unordered",
-              ("MongoDB is draining it, but statefulset/%s has no annotation %s; to continue, run"
-                      + " setkeeper drain shard %s; %s")
-                  .formatted(part.name(), Annotations.DRAIN, shard.name(), cancellation()))
+              "MongoDB is draining it, but statefulset/%s has no annotation %s"
+                  .formatted(part.name(), Annotations.DRAIN),
+              "to continue, run setkeeper drain shard %s; %s"
+                  .formatted(shard.name(), cancellation()))
           : new ClusterDecision.Converged(
               "cluster-converged", "nothing to do", shard.name() + " is a shard");
     }
-    Optional<String> obstacle = obstacle();
+    Optional<Diagnostic> obstacle = obstacle();
     if (obstacle.isPresent()) {
-      return refuse(RULE, obstacle.get());
+      return refuse(RULE, obstacle.get().cause(), obstacle.get().remedy());
     }
     if (shard.bytes().isEmpty()) {
       return unread();
@@ -193,14 +209,16 @@ public record ShardDrain(
     if (!left.unbalanced().isEmpty()) {
       return refuse(
           CHUNKS_RULE,
-          "balancing is disabled for a collection with chunks on it; run on a router: sh.enableBalancing(\"%s\")"
+          "balancing is disabled for a collection with chunks on it",
+          "run on a router: sh.enableBalancing(\"%s\")"
               .formatted(left.unbalanced().first().getFirst()));
     }
     if (left.jumboChunks() >= shard.chunks()) {
       return refuse(
           CHUNKS_RULE,
-          "it has %s, which the balancer does not move; sh.status(true) shows each: split it, after refineCollectionShardKey if it has one key, or run moveChunk with forceJumbo, which blocks writes"
-              .formatted(Plural.of(left.jumboChunks(), "jumbo chunk")));
+          "it has %s, which the balancer does not move"
+              .formatted(Plural.of(left.jumboChunks(), "jumbo chunk")),
+          "sh.status(true) shows each: split it, after refineCollectionShardKey if it has one key, or run moveChunk with forceJumbo, which blocks writes");
     }
     return new ClusterDecision.Wait(
         CHUNKS_RULE,
@@ -233,7 +251,7 @@ public record ShardDrain(
     return new ClusterDecision.Act(part.name(), action, Reason.of(rule, what, why));
   }
 
-  private ClusterDecision refuse(String rule, String why) {
-    return new ClusterDecision.Refuse(rule, "can't drain shard " + shard.name(), why);
+  private ClusterDecision refuse(String rule, String cause, String remedy) {
+    return new ClusterDecision.Refuse(rule, "can't drain shard " + shard.name(), cause, remedy);
   }
 }

@@ -96,4 +96,11 @@ class ConvergenceStatusTest {
     Expect.waits(
         Scene.wholeSetOf(1).replicas(1).annotations(Asked.size(2)), "but spec.replicas is 1");
   }
+
+  @Test
+  void aWaitForAMemberNamesIt() {
+    assertThat(Scene.wholeSetOf(3).down(2).decision().reason().awaited()).contains("mongo-2");
+    assertThat(Scene.wholeSetOf(3).withoutPod(2).down(2).decision().reason().awaited())
+        .contains("mongo-2");
+  }
 }

@@ -35,6 +35,11 @@ public record StatefulSetObject(JsonNode tree) {
         .filter(name -> !name.isEmpty());
   }
 
+  /** Its sharded cluster or else itself, as a command names it: {@code cluster/shop}. */
+  public String deployment() {
+    return cluster().map("cluster/"::concat).orElse("statefulset/" + name());
+  }
+
   /** The number of pods that the StatefulSet wants. */
   public int replicas() {
     return Fields.number(tree, 1, "spec", "replicas");

@@ -6,10 +6,10 @@ import io.setkeeper.core.state.PeerView;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.core.users.UserStatus;
+import io.setkeeper.manifests.json.Json;
 import io.setkeeper.status.UserOutput;
 import java.util.List;
 import java.util.Optional;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -22,7 +22,7 @@ public final class ExplainJson {
 
   /** The object for an explanation. */
   public static ObjectNode of(SetExplanation explained) {
-    ObjectNode json = JsonMapper.shared().createObjectNode();
+    ObjectNode json = Json.object();
     json.put("set", explained.setName());
     json.put("namespace", explained.namespace());
     json.put("place", explained.place());
@@ -46,7 +46,7 @@ public final class ExplainJson {
                     .forEach(
                         member ->
                             put(wanted.addObject(), member.member()).put("why", member.why())));
-    put(json.putArray("toTheEnd"), explained.explanation().toTheEnd());
+    explained.explanation().toTheEnd().forEach(json.putArray("toTheEnd")::add);
     List<UserStatus> users = UserStatus.of(explained.snapshot().users());
     if (!users.isEmpty()) {
       json.set("users", UserOutput.json(users));
@@ -58,7 +58,7 @@ public final class ExplainJson {
   private static void put(ObjectNode json, SetExplanation explained, Pod pod) {
     json.put("name", pod.name());
     json.put("state", StateText.of(pod));
-    put(json, "address", pod.address());
+    json.put("address", pod.address().orElse(null));
     json.put("answer", StateText.of(explained.snapshot().mongod(pod.name())));
   }
 
@@ -74,16 +74,16 @@ public final class ExplainJson {
     ArrayNode members = node.putArray("members");
     for (Member member : config.get().members()) {
       ObjectNode written = put(members.addObject(), member);
-      put(written, "pod", explained.pod(member).map(Pod::name));
+      written.put("pod", explained.pod(member).map(Pod::name).orElse(null));
       written.put("namedByAddress", explained.isNamedByAddress(member));
-      put(
-          written,
+      written.put(
           "state",
           explained
               .seen()
               .flatMap(in -> in.peer(member.id()))
               .filter(PeerView::healthy)
-              .map(peer -> peer.state().name()));
+              .map(peer -> peer.state().name())
+              .orElse(null));
     }
   }
 
@@ -95,29 +95,23 @@ public final class ExplainJson {
   }
 
   private static void next(ObjectNode json, SetExplanation explained) {
-    put(json, "keeper", explained.sidecar());
+    json.put("keeper", explained.sidecar().orElse(null));
     json.put("kind", explained.explanation().decision().kind());
     json.put("what", explained.reason().what());
     json.put("why", explained.reason().why());
     json.put("rule", explained.reason().rule());
-    put(json.putArray("diff"), explained.explanation().diff());
-    put(json, "quorumBefore", explained.before());
-    put(json, "quorumAfter", explained.after().or(explained::before));
+    explained.explanation().diff().forEach(json.putArray("diff")::add);
+    json.set("quorumBefore", explained.before().map(ExplainJson::quorum).orElse(null));
+    json.set(
+        "quorumAfter",
+        explained.after().or(explained::before).map(ExplainJson::quorum).orElse(null));
   }
 
-  private static void put(ArrayNode array, List<String> lines) {
-    lines.forEach(array::add);
-  }
-
-  private static void put(ObjectNode json, String field, Optional<?> value) {
-    switch (value.orElse(null)) {
-      case null -> json.putNull(field);
-      case Quorum quorum ->
-          json.putObject(field)
-              .put("voters", quorum.voters())
-              .put("healthy", quorum.healthy())
-              .put("majority", quorum.majority());
-      case Object other -> json.put(field, other.toString());
-    }
+  /** The object for a quorum. */
+  public static ObjectNode quorum(Quorum quorum) {
+    return Json.object()
+        .put("voters", quorum.voters())
+        .put("healthy", quorum.healthy())
+        .put("majority", quorum.majority());
   }
 }

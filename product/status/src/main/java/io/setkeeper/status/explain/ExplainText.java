@@ -54,7 +54,7 @@ public final class ExplainText {
     List<String> lines = new ArrayList<>(List.of(sum + ". The remaining changes:"));
     account.explanation().toTheEnd().forEach(change -> lines.add(INDENT + change));
     end.members().stream()
-        .filter(wanted -> wanted.why().startsWith("kept"))
+        .filter(DesiredMembers.Wanted::isUnmanaged)
         .forEach(wanted -> lines.add(INDENT + wanted.member().host() + " is " + wanted.why()));
     return lines;
   }

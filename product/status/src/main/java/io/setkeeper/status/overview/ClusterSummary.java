@@ -47,11 +47,7 @@ public record ClusterSummary(
     return ofSets(Health.UNHEALTHY)
         .or(() -> ofSets(Health.UNKNOWN))
         .or(() -> failure.map(it -> new Verdict(Health.UNKNOWN, it.what())))
-        .or(
-            () ->
-                routing
-                    .flatMap(it -> it.issues().stream().findFirst())
-                    .map(it -> new Verdict(Health.UNHEALTHY, it.replace(cluster + ": ", ""))))
+        .or(() -> routing.flatMap(Routing::obstacle).map(it -> new Verdict(Health.UNHEALTHY, it)))
         .orElseGet(() -> new Verdict(routing.isPresent() ? Health.HEALTHY : Health.UNKNOWN, ""));
   }
 

@@ -8,6 +8,7 @@ import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.status.SetStatus;
 import io.setkeeper.status.StatusSnapshot;
 import io.setkeeper.status.problem.StatusCode;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -24,6 +25,7 @@ import tools.jackson.databind.JsonNode;
  *     read yet
  * @param state empty if its health is not known
  */
+@RecordBuilder
 public record SetSummary(
     MongoSet set,
     int ready,
@@ -32,7 +34,8 @@ public record SetSummary(
     List<String> versions,
     Health health,
     Optional<Diagnostic> diagnostic,
-    Optional<StatusSnapshot> state) {
+    Optional<StatusSnapshot> state)
+    implements SetSummaryBuilder.With {
   /** The health of a set. One that can't be read is not taken for unhealthy. */
   public enum Health {
     HEALTHY,
@@ -77,12 +80,6 @@ public record SetSummary(
         Optional.empty());
   }
 
-  /** The same summary with the report of the pods. */
-  SetSummary with(BackupReport report) {
-    return new SetSummary(
-        set, ready, hasBackups, Optional.of(report), versions, health, diagnostic, state);
-  }
-
   /** The same summary with the versions and the health of a status. */
   SetSummary with(StatusSnapshot read) {
     SetStatus status = read.status();
@@ -91,15 +88,12 @@ public record SetSummary(
             .findFirst()
             .map(it -> it.withCause(it.object() + ": " + it.cause()))
             .orElseGet(() -> StatusCode.UNHEALTHY.error(status.obstacle(), ""));
-    return new SetSummary(
-        set,
-        ready,
-        hasBackups,
-        backups,
-        status.mongodb().versions(),
-        status.healthy() ? Health.HEALTHY : Health.UNHEALTHY,
-        status.healthy() ? Optional.empty() : Optional.of(why),
-        Optional.of(read));
+    return with()
+        .versions(status.mongodb().versions())
+        .health(status.healthy() ? Health.HEALTHY : Health.UNHEALTHY)
+        .diagnostic(Optional.of(why).filter(_ -> !status.healthy()))
+        .state(Optional.of(read))
+        .build();
   }
 
   /** The same summary for a set whose health can't be read. */
@@ -108,14 +102,6 @@ public record SetSummary(
   }
 
   SetSummary unknown(Diagnostic why) {
-    return new SetSummary(
-        set,
-        ready,
-        hasBackups,
-        backups,
-        versions,
-        Health.UNKNOWN,
-        Optional.of(why),
-        Optional.empty());
+    return withHealth(Health.UNKNOWN).withDiagnostic(Optional.of(why)).withState(Optional.empty());
   }
 }

@@ -58,7 +58,9 @@ final class SummaryReader implements Runnable {
     }
     SetSummary summary = found.get();
     if (summary.hasBackups()) {
-      summary = summary.with(SetBackups.report(summary.set().pods(all.kube()).stream()));
+      summary =
+          summary.withBackups(
+              Optional.of(SetBackups.report(summary.set().pods(all.kube()).stream())));
       known = Optional.of(summary);
     }
     MongoSet set = summary.set();

@@ -41,11 +41,7 @@ record MongodRemedies(SetObjects set, RemedyCommands commands) {
         set.replicas() == 1
             ? "Keep its volume, because no other member has the data"
             : "Keep its volume, and bring the other members back first. Continue only if their data is lost too";
-    String deployment =
-        new StatefulSetObject(set.statefulSet())
-            .cluster()
-            .map("cluster/"::concat)
-            .orElse(set.name());
+    String deployment = new StatefulSetObject(set.statefulSet()).deployment();
     return keep
         + (BackupContainer.in(set.statefulSet()).isPresent()
             ? "\nRestore the backups: " + commands.setkeeper("restore", deployment + " --to latest")

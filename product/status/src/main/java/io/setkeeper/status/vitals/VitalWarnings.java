@@ -150,11 +150,7 @@ record VitalWarnings(JsonNode statefulSet, List<MemberVitals> members, RemedyCom
               "Check that its CronJob exists, is not suspended, and can start pods: kubectl get cronjobs,jobs,pods -n %s%s"
                   .formatted(commands.namespace(), commands.place().kubectlOptions())));
     }
-    String deployment =
-        new StatefulSetObject(statefulSet)
-            .cluster()
-            .map("cluster/"::concat)
-            .orElse("statefulset/" + Json.name(statefulSet));
+    String deployment = new StatefulSetObject(statefulSet).deployment();
     return MaintenanceAnnotations.failure(statefulSet)
         .map(
             why ->

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ChangesTest {
@@ -33,7 +34,10 @@ class ChangesTest {
         new SetStatus(
             "rs0",
             whole,
-            List.of(issues),
+            Stream.of(issues)
+                .map(it -> it.split(" ", 2))
+                .map(it -> new SetStatus.Issue(it[0], it[1]))
+                .toList(),
             Optional.of("mongo-0"),
             Optional.of(new ConfigVersion(1, 5)),
             List.of(member),
