@@ -11,7 +11,6 @@ import io.setkeeper.status.problem.Problems;
 import io.setkeeper.status.problem.StatusCode;
 import java.util.List;
 import java.util.stream.Stream;
-import tools.jackson.databind.node.ObjectNode;
 
 /** What a person should know about a sharded cluster, each with its remedy. Pure. */
 record ClusterConcerns(ClusterStatus status) {
@@ -31,7 +30,7 @@ record ClusterConcerns(ClusterStatus status) {
   }
 
   /** What is wrong now. */
-  List<ObjectNode> problems() {
+  List<Diagnostic> problems() {
     return Stream.of(
             Problems.grouped(status.problems()).stream(),
             ofSets(),
@@ -40,14 +39,13 @@ record ClusterConcerns(ClusterStatus status) {
             status.vitalWarnings().stream(),
             status.backupWarnings().stream())
         .flatMap(it -> it)
-        .map(Concerns::json)
         .toList();
   }
 
   /** What could go wrong. */
-  List<ObjectNode> warnings() {
+  List<Diagnostic> warnings() {
     ClusterWarnings all = new ClusterWarnings(status);
-    return Stream.concat(all.risks().stream(), all.open().stream()).map(Concerns::json).toList();
+    return Stream.concat(all.risks().stream(), all.open().stream()).toList();
   }
 
   /** The sets that are not healthy, although their objects show no cause. */
@@ -62,12 +60,8 @@ record ClusterConcerns(ClusterStatus status) {
                     && !named.contains("statefulset/" + it.name()))
         .map(
             it ->
-                StatusCode.UNHEALTHY.error(
-                    it.status().issues().isEmpty()
-                        ? it.name() + ": " + it.status().keeper().decision()
-                        : String.join("\n", it.status().issues()),
-                    "If this persists, check the state of each member: "
-                        + status.routing().command("explain", it.name())));
+                Concerns.unhealthy(
+                    it.status(), it.name() + ": ", status.routing().command("explain", it.name())));
   }
 
   private Stream<Diagnostic> ofRouters() {

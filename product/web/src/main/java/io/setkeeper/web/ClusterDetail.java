@@ -51,8 +51,8 @@ public record ClusterDetail(
     json.putObject("next")
         .put("what", next.what())
         .set("why", RemedyStep.json(RemedyStep.of(next.why())));
-    json.putArray("problems").addAll(concerns.problems());
-    json.putArray("warnings").addAll(concerns.warnings());
+    json.set("problems", Concerns.json(concerns.problems()));
+    json.set("warnings", Concerns.json(concerns.warnings()));
     json.set("vitals", VitalsJson.of(status));
     json.set("history", HistoryJson.of(history));
     status.restorable(ZoneId.systemDefault()).ifPresent(it -> json.set("backups", backups(it)));

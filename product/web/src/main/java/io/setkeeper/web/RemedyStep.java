@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import tools.jackson.databind.node.ArrayNode;
 
 /**
@@ -37,12 +36,11 @@ public record RemedyStep(String text, String command) {
     return List.copyOf(steps);
   }
 
-  /** The same, with a last step for a remedy that names no command. */
-  static List<RemedyStep> of(String remedy, RemedyStep otherwise) {
-    List<RemedyStep> steps = of(remedy);
-    return steps.stream().allMatch(step -> step.command.isEmpty())
-        ? Stream.concat(steps.stream(), Stream.of(otherwise)).toList()
-        : steps;
+  /** A remedy, with a last line if it names no command. */
+  static String withCommand(String remedy, String otherwise) {
+    return of(remedy).stream().allMatch(step -> step.command.isEmpty())
+        ? remedy + "\n" + otherwise
+        : remedy;
   }
 
   /** The array for these steps. */

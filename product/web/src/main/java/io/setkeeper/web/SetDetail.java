@@ -77,8 +77,8 @@ public record SetDetail(
     cluster().ifPresent(it -> json.put("cluster", it));
     json.putArray("members");
     members.ifPresent(it -> put(json, it));
-    json.putArray("problems").addAll(new Concerns(this).problems());
-    json.putArray("warnings").addAll(new Concerns(this).warnings());
+    json.set("problems", Concerns.json(new Concerns(this).problems()));
+    json.set("warnings", Concerns.json(new Concerns(this).warnings()));
     json.set("history", HistoryJson.of(history));
     if (row.summary().hasBackups()) {
       json.set("backups", backups());

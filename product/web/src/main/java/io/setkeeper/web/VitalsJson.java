@@ -15,7 +15,7 @@ final class VitalsJson {
   static ObjectNode of(SetVitals set) {
     return panel(
         set.certificate(),
-        set.members().stream().map(it -> row(it.pod(), it.diskText(), it.oplogText())));
+        set.members().stream().map(it -> new Row(it.pod(), it.diskText(), it.oplogText())));
   }
 
   /** A row for each replica set, with its fullest disk and its shortest oplog window. */
@@ -26,20 +26,17 @@ final class VitalsJson {
             .filter(it -> !it.state().vitals().members().isEmpty())
             .map(
                 it ->
-                    row(
+                    new Row(
                         it.name(),
                         it.state().vitals().diskText(),
                         it.state().vitals().oplogText())));
   }
 
-  private static ObjectNode panel(CertificateStatus certificate, Stream<ObjectNode> rows) {
+  private static ObjectNode panel(CertificateStatus certificate, Stream<Row> rows) {
     ObjectNode json = Json.object();
     certificate.expiry().ifPresent(it -> json.put("certificateExpiry", it.getEpochSecond()));
-    json.putArray("rows").addAll(rows.toList());
-    return json;
+    return json.set("rows", Json.MAPPER.valueToTree(rows.toList()));
   }
 
-  private static ObjectNode row(String name, String disk, String oplog) {
-    return Json.object().put("name", name).put("disk", disk).put("oplog", oplog);
-  }
+  record Row(String name, String disk, String oplog) {}
 }

@@ -21,10 +21,12 @@ class RemedyStepTest {
   void onlyARemedyWithoutACommandGetsTheSubstitute() {
     RemedyStep describe = new RemedyStep("", "kubectl describe pod/db-0");
 
-    assertThat(RemedyStep.of("Scale it with kubectl instead", describe))
+    assertThat(
+            RemedyStep.of(
+                RemedyStep.withCommand("Scale it with kubectl instead", describe.command())))
         .hasSize(2)
         .endsWith(describe);
-    assertThat(RemedyStep.of("setkeeper up", describe))
+    assertThat(RemedyStep.of(RemedyStep.withCommand("setkeeper up", describe.command())))
         .containsExactly(new RemedyStep("", "setkeeper up"));
   }
 }

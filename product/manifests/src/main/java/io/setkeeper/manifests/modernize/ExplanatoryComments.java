@@ -73,12 +73,10 @@ public record ExplanatoryComments(List<ObjectChange> changes, Map<String, String
 
   /** The text of an object without its divider, with the reasons for it and for its fields. */
   public String addTo(ObjectText object) {
-    Pattern addition =
-        Pattern.compile(
-            "adds %s %s(?![-\\w])".formatted(object.kind(), Pattern.quote(object.name())));
+    String name = "%s %s ".formatted(object.kind(), object.name());
     String head =
         changes.stream()
-            .filter(change -> addition.matcher(change.what()).lookingAt())
+            .filter(change -> change.added().filter(it -> (it + " ").startsWith(name)).isPresent())
             .findFirst()
             .map(change -> sentences(change.why()))
             .orElse("");

@@ -12,7 +12,6 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** The report on what was changed. */
 public final class Report {
-  private static final String ADDS = "adds ";
 
   private Report() {}
 
@@ -54,8 +53,8 @@ public final class Report {
     Map<String, Integer> changed = new LinkedHashMap<>();
     List<String> added = new ArrayList<>();
     for (ObjectChange change : changes) {
-      if (change.what().startsWith(ADDS)) {
-        added.add(change.what().substring(ADDS.length()).replaceFirst(",.*$", ""));
+      if (change.added().isPresent()) {
+        added.add(change.added().get());
       } else {
         changed.merge(change.object() + " in " + change.file(), 1, Integer::sum);
       }

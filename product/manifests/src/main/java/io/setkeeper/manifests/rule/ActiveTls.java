@@ -13,10 +13,8 @@ import io.setkeeper.manifests.pod.PodEditor;
 import io.setkeeper.manifests.pod.PodTls;
 import io.setkeeper.manifests.template.ActiveTlsSecret;
 import io.setkeeper.manifests.template.PodTemplate;
-import io.setkeeper.manifests.text.Edit;
 import io.setkeeper.manifests.text.Scalars;
 import io.setkeeper.manifests.text.Yaml;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
@@ -77,7 +75,7 @@ final class ActiveTls {
     ObjectNode head =
         Meta.create(kind.equals("Secret") ? "v1" : RBAC, kind, set.item().namespace(), name);
     Json.with(head, "metadata", "labels").put(Labels.ACTIVE_TLS_FOR, set.name());
-    Edit edit = new Edit.AddObjects(List.of(Yaml.block(head) + "\n" + body));
-    return Optional.of(Step.of(set.item(), edit, "adds %s %s".formatted(kind, name), WHY));
+    String yaml = Yaml.block(head) + "\n" + body;
+    return Optional.of(Step.adding(set.item(), yaml, kind + " " + name, "", WHY));
   }
 }

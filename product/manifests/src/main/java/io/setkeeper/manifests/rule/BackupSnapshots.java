@@ -69,16 +69,14 @@ final class BackupSnapshots implements Rule.OfSet {
         .filter(kind -> bundle.find(kind, name, set.item()).isEmpty())
         .map(
             kind ->
-                Step.of(
+                Step.adding(
                     set.item(),
-                    new Edit.AddObjects(
-                        List.of(
-                            head(kind, name, set)
-                                + (kind.equals("Role")
-                                    ? rules(name)
-                                    : Permissions.grant(name, set, options)))),
-                    "adds %s %s, so that the pods' ServiceAccount may create pods"
-                        .formatted(kind, name),
+                    head(kind, name, set)
+                        + (kind.equals("Role")
+                            ? rules(name)
+                            : Permissions.grant(name, set, options)),
+                    kind + " " + name,
+                    "so that the pods' ServiceAccount may create pods",
                     WHY));
   }
 

@@ -5,7 +5,6 @@ import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.ModernizeOptions;
 import io.setkeeper.manifests.model.Step;
-import io.setkeeper.manifests.text.Edit;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
@@ -20,38 +19,38 @@ final class CompanionObjects implements Rule.OfSet {
       List.of(
           new Companion(
               "ServiceAccount",
-              "ServiceAccount %s",
+              "",
               "the identity of the pods",
               Permissions::hasAccount,
               Permissions::account),
           new Companion(
               "Role",
-              "Role %s",
+              "",
               "the permissions that the sidecar needs, and no others",
               Permissions::hasRole,
               Permissions::role),
           new Companion(
               "RoleBinding",
-              "RoleBinding %s",
+              "",
               "it grants the Role to the pods' ServiceAccount",
               Permissions::hasBinding,
               Permissions::binding),
           new Companion(
               "Service",
-              "Service %s, which follows the primary",
+              "which follows the primary",
               "for clients that can't follow a replica set by themselves; it selects by the label"
                   + " setkeeper.io/role, which the sidecar sets",
               RelatedObjects::needsNoPrimaryService,
               RelatedObjects::primaryService),
           new Companion(
               "PodDisruptionBudget",
-              "PodDisruptionBudget %s, one pod at a time",
+              "one pod at a time",
               "a drain must not stop a majority",
               RelatedObjects::hasBudget,
               RelatedObjects::budget),
           new Companion(
               "NetworkPolicy",
-              "NetworkPolicy %s",
+              "",
               "only pods in the same namespace, and in namespaces with the label"
                   + " setkeeper.io/client: \"true\", can connect to mongods and sidecars; label the"
                   + " namespaces of your clients",
@@ -60,7 +59,7 @@ final class CompanionObjects implements Rule.OfSet {
               ClientAccess::policy),
           new Companion(
               "NetworkPolicy",
-              "NetworkPolicy %s",
+              "",
               "only the pods of the sharded cluster can connect to these mongods; a client that bypasses the routers can lose its writes",
               ClientAccess::needsNoPolicy,
               ClientAccess::policy));
@@ -69,13 +68,13 @@ final class CompanionObjects implements Rule.OfSet {
       List.of(
           new Companion(
               "PodDisruptionBudget",
-              "PodDisruptionBudget %s, one pod at a time",
+              "one pod at a time",
               "a drain must not stop all routers",
               RelatedObjects::hasBudget,
               RelatedObjects::budget),
           new Companion(
               "NetworkPolicy",
-              "NetworkPolicy %s",
+              "",
               "only pods in the same namespace, and in namespaces with the label"
                   + " setkeeper.io/client: \"true\", can connect to the routers; label the"
                   + " namespaces of your clients",
@@ -85,21 +84,18 @@ final class CompanionObjects implements Rule.OfSet {
   /**
    * A companion object.
    *
-   * @param what its description, with a placeholder for its name
+   * @param detail what the report adds to its kind and name
    */
   private record Companion(
       String kind,
-      String what,
+      String detail,
       String why,
       BiPredicate<DeclaredSet, Bundle> exists,
       BiFunction<DeclaredSet, ModernizeOptions, String> yaml) {
 
     Step step(DeclaredSet set, ModernizeOptions options) {
-      return Step.of(
-          set.item(),
-          new Edit.AddObjects(List.of(yaml.apply(set, options))),
-          "adds " + what.formatted(Names.of(kind, set)),
-          why);
+      return Step.adding(
+          set.item(), yaml.apply(set, options), kind + " " + Names.of(kind, set), detail, why);
     }
   }
 

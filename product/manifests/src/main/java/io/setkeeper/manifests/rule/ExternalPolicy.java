@@ -71,11 +71,11 @@ public final class ExternalPolicy {
     return obstacle(set, bundle).filter(_ -> present.isEmpty()).stream()
         .map(
             other ->
-                Step.of(
+                Step.adding(
                     set.item(),
-                    new Edit.AddObjects(List.of(policy)),
-                    "adds NetworkPolicy %s, which opens port %d for every source"
-                        .formatted(name, set.port()),
+                    policy,
+                    "NetworkPolicy " + name,
+                    "which opens port %d for every source".formatted(set.port()),
                     "%s would block external clients".formatted(other)));
   }
 }

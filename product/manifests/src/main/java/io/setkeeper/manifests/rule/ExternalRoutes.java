@@ -311,11 +311,11 @@ public final class ExternalRoutes implements Rule.OfSet {
                               .orElseGet(
                                   () -> ExternalServices.Type.of(it.pattern(), it.address())))
                       : it.like(present.getLast());
-              return Step.of(
+              return Step.adding(
                   set.item(),
-                  new Edit.AddObjects(List.of(Yaml.block(service) + "\n")),
-                  "adds Service %s of type %s, for %s"
-                      .formatted(Json.name(service), PodService.typeOf(service), it.address()),
+                  Yaml.block(service) + "\n",
+                  "Service %s of type %s".formatted(Json.name(service), PodService.typeOf(service)),
+                  "for " + it.address(),
                   "a driver connects to each %s; this address must route to this Service"
                       .formatted(set.is(ClusterRole.ROUTER) ? "router" : "member"));
             });

@@ -12,11 +12,9 @@ import io.setkeeper.manifests.model.MaintenanceAnnotations;
 import io.setkeeper.manifests.model.ModernizeOptions;
 import io.setkeeper.manifests.model.Step;
 import io.setkeeper.manifests.template.PodPaths;
-import io.setkeeper.manifests.text.Edit;
 import io.setkeeper.manifests.text.Scalars;
 import io.setkeeper.manifests.text.Yaml;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -87,12 +85,7 @@ public final class MaintenanceCronJob {
       String kind, String name, DeclaredSet set, Bundle bundle, Supplier<String> yaml, String why) {
     Optional<Item> present = bundle.find(kind, name, set.item());
     if (present.isEmpty()) {
-      return Stream.of(
-          Step.of(
-              set.item(),
-              new Edit.AddObjects(List.of(yaml.get())),
-              "adds %s %s".formatted(kind, name),
-              why));
+      return Stream.of(Step.adding(set.item(), yaml.get(), kind + " " + name, "", why));
     }
     if (!owns(present.get().tree())) {
       throw new UnusableManifest(

@@ -66,7 +66,7 @@ final class UserPermissions implements Rule.OfSet {
   }
 
   private static Step add(DeclaredSet set, String yaml, String what, String why) {
-    return Step.of(set.item(), new Edit.AddObjects(List.of(yaml)), "adds " + what, why);
+    return Step.adding(set.item(), yaml, what, "", why);
   }
 
   /** A Role with the label follows the annotations. Any other is a person's. */
