@@ -1,10 +1,8 @@
 package io.setkeeper.cli.backup;
 
-import io.setkeeper.cli.operation.OperationRunner;
 import io.setkeeper.cli.option.ExitCode;
 import io.setkeeper.cli.option.KubernetesPermissions;
 import io.setkeeper.core.plan.StepReason;
-import io.setkeeper.engine.Operation;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.engine.wording.Wording;
 import io.setkeeper.mongodb.connection.MongodAccess;
@@ -17,7 +15,6 @@ import io.setkeeper.restore.collection.CollectionRequest;
 import io.setkeeper.restore.collection.CollectionRestoreProcedure;
 import io.setkeeper.restore.collection.CollectionWorker;
 import io.setkeeper.restore.collection.LiveCollections;
-import io.setkeeper.restore.common.LiveShardedSource;
 import io.setkeeper.restore.common.LiveSource;
 import io.setkeeper.restore.common.RestoreRequest;
 import io.setkeeper.restore.common.RestoreSource;
@@ -31,7 +28,6 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -132,13 +128,9 @@ final class CollectionRestore implements RestoreMode {
   private static int restore(
       MongoDeployment at, CollectionRequest request, RestoreArguments arguments)
       throws InterruptedException {
-    Consumer<String> out = arguments.streams()::println;
     Environment environment = Environment.ofProcess();
     Clock clock = Clock.system(ZoneId.systemDefault());
-    RestoreSource source =
-        at.select(
-            set -> new LiveSource(at.kube(), set, environment, out),
-            cluster -> new LiveShardedSource(at.kube(), cluster, clock, out));
+    RestoreSource source = LiveSource.of(at, arguments.streams()::println);
     CollectionRestoreProcedure restore =
         new CollectionRestoreProcedure(
             at,
@@ -147,16 +139,8 @@ final class CollectionRestore implements RestoreMode {
             request,
             clock);
     Wording wording = new Wording(at.place(), source.set(), at.clusterName(), "");
-    OperationRunner runner =
-        new OperationRunner(
-            wording, CollectionRestoreProcedure.POLL_INTERVAL, RestoreProcedure.TIMEOUT, out);
-    try (Operation operation = new Operation(() -> restore)) {
-      if (arguments.options().isDryRun()) {
-        runner.printPlan(operation, () -> {});
-      } else {
-        runner.runOrAbort(operation);
-      }
-    }
+    arguments.perform(
+        restore, wording, CollectionRestoreProcedure.POLL_INTERVAL, RestoreProcedure.TIMEOUT);
     Optional<StepReason> stop = restore.stop();
     if (stop.isPresent()) {
       throw wording.refusal(StepResult.Blocked.refused(stop.get()));

@@ -16,7 +16,6 @@ import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.repository.history.StoredSet;
-import io.setkeeper.restore.common.LiveShardedSource;
 import io.setkeeper.restore.common.LiveSource;
 import io.setkeeper.restore.common.RestoreRequest;
 import io.setkeeper.restore.common.RestoreSource;
@@ -38,7 +37,6 @@ import io.setkeeper.system.Poll;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -160,12 +158,7 @@ final class FromOption {
               ? KubernetesPermissions.TO_RESTORE_AND_CONNECT
               : KubernetesPermissions.TO_RESTORE,
           it -> {
-            RestoreSource source =
-                it.select(
-                    one -> new LiveSource(it.kube(), one, environment, out::println),
-                    all ->
-                        new LiveShardedSource(
-                            it.kube(), all, InstantSource.system(), out::println));
+            RestoreSource source = LiveSource.of(it, out::println);
             return work.with(
                 Optional.of(it.kube()), it.place(), source, () -> Access.of(environment));
           });

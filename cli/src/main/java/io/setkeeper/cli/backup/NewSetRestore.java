@@ -3,9 +3,13 @@ package io.setkeeper.cli.backup;
 import io.setkeeper.cli.option.ExitCode;
 import io.setkeeper.cli.option.Streams;
 import io.setkeeper.engine.StepResult;
+import io.setkeeper.remote.cluster.KubeSession;
 import io.setkeeper.remote.cluster.MongoDeployment;
+import io.setkeeper.restore.newset.AbortProcedure;
 import io.setkeeper.restore.newset.RestoreProcedure;
 import io.setkeeper.restore.newset.RestoredDeployment;
+import io.setkeeper.restore.newset.StartedRestore;
+import io.setkeeper.restore.state.RestoreState;
 import io.setkeeper.status.view.StatusWatch;
 import io.setkeeper.system.Poll;
 import io.setkeeper.system.ShutdownSignal;
@@ -14,16 +18,36 @@ import java.io.Writer;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** The restore into a new set, which is the default mode of {@code setkeeper restore}. */
-final class NewSetRestore {
+final class NewSetRestore implements RestoreMode {
   /** After this time, the wait for the set's health says what is wrong. */
   private static final Duration ANSWERS_WITHIN = Duration.ofMinutes(1);
 
-  private NewSetRestore() {}
+  @Override
+  public Optional<String> chosenBy() {
+    return Optional.empty();
+  }
 
-  static int run(RestoreArguments arguments) throws InterruptedException {
+  @Override
+  public boolean aborts(RestoreState.Mode mode) {
+    return mode == RestoreState.Mode.NEW_SET || mode == RestoreState.Mode.AT;
+  }
+
+  @Override
+  public void abort(KubeSession session, RestoreState state, RestoreArguments arguments)
+      throws InterruptedException {
+    arguments.perform(
+        new AbortProcedure(new StartedRestore(session.kube(), state), arguments.isConfirmed()),
+        state.wording(session.place()),
+        RestoreProcedure.POLL_INTERVAL,
+        RestoreProcedure.TIMEOUT);
+  }
+
+  @Override
+  public int run(RestoreArguments arguments) throws InterruptedException {
     Streams streams = arguments.streams();
     return arguments
         .options()

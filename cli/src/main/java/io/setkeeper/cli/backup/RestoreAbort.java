@@ -1,25 +1,17 @@
 package io.setkeeper.cli.backup;
 
-import io.setkeeper.cli.operation.OperationRunner;
 import io.setkeeper.cli.option.ExitCode;
 import io.setkeeper.cli.option.KubernetesPermissions;
-import io.setkeeper.engine.Operation;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.KubeSession;
 import io.setkeeper.remote.cluster.Place;
-import io.setkeeper.restore.newset.AbortProcedure;
-import io.setkeeper.restore.newset.StartedRestore;
 import io.setkeeper.restore.state.RestoreState;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/**
- * {@code setkeeper restore --abort}.
- *
- * @param modes those that remove their restores themselves
- */
+/** {@code setkeeper restore --abort}. */
 record RestoreAbort(RestoreArguments arguments, List<RestoreMode> modes) {
 
   int run() throws InterruptedException {
@@ -28,22 +20,9 @@ record RestoreAbort(RestoreArguments arguments, List<RestoreMode> modes) {
 
   private int abort(KubeSession session) throws InterruptedException {
     RestoreState state = select(session);
-    Optional<RestoreMode> mode = modes.stream().filter(it -> it.aborts(state.mode())).findFirst();
-    if (mode.isPresent()) {
-      mode.get().abort(session, state, arguments);
-      return ExitCode.OK;
-    }
-    OperationRunner runner =
-        RestoreRun.runner(state.wording(session.place()), arguments.streams().out());
-    StartedRestore restore = new StartedRestore(session.kube(), state);
-    try (Operation operation =
-        new Operation(() -> new AbortProcedure(restore, arguments.isConfirmed()))) {
-      if (arguments.options().isDryRun()) {
-        runner.printPlan(operation, () -> {});
-      } else {
-        runner.run(operation);
-      }
-    }
+    RestoreMode mode =
+        modes.stream().filter(it -> it.aborts(state.mode())).findFirst().orElseThrow();
+    mode.abort(session, state, arguments);
     return ExitCode.OK;
   }
 

@@ -1,7 +1,11 @@
 package io.setkeeper.cli.backup;
 
+import io.setkeeper.cli.operation.OperationRunner;
 import io.setkeeper.cli.option.SetOption;
 import io.setkeeper.cli.option.Streams;
+import io.setkeeper.engine.Operation;
+import io.setkeeper.engine.Procedure;
+import io.setkeeper.engine.wording.Wording;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.restore.common.RestoreRequest;
 import java.time.Duration;
@@ -34,5 +38,18 @@ record RestoreArguments(
                 new CommandException(
                     "Missing required option: '--to=TIME'", "See: setkeeper restore --help"));
     return permanent.addTo(options.request(time, false, replicas));
+  }
+
+  /** Runs the procedure of a mode, or prints its plan. */
+  void perform(Procedure<?> procedure, Wording wording, Duration pollInterval, Duration limit)
+      throws InterruptedException {
+    try (Operation operation = new Operation(() -> procedure)) {
+      OperationRunner runner = new OperationRunner(wording, pollInterval, limit, streams::println);
+      if (options.isDryRun()) {
+        runner.printPlan(operation, () -> {});
+      } else {
+        runner.runOrAbort(operation);
+      }
+    }
   }
 }

@@ -37,7 +37,7 @@ public final class RestoreCommand implements Callable<Integer> {
   @Mixin private RestoreOptions options = new RestoreOptions();
   @Mixin private CollectionRestore collections = new CollectionRestore();
 
-  @Mixin private InPlaceOptions inPlace = new InPlaceOptions();
+  @Mixin private InPlaceRestore inPlace = new InPlaceRestore();
   @Mixin private PermanentSetOptions permanent = new PermanentSetOptions();
 
   @Option(names = "--to", paramLabel = "TIME", description = RestoreOptions.TIME)
@@ -68,16 +68,13 @@ public final class RestoreCommand implements Callable<Integer> {
           "Removes an unfinished restore with all that it has created. If there are several, add --into.")
   private boolean abort;
 
-  /** The modes other than the restore into a new set. */
-  private List<RestoreMode> modes() {
-    return List.of(collections, inPlace);
-  }
-
   @Override
   public Integer call() throws InterruptedException {
     RestoreArguments arguments =
         new RestoreArguments(streams, set, options, permanent, to, replicas, timeout, yes);
-    List<RestoreMode> chosen = modes().stream().filter(it -> it.chosenBy().isPresent()).toList();
+    RestoreMode newSet = new NewSetRestore();
+    List<RestoreMode> modes = List.of(newSet, collections, inPlace);
+    List<RestoreMode> chosen = modes.stream().filter(it -> it.chosenBy().isPresent()).toList();
     chosen.forEach(mode -> permanent.refuseWith(mode.chosenBy().orElseThrow()));
     if (chosen.size() > 1) {
       List<String> names = chosen.stream().flatMap(it -> it.chosenBy().stream()).toList();
@@ -85,8 +82,8 @@ public final class RestoreCommand implements Callable<Integer> {
           String.join(" and ", names) + " can't be combined", "Use only one of them");
     }
     if (abort) {
-      return new RestoreAbort(arguments, modes()).run();
+      return new RestoreAbort(arguments, modes).run();
     }
-    return chosen.isEmpty() ? NewSetRestore.run(arguments) : chosen.getFirst().run(arguments);
+    return (chosen.isEmpty() ? newSet : chosen.getFirst()).run(arguments);
   }
 }

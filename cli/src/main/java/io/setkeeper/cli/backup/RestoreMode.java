@@ -4,7 +4,10 @@ import io.setkeeper.remote.cluster.KubeSession;
 import io.setkeeper.restore.state.RestoreState;
 import java.util.Optional;
 
-/** One kind of {@code setkeeper restore}. It is a mixin of {@link RestoreCommand}. */
+/**
+ * One kind of {@code setkeeper restore}. One with options of its own is a mixin of {@link
+ * RestoreCommand}.
+ */
 interface RestoreMode {
   /** The option by which the user has chosen this mode, such as {@code --in-place}. */
   Optional<String> chosenBy();

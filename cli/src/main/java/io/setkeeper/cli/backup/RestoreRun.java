@@ -125,7 +125,7 @@ record RestoreRun(
     }
   }
 
-  static OperationRunner runner(Wording wording, PrintWriter out) {
+  private static OperationRunner runner(Wording wording, PrintWriter out) {
     return new OperationRunner(
         wording, RestoreProcedure.POLL_INTERVAL, RestoreProcedure.TIMEOUT, out::println);
   }

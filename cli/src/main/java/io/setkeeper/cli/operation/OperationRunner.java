@@ -168,6 +168,7 @@ public record OperationRunner(
         case StepResult.Running(var log, var requeueAfter) -> {
           print("", log);
           Thread.sleep(requeueAfter);
+          since = Instant.now(); // after an eviction, an earlier wait begins again
           continue;
         }
         case StepResult.Applied(var what, var notes) -> {

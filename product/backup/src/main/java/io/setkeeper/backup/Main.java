@@ -8,6 +8,7 @@ import io.setkeeper.mongodb.tls.CipherSuites;
 import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.repository.BackupSettings;
 import io.setkeeper.repository.Installation;
+import io.setkeeper.repository.RestoreFailure;
 import io.setkeeper.repository.collection.WorkerProtocol;
 import java.nio.file.Path;
 import java.util.List;
@@ -36,7 +37,7 @@ public final class Main {
     try {
       run(List.of(arguments), new BackupSettings(System.getenv()), Path.of("").toAbsolutePath());
     } catch (BackupFailure e) {
-      System.err.println(e.getMessage());
+      System.err.println(RestoreFailure.report(e));
       System.exit(FAILED);
     } catch (InterruptedException ending) {
       Thread.currentThread().interrupt();

@@ -10,6 +10,7 @@ import io.setkeeper.mongodb.connection.DirectClient;
 import io.setkeeper.mongodb.connection.ErrorCodes;
 import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.repository.BackupSettings;
+import io.setkeeper.repository.RestoreFailure;
 import io.setkeeper.repository.RestoreProtocol;
 import io.setkeeper.repository.collection.CollectionName;
 import io.setkeeper.repository.collection.CollectionSelection;
@@ -47,7 +48,7 @@ public record CollectionRestoreJob(BackupSettings settings, Path work, Consumer<
     RestoredData data = new RestoredData(settings, directory.resolve("data"), checkpoint, out);
     try {
       if (!RestoredVolume.isEmpty(Files.createDirectories(settings.data()))) {
-        throw new BackupFailure(RestoreProtocol.OTHER_DATA);
+        throw RestoreFailure.Code.OTHER_DATA.failure(RestoreProtocol.OTHER_DATA);
       }
       Optional<CopyReport> report = checkpoint.read(RESULT).map(CopyReport::of);
       if (report.isPresent()) {

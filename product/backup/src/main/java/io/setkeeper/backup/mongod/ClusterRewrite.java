@@ -8,6 +8,7 @@ import com.mongodb.client.model.UpdateOptions;
 import com.mongodb.client.model.Updates;
 import io.setkeeper.backup.task.AbortedException;
 import io.setkeeper.mongodb.backup.Topology;
+import io.setkeeper.repository.RestoreFailure;
 import io.setkeeper.repository.RestoreProtocol;
 import io.setkeeper.repository.sharding.ClusterAddresses;
 import io.setkeeper.repository.sharding.ClusterMetadata;
@@ -60,7 +61,7 @@ public record ClusterRewrite(ClusterAddresses to, boolean isFrozen, Consumer<Str
         .changeInFiles()
         .ifPresent(
             what -> {
-              throw new AbortedException(RestoreProtocol.UNSAFE + what);
+              throw unsafe(what);
             });
     String set =
         primary.run("admin", BsonDocument.parse("{hello: 1}")).getString("setName").getValue();
@@ -101,13 +102,10 @@ public record ClusterRewrite(ClusterAddresses to, boolean isFrozen, Consumer<Str
     List<String> then = metadata.shards().stream().map(Topology.Shard::set).sorted().toList();
     List<String> restored = to.shards().stream().map(ClusterAddresses::setOf).sorted().toList();
     if (then.contains(ClusterAddresses.setOf(to.config()))) {
-      throw new AbortedException(
-          RestoreProtocol.UNSAFE
-              + "its config servers were a shard, too (an embedded config shard)");
+      throw unsafe("its config servers were a shard, too (an embedded config shard)");
     }
     if (!then.equals(restored)) {
-      throw new AbortedException(
-          RestoreProtocol.UNSAFE + "its shards were %s, and not %s".formatted(then, restored));
+      throw unsafe("its shards were %s, and not %s".formatted(then, restored));
     }
   }
 
@@ -116,7 +114,7 @@ public record ClusterRewrite(ClusterAddresses to, boolean isFrozen, Consumer<Str
         Optional.ofNullable(versions.find(Filters.eq("shardIdentity")).first())
             .flatMap(it -> to.insteadOf(it.getString(CONFIG_SERVERS).getValue()));
     if (!config.equals(Optional.of(to.config()))) {
-      throw new AbortedException(RestoreProtocol.UNSAFE + set + " was not one of its shards");
+      throw unsafe(set + " was not one of its shards");
     }
   }
 
@@ -164,9 +162,7 @@ public record ClusterRewrite(ClusterAddresses to, boolean isFrozen, Consumer<Str
       Optional<String> old =
           each.find().into(new ArrayList<>()).stream().flatMap(to::othersIn).findFirst();
       if (old.isPresent()) {
-        throw new AbortedException(
-            RestoreProtocol.UNSAFE
-                + "%s still has the address %s".formatted(each.getNamespace(), old.get()));
+        throw unsafe("%s still has the address %s".formatted(each.getNamespace(), old.get()));
       }
     }
   }
@@ -175,5 +171,10 @@ public record ClusterRewrite(ClusterAddresses to, boolean isFrozen, Consumer<Str
   private static MongoCollection<BsonDocument> collection(
       CloneMongod mongod, String database, String name) {
     return mongod.collection(database, name).withWriteConcern(WriteConcern.MAJORITY);
+  }
+
+  private static AbortedException unsafe(String cause) {
+    return new AbortedException(
+        RestoreFailure.Code.UNSAFE_TIME.failure(RestoreProtocol.UNSAFE + cause, cause));
   }
 }

@@ -2,6 +2,7 @@ package io.setkeeper.backup.mongod;
 
 import com.mongodb.client.model.Filters;
 import io.setkeeper.repository.BackupFailure;
+import io.setkeeper.repository.RestoreFailure;
 import io.setkeeper.repository.RestoreProtocol;
 import org.bson.BsonDocument;
 import org.bson.conversions.Bson;
@@ -25,7 +26,7 @@ public final class ShardedData {
   static void refuse(CloneMongod mongod) {
     if (has(mongod, "admin", "system.version", Filters.eq("shardIdentity"))
         || has(mongod, "local", "system.replset", Filters.eq("configsvr", true))) {
-      throw new BackupFailure(RestoreProtocol.SHARDED_DATA);
+      throw RestoreFailure.Code.SHARDED_DATA.failure(RestoreProtocol.SHARDED_DATA);
     }
   }
 

@@ -3,6 +3,7 @@ package io.setkeeper.backup.restore;
 import io.setkeeper.mongodb.backup.Window;
 import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.repository.BackupSettings;
+import io.setkeeper.repository.RestoreFailure;
 import io.setkeeper.repository.RestoreProtocol;
 import io.setkeeper.repository.history.Backups;
 import io.setkeeper.repository.report.ReplicaSetLineage;
@@ -32,8 +33,9 @@ public final class LatestTime {
   static Optional<String> whichSet(BackupSettings settings, Backups backups, ReportText text) {
     Optional<ReplicaSetLineage> sets = ReplicaSetLineage.of(backups.restorable());
     if (sets.isPresent() && sets.get().isYoung(text.now())) {
-      throw new BackupFailure(
-          sets.get().problem(text) + ". " + sets.get().choice(text, settings.isReadOnly()));
+      String problem = sets.get().problem(text);
+      String choice = sets.get().choice(text, settings.isReadOnly());
+      throw RestoreFailure.Code.AMBIGUOUS_LATEST.failure(problem + ". " + choice, problem, choice);
     }
     return sets.map(it -> it.note(text, settings.isReadOnly()));
   }

@@ -2,6 +2,7 @@ package io.setkeeper.backup.restore;
 
 import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.repository.BackupSettings;
+import io.setkeeper.repository.RestoreFailure;
 import io.setkeeper.repository.RestoreProtocol;
 import io.setkeeper.system.FileTree;
 import java.io.IOException;
@@ -44,7 +45,7 @@ public record RestoredVolume(BackupSettings settings) {
     Optional<Path> own = ownFile().filter(file -> !Files.exists(file));
     if (own.isPresent()) {
       if (!settings.isComplete() && !isEmpty(settings.data())) {
-        throw new BackupFailure(
+        throw RestoreFailure.Code.OTHER_DATA.failure(
             "%s. If the data is that of the restored set, create the empty file %s"
                 .formatted(RestoreProtocol.OTHER_DATA, own.get()));
       }

@@ -14,6 +14,7 @@ import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.repository.BackupSettings;
+import io.setkeeper.repository.RestoreFailure;
 import io.setkeeper.repository.RestoreProtocol;
 import io.setkeeper.repository.history.Backups;
 import io.setkeeper.repository.history.BaseBackup;
@@ -128,7 +129,9 @@ record VolumeRestore(
   }
 
   private static boolean isSharded(BackupFailure e) {
-    return RestoreProtocol.SHARDED_DATA.equals(e.getMessage());
+    return RestoreFailure.of(e)
+        .filter(it -> it.code() == RestoreFailure.Code.SHARDED_DATA)
+        .isPresent();
   }
 
   /** Fetches the copy of the first plan whose copy is sound, if the disk has room for the plan. */
@@ -167,7 +170,8 @@ record VolumeRestore(
     Optional<MongoVersion> needed =
         Versions.release(settings.program()).flatMap(copy::needsInsteadOf);
     if (needed.isPresent()) {
-      throw new BackupFailure(RestoreProtocol.OTHER_RELEASE + needed.get());
+      throw RestoreFailure.Code.OTHER_VERSION.failure(
+          RestoreProtocol.OTHER_RELEASE + needed.get(), String.valueOf(needed.get()));
     }
   }
 }

@@ -2,6 +2,7 @@ package io.setkeeper.manifests.backup;
 
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.pod.AuxiliaryPod;
 import io.setkeeper.manifests.pod.PodEditor;
 import io.setkeeper.manifests.pod.ServiceAccountToken;
 import io.setkeeper.manifests.template.Container;
@@ -67,13 +68,18 @@ record SnapshotPod(JsonNode member, ObjectNode backup, String data) {
     ObjectNode spec = member.deepCopy().asObject().retain(INHERITED);
     spec.put("restartPolicy", "Never").put(ServiceAccountToken.AUTOMOUNT, false);
     spec.putObject("affinity").set("nodeAffinity", nodeAffinity());
-    ObjectNode container = container(arguments);
     PodEditor editor = PodEditor.of(PodTemplate.ofSpec(spec));
-    editor.containers().add(container);
-    editor.initContainers().set(preparing(container));
+    editor.initContainers().set(initContainers());
     PodTemplate.ofSpec(member).volumes().forEach(it -> editor.volumes().add(volume(it, claim)));
-    editor.removeUnmountedVolumes(_ -> true);
-    return spec;
+    return new AuxiliaryPod(editor).run(container(arguments)).editor().spec();
+  }
+
+  /** No init container may change the snapshot's files. */
+  private List<ObjectNode> initContainers() {
+    return PodTemplate.ofSpec(member).initContainers().stream()
+        .filter(init -> init.volumeNames().noneMatch(data::equals))
+        .map(init -> withoutToken(init.tree().asObject()))
+        .toList();
   }
 
   /** With local storage, only the member's node can make a volume from the snapshot. */
@@ -94,8 +100,6 @@ record SnapshotPod(JsonNode member, ObjectNode backup, String data) {
 
   private ObjectNode container(List<String> arguments) {
     ObjectNode container = withoutToken(backup);
-    container.remove(
-        List.of("ports", "lifecycle", "startupProbe", "readinessProbe", "livenessProbe"));
     arguments.forEach(container.putArray("args")::add);
     container.put("terminationMessagePolicy", "FallbackToLogsOnError");
     Container.of(container).mounts().stream()
@@ -107,16 +111,6 @@ record SnapshotPod(JsonNode member, ObjectNode backup, String data) {
     // The limit of the disk may be that of a container that this pod does not have.
     PodEditor.env(container).remove(Set.of(BackupDisk.LIMIT, BackupDisk.VOLUME_LIMIT)::contains);
     return container;
-  }
-
-  /** The init containers that fill a volume for the container, such as that with its program. */
-  private List<ObjectNode> preparing(JsonNode container) {
-    List<String> needed = PodEditor.mounts(container).names();
-    return PodTemplate.ofSpec(member).initContainers().stream()
-        .filter(init -> !init.isNativeSidecar() && init.volumeNames().noneMatch(data::equals))
-        .map(init -> withoutToken(init.tree().asObject()))
-        .filter(init -> Container.of(init).volumeNames().anyMatch(needed::contains))
-        .toList();
   }
 
   /** The work directory only has restic's cache here, so it needs no PVC. */

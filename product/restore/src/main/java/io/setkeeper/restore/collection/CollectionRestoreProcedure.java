@@ -11,21 +11,20 @@ import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.repository.collection.WorkerProtocol;
-import io.setkeeper.restore.common.RestorePoint;
+import io.setkeeper.restore.common.RestoreLogs;
 import io.setkeeper.restore.common.RestoreReason;
 import io.setkeeper.restore.common.RestoreSource;
-import io.setkeeper.restore.common.RestoreTarget;
-import io.setkeeper.restore.common.RestoreWindows;
 import io.setkeeper.restore.common.RestoringPod;
+import io.setkeeper.restore.common.TargetTime;
 import io.setkeeper.restore.state.RestoreState;
 import io.setkeeper.restore.state.RestoreStore;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -42,16 +41,15 @@ public final class CollectionRestoreProcedure implements Procedure<Optional<Coll
   private final CollectionRequest request;
   private final CollectionPlanner planner;
   private final RestoreStore store;
-  private final Clock clock;
+  private final RestoreLogs logs;
 
   /** The restore that this procedure has begun or resumed. It aborts no other one. */
   private Optional<RestoreState> own = Optional.empty();
 
-  private List<String> logged = List.of();
   private Optional<StepReason> stop = Optional.empty();
   private boolean hasConflicts;
   private boolean isChecked;
-  private boolean awaitsArchive;
+  private boolean isResumed;
   private boolean isAborted;
 
   /**
@@ -69,9 +67,10 @@ public final class CollectionRestoreProcedure implements Procedure<Optional<Coll
     this.live = live;
     this.request = request;
     this.planner =
-        new CollectionPlanner(deployment, source, live, request, clock.instant(), clock.getZone());
+        new CollectionPlanner(
+            deployment, source, live, request, new TargetTime(source, request.restore(), clock));
     this.store = new RestoreStore(deployment.kube());
-    this.clock = clock;
+    this.logs = CollectionWorker.logs(deployment.kube());
   }
 
   @Override
@@ -91,10 +90,10 @@ public final class CollectionRestoreProcedure implements Procedure<Optional<Coll
   @Override
   public Plan plan(Optional<CollectionWorker> found) {
     if (found.filter(CollectionWorker::exists).isEmpty()) {
-      return planner.plan(clock.instant());
+      return planner.plan();
     }
     CollectionWorker worker = found.orElseThrow();
-    checkResumable(worker, line(worker.log(worker.pod()), WorkerProtocol.STOPPED).isPresent());
+    checkResumable(worker, worker.hasStopped(worker.pod()));
     return new Plan(List.of(), List.of(), List.of(), List.of(), List.of())
         .after(
             List.of(
@@ -119,19 +118,12 @@ public final class CollectionRestoreProcedure implements Procedure<Optional<Coll
       planner.check();
       isChecked = true;
     }
-    RestoreTarget to = request.restore().to();
-    RestoreWindows windows = planner.windows(clock.instant());
-    List<StepReason> notes = windows.whichSet(request.restore()).stream().toList();
-    Optional<RestorePoint> point = windows.choose(to);
-    if (point.isEmpty()) {
-      List<StepReason> news =
-          awaitsArchive ? List.of() : List.of(RestoreReason.ARCHIVE_PENDING.with());
-      awaitsArchive = true;
-      // A read of the archive may start restic.
-      return new StepResult.Running(news, POLL_INTERVAL.multipliedBy(5));
-    }
+    return planner.time().whenArchived(this::create);
+  }
+
+  private StepResult create(TargetTime.Choice choice) {
     String id = RestoreState.newId();
-    List<Manifest> objects = planner.objects(id, windows, point.get());
+    List<Manifest> objects = planner.objects(id, choice);
     List<Ref> refs = objects.stream().map(Manifest::ref).toList();
     RestoreState state =
         new RestoreState(
@@ -140,22 +132,22 @@ public final class CollectionRestoreProcedure implements Procedure<Optional<Coll
             deployment.namespace(),
             RestoreState.sourceOf(deployment),
             deployment.namespace(),
-            point.get().second(),
+            choice.point().second(),
             request.command(),
             refs.stream().map(Ref::path).toList(),
             Map.of(
                 CollectionWorker.TO,
-                to.argument(),
+                request.restore().to().argument(),
                 CollectionWorker.SELECTION,
                 request.selection().toJson(),
-                "pods",
+                RestoreState.PODS,
                 WorkerManifests.name(id) + "-0"));
     own = Optional.of(state);
     store.begin(state);
     for (Manifest object : objects) {
       var _ = store.create(state, object.ref(), object.object());
     }
-    return new StepResult.Applied(CollectionReason.CREATED.with(refs), notes);
+    return new StepResult.Applied(CollectionReason.CREATED.with(refs), choice.notes());
   }
 
   private StepResult resume(CollectionWorker worker) {
@@ -165,12 +157,13 @@ public final class CollectionRestoreProcedure implements Procedure<Optional<Coll
       return new StepResult.Waiting(CollectionReason.CLEANING_UP.with());
     }
     ObjectNode pod = worker.pod();
-    boolean hasStopped = line(worker.log(pod), WorkerProtocol.STOPPED).isPresent();
+    boolean hasStopped = worker.hasStopped(pod);
     checkResumable(worker, hasStopped);
     if (hasStopped) {
       worker.select(request).restart(pod);
     }
     own = Optional.of(worker.state());
+    isResumed = true;
     return new StepResult.Applied(CollectionReason.RESUMING.with(worker.ref()));
   }
 
@@ -197,7 +190,7 @@ public final class CollectionRestoreProcedure implements Procedure<Optional<Coll
     }
     ObjectNode pod = worker.pod();
     if (new PodObject(pod).hasEnded() && Json.has(pod, "status", "reason")) {
-      return await(worker, CollectionWorker.status(pod));
+      return await(worker, new RestoringPod(pod));
     }
     if (pod.isEmpty() || Json.terminating(pod) || new PodObject(pod).hasEnded()) {
       return worker.exists()
@@ -208,8 +201,8 @@ public final class CollectionRestoreProcedure implements Procedure<Optional<Coll
       worker.restart(pod);
       return starting(worker);
     }
-    List<String> log = worker.log(pod);
-    List<StepReason> news = news(log);
+    List<StepReason> news = new ArrayList<>();
+    List<String> log = logs.follow(new RestoringPod(pod), "", news::add);
     if (!news.isEmpty()) {
       return new StepResult.Running(news, Duration.ZERO);
     }
@@ -222,18 +215,17 @@ public final class CollectionRestoreProcedure implements Procedure<Optional<Coll
         line(log, WorkerProtocol.STOPPED)
             .map(
                 it -> CollectionReason.STOPPED.with(it.substring(WorkerProtocol.STOPPED.length())));
-    return stop.isPresent()
-        ? new StepResult.Done(List.of())
-        : await(worker, CollectionWorker.status(pod));
+    return stop.isPresent() ? new StepResult.Done(List.of()) : await(worker, new RestoringPod(pod));
   }
 
-  private static StepResult await(CollectionWorker worker, RestoringPod pod) {
+  private StepResult await(CollectionWorker worker, RestoringPod pod) {
     if (pod.hasOtherData()) {
       return StepResult.Blocked.refused(CollectionReason.OTHER_DATA.with(worker.selector()));
     }
     Set<StepReason.Code> usual =
         Set.of(RestoreReason.NO_NODE, RestoreReason.CONTAINER_WAITS, RestoreReason.CONTAINER_RUNS);
-    return switch (pod.result()) {
+    // The container resumes after a restart, so a single past failure does not count.
+    return switch (pod.result(isResumed || pod.restarts() < 2)) {
       case StepResult.Blocked it when it.why().code() == RestoreReason.OLD_BACKUP_IMAGE ->
           StepResult.Blocked.refused(CollectionReason.OLD_BACKUP_IMAGE.with());
       case StepResult.Blocked it -> it;
@@ -246,24 +238,6 @@ public final class CollectionRestoreProcedure implements Procedure<Optional<Coll
 
   private static StepResult starting(CollectionWorker worker) {
     return new StepResult.Waiting(CollectionReason.STARTING.with(worker.podRef()));
-  }
-
-  /** The lines that were not relayed yet. After a restart, the log begins again. */
-  private List<StepReason> news(List<String> log) {
-    if (log.isEmpty()) {
-      return List.of();
-    }
-    boolean continues = log.size() >= logged.size() && log.subList(0, logged.size()).equals(logged);
-    List<String> lines = log.subList(continues ? logged.size() : 0, log.size());
-    logged = log;
-    return lines.stream()
-        .filter(
-            line ->
-                Stream.of(
-                        WorkerProtocol.FINISHED, WorkerProtocol.INCOMPLETE, WorkerProtocol.STOPPED)
-                    .noneMatch(line::startsWith))
-        .map(RestoreReason.LOG::with)
-        .toList();
   }
 
   private static Optional<String> line(List<String> log, String prefix) {

@@ -17,6 +17,7 @@ import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.repository.collection.CollectionName;
 import io.setkeeper.repository.collection.CollectionSelection;
 import io.setkeeper.repository.collection.WorkerProtocol;
+import io.setkeeper.restore.common.RestoreLogs;
 import io.setkeeper.restore.common.RestoringContainer;
 import io.setkeeper.restore.common.RestoringPod;
 import io.setkeeper.restore.state.RestoreState;
@@ -81,8 +82,8 @@ public record CollectionWorker(Kube kube, RestoreState state) {
       return true;
     }
     RestoreState current = stored.get();
-    if (status(pod()).hasOtherData()) {
-      current = changed(current.command(), List.of(ref().path()));
+    if (new RestoringPod(pod()).hasOtherData()) {
+      current = current.withObjects(List.of(ref().path()));
       store.update(current);
     }
     store.deleteObjects(current);
@@ -124,28 +125,16 @@ public record CollectionWorker(Kube kube, RestoreState state) {
     return kube.find(podRef()).orElseGet(Json::object);
   }
 
-  /** The container resumes after a restart, so a single past failure does not count. */
-  static RestoringPod status(ObjectNode pod) {
-    ObjectNode view = pod.deepCopy();
-    new PodObject(view)
-        .status(RestoringContainer.NAME)
-        .filter(it -> Json.has(it, "state", "running") && Fields.number(it, 0, "restartCount") < 2)
-        .ifPresent(it -> it.remove("lastState"));
-    return new RestoringPod(view);
+  /** A follower of a worker's log. */
+  static RestoreLogs logs(Kube kube) {
+    return new RestoreLogs(
+        kube, WorkerProtocol.FINISHED, WorkerProtocol.INCOMPLETE, WorkerProtocol.STOPPED);
   }
 
-  /** The complete lines that the pod has logged. */
-  List<String> log(ObjectNode pod) {
-    try {
-      String text = status(pod).hasLog() ? kube.logs(podRef(), RestoringContainer.NAME) : "";
-      return text.substring(0, text.lastIndexOf('\n') + 1).lines().toList();
-    } catch (ApiException e) {
-      if (e.isForbidden()) {
-        throw e;
-      }
-      // The container has just exited, or its node is unavailable.
-      return List.of();
-    }
+  /** Whether a pod waits for a corrected request. */
+  boolean hasStopped(JsonNode pod) {
+    List<String> log = logs(kube).follow(new RestoringPod(pod), "", _ -> {});
+    return !log.isEmpty() && log.getLast().startsWith(WorkerProtocol.STOPPED);
   }
 
   /** Whether a pod was created with the current selection. */
@@ -160,7 +149,7 @@ public record CollectionWorker(Kube kube, RestoreState state) {
   /** Stores another selection, which takes effect with {@link #restart}. */
   CollectionWorker select(CollectionRequest request) {
     RestoreState next =
-        changed(request.command(), state.objects()).with(SELECTION, request.selection().toJson());
+        state.withCommand(request.command()).with(SELECTION, request.selection().toJson());
     new RestoreStore(kube).update(next);
     return new CollectionWorker(kube, next);
   }
@@ -174,18 +163,5 @@ public record CollectionWorker(Kube kube, RestoreState state) {
     PodEditor.of(patch).containers().add(container);
     kube.patch(ref(), patch);
     kube.deleteIfSame(podRef().path(), pod);
-  }
-
-  private RestoreState changed(List<String> command, List<String> objects) {
-    return new RestoreState(
-        state.id(),
-        state.mode(),
-        state.sourceNamespace(),
-        state.source(),
-        state.namespace(),
-        state.time(),
-        command,
-        objects,
-        state.details());
   }
 }

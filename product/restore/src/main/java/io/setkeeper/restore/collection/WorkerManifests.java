@@ -10,10 +10,10 @@ import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
+import io.setkeeper.manifests.pod.AuxiliaryPod;
 import io.setkeeper.manifests.pod.BackupContainer;
 import io.setkeeper.manifests.pod.PodEditor;
 import io.setkeeper.manifests.template.Container;
-import io.setkeeper.manifests.template.Mongod;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.repository.BackupSettings;
 import io.setkeeper.repository.RestoreProtocol;
@@ -75,11 +75,7 @@ record WorkerManifests(
    * @throws BlockedException if there is none, because the worker would mount the live files
    */
   static ObjectNode dataClaim(Original set) {
-    Mongod member = set.template().member().orElseThrow();
-    Optional<String> volume =
-        set.template()
-            .mount(member.container(), member.dataFolder())
-            .map(it -> Json.text(it.mount(), "name"));
+    Optional<String> volume = set.dataVolume();
     return new StatefulSetObject(set.statefulSet())
         .claimTemplates().stream()
             .filter(it -> volume.equals(Optional.of(Json.name(it))))
@@ -121,27 +117,10 @@ record WorkerManifests(
     pod.labels().setAll(inherited(member.labels())).put(Labels.COLLECTION_RESTORE, id);
     pod.annotations().setAll(inherited(member.annotations()));
     pod.spec().setAll(member.spec());
-    // The pod may share a node with a member, and must not displace another pod.
-    pod.spec()
-        .remove(
-            List.of(
-                "topologySpreadConstraints",
-                "priorityClassName",
-                "priority",
-                "readinessGates",
-                "hostNetwork"));
+    // The pod may share a node with a member.
+    pod.spec().remove(List.of("topologySpreadConstraints", "hostNetwork"));
     Json.with(pod.spec(), "affinity").remove("podAntiAffinity");
-    pod.spec().put("terminationGracePeriodSeconds", 5);
-    pod.containers().set(List.of(container));
-    List<String> needed = PodEditor.mounts(container).names();
-    pod.initContainers()
-        .removeIf(
-            it -> {
-              Container init = Container.of(it);
-              return init.isNativeSidecar()
-                  || init.isBackup()
-                  || init.volumeNames().noneMatch(needed::contains);
-            });
+    new AuxiliaryPod(pod).run(container).protect(5);
     request
         .backupImage()
         .ifPresent(
@@ -149,8 +128,6 @@ record WorkerManifests(
                 pod.initContainers().items().stream()
                     .filter(BackupContainer::installsProgram)
                     .forEach(it -> it.put("image", image)));
-    pod.removeUnmountedVolumes(_ -> true);
-    pod.preventEviction();
   }
 
   /** The labels or annotations of a cloud identity and of a service mesh. */
@@ -165,8 +142,6 @@ record WorkerManifests(
     ObjectNode container =
         new RestoringContainer(original, request.restore(), original.set().namespace())
             .of(point, zone);
-    container.remove(
-        List.of("ports", "lifecycle", "startupProbe", "readinessProbe", "livenessProbe"));
     request.restore().image().ifPresent(it -> container.put("image", it));
     String data = original.template().member().orElseThrow().dataFolder();
     PodEditor.mounts(container).removeIf(it -> Json.text(it, "mountPath").startsWith(data + "/"));

@@ -8,12 +8,14 @@ import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Manifest;
+import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.repository.history.Backups;
 import io.setkeeper.repository.report.ReplicaSetLineage;
 import io.setkeeper.status.backup.BackupDirectory;
 import io.setkeeper.status.backup.SetBackups;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -28,6 +30,13 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public record LiveSource(Kube kube, MongoSet set, Environment environment, Consumer<String> notes)
     implements RestoreSource {
+  /** The source for a replica set or a sharded cluster that exists. */
+  public static RestoreSource of(MongoDeployment deployment, Consumer<String> notes) {
+    Kube kube = deployment.kube();
+    return deployment.select(
+        set -> new LiveSource(kube, set, Environment.ofProcess(), notes),
+        cluster -> new LiveShardedSource(kube, cluster, InstantSource.system(), notes));
+  }
 
   @Override
   public Original read() {
@@ -77,18 +86,15 @@ public record LiveSource(Kube kube, MongoSet set, Environment environment, Consu
 
   /** A user who may not list them gets the sizes of the templates. */
   private List<JsonNode> claims() {
-    try {
-      return kube.list(Kind.PERSISTENT_VOLUME_CLAIM, set.namespace());
-    } catch (ApiException e) {
-      if (!e.isForbidden()) {
-        throw e;
-      }
+    Optional<List<JsonNode>> claims =
+        kube.listIfAllowed(Kind.PERSISTENT_VOLUME_CLAIM, set.namespace());
+    if (claims.isEmpty()) {
       notes.accept(
           "The new PVCs get the size of the StatefulSet's template, because you lack permission"
               + " to list persistentvolumeclaims in namespace "
               + set.namespace());
-      return List.of();
     }
+    return claims.orElse(List.of());
   }
 
   private ObjectNode statefulSet() {

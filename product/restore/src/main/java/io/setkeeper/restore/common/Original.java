@@ -11,6 +11,7 @@ import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.pod.BackupContainer;
 import io.setkeeper.manifests.template.Mongod;
 import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Ref;
@@ -45,6 +46,43 @@ public record Original(
 
   public Original(MongoSet set, ObjectNode statefulSet, List<Manifest> around) {
     this(set, statefulSet, around, Optional.empty());
+  }
+
+  /**
+   * Reads a set for a restore in its own namespace. Nothing is copied, so only the ConfigMaps that
+   * may have mongod's options are read.
+   */
+  public static Original read(Kube kube, MongoSet set) {
+    ObjectNode statefulSet = kube.find(set.ref()).orElseThrow(set::gone);
+    new VolumeSizes(statefulSet)
+        .growToClaims(kube.list(Kind.PERSISTENT_VOLUME_CLAIM, set.namespace()));
+    return new Original(
+        set,
+        statefulSet,
+        kube.list(Kind.CONFIG_MAP, set.namespace()).stream()
+            .map(it -> manifest(Kind.CONFIG_MAP, it.asObject()))
+            .toList());
+  }
+
+  /** Refuses a set without backups. */
+  public void checkBackups() {
+    if (BackupContainer.in(statefulSet).isEmpty()) {
+      throw new BlockedException(RestoreReason.NO_BACKUPS.with(set.name()));
+    }
+  }
+
+  /**
+   * {@code ShardedData} says why no part of a sharded cluster is restored alone, and finds the sets
+   * whose manifests do not show their role.
+   */
+  public void checkNotSharded() {
+    template()
+        .member()
+        .flatMap(member -> member.option("--shardsvr", "--configsvr"))
+        .ifPresent(
+            role -> {
+              throw new BlockedException(RestoreReason.SHARDED_ROLE.with(role.flag()));
+            });
   }
 
   /** The same with other objects. */

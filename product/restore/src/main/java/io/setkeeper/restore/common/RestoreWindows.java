@@ -16,8 +16,7 @@ import java.util.Optional;
  *
  * @param asked when the user asked for the restore
  */
-public record RestoreWindows(
-    RestoreSource.Archive archive, Instant asked, Instant now, ZoneId zone) {
+record RestoreWindows(RestoreSource.Archive archive, Instant asked, Instant now, ZoneId zone) {
   /** The oplog is archived every minute, so a recent second may take as long to get there. */
   private static final Duration ARCHIVED_WITHIN = Duration.ofMinutes(3);
 

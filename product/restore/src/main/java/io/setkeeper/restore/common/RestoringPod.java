@@ -6,6 +6,7 @@ import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.repository.BackupSettings;
+import io.setkeeper.repository.RestoreFailure;
 import io.setkeeper.repository.RestoreProtocol;
 import io.setkeeper.repository.report.ReplicaSetLineage;
 import io.setkeeper.restore.state.ResumeReason;
@@ -17,7 +18,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The first pod of a restored set, whose init container restores the data. Pure.
+ * A pod that restores data: a member of a new set, a staging pod, or the worker for collections.
+ * Pure.
  *
  * @param pod as the API server shows it; empty if it does not exist
  */
@@ -36,6 +38,20 @@ public record RestoringPod(JsonNode pod) {
   /** The reasons of a container that was lost with its node or its runtime. */
   private static final Set<String> LOST = Set.of("Unknown", "ContainerStatusUnknown");
 
+  /** The pod with a name, which need not exist. */
+  public static RestoringPod among(List<JsonNode> pods, String name) {
+    return new RestoringPod(
+        pods.stream().filter(it -> Json.name(it).equals(name)).findFirst().orElseGet(Json::object));
+  }
+
+  /** Whether two waits have one cause. The kubelet's message changes between its attempts. */
+  public static boolean isSameWait(StepReason first, StepReason second) {
+    return first.equals(second)
+        || (first.code() == second.code()
+            && (first.code() == ResumeReason.PULL_FAILS
+                || first.code() == ResumeReason.START_FAILS));
+  }
+
   /** In a pod without a mongod, the restore is a regular container. */
   private List<ObjectNode> containers() {
     return Stream.concat(
@@ -47,7 +63,7 @@ public record RestoringPod(JsonNode pod) {
 
   /** What differs for each run of the container, and so for each log. */
   public String run() {
-    return Json.uid(pod) + "/" + restore().map(it -> Json.text(it, "restartCount")).orElse("");
+    return Json.uid(pod) + "/" + restarts();
   }
 
   /**
@@ -70,8 +86,19 @@ public record RestoringPod(JsonNode pod) {
         .map(RestoreReason.FAILED::with);
   }
 
+  /** The error after which the kubelet tries again to pull an image or to start a container. */
+  public Optional<StepReason> retriedError() {
+    return failedPull()
+        .or(
+            () ->
+                containers().stream()
+                    .filter(RestoringPod::mayBeTransient)
+                    .findFirst()
+                    .map(it -> waiting(ResumeReason.START_FAILS, it)));
+  }
+
   /** The image of any container that can't be pulled yet. */
-  public Optional<StepReason> failedPull() {
+  private Optional<StepReason> failedPull() {
     return Stream.concat(
             containers().stream(), Fields.objects(pod, "status", "containerStatuses").stream())
         .filter(it -> PULLING.contains(Json.text(it, "state", "waiting", "reason")))
@@ -101,7 +128,21 @@ public record RestoringPod(JsonNode pod) {
         .orElseGet(
             () ->
                 new StepResult.Waiting(
-                    unscheduled().or(this::failedPull).orElseGet(this::stage), isRunning()));
+                    unscheduled().or(this::retriedError).orElseGet(this::stage), isRunning()));
+  }
+
+  /**
+   * The same for a command that may have resumed the restore. Kubernetes repeats an attempt that
+   * failed while no command was watching, so only the current attempt counts then.
+   */
+  public StepResult result(boolean isResumed) {
+    return isResumed && isRunning() && !isEvicted()
+        ? new StepResult.Waiting(stage(), true)
+        : result();
+  }
+
+  public int restarts() {
+    return restore().map(it -> Fields.number(it, 0, "restartCount")).orElse(0);
   }
 
   /** Whether the restore has a log. While its container waits, Kubernetes refuses to read it. */
@@ -156,6 +197,24 @@ public record RestoringPod(JsonNode pod) {
       return RestoreReason.FAILED.with(
           RestoreReason.CONTAINER_ENDED.with(container, code, Json.text(end, "reason")));
     }
+    return RestoreFailure.parse(Json.text(end, "message"))
+        .map(it -> reason(it, last))
+        .orElseGet(() -> withoutCode(last));
+  }
+
+  private static StepReason reason(RestoreFailure failure, String message) {
+    List<String> facts = failure.facts();
+    return switch (failure.code()) {
+      case OTHER_DATA -> RestoreReason.FAILED.with(RestoreProtocol.OTHER_DATA);
+      case SHARDED_DATA -> RestoreReason.SHARDED_DATA.with();
+      case UNSAFE_TIME -> RestoreReason.UNSAFE_SECOND.with(facts.getFirst());
+      case AMBIGUOUS_LATEST -> RestoreReason.YOUNG_SET.with(facts.getFirst(), facts.getLast());
+      case OTHER_VERSION -> RestoreReason.OTHER_RELEASE.with(message, facts.getFirst());
+    };
+  }
+
+  /** Older images log no {@link RestoreFailure}, so their messages are recognized. */
+  private StepReason withoutCode(String last) {
     if (last.startsWith(RestoreProtocol.OTHER_DATA)) {
       // The rest is for the owner of a set that runs.
       return RestoreReason.FAILED.with(RestoreProtocol.OTHER_DATA);
@@ -183,16 +242,26 @@ public record RestoringPod(JsonNode pod) {
   }
 
   private static Stream<StepReason> refusal(ObjectNode status) {
-    JsonNode waiting = Json.at(status, "state", "waiting");
-    String reason = Json.text(waiting, "reason");
-    return STARTING.contains(reason) || PULLING.contains(reason)
+    String reason = Json.text(status, "state", "waiting", "reason");
+    return STARTING.contains(reason) || PULLING.contains(reason) || mayBeTransient(status)
         ? Stream.empty()
-        : Stream.of(
-            RestoreReason.FAILED.with(
-                RestoreReason.CONTAINER_CANT_START.with(
-                    Json.text(status, "name"),
-                    Json.text(waiting, "reason"),
-                    Json.text(waiting, "message"))));
+        : Stream.of(RestoreReason.FAILED.with(waiting(RestoreReason.CONTAINER_CANT_START, status)));
+  }
+
+  /**
+   * The kubelet gives its cache of a Secret or ConfigMap only a second. A busy container runtime
+   * times out, and then has the container's name reserved for a while.
+   */
+  private static boolean mayBeTransient(JsonNode status) {
+    JsonNode waiting = Json.at(status, "state", "waiting");
+    return Json.text(waiting, "reason").equals("CreateContainerConfigError")
+        || Json.text(waiting, "message").matches("(?s).*(deadline exceeded|is reserved).*");
+  }
+
+  private static StepReason waiting(StepReason.Code code, JsonNode status) {
+    JsonNode waiting = Json.at(status, "state", "waiting");
+    return code.with(
+        Json.text(status, "name"), Json.text(waiting, "reason"), Json.text(waiting, "message"));
   }
 
   /** Why no node has the pod, such as a PVC that is pending; empty if one has it. */

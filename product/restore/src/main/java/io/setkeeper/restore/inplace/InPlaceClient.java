@@ -19,8 +19,10 @@ import io.setkeeper.restore.inplace.InPlaceState.Phase;
 import io.setkeeper.restore.inplace.InPlaceState.Side;
 import io.setkeeper.restore.inplace.InPlaceState.Volume;
 import io.setkeeper.restore.state.RestoreState;
+import io.setkeeper.restore.state.RestoreStore;
 import io.setkeeper.status.problem.InPlaceSwitch;
 import java.time.Instant;
+import java.net.HttpURLConnection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,8 +31,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -72,21 +72,9 @@ final class InPlaceClient {
         map ->
             RestoreState.of(map)
                 .flatMap(it -> it.detail(DETAIL))
-                .flatMap(InPlaceClient::parse)
+                .flatMap(it -> RestoreState.parse(it, InPlaceState.class))
                 .orElseThrow(
                     () -> new BlockedException(InPlaceReason.UNREADABLE.with(Json.name(map)))));
-  }
-
-  static Optional<InPlaceState> parse(String json) {
-    try {
-      return Optional.of(
-          Json.MAPPER
-              .readerFor(InPlaceState.class)
-              .with(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
-              .readValue(json));
-    } catch (JacksonException damaged) {
-      return Optional.empty();
-    }
   }
 
   /**
@@ -165,14 +153,8 @@ final class InPlaceClient {
   }
 
   private void save(InPlaceState state) {
-    ObjectNode map = describe(state).toConfigMap(deployment.namespace());
-    Json.with(map, "data")
-        .put(InPlaceSwitch.KEY, state.phase().isMovingVolumes() ? state.goal().word() : "");
-    if (stored.isPresent()) {
-      kube.patch(stateRef(), Kube.patchOf(stored.get()).set("data", map.path("data")));
-    } else {
-      kube.create(stateRef(), map);
-    }
+    String goal = state.phase().isMovingVolumes() ? state.goal().word() : "";
+    new RestoreStore(kube).replace(stored, describe(state), Map.of(InPlaceSwitch.KEY, goal));
   }
 
   /** The state, with what {@code status} shows of it. */
@@ -190,7 +172,7 @@ final class InPlaceClient {
                 wording.of(InPlacePlan.stage(state))));
     if (state.phase() == Phase.STAGING) {
       details.put(
-          "pods",
+          RestoreState.PODS,
           deployment.replicaSets().stream()
               .flatMap(it -> StagingSet.pods(it, state).stream().limit(1))
               .collect(Collectors.joining(",")));
@@ -205,10 +187,7 @@ final class InPlaceClient {
               state.goal() == Side.RESTORED ? forward : back;
           case SWITCHED, DISCARDING -> forward + " --finish";
         };
-    return restoreState(state.target().point().second(), command, details);
-  }
 
-  private RestoreState restoreState(Instant time, String command, Map<String, String> details) {
     String namespace = deployment.namespace();
     return new RestoreState(
         id(),
@@ -216,7 +195,7 @@ final class InPlaceClient {
         namespace,
         RestoreState.sourceOf(deployment),
         namespace,
-        time,
+        state.target().point().second(),
         List.of(command.split(" ", -1)),
         List.of(),
         details);

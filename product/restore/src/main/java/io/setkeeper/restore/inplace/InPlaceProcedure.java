@@ -18,12 +18,11 @@ import io.setkeeper.operations.backup.BackupProcedure;
 import io.setkeeper.operations.inventory.UnfinishedOperation;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
-import io.setkeeper.repository.report.ReportText;
 import io.setkeeper.restore.common.RestorePoint;
-import io.setkeeper.restore.common.RestoreReason;
 import io.setkeeper.restore.common.RestoreRequest;
 import io.setkeeper.restore.common.RestoreSource;
 import io.setkeeper.restore.common.RestoreTarget;
+import io.setkeeper.restore.common.TargetTime;
 import io.setkeeper.restore.inplace.InPlacePlan.Task;
 import io.setkeeper.restore.inplace.InPlaceState.Phase;
 import io.setkeeper.restore.inplace.InPlaceState.Side;
@@ -43,34 +42,23 @@ import tools.jackson.databind.JsonNode;
  * volumes, {@link VolumeSwitch} gives them to the members, and {@link SpareVolumes} deletes the
  * others. Its state is in the Kubernetes cluster, so any caller can resume it.
  */
-public final class InPlaceProcedure implements Procedure<InPlaceProcedure.Reading> {
+public final class InPlaceProcedure implements Procedure<Optional<InPlaceState>> {
   public static final Duration POLL_INTERVAL = Duration.ofMillis(250);
-
-  private static final Duration ARCHIVE_INTERVAL = Duration.ofSeconds(5);
 
   /** A pod that exceeds its grace period by this much is on a node that does not report. */
   private static final Duration OVERDUE = Duration.ofMinutes(2);
-
-  /** The restore's state at one moment. */
-  public static final class Reading {
-    private final Optional<InPlaceState> state;
-
-    private Reading(Optional<InPlaceState> state) {
-      this.state = state;
-    }
-  }
 
   private final MongoDeployment deployment;
   private final InPlaceRequest request;
   private final Clock clock;
   private final InPlaceClient client;
   private final Servers servers;
+  private final TargetTime time;
   private final Staging staging;
   private List<Diagnostic> problems = List.of();
   private List<StepReason> leftovers = List.of();
   private boolean hasBegun;
   private boolean isAborted;
-  private boolean awaitsArchive;
   private boolean hidesTime;
   private Optional<InPlaceRequest> confirmation = Optional.empty();
   private boolean hasSwitched;
@@ -90,8 +78,9 @@ public final class InPlaceProcedure implements Procedure<InPlaceProcedure.Readin
     this.clock = clock;
     this.client = new InPlaceClient(deployment);
     this.servers = new Servers(deployment, access);
-    RestoreRequest resumed = requestFor(new RestoreTarget.Latest());
-    this.staging = new Staging(deployment, client, source, restore().orElse(resumed), clock);
+    RestoreRequest restore = restore().orElse(requestFor(new RestoreTarget.Latest()));
+    this.time = new TargetTime(source, restore, clock);
+    this.staging = new Staging(deployment, client, source, restore, time);
   }
 
   private static RestoreRequest requestFor(RestoreTarget target) {
@@ -127,23 +116,18 @@ public final class InPlaceProcedure implements Procedure<InPlaceProcedure.Readin
   }
 
   @Override
-  public synchronized Reading read() {
-    return new Reading(client.state());
+  public synchronized Optional<InPlaceState> read() {
+    return client.state();
   }
 
   @Override
-  public Plan plan(Reading reading) {
-    Task task = check(reading.state);
+  public Plan plan(Optional<InPlaceState> found) {
+    Task task = check(found);
     List<StepReason> steps = new ArrayList<>();
     List<StepReason> notes = new ArrayList<>();
     if (task == Task.STAGE) {
-      Instant now = clock.instant();
       RestorePoint point =
-          reading
-              .state
-              .map(it -> it.target().point())
-              .or(() -> staging.choose(now))
-              .orElseGet(() -> RestorePoint.of(restore().orElseThrow().to(), now));
+          found.map(it -> it.target().point()).orElseGet(() -> staging.accept(time.choose()));
       steps.add(InPlaceReason.PLAN_STAGE.with(words(point)));
       notes.addAll(staging.laterShards(point));
     }
@@ -156,31 +140,27 @@ public final class InPlaceProcedure implements Procedure<InPlaceProcedure.Readin
                   InPlaceReason.PLAN_START.with()));
       case AWAIT_HEALTH -> steps.add(InPlaceReason.PLAN_START.with());
       case DISCARD -> {
-        SpareVolumes spare = spare(reading.state.orElseThrow());
+        SpareVolumes spare = spare(found.orElseThrow());
         steps.add(InPlaceReason.PLAN_DISCARD.with(spare.claims()));
         notes.addAll(spare.rollbackFiles());
       }
       case NONE -> {}
     }
-    List<StepReason> closing = task == Task.NONE ? summary(reading.state) : List.of();
+    List<StepReason> closing = task == Task.NONE ? summary(found) : List.of();
     return new Plan(
-            reading.state.map(InPlacePlan::stage).stream().toList(),
-            List.of(),
-            List.of(),
-            notes,
-            closing)
+            found.map(InPlacePlan::stage).stream().toList(), List.of(), List.of(), notes, closing)
         .after(steps);
   }
 
   @Override
-  public synchronized List<StepReason> begin(Reading reading) {
-    Task task = check(reading.state);
+  public synchronized List<StepReason> begin(Optional<InPlaceState> found) {
+    Task task = check(found);
     hasBegun = true;
-    hidesTime = reading.state.filter(it -> InPlacePlan.hidesTime(request, it)).isPresent();
+    hidesTime = found.filter(it -> InPlacePlan.hidesTime(request, it)).isPresent();
     if (task != Task.DISCARD) {
       return List.of();
     }
-    SpareVolumes spare = spare(reading.state.orElseThrow());
+    SpareVolumes spare = spare(found.orElseThrow());
     List<StepReason> notes = new ArrayList<>(spare.rollbackFiles());
     if (!spare.retained().isEmpty()) {
       notes.add(InPlaceReason.VOLUMES_STAY.with(spare.retained()));
@@ -233,20 +213,22 @@ public final class InPlaceProcedure implements Procedure<InPlaceProcedure.Readin
   }
 
   @Override
-  public synchronized StepResult step(Reading reading) {
+  public synchronized StepResult step(Optional<InPlaceState> found) {
     if (isAborted) {
       return new StepResult.Running(List.of(), POLL_INTERVAL);
     }
-    Optional<String> current = reading.state.map(InPlaceState::id);
+    Optional<String> current = found.map(InPlaceState::id);
     if (id.isPresent() && !id.equals(current)) {
       throw unhealthy(InPlaceReason.OTHER_COMMAND.with());
     }
     id = current;
-    Task task = InPlacePlan.task(request, reading.state);
-    if (reading.state.isEmpty()) {
-      return task == Task.STAGE ? chooseTime() : new StepResult.Done(summary(reading.state));
+    Task task = InPlacePlan.task(request, found);
+    if (found.isEmpty()) {
+      return task == Task.STAGE
+          ? time.whenArchived(this::start)
+          : new StepResult.Done(summary(found));
     }
-    InPlaceState state = reading.state.get();
+    InPlaceState state = found.get();
     hasSwitched |= task == Task.MOVE_VOLUMES || task == Task.AWAIT_HEALTH;
     return switch (task) {
       case STAGE -> staging.step(state, observe(state));
@@ -254,7 +236,7 @@ public final class InPlaceProcedure implements Procedure<InPlaceProcedure.Readin
       case MOVE_VOLUMES -> moveVolumes(state, observe(state));
       case AWAIT_HEALTH -> awaitHealth(state);
       case DISCARD -> discard(state);
-      case NONE -> new StepResult.Done(summary(reading.state));
+      case NONE -> new StepResult.Done(summary(found));
     };
   }
 
@@ -268,24 +250,16 @@ public final class InPlaceProcedure implements Procedure<InPlaceProcedure.Readin
     return new SpareVolumes(state, client.observe(List.of()));
   }
 
-  private StepResult chooseTime() {
-    Optional<RestorePoint> point = staging.choose(clock.instant());
-    if (point.isEmpty()) {
-      List<StepReason> log =
-          awaitsArchive ? List.of() : List.of(RestoreReason.ARCHIVE_PENDING.with());
-      awaitsArchive = true;
-      return new StepResult.Running(log, ARCHIVE_INTERVAL);
-    }
+  private StepResult start(TargetTime.Choice choice) {
+    RestorePoint point = staging.accept(choice);
     InPlaceState state =
         staging.newState(
-            point.get(),
-            Epoch.forStaging(servers.epoch(), clock.instant()),
-            client.observe(List.of()));
+            point, Epoch.forStaging(servers.epoch(), clock.instant()), client.observe(List.of()));
     servers.close();
     id = Optional.of(state.id());
     return perform(
-        InPlaceStep.saving(state, InPlaceReason.STAGING.with(words(point.get()))),
-        staging.laterShards(point.get()));
+        InPlaceStep.saving(state, InPlaceReason.STAGING.with(words(point))),
+        staging.laterShards(point));
   }
 
   private StepResult beginSwitch(InPlaceState state, ObservedRestore seen) {
@@ -394,8 +368,7 @@ public final class InPlaceProcedure implements Procedure<InPlaceProcedure.Readin
   }
 
   private Object words(RestorePoint point) {
-    Object time = new ReportText(clock.instant(), clock.getZone()).words(point.limit());
-    return point.orLater() ? InPlaceReason.LATEST.with(time) : time;
+    return point.orLater() ? InPlaceReason.LATEST.with(time.words(point)) : time.words(point);
   }
 
   private static BlockedException unhealthy(StepReason why) {
@@ -403,12 +376,12 @@ public final class InPlaceProcedure implements Procedure<InPlaceProcedure.Readin
   }
 
   @Override
-  public List<Diagnostic> problems(Reading reading) {
+  public List<Diagnostic> problems(Optional<InPlaceState> found) {
     return problems;
   }
 
   @Override
-  public List<StepReason> advice(Reading reading) {
+  public List<StepReason> advice(Optional<InPlaceState> found) {
     return List.of(InPlaceReason.RESUME_OR_BACK.with());
   }
 

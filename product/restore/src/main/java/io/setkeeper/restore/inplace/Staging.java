@@ -5,60 +5,85 @@ import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.model.StatefulSetObject;
+import io.setkeeper.manifests.pod.PodEditor;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.repository.BackupSettings;
+import io.setkeeper.repository.RestoreProtocol;
+import io.setkeeper.repository.sharding.ClusterAddresses;
+import io.setkeeper.restore.common.Original;
 import io.setkeeper.restore.common.RestoreLogs;
 import io.setkeeper.restore.common.RestorePoint;
 import io.setkeeper.restore.common.RestoreReason;
 import io.setkeeper.restore.common.RestoreRequest;
 import io.setkeeper.restore.common.RestoreSource;
+import io.setkeeper.restore.common.RestoringContainer;
 import io.setkeeper.restore.common.RestoringPod;
+import io.setkeeper.restore.common.TargetTime;
 import io.setkeeper.restore.inplace.InPlaceState.Part;
 import io.setkeeper.restore.inplace.InPlaceState.Phase;
 import io.setkeeper.restore.inplace.InPlaceState.Side;
-import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The first half of an in-place restore, which fills new volumes while the set runs. */
 final class Staging {
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
+  /**
+   * The variables that a staging pod lacks. Without the first two, an earlier image fails instead
+   * of leaving the volume empty. The others would read the state of the old replica set.
+   */
+  private static final Set<String> OMITTED =
+      Set.of(
+          BackupSettings.RESTORE_AS,
+          BackupSettings.RESTORE_PART_AS,
+          BackupSettings.RECORDED,
+          BackupSettings.COMPLETE);
+
   private final MongoDeployment deployment;
   private final InPlaceClient client;
-  private final StagingJobs jobs;
+  private final RestoreSource source;
+  private final TargetTime time;
   private final RestoreRequest request;
   private final RestoreLogs logs;
+  private boolean isResumed = true;
 
   Staging(
       MongoDeployment deployment,
       InPlaceClient client,
       RestoreSource source,
       RestoreRequest request,
-      Clock clock) {
+      TargetTime time) {
     this.deployment = deployment;
     this.client = client;
     this.request = request;
     this.logs = new RestoreLogs(deployment.kube());
-    this.jobs = new StagingJobs(source, request, clock.instant(), clock.getZone());
+    this.source = source;
+    this.time = time;
   }
 
   void check() {
     for (MongoSet set : deployment.replicaSets()) {
-      jobs.check(deployment.kube(), set);
-      JsonNode members = deployment.kube().find(set.ref()).orElseThrow(set::gone);
+      Original original = Original.read(deployment.kube(), set);
+      original.checkBackups();
+      if (!source.isSharded() && original.template().role().isPresent()) {
+        original.checkNotSharded();
+      }
+      original.checkVolumes();
+      JsonNode members = original.statefulSet();
       List<String> others =
-          StagingSet.otherClaimTemplates(
-              members, MongoSet.template(deployment.kube(), members).member().orElseThrow());
+          StagingSet.otherClaimTemplates(members, original.template().member().orElseThrow());
       if (!others.isEmpty()) {
         throw new BlockedException(InPlaceReason.OTHER_VOLUMES.with(set.name(), others));
       }
@@ -68,22 +93,38 @@ final class Staging {
     }
   }
 
-  /** Chooses the point to restore; empty while it is not archived yet. */
-  Optional<RestorePoint> choose(Instant now) {
-    Optional<RestorePoint> point = jobs.choose(now);
+  /** Returns the chosen point, unless a shard that had data then is missing. */
+  RestorePoint accept(TargetTime.Choice choice) {
     List<String> missing =
-        point.map(jobs::setsAt).orElse(List.of()).stream()
-            .filter(it -> !names().contains(it))
-            .toList();
-    if (!missing.isEmpty()) {
+        setsAt(choice.point()).stream().filter(it -> !names().contains(it)).toList();
+    if (choice.isArchived() && !missing.isEmpty()) {
       throw new BlockedException(InPlaceReason.SHARDS_MISSING.with(missing));
     }
-    return point;
+    return choice.point();
+  }
+
+  /** The StatefulSets that had data at a point: the replica set, or config servers and shards. */
+  private List<String> setsAt(RestorePoint point) {
+    List<String> names = new ArrayList<>();
+    if (source.isSharded()) {
+      source
+          .archive()
+          .cluster()
+          .orElseThrow()
+          .topology()
+          .shardsAt(point.second().getEpochSecond())
+          .forEach(it -> names.add(it.statefulSet()));
+    }
+    if (names.contains(source.set().name())) {
+      throw new BlockedException(RestoreReason.CONFIG_SHARD.with());
+    }
+    names.addFirst(source.set().name());
+    return names;
   }
 
   /** A note for each shard that has no data at a point. */
   List<StepReason> laterShards(RestorePoint point) {
-    List<String> restored = jobs.setsAt(point);
+    List<String> restored = setsAt(point);
     return names().stream()
         .filter(it -> !restored.contains(it))
         .map(it -> InPlaceReason.LATER_SHARD.with(it))
@@ -96,26 +137,15 @@ final class Staging {
 
   /** The state of a new restore. */
   InPlaceState newState(RestorePoint point, Epoch epoch, ObservedRestore seen) {
-    Map<MongoSet, Integer> replicas = new LinkedHashMap<>();
-    jobs(point, epoch).forEach(it -> replicas.put(it.set(), it.members()));
-    seen.routers()
-        .forEach(
-            it ->
-                replicas.put(
-                    it,
-                    seen.routers().stream().allMatch(all -> all.replicas() == 0)
-                        ? 1
-                        : it.replicas()));
+    isResumed = false;
+    boolean hasNoRouter = seen.routers().stream().allMatch(it -> it.replicas() == 0);
     List<Part> parts = new ArrayList<>();
-    replicas.forEach(
-        (set, count) ->
-            parts.add(
-                new Part(
-                    Side.RESTORED,
-                    set.name(),
-                    count,
-                    seen.statefulSet(set).updateRevision(),
-                    Map.of())));
+    for (MongoSet set : seen.parts().toList()) {
+      StatefulSetObject object = seen.statefulSet(set);
+      int routers = hasNoRouter ? 1 : set.replicas();
+      int replicas = seen.sets().contains(set) ? request.members(object.tree()) : routers;
+      parts.add(new Part(Side.RESTORED, set.name(), replicas, object.updateRevision(), Map.of()));
+    }
     String id = UUID.randomUUID().toString().substring(0, 6);
     return new InPlaceState(
         id,
@@ -127,11 +157,6 @@ final class Staging {
         List.of(),
         epoch,
         Epoch.NONE);
-  }
-
-  private List<StagingJobs.Job> jobs(RestorePoint point, Epoch epoch) {
-    return jobs.of(
-        deployment.kube(), deployment.replicaSets(), point, epoch.term(), epoch.version());
   }
 
   /** Creates the staging StatefulSets, follows their pods, and records their volumes. */
@@ -155,10 +180,10 @@ final class Staging {
         continue;
       }
       for (String name : StagingSet.pods(set, state)) {
-        JsonNode pod = ObservedRestore.named(seen.pods(), name).orElseGet(Json::object);
+        RestoringPod pod = RestoringPod.among(seen.pods(), name);
         String member = set.name() + name.substring(name.lastIndexOf('-'));
-        var _ = logs.follow(new RestoringPod(pod), member + ": ", log::add);
-        StepResult result = StagingJobs.result(pod);
+        var _ = logs.follow(pod, member + ": ", log::add);
+        StepResult result = pod.result(isResumed);
         results.add(
             result instanceof StepResult.Waiting
                 ? result.map(it -> InPlaceReason.STAGING_POD.with(name, it))
@@ -202,19 +227,50 @@ final class Staging {
   private InPlaceStep create(InPlaceState state, List<MongoSet> missing) {
     List<JsonNode> policies = deployment.kube().list(Kind.NETWORK_POLICY, deployment.namespace());
     List<Write> writes = new ArrayList<>();
-    for (StagingJobs.Job job : jobs(state.target().point(), state.staged())) {
-      if (missing.contains(job.set())) {
-        StagingSet staging = new StagingSet(job.set(), job.statefulSet(), state);
-        policies.stream()
-            .flatMap(it -> staging.egressPolicy(it).stream())
-            .filter(it -> ObservedRestore.named(policies, Json.name(it)).isEmpty())
-            .forEach(it -> writes.add(new Write.Create(Kind.NETWORK_POLICY, client.owned(it))));
-        writes.add(new Write.Create(Kind.STATEFUL_SET, staging.statefulSet(job.restore())));
-      }
+    List<String> restored = setsAt(state.target().point());
+    for (MongoSet set : missing) {
+      Original original = Original.read(deployment.kube(), set);
+      StagingSet staging = new StagingSet(set, original.statefulSet(), state);
+      policies.stream()
+          .flatMap(it -> staging.egressPolicy(it).stream())
+          .filter(it -> ObservedRestore.named(policies, Json.name(it)).isEmpty())
+          .forEach(it -> writes.add(new Write.Create(Kind.NETWORK_POLICY, client.owned(it))));
+      writes.add(
+          new Write.Create(
+              Kind.STATEFUL_SET, staging.statefulSet(container(original, restored, state))));
     }
     return new InPlaceStep(
         InPlaceReason.STAGING_CREATED.with(
             missing.stream().map(it -> StagingSet.name(it, state)).toList()),
         writes);
+  }
+
+  /**
+   * The init container that fills a member's volume in advance, in a pod with another name but the
+   * same ordinal. It contacts only the repository, so the old members can still run.
+   *
+   * @param restored see {@link #setsAt}
+   * @return empty for a shard that was added after the target time
+   */
+  private Optional<ObjectNode> container(
+      Original original, List<String> restored, InPlaceState state) {
+    ObjectNode container =
+        new RestoringContainer(original, request, deployment.namespace())
+            .of(state.target().point(), time.zone());
+    String epoch = state.staged().term() + "," + state.staged().version();
+    PodEditor.env(container)
+        .remove(OMITTED::contains)
+        .put(PodEditor.variable(RestoreProtocol.STAGING, epoch));
+    if (source.isSharded()) {
+      List<String> addresses =
+          deployment.replicaSets().stream()
+              .filter(it -> restored.contains(it.name()))
+              .map(it -> it.setName() + "/" + it.host(it.podNames().getFirst()))
+              .toList();
+      ClusterAddresses cluster =
+          new ClusterAddresses(addresses.getFirst(), addresses.subList(1, addresses.size()));
+      PodEditor.env(container).put(PodEditor.variable(ClusterAddresses.VARIABLE, cluster.text()));
+    }
+    return Optional.of(container).filter(_ -> restored.contains(original.set().name()));
   }
 }

@@ -9,6 +9,7 @@ import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.json.PodSelector;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
+import io.setkeeper.manifests.pod.AuxiliaryPod;
 import io.setkeeper.manifests.pod.PodEditor;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.Mongod;
@@ -105,40 +106,10 @@ record StagingSet(MongoSet set, JsonNode members, InPlaceState state) {
       Json.with(template, "metadata", "labels").remove(WellKnownKeys.APP_INSTANCE);
     }
     PodEditor editor = PodEditor.of(staging);
-    replaceContainers(editor, restore);
+    new AuxiliaryPod(editor).runOnce(restore).protect(2);
     replaceLabels(editor);
-    editor.preventEviction();
     editor.annotations().remove("prometheus.io/scrape");
-    // With the members' priority, the pods would preempt others.
-    editor
-        .spec()
-        .put("terminationGracePeriodSeconds", 2)
-        .remove(List.of("readinessGates", "priorityClassName", "priority"));
     return staging;
-  }
-
-  private static void replaceContainers(PodEditor editor, Optional<ObjectNode> restore) {
-    ObjectNode idle =
-        editor
-            .pod()
-            .backup()
-            .orElseThrow()
-            .tree()
-            .deepCopy()
-            .asObject()
-            .retain("image", "imagePullPolicy", "securityContext", "resources");
-    idle.put("name", "idle").putArray("command").add("sleep").add("infinity");
-    List<String> needed = restore.map(it -> PodEditor.mounts(it).names()).orElse(List.of());
-    editor
-        .initContainers()
-        .removeIf(
-            it ->
-                Container.of(it).isNativeSidecar()
-                    || Container.of(it).isBackup()
-                    || Container.of(it).volumeNames().noneMatch(needed::contains));
-    restore.ifPresent(editor.initContainers()::add);
-    editor.containers().set(List.of(idle));
-    editor.removeUnmountedVolumes(_ -> true);
   }
 
   /**

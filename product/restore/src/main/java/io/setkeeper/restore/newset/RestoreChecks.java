@@ -34,30 +34,13 @@ record RestoreChecks(Destination destination, Original original, RestoreRequest 
    * @throws BlockedException if one fails
    */
   List<StepReason> pass() {
-    if (BackupContainer.in(original.statefulSet()).isEmpty()) {
-      throw new BlockedException(RestoreReason.NO_BACKUPS.with(original.set().name()));
-    }
+    original.checkBackups();
     request.into().ifPresent(this::checkNamespace);
     checkRepository();
     boolean hasNoMembers = new StatefulSetObject(original.statefulSet()).replicas() == 0;
     return hasNoMembers && !request.readOnly() && request.replicas().isEmpty()
         ? List.of(RestoreReason.SCALED_TO_ZERO.with(request.members(original.statefulSet())))
         : List.of();
-  }
-
-  /**
-   * {@code ShardedData} says why no part of a sharded cluster is restored alone, and finds the sets
-   * whose manifests do not show their role.
-   */
-  void checkNotSharded() {
-    original
-        .template()
-        .member()
-        .flatMap(member -> member.option("--shardsvr", "--configsvr"))
-        .ifPresent(
-            role -> {
-              throw new BlockedException(RestoreReason.SHARDED_ROLE.with(role.flag()));
-            });
   }
 
   /** A proof runs in the old pod. It does not show that a new one can open the repository. */

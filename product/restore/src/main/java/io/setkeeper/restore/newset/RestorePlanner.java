@@ -14,8 +14,6 @@ import io.setkeeper.mongodb.backup.Topology;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.remote.cluster.ShardedCluster;
-import io.setkeeper.repository.report.ReportText;
-import io.setkeeper.repository.sharding.ClusterBackups;
 import io.setkeeper.restore.common.DerivedParts;
 import io.setkeeper.restore.common.Original;
 import io.setkeeper.restore.common.RestorePoint;
@@ -23,9 +21,7 @@ import io.setkeeper.restore.common.RestoreReason;
 import io.setkeeper.restore.common.RestoreRequest;
 import io.setkeeper.restore.common.RestoreSource;
 import io.setkeeper.restore.common.RestoreTarget;
-import io.setkeeper.restore.common.RestoreWindows;
-import java.time.Instant;
-import java.time.ZoneId;
+import io.setkeeper.restore.common.TargetTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -42,49 +38,41 @@ import tools.jackson.databind.node.ObjectNode;
  * servers' image, because a router works with no older shard.
  *
  * @param original the replica set, or the config servers
- * @param asked when the user asked for the restore
  */
 record RestorePlanner(
     Destination destination,
     RestoreSource source,
     Original original,
     RestoreRequest request,
-    Instant asked,
-    ZoneId zone) {
+    TargetTime time) {
   /** Makes the checks that don't depend on the time, and returns what the user should know. */
   List<StepReason> check() {
     request.into().ifPresent(it -> destination.checkNoRestore(it, original.set().name()));
     if (!source.isSharded()) {
-      checks(original).checkNotSharded();
+      original.checkNotSharded();
     }
     return checks(original).pass();
   }
 
-  /** Reads the archive. */
-  RestoreWindows windows(Instant now) {
-    RestoreSource.Archive archive = source.archive();
-    if (request.to() instanceof RestoreTarget.Latest && !archive.silent().isEmpty()) {
-      throw new BlockedException(RestoreReason.LATEST_UNKNOWN.with(archive.silent()));
-    }
-    return new RestoreWindows(archive, asked, now, zone);
-  }
-
   /** The StatefulSets to create: the replica set; or the config servers, shards and routers. */
-  List<RestoredPart> parts(RestoreWindows windows, RestorePoint point) {
-    Optional<ClusterBackups> cluster = windows.archive().cluster();
-    if (cluster.isPresent()) {
-      return clusterParts(cluster.get().topology(), point);
+  List<RestoredPart> parts(TargetTime.Choice choice) {
+    RestorePoint point = choice.point();
+    if (choice.topology().isPresent()) {
+      return clusterParts(choice.topology().get(), point);
     }
-    String namespace = request.namespace(original.set().name(), point, zone);
+    String namespace = request.namespace(original.set().name(), point, time.zone());
     RestoreManifests objects =
         withOneBudget(
             RestoreManifests.of(
-                withCertificate(original, namespace, List.of(original)), request, point, zone));
+                withCertificate(original, namespace, List.of(original)),
+                request,
+                point,
+                time.zone()));
     return List.of(new RestoredPart(original, withAllowedMaintenance(objects), request));
   }
 
   private List<RestoredPart> clusterParts(Topology topology, RestorePoint point) {
-    String namespace = request.namespace(topology.cluster(), point, zone);
+    String namespace = request.namespace(topology.cluster(), point, time.zone());
     List<Original> sets = new ArrayList<>(List.of(source.read()));
     sets.addAll(source.shards(topology.shardsAt(point.second().getEpochSecond())));
     for (Original set : sets) {
@@ -111,7 +99,7 @@ record RestorePlanner(
             request.forParts(namespace, image),
             this::existing);
     List<RestoreManifests> objects =
-        cluster.at(point, zone).stream()
+        cluster.at(point, time.zone()).stream()
             .map(this::withOneBudget)
             .map(this::withAllowedMaintenance)
             .toList();
@@ -132,7 +120,7 @@ record RestorePlanner(
             .toList();
     return request.readOnly()
         ? part
-        : new RestoredCertificate(part, namespace).issue(this::existing, hosts, asked);
+        : new RestoredCertificate(part, namespace).issue(this::existing, hosts, time.asked());
   }
 
   /**
@@ -185,27 +173,26 @@ record RestorePlanner(
   }
 
   /** The steps of the whole restore. A time that is not archived yet is planned as if it were. */
-  Plan plan(Instant now) {
+  Plan plan() {
     List<StepReason> notes = new ArrayList<>(check());
-    RestoreWindows windows = windows(now);
-    windows.whichSet(request).ifPresent(notes::add);
-    Optional<RestorePoint> archived = windows.choose(request.to());
-    RestorePoint point = archived.orElse(RestorePoint.of(request.to(), asked));
-    List<RestoredPart> parts = parts(windows, point);
+    TargetTime.Choice choice = time.choose();
+    notes.addAll(choice.notes());
+    RestorePoint point = choice.point();
+    List<RestoredPart> parts = parts(choice);
     List<StepReason> steps = new ArrayList<>();
     if (!destination.isRunning()) {
       steps.add(RestoreReason.START_SANDBOX.with());
     }
-    if (archived.isEmpty()) {
+    if (!choice.isArchived()) {
       steps.add(RestoreReason.AWAIT_ARCHIVE.with());
     }
     planObjects(parts, steps, notes);
     boolean isOpenEnded =
-        point.orLater() || (archived.isEmpty() && request.to() instanceof RestoreTarget.Latest);
+        point.orLater() || (!choice.isArchived() && request.to() instanceof RestoreTarget.Latest);
     steps.add(
         isOpenEnded
             ? RestoreReason.RESTORE_LATEST.with()
-            : RestoreReason.RESTORE_DATA.with(new ReportText(now, zone).words(point.limit())));
+            : RestoreReason.RESTORE_DATA.with(time.words(point)));
     if (request.readOnly()) {
       steps.add(RestoreReason.SERVE.with());
     } else {

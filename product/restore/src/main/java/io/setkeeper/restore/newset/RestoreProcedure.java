@@ -9,11 +9,11 @@ import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Place;
-import io.setkeeper.restore.common.RestorePoint;
 import io.setkeeper.restore.common.RestoreReason;
 import io.setkeeper.restore.common.RestoreRequest;
 import io.setkeeper.restore.common.RestoreSource;
-import io.setkeeper.restore.common.RestoreWindows;
+import io.setkeeper.restore.common.RestoringPod;
+import io.setkeeper.restore.common.TargetTime;
 import io.setkeeper.restore.state.Invocation;
 import io.setkeeper.restore.state.RestoreState;
 import io.setkeeper.restore.state.RestoreStore;
@@ -47,8 +47,8 @@ public final class RestoreProcedure implements Procedure<RestoreProcedure.Phase>
   private static final Set<StepReason.Code> REPORTED =
       Set.of(
           RestoreReason.NAMESPACE_ENDING,
-          RestoreReason.ARCHIVE_PENDING,
           RestoreReason.UNSCHEDULED,
+          ResumeReason.START_FAILS,
           ResumeReason.PULL_FAILS,
           ResumeReason.EVICTED);
 
@@ -111,7 +111,11 @@ public final class RestoreProcedure implements Procedure<RestoreProcedure.Phase>
         Optional.of(
             new Start(
                 new RestorePlanner(
-                    destination, source, source.read(), request, waitingSince, clock.getZone()),
+                    destination,
+                    source,
+                    source.read(),
+                    request,
+                    new TargetTime(source, request, clock)),
                 hints));
   }
 
@@ -143,7 +147,7 @@ public final class RestoreProcedure implements Procedure<RestoreProcedure.Phase>
   @Override
   public Plan plan(Phase phase) {
     if (start.isPresent()) {
-      return start.get().planner().plan(clock.instant());
+      return start.get().planner().plan();
     }
     RestoreReason last =
         state().mode() == RestoreState.Mode.AT ? RestoreReason.SERVE : RestoreReason.AWAIT_HEALTH;
@@ -173,7 +177,7 @@ public final class RestoreProcedure implements Procedure<RestoreProcedure.Phase>
     if (results.isEmpty()) {
       StepResult result =
           switch (phase) {
-            case CHOOSE_TIME -> chooseTime(start.orElseThrow());
+            case CHOOSE_TIME -> start.orElseThrow().planner().time().whenArchived(this::planParts);
             case OPEN_NAMESPACE -> openNamespace();
             case CREATE_OBJECTS -> createObjects();
             case AWAIT_DATA -> watch.orElseThrow().readFirstPods(this::report);
@@ -183,20 +187,17 @@ public final class RestoreProcedure implements Procedure<RestoreProcedure.Phase>
     return results.remove();
   }
 
-  private StepResult chooseTime(Start from) {
+  private StepResult planParts(TargetTime.Choice choice) {
+    Start from = start.orElseThrow();
     RestorePlanner planner = from.planner();
-    RestoreWindows windows = planner.windows(clock.instant());
-    Optional<StepReason> note = windows.whichSet(planner.request());
-    Optional<RestorePoint> point = windows.choose(planner.request().to());
-    if (point.isEmpty()) {
-      return new StepResult.Waiting(RestoreReason.ARCHIVE_PENDING.with());
-    }
-    parts = planner.parts(windows, point.get());
-    RestoreState state = StartedRestore.describe(parts, point.get(), invocation);
+    parts = planner.parts(choice);
+    RestoreState state = StartedRestore.describe(parts, choice.point(), invocation);
     List<String> hints =
         from.hints().apply(planner.original().set().inNamespace(state.namespace()));
     planned = Optional.of(state.with(HINTS, String.join("\n", hints)));
-    return note.isPresent() ? new StepResult.Applied(note.get()) : openNamespace();
+    return choice.notes().isEmpty()
+        ? openNamespace()
+        : new StepResult.Applied(choice.notes().getFirst());
   }
 
   private StepResult openNamespace() {
@@ -211,16 +212,7 @@ public final class RestoreProcedure implements Procedure<RestoreProcedure.Phase>
 
   private StepResult await(StepResult.Waiting wait) {
     StepReason what = wait.what();
-    // The kubelet alternates between the error of a pull and the pause after it.
-    boolean isSame =
-        lastWait
-            .filter(
-                it ->
-                    it.equals(what)
-                        || (it.code() == ResumeReason.PULL_FAILS
-                            && what.code() == ResumeReason.PULL_FAILS))
-            .isPresent();
-    if (!isSame) {
+    if (lastWait.filter(it -> RestoringPod.isSameWait(it, what)).isEmpty()) {
       lastWait = Optional.of(what);
       waitingSince = clock.instant();
       if (REPORTED.contains(what.code())) {
@@ -232,9 +224,7 @@ public final class RestoreProcedure implements Procedure<RestoreProcedure.Phase>
           : StepResult.Blocked.refused(
               RestoreReason.FAILED.with(RestoreReason.STALLED.with(TIMEOUT, what)));
     }
-    // A read of the archive may start restic.
-    int intervals = what.code() == RestoreReason.ARCHIVE_PENDING ? 10 : 1;
-    return new StepResult.Running(List.of(), POLL_INTERVAL.multipliedBy(intervals));
+    return new StepResult.Running(List.of(), POLL_INTERVAL);
   }
 
   private void report(StepReason line) {

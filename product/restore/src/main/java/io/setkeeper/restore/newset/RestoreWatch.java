@@ -49,12 +49,7 @@ final class RestoreWatch {
     List<JsonNode> pods = readPods();
     StepResult all = new StepResult.Done(List.of());
     for (String name : firstPods.stream().filter(it -> !done.contains(it)).toList()) {
-      JsonNode pod =
-          pods.stream()
-              .filter(it -> Json.name(it).equals(name))
-              .findFirst()
-              .orElseGet(Json::object);
-      StepResult result = readFirst(name, new RestoringPod(pod), out);
+      StepResult result = readFirst(name, RestoringPod.among(pods, name), out);
       if (otherData.isPresent()) {
         return StepResult.Blocked.refused(otherData.get());
       }
@@ -78,8 +73,7 @@ final class RestoreWatch {
     if (isResumed && restore.hasFormed(set)) {
       return new StepResult.Done(List.of());
     }
-    // Kubernetes has repeated an attempt that failed while no command was watching.
-    return isResumed && pod.isRunning() ? new StepResult.Waiting(pod.stage(), true) : pod.result();
+    return pod.result(isResumed);
   }
 
   /** Reads the other pods, and returns what those wait for that have not restored their volumes. */
@@ -94,7 +88,7 @@ final class RestoreWatch {
           done.add(name);
         }
       }
-      pod.failedPull().map(StepResult.Waiting::new).ifPresent(waits::add);
+      pod.retriedError().map(StepResult.Waiting::new).ifPresent(waits::add);
       if (pod.isRunning()) {
         waits.add(new StepResult.Waiting(pod.stage(), true));
       }

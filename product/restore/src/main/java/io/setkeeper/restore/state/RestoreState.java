@@ -4,7 +4,6 @@ import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.keys.Labels;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.engine.wording.Wording;
-import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
@@ -13,9 +12,9 @@ import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.remote.cluster.Ref;
-import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,11 +24,13 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * An unfinished restore, as its ConfigMap describes it. Pure.
+ * An unfinished restore, as its ConfigMap describes it. It is stored as JSON, with the names of
+ * these components. Pure.
  *
  * <p>The ConfigMap is created before the restore's other objects, and deleted after them. It lists
  * what the restore may create. An object belongs to the restore only if it also has the annotation
@@ -77,7 +78,7 @@ public record RestoreState(
   public RestoreState {
     command = List.copyOf(command);
     objects = List.copyOf(objects);
-    details = Map.copyOf(details);
+    details = Collections.unmodifiableMap(new TreeMap<>(details));
   }
 
   public static String newId() {
@@ -165,6 +166,16 @@ public record RestoreState(
         other, mode, sourceNamespace, source, namespace, time, command, objects, details);
   }
 
+  public RestoreState withCommand(List<String> other) {
+    return new RestoreState(
+        id, mode, sourceNamespace, source, namespace, time, other, objects, details);
+  }
+
+  public RestoreState withObjects(List<String> other) {
+    return new RestoreState(
+        id, mode, sourceNamespace, source, namespace, time, command, other, details);
+  }
+
   public RestoreState with(String detail, String value) {
     Map<String, String> all = new HashMap<>(details);
     all.put(detail, value);
@@ -172,41 +183,27 @@ public record RestoreState(
         id, mode, sourceNamespace, source, namespace, time, command, objects, all);
   }
 
-  public ObjectNode toConfigMap(String in) {
-    ObjectNode json =
-        Json.object()
-            .put("id", id)
-            .put("mode", mode.name())
-            .put("sourceNamespace", sourceNamespace)
-            .put("source", source)
-            .put("namespace", namespace)
-            .put("time", time.toString());
-    command.forEach(json.putArray("command")::add);
-    objects.forEach(json.putArray("objects")::add);
-    new TreeMap<>(details).forEach(json.putObject("details")::put);
-    ObjectNode map = Meta.create("v1", Kind.CONFIG_MAP.kind(), in, ref().name());
+  public ObjectNode toConfigMap(String in) { ObjectNode map = Meta.create("v1", Kind.CONFIG_MAP.kind(), in, ref().name());
     Json.with(map, "metadata", "labels").put(Labels.RESTORE_STATE, FORMAT);
-    Json.with(map, "data").put(KEY, json.toString());
+    Json.with(map, "data").put(KEY, Json.MAPPER.writeValueAsString(this));
     return marked(map);
   }
 
   /** Parses a ConfigMap; empty if it is not a restore's, or is damaged. */
   public static Optional<RestoreState> of(JsonNode configMap) {
+    return parse(Json.text(configMap, "data", KEY), RestoreState.class)
+        .filter(it -> !it.id.isEmpty() && it.ref().name().equals(Json.name(configMap)));
+  }
+
+  /** Parses a stored record, such as a detail; empty if it is damaged. */
+  public static <T> Optional<T> parse(String json, Class<T> type) {
     try {
-      JsonNode json = Json.MAPPER.readTree(Json.text(configMap, "data", KEY));
-      return Optional.of(
-              new RestoreState(
-                  Json.text(json, "id"),
-                  Mode.valueOf(Json.text(json, "mode")),
-                  Json.text(json, "sourceNamespace"),
-                  Json.text(json, "source"),
-                  Json.text(json, "namespace"),
-                  Instant.parse(Json.text(json, "time")),
-                  Fields.texts(json, "command"),
-                  Fields.texts(json, "objects"),
-                  Fields.strings(json, "details")))
-          .filter(it -> !it.id.isEmpty() && it.ref().name().equals(Json.name(configMap)));
-    } catch (JacksonException | IllegalArgumentException | DateTimeException damaged) {
+      return Optional.ofNullable(
+          Json.MAPPER
+              .readerFor(type)
+              .with(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
+              .readValue(json));
+    } catch (JacksonException damaged) {
       return Optional.empty();
     }
   }

@@ -8,13 +8,13 @@ import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Ref;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The reader and writer of {@link RestoreState}s and of the objects that they own. Every write can
- * be repeated.
+ * The reader and writer of {@link RestoreState}s and of the objects that they own. Every write but
+ * {@link #replace} can be repeated.
  *
  * <p>If a restore works in another namespace than the original's, that gets a duplicate of the
  * ConfigMap, by which {@code status} finds the restore. The user may lack the permission for that,
@@ -28,10 +28,10 @@ public record RestoreStore(Kube kube) {
 
   /** The unfinished restores from or into a namespace, as far as the user may read them. */
   public List<RestoreState> in(String namespace) {
-    return ifAllowed(() -> kube.list(Kind.CONFIG_MAP, namespace, SELECTOR)).stream()
+    return Kube.ifAllowed(() -> kube.list(Kind.CONFIG_MAP, namespace, SELECTOR)).stream()
         .flatMap(List::stream)
         .flatMap(map -> RestoreState.of(map).stream())
-        .flatMap(seen -> ifAllowed(() -> reread(seen)).orElse(Optional.of(seen)).stream())
+        .flatMap(seen -> Kube.ifAllowed(() -> reread(seen)).orElse(Optional.of(seen)).stream())
         .distinct()
         .toList();
   }
@@ -64,7 +64,14 @@ public record RestoreStore(Kube kube) {
       kube.findIfAllowed(Kind.NAMESPACE, state.namespace())
           .map(owner -> Meta.reference(owner, false).put("blockOwnerDeletion", false))
           .ifPresent(it -> Json.list(Json.with(duplicate, "metadata"), "ownerReferences").add(it));
-      var _ = ifAllowed(() -> create(state, state.refIn(original), duplicate));
+      try {
+        var _ = Kube.ifAllowed(() -> create(state, state.refIn(original), duplicate));
+      } catch (ApiException e) {
+        // The original's namespace may be lost.
+        if (!e.isNotFound()) {
+          throw e;
+        }
+      }
     }
   }
 
@@ -74,24 +81,32 @@ public record RestoreStore(Kube kube) {
   }
 
   /**
+   * Stores a state by compare-and-set, for a restore whose ID is not unique. A repetition fails.
+   *
+   * @param seen the ConfigMap as it was read; empty if there was none
+   * @param data further keys, for readers that don't parse the state
+   */
+  public void replace(Optional<ObjectNode> seen, RestoreState state, Map<String, String> data) {
+    ObjectNode map = state.toConfigMap(state.namespace());
+    data.forEach(Json.with(map, "data")::put);
+    seen.ifPresentOrElse(
+        it -> kube.patch(state.ref(), Kube.patchOf(it).set("data", map.path("data"))),
+        () -> kube.create(state.ref(), map));
+  }
+
+  /**
    * Creates an object for a restore, unless one of its name exists.
    *
    * @return whether the object belongs to the restore; false if it was there before
    */
-  public boolean create(RestoreState state, Ref ref, ObjectNode object) {
-    return createAt(state, ref.collection(), object);
-  }
-
-  /** Does the same for a kind that {@link Kind} does not have. */
-  public boolean createAt(RestoreState state, String collection, ObjectNode object) {
-    try {
-      kube.createAt(collection, state.marked(object));
+  public boolean create(RestoreState state, Ref ref, ObjectNode object) { try {
+      kube.create(ref, state.marked(object));
       return true;
     } catch (ApiException e) {
       if (!e.isConflict()) {
         throw e;
       }
-      return state.owns(kube.findAt(collection + "/" + Json.name(object)).orElseThrow(() -> e));
+      return state.owns(kube.find(ref).orElseThrow(() -> e));
     }
   }
 
@@ -116,7 +131,7 @@ public record RestoreStore(Kube kube) {
   /** Forgets a restore that is finished or aborted. Nothing can resume or abort it afterwards. */
   public void finish(RestoreState state) {
     if (!delete(state.ref())) {
-      var _ = ifAllowed(() -> mark(state, FINISHED));
+      var _ = Kube.ifAllowed(() -> mark(state, FINISHED));
     }
     var _ = delete(milestone(state, STARTED));
     var _ = delete(state.refIn(state.sourceNamespace()));
@@ -134,23 +149,11 @@ public record RestoreStore(Kube kube) {
 
   /** Returns whether the object is gone. */
   private boolean delete(Ref ref) {
-    return ifAllowed(
+    return Kube.ifAllowed(
             () -> {
               kube.find(ref).ifPresent(it -> kube.deleteIfSame(ref.path(), it));
               return ref;
             })
         .isPresent();
-  }
-
-  /** Empty if the request is forbidden, or if its namespace does not exist. */
-  private static <T> Optional<T> ifAllowed(Supplier<T> request) {
-    try {
-      return Optional.of(request.get());
-    } catch (ApiException e) {
-      if (e.isForbidden() || e.isNotFound()) {
-        return Optional.empty();
-      }
-      throw e;
-    }
   }
 }

@@ -13,6 +13,7 @@ public enum ResumeReason implements StepReason.Code {
   STALLED("time stage"),
   DELETED("object copy"),
   PULL_FAILS("container message"),
+  START_FAILS("container reason message"),
   EVICTED("pod"),
   NO_LOG("pod cause"),
   MAY_HAVE_WRITES("copy resume abort"),

@@ -12,6 +12,7 @@ import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.restore.inplace.InPlaceState.Part;
 import io.setkeeper.restore.inplace.InPlaceState.Phase;
 import io.setkeeper.restore.inplace.InPlaceState.Side;
+import io.setkeeper.restore.state.RestoreState;
 import io.setkeeper.testkit.kubernetes.ApiResponse;
 import io.setkeeper.testkit.kubernetes.FakeObjects;
 import io.setkeeper.testkit.kubernetes.StatefulSetController;
@@ -196,7 +197,9 @@ final class ModelCluster {
           Json.with(get(Kind.STATEFUL_SET, name), "spec").put("replicas", replicas);
       case Write.Save(InPlaceState next) ->
           state =
-              Optional.of(InPlaceClient.parse(Json.MAPPER.writeValueAsString(next)).orElseThrow());
+              Optional.of(
+                  RestoreState.parse(Json.MAPPER.writeValueAsString(next), InPlaceState.class)
+                      .orElseThrow());
       case Write.Forget() -> state = Optional.empty();
     }
   }

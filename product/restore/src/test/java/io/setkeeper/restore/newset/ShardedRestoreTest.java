@@ -38,8 +38,8 @@ import io.setkeeper.restore.common.RestorePoint;
 import io.setkeeper.restore.common.RestoreRequest;
 import io.setkeeper.restore.common.RestoreSource;
 import io.setkeeper.restore.common.RestoreTarget;
-import io.setkeeper.restore.common.RestoreWindows;
 import io.setkeeper.restore.common.RestoringPod;
+import io.setkeeper.restore.common.TargetTime;
 import io.setkeeper.restore.repository.LostSet;
 import io.setkeeper.restore.repository.Overrides;
 import io.setkeeper.restore.repository.RebuiltSet;
@@ -50,6 +50,7 @@ import io.setkeeper.restore.state.Invocation;
 import io.setkeeper.restore.state.RestoreState;
 import io.setkeeper.testkit.FakeApi;
 import java.nio.charset.StandardCharsets;
+import java.time.Clock;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
@@ -388,10 +389,10 @@ class ShardedRestoreTest {
             source,
             source.read(),
             request,
-            NOW,
-            ZoneOffset.UTC);
-    RestoreWindows windows = planner.windows(NOW);
-    return planner.parts(windows, windows.choose(request.to()).orElseThrow());
+            new TargetTime(source, request, Clock.fixed(NOW, ZoneOffset.UTC)));
+    TargetTime.Choice choice = planner.time().choose();
+    assertThat(choice.isArchived()).isTrue();
+    return planner.parts(choice);
   }
 
   private LiveShardedSource live() {

@@ -1,17 +1,13 @@
 package io.setkeeper.cli.backup;
 
-import io.setkeeper.cli.operation.OperationRunner;
 import io.setkeeper.cli.option.ExitCode;
 import io.setkeeper.cli.option.KubernetesPermissions;
-import io.setkeeper.engine.Operation;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.engine.wording.Wording;
 import io.setkeeper.remote.CommandException;
-import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.DeploymentSelector;
 import io.setkeeper.remote.cluster.KubeSession;
 import io.setkeeper.remote.cluster.MongoDeployment;
-import io.setkeeper.restore.common.LiveShardedSource;
 import io.setkeeper.restore.common.LiveSource;
 import io.setkeeper.restore.common.RestoreSource;
 import io.setkeeper.restore.inplace.InPlaceProcedure;
@@ -23,14 +19,13 @@ import java.time.Clock;
 import java.time.ZoneId;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** {@code setkeeper restore --in-place}. */
-final class InPlaceOptions implements RestoreMode {
+final class InPlaceRestore implements RestoreMode {
   /** The other options of {@code restore} describe a new set. */
   private static final Set<String> ACCEPTED =
       Set.of(
@@ -128,24 +123,15 @@ final class InPlaceOptions implements RestoreMode {
   private static InPlaceProcedure perform(
       MongoDeployment it, InPlaceRequest request, RestoreArguments arguments)
       throws InterruptedException {
-    Consumer<String> out = arguments.streams()::println;
     Clock clock = Clock.system(ZoneId.systemDefault());
-    RestoreSource source =
-        it.select(
-            set -> new LiveSource(it.kube(), set, Environment.ofProcess(), out),
-            cluster -> new LiveShardedSource(it.kube(), cluster, clock, out));
+    RestoreSource source = LiveSource.of(it, arguments.streams()::println);
     InPlaceProcedure procedure =
         new InPlaceProcedure(it, source, set -> it.open(set).access(), request, clock);
-    OperationRunner runner =
-        new OperationRunner(
-            InPlaceProcedure.wording(it), InPlaceProcedure.POLL_INTERVAL, arguments.timeout(), out);
-    try (Operation operation = new Operation(() -> procedure)) {
-      if (arguments.options().isDryRun()) {
-        runner.printPlan(operation, () -> {});
-      } else {
-        runner.runOrAbort(operation);
-      }
-    }
+    arguments.perform(
+        procedure,
+        InPlaceProcedure.wording(it),
+        InPlaceProcedure.POLL_INTERVAL,
+        arguments.timeout());
     return procedure;
   }
 
