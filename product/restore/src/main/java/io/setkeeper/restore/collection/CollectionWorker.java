@@ -75,7 +75,7 @@ public record CollectionWorker(Kube kube, RestoreState state) {
    * Deletes the worker, then the temporary collection, which the pod could otherwise create again,
    * and then the state. A PVC whose volume has other data stays.
    */
-  boolean remove(Predicate<CollectionName> drop) {
+  public boolean remove(Predicate<CollectionName> drop) {
     RestoreStore store = new RestoreStore(kube);
     Optional<RestoreState> stored = store.reread(state);
     if (stored.isEmpty()) {

@@ -1,6 +1,7 @@
 package io.setkeeper.restore.inplace;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.setkeeper.core.restore.InPlacePhase;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.engine.wording.Wording;
@@ -15,7 +16,6 @@ import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Ref;
-import io.setkeeper.restore.inplace.InPlaceState.Phase;
 import io.setkeeper.restore.inplace.InPlaceState.Side;
 import io.setkeeper.restore.inplace.InPlaceState.Volume;
 import io.setkeeper.restore.state.RestoreState;
@@ -170,7 +170,7 @@ final class InPlaceClient {
                 state.target().requested(),
                 "stage",
                 wording.of(InPlacePlan.stage(state))));
-    if (state.phase() == Phase.STAGING) {
+    if (state.phase() == InPlacePhase.STAGING) {
       details.put(
           RestoreState.PODS,
           deployment.replicaSets().stream()
@@ -178,7 +178,8 @@ final class InPlaceClient {
               .collect(Collectors.joining(",")));
     } else if (!state.phase().isBeforeSwitch()) {
       details.put(
-          "undo", state.goal() == Side.RESTORED && state.phase() != Phase.DISCARDING ? back : "");
+          "undo",
+          state.goal() == Side.RESTORED && state.phase() != InPlacePhase.DISCARDING ? back : "");
     }
     String command =
         switch (state.phase()) {

@@ -1,11 +1,11 @@
 package io.setkeeper.restore.inplace;
 
 import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.core.restore.InPlacePhase;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.restore.common.RestoreTarget;
 import io.setkeeper.restore.inplace.InPlaceState.Part;
-import io.setkeeper.restore.inplace.InPlaceState.Phase;
 import io.setkeeper.restore.inplace.InPlaceState.Side;
 import java.util.List;
 import java.util.Optional;
@@ -39,8 +39,8 @@ final class InPlacePlan {
       };
     }
     InPlaceState state = found.get();
-    Phase phase = state.phase();
-    if (phase == Phase.DISCARDING) {
+    InPlacePhase phase = state.phase();
+    if (phase == InPlacePhase.DISCARDING) {
       boolean wantsDeletedData =
           request instanceof InPlaceRequest.Forward
               || (state.active() == Side.RESTORED && !(request instanceof InPlaceRequest.Finish));
@@ -48,7 +48,7 @@ final class InPlacePlan {
     }
     return switch (request) {
       case InPlaceRequest.Forward _ ->
-          phase == Phase.STAGING ? Task.STAGE : towards(Side.RESTORED, state);
+          phase == InPlacePhase.STAGING ? Task.STAGE : towards(Side.RESTORED, state);
       case InPlaceRequest.Back _ ->
           phase.isBeforeSwitch() ? Task.DISCARD : towards(Side.PREVIOUS, state);
       case InPlaceRequest.Finish _ ->
@@ -68,7 +68,7 @@ final class InPlacePlan {
     if (state.phase().isMovingVolumes()) {
       return Task.MOVE_VOLUMES;
     }
-    return state.phase() == Phase.STARTING ? Task.AWAIT_HEALTH : Task.NONE;
+    return state.phase() == InPlacePhase.STARTING ? Task.AWAIT_HEALTH : Task.NONE;
   }
 
   private static Task unless(boolean isRefused, InPlaceReason why, Task task) {
@@ -85,7 +85,7 @@ final class InPlacePlan {
         .map(state.target().point().limit()::equals)
         .orElse(
             target.argument().equals(state.target().requested())
-                && state.phase() != Phase.SWITCHED);
+                && state.phase() != InPlacePhase.SWITCHED);
   }
 
   /** Whether "latest" would switch, without asking, to the time that an earlier command chose. */
@@ -98,7 +98,8 @@ final class InPlacePlan {
 
   /** Whether the set must be healthy. On either side, the spare volumes may be the working copy. */
   static boolean needsHealth(InPlaceRequest request, InPlaceState state) {
-    return request.equals(new InPlaceRequest.Finish(false)) && state.phase() != Phase.DISCARDING;
+    return request.equals(new InPlaceRequest.Finish(false))
+        && state.phase() != InPlacePhase.DISCARDING;
   }
 
   /** How far the restore has come. */

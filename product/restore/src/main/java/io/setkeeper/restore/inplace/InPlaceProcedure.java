@@ -3,6 +3,7 @@ package io.setkeeper.restore.inplace;
 import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.plan.RollOutReason;
 import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.core.restore.InPlacePhase;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.OperationGuard;
 import io.setkeeper.engine.OperationKind;
@@ -24,7 +25,6 @@ import io.setkeeper.restore.common.RestoreSource;
 import io.setkeeper.restore.common.RestoreTarget;
 import io.setkeeper.restore.common.TargetTime;
 import io.setkeeper.restore.inplace.InPlacePlan.Task;
-import io.setkeeper.restore.inplace.InPlaceState.Phase;
 import io.setkeeper.restore.inplace.InPlaceState.Side;
 import io.setkeeper.status.DeploymentStatus;
 import java.time.Clock;
@@ -328,7 +328,7 @@ public final class InPlaceProcedure implements Procedure<Optional<InPlaceState>>
     }
     requestBaseBackup(state);
     return client.perform(
-        InPlaceStep.saving(state.in(Phase.SWITCHED), InPlaceReason.HEALTHY.with()));
+        InPlaceStep.saving(state.in(InPlacePhase.SWITCHED), InPlaceReason.HEALTHY.with()));
   }
 
   /**
@@ -398,7 +398,7 @@ public final class InPlaceProcedure implements Procedure<Optional<InPlaceState>>
             .map(it -> List.of(InPlacePlan.stage(it), InPlaceReason.RESUME_OR_BACK.with()))
             .orElse(List.of());
     return own.filter(_ -> request instanceof InPlaceRequest.Forward)
-        .filter(it -> it.phase() == Phase.STAGING || it.phase() == Phase.DISCARDING)
+        .filter(it -> it.phase() == InPlacePhase.STAGING || it.phase() == InPlacePhase.DISCARDING)
         .map(it -> discard(it) instanceof StepResult.Done)
         .orElse(true);
   }

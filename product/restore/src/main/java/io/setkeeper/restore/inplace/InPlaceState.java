@@ -1,6 +1,7 @@
 package io.setkeeper.restore.inplace;
 
 import io.setkeeper.core.keys.Labels;
+import io.setkeeper.core.restore.InPlacePhase;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.repository.history.Limit;
 import io.setkeeper.restore.common.RestorePoint;
@@ -28,7 +29,7 @@ import tools.jackson.databind.JsonNode;
 record InPlaceState(
     String id,
     Target target,
-    Phase phase,
+    InPlacePhase phase,
     Side active,
     Side goal,
     List<Part> parts,
@@ -38,30 +39,6 @@ record InPlaceState(
 
   /** The label of the staging objects, and of the PVCs that are not in use. Its value is the ID. */
   static final String LABEL = Labels.IN_PLACE_RESTORE;
-
-  enum Phase {
-    /** New volumes are being filled. The set is untouched. */
-    STAGING,
-    /** The new volumes are verified, and the user has not confirmed the switch. */
-    READY,
-    STOPPING,
-    /** No member can start, and the PVs are being reserved for their next PVCs. */
-    RESERVING,
-    BINDING,
-    STARTING,
-    SWITCHED,
-    /** The volumes that are not in use are being deleted. */
-    DISCARDING;
-
-    boolean isBeforeSwitch() {
-      return this == STAGING || this == READY;
-    }
-
-    /** Whether PVs may lack a PVC, or their own reclaim policy. */
-    boolean isMovingVolumes() {
-      return this == STOPPING || this == RESERVING || this == BINDING;
-    }
-  }
 
   /** Whose data a volume has. */
   enum Side {
@@ -149,7 +126,7 @@ record InPlaceState(
     return id.equals(Meta.labels(object).get(LABEL));
   }
 
-  InPlaceState in(Phase next) {
+  InPlaceState in(InPlacePhase next) {
     return new InPlaceState(id, target, next, active, goal, parts, volumes, staged, required);
   }
 

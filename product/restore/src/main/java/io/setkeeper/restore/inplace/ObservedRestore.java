@@ -59,8 +59,11 @@ record ObservedRestore(
 
   /** The PVCs with a member's name, including those that a scale-down has left. */
   Stream<JsonNode> memberClaims() {
-    return claims.stream()
-        .filter(it -> sets.stream().anyMatch(set -> set.ownsClaim(Json.name(it))));
+    return claims.stream().filter(this::isMemberClaim);
+  }
+
+  boolean isMemberClaim(JsonNode claim) {
+    return sets.stream().anyMatch(it -> it.ownsClaim(Json.name(claim)));
   }
 
   Stream<JsonNode> podsOf(List<MongoSet> owners) {

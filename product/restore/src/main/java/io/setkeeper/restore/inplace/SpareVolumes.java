@@ -2,6 +2,7 @@ package io.setkeeper.restore.inplace;
 
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.core.restore.InPlacePhase;
 import io.setkeeper.core.vitals.RolledBackWrites;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.RollbackFilesReason;
@@ -11,7 +12,6 @@ import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.remote.cluster.MongoSet;
-import io.setkeeper.restore.inplace.InPlaceState.Phase;
 import io.setkeeper.restore.inplace.InPlaceState.Side;
 import io.setkeeper.restore.inplace.InPlaceState.Volume;
 import java.util.ArrayList;
@@ -57,7 +57,7 @@ record SpareVolumes(InPlaceState state, ObservedRestore seen) {
       }
     }
     return InPlaceStep.saving(
-        state.withVolumes(volumes).in(Phase.READY), InPlaceReason.VERIFIED.with());
+        state.withVolumes(volumes).in(InPlacePhase.READY), InPlaceReason.VERIFIED.with());
   }
 
   /** Deletes the staging StatefulSets. Their PVCs stay. */
@@ -109,8 +109,8 @@ record SpareVolumes(InPlaceState state, ObservedRestore seen) {
     if (state.phase().isMovingVolumes()) {
       throw new BlockedException(InPlaceReason.SWITCH_UNFINISHED.with());
     }
-    if (state.phase() != Phase.DISCARDING) {
-      return InPlaceStep.saving(state.in(Phase.DISCARDING), InPlaceReason.DISCARDING.with());
+    if (state.phase() != InPlacePhase.DISCARDING) {
+      return InPlaceStep.saving(state.in(InPlacePhase.DISCARDING), InPlaceReason.DISCARDING.with());
     }
     return removeStaging()
         .or(

@@ -1,6 +1,7 @@
 package io.setkeeper.restore.inplace;
 
 import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.core.restore.InPlacePhase;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.manifests.json.Json;
@@ -24,7 +25,6 @@ import io.setkeeper.restore.common.RestoringContainer;
 import io.setkeeper.restore.common.RestoringPod;
 import io.setkeeper.restore.common.TargetTime;
 import io.setkeeper.restore.inplace.InPlaceState.Part;
-import io.setkeeper.restore.inplace.InPlaceState.Phase;
 import io.setkeeper.restore.inplace.InPlaceState.Side;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -150,7 +150,7 @@ final class Staging {
     return new InPlaceState(
         id,
         InPlaceState.Target.of(request.to(), point),
-        Phase.STAGING,
+        InPlacePhase.STAGING,
         Side.PREVIOUS,
         Side.PREVIOUS,
         parts,

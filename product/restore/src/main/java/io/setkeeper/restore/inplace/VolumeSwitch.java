@@ -3,6 +3,8 @@ package io.setkeeper.restore.inplace;
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.keys.WellKnownKeys;
 import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.core.restore.InPlacePhase;
+import io.setkeeper.core.restore.SwitchPlan;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.kubernetes.history.RollbackAnnotation;
 import io.setkeeper.manifests.json.Fields;
@@ -13,45 +15,20 @@ import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.restore.inplace.InPlaceState.Part;
-import io.setkeeper.restore.inplace.InPlaceState.Phase;
 import io.setkeeper.restore.inplace.InPlaceState.Side;
 import io.setkeeper.restore.inplace.InPlaceState.Volume;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The steps that give the members other volumes under the same PVC names. No data is copied, and
- * both directions take the same steps. Pure.
- *
- * <p>Why no data is lost, wherever the command is killed:
- *
- * <ol>
- *   <li>A PV is recorded, and gets the reclaim policy {@code Retain}, before its PVC is deleted.
- *   <li>It always has a {@code claimRef}, so no other PVC can take it.
- *   <li>It gets its own policy back only when it is bound to its next PVC.
- * </ol>
- *
- * <p>Why no member starts empty, or beside members with the other data, even if Argo CD or {@code
- * kubectl apply} scales the StatefulSet up at any moment:
- *
- * <ol>
- *   <li>The members' PVCs are deleted first, but a finalizer keeps them. Kubernetes starts no pod
- *       whose PVC is terminating, and can't create another PVC of that name. This is the fence.
- *   <li>The pods are read after the PVCs. So once all PVCs are fenced and no pod is left, no member
- *       runs, and none can start. No router remembers the other data's chunks, either.
- *   <li>Behind the fence, the state ConfigMaps are replaced, and each PV is reserved for the name
- *       of its next PVC.
- *   <li>Only then is the fence removed. Whoever creates a member's PVC now gets the reserved PV.
- * </ol>
- *
- * <p>The StatefulSets are scaled to 0 only while their PVCs are terminating, so a {@code
- * persistentVolumeClaimRetentionPolicy} finds nothing to delete.
+ * The adapter of {@link SwitchPlan}: it describes the Kubernetes objects to it, and turns its
+ * decisions into writes. Pure.
  */
 record VolumeSwitch(InPlaceState state, ObservedRestore seen) {
 
@@ -63,11 +40,11 @@ record VolumeSwitch(InPlaceState state, ObservedRestore seen) {
     if (goal == Side.PREVIOUS && hasOnlyRestoredData()) {
       throw new BlockedException(InPlaceReason.NO_PREVIOUS_VOLUMES.with());
     }
-    if (state.phase() == Phase.RESERVING) {
+    if (state.phase() == InPlacePhase.RESERVING) {
       return InPlaceStep.saving(next.withGoalActive(), what);
     }
     if (state.phase().isMovingVolumes()) {
-      return InPlaceStep.saving(next.in(Phase.STOPPING), what);
+      return InPlaceStep.saving(next.in(InPlacePhase.STOPPING), what);
     }
     // Members may have been added, replaced or resized since the last switch.
     InPlaceState current =
@@ -88,7 +65,7 @@ record VolumeSwitch(InPlaceState state, ObservedRestore seen) {
                                 it.updateRevision(),
                                 Map.of())));
     return InPlaceStep.awaiting(InPlaceReason.VOLUMES_MOUNTED, otherPodsOnClaims())
-        .orElse(InPlaceStep.saving(current.in(Phase.STOPPING), what));
+        .orElse(InPlaceStep.saving(current.in(InPlacePhase.STOPPING), what));
   }
 
   /** A switch that has lost a restored volume can only end by going back. */
@@ -148,45 +125,135 @@ record VolumeSwitch(InPlaceState state, ObservedRestore seen) {
   /** The next step of a switch that is moving volumes. */
   InPlaceStep next() {
     checkVolumes(state.goal());
-    return switch (state.phase()) {
-      case STOPPING ->
-          recordVolumes()
-              .or(this::retain)
-              .or(this::fence)
-              .or(() -> stop(seen.routers()))
-              .or(() -> stop(seen.sets()))
-              .orElseGet(this::saveStateMaps);
-      case RESERVING ->
-          replaceStateMaps()
-              .or(this::reserve)
-              .orElseGet(
-                  () -> InPlaceStep.saving(state.in(Phase.BINDING), InPlaceReason.RESERVED.with()));
-      case BINDING ->
-          stopAgainOnWrongVolume()
-              .or(this::reserve)
-              .or(this::removeOldClaims)
-              .or(this::bind)
-              .or(this::resetPolicies)
-              .or(this::start)
-              .orElseGet(
-                  () ->
-                      InPlaceStep.saving(
-                          state.in(Phase.STARTING),
-                          InPlaceReason.STARTED.with(state.active().word())));
-      case STAGING, READY, STARTING, SWITCHED, DISCARDING ->
-          throw new IllegalStateException("no switch in phase " + state.phase());
+    SwitchPlan.Step step =
+        new SwitchPlan(
+                state.phase(),
+                existing().map(this::pv).toList(),
+                seen.claims().stream().map(this::pvc).toList(),
+                seen.parts().map(this::workload).toList())
+            .next();
+    return new InPlaceStep(reason(step), writes(step).toList());
+  }
+
+  private SwitchPlan.Pv pv(Volume volume) {
+    JsonNode object = object(volume);
+    return new SwitchPlan.Pv(
+        volume.name(),
+        volume.claim(),
+        state.claimOf(volume),
+        SwitchObjects.reclaimPolicy(object),
+        volume.reclaimPolicy(),
+        Json.text(object, "spec", "claimRef", "name"),
+        SwitchObjects.boundUid(object),
+        SwitchObjects.isIn("Available", object));
+  }
+
+  private SwitchPlan.Pvc pvc(JsonNode claim) {
+    SwitchPlan.Role other = state.owns(claim) ? SwitchPlan.Role.SPARE : SwitchPlan.Role.OTHER;
+    return new SwitchPlan.Pvc(
+        Json.name(claim),
+        Json.uid(claim),
+        seen.isMemberClaim(claim) ? SwitchPlan.Role.MEMBER : other,
+        Json.text(claim, "status", "phase"),
+        SwitchObjects.volumeName(claim),
+        seen.volumeOf(claim).isPresent(),
+        Json.terminating(claim),
+        SwitchObjects.hasFence(claim));
+  }
+
+  private SwitchPlan.Workload workload(MongoSet set) {
+    return new SwitchPlan.Workload(
+        set.name(),
+        seen.routers().contains(set),
+        seen.statefulSet(set).replicas(),
+        state.replicas(set.name()),
+        seen.podsOf(List.of(set)).map(Json::name).toList(),
+        seen.podsOf(List.of(set)).filter(it -> !Json.terminating(it)).map(Json::name).toList(),
+        activeParts()
+            .anyMatch(it -> it.name().equals(set.name()) && !stateOf(it).equals(it.state())));
+  }
+
+  private StepReason reason(SwitchPlan.Step step) {
+    List<String> names = step.names();
+    return switch (step.action()) {
+      case RECORD_VOLUMES -> InPlaceReason.RECORDED.with();
+      case RETAIN_VOLUMES -> InPlaceReason.RETAINED.with();
+      case CREATE_PLACEHOLDERS, FENCE_CLAIMS, DELETE_CLAIMS -> InPlaceReason.FENCING.with();
+      case SCALE_DOWN -> stopping(it -> names.contains(it.name()));
+      case DELETE_PODS -> stopping(it -> it.owns(names.getFirst()));
+      case AWAIT_PODS -> InPlaceReason.PODS_TERMINATING.with(names);
+      case AWAIT_UNFENCED_CLAIMS -> InPlaceReason.CLAIMS_TERMINATING.with(names);
+      case END_STOPPING -> InPlaceReason.STOPPED.with();
+      case REPLACE_STATE -> InPlaceReason.REPLACING_STATE.with();
+      case RESERVE_VOLUMES ->
+          state.phase() == InPlacePhase.BINDING
+              ? InPlaceReason.BINDING.with()
+              : InPlaceReason.RESERVING.with();
+      case AWAIT_VOLUMES -> InPlaceReason.VOLUMES_PENDING.with(names);
+      case END_RESERVING -> InPlaceReason.RESERVED.with();
+      case STOP_AGAIN -> InPlaceReason.WRONG_VOLUME.with(names.getFirst());
+      case RELEASE_CLAIMS, BIND_VOLUMES -> InPlaceReason.BINDING.with();
+      case AWAIT_CLAIMS -> InPlaceReason.CLAIMS_PENDING.with(names);
+      case RESET_POLICIES -> InPlaceReason.POLICIES_RESET.with();
+      case SCALE_UP -> InPlaceReason.STARTING.with(names);
+      case END_BINDING -> InPlaceReason.STARTED.with(state.active().word());
     };
   }
 
-  private Optional<InPlaceStep> recordVolumes() {
+  /** The message names all routers, or all replica sets. */
+  private StepReason stopping(Predicate<MongoSet> isStopped) {
+    List<MongoSet> group =
+        seen.routers().stream().anyMatch(isStopped) ? seen.routers() : seen.sets();
+    return InPlaceReason.STOPPING.with(group.stream().map(MongoSet::name).toList());
+  }
+
+  private Stream<Write> writes(SwitchPlan.Step step) {
+    List<String> names = step.names();
+    Stream<Volume> volumes = existing().filter(it -> names.contains(it.name()));
+    Stream<JsonNode> claims = names.stream().flatMap(it -> seen.claim(it).stream());
+    return switch (step.action()) {
+      case RECORD_VOLUMES -> save(withVolumesOf(claims.toList()));
+      case RETAIN_VOLUMES ->
+          volumes.map(it -> SwitchObjects.setReclaimPolicy(object(it), SwitchObjects.RETAIN));
+      case CREATE_PLACEHOLDERS -> names.stream().map(this::placeholder);
+      case FENCE_CLAIMS -> claims.map(SwitchObjects::addFence);
+      case DELETE_CLAIMS -> claims.map(SwitchObjects::delete);
+      case SCALE_DOWN -> names.stream().map(it -> new Write.Scale(it, 0));
+      case DELETE_PODS ->
+          seen.pods().stream()
+              .filter(it -> names.contains(Json.name(it)))
+              .map(it -> new Write.Delete(Kind.POD, it));
+      case END_STOPPING -> save(withStateMaps().withGoalActive().in(InPlacePhase.RESERVING));
+      case REPLACE_STATE ->
+          activeParts().filter(it -> names.contains(it.name())).map(this::replaceStateMap);
+      case RESERVE_VOLUMES -> volumes.map(this::reservation);
+      case END_RESERVING -> save(state.in(InPlacePhase.BINDING));
+      case STOP_AGAIN -> save(state.in(InPlacePhase.STOPPING));
+      case RELEASE_CLAIMS ->
+          claims.map(
+              it ->
+                  seen.isMemberClaim(it)
+                      ? SwitchObjects.removeFence(it)
+                      : SwitchObjects.delete(it));
+      case BIND_VOLUMES ->
+          volumes.map(it -> SwitchObjects.create(seen.namespace(), state, it, object(it)));
+      case RESET_POLICIES ->
+          volumes.map(it -> SwitchObjects.setReclaimPolicy(object(it), it.reclaimPolicy()));
+      case SCALE_UP -> names.stream().map(it -> new Write.Scale(it, state.replicas(it)));
+      case END_BINDING -> save(state.in(InPlacePhase.STARTING));
+      case AWAIT_PODS, AWAIT_UNFENCED_CLAIMS, AWAIT_VOLUMES, AWAIT_CLAIMS -> Stream.empty();
+    };
+  }
+
+  private static Stream<Write> save(InPlaceState next) {
+    return Stream.of(new Write.Save(next));
+  }
+
+  private InPlaceState withVolumesOf(List<JsonNode> claims) {
     List<Volume> all = new ArrayList<>(state.volumes());
-    for (JsonNode claim : seen.memberClaims().toList()) {
-      Optional<JsonNode> volume = seen.volumeOf(claim);
-      if (volume.isEmpty()
-          || all.stream().anyMatch(it -> it.name().equals(SwitchObjects.volumeName(claim)))) {
-        continue;
-      }
-      if (Json.terminating(volume.get())) {
+    for (JsonNode claim : claims) {
+      JsonNode volume = seen.volumeOf(claim).orElseThrow();
+      if (Json.terminating(volume)) {
         throw new BlockedException(
             InPlaceReason.VOLUME_TERMINATING.with(
                 SwitchObjects.volumeName(claim), Json.name(claim)));
@@ -196,13 +263,10 @@ record VolumeSwitch(InPlaceState state, ObservedRestore seen) {
               .anyMatch(it -> it.claim().equals(Json.name(claim)));
       all.add(
           isSecond
-              ? SwitchObjects.describe(
-                  Side.UNEXPECTED, state.id() + all.size(), claim, volume.get())
-              : SwitchObjects.describe(
-                  state.active(), state.id(), withRollbacks(claim), volume.get()));
+              ? SwitchObjects.describe(Side.UNEXPECTED, state.id() + all.size(), claim, volume)
+              : SwitchObjects.describe(state.active(), state.id(), withRollbacks(claim), volume));
     }
-    return Optional.of(InPlaceStep.saving(state.withVolumes(all), InPlaceReason.RECORDED.with()))
-        .filter(_ -> all.size() > state.volumes().size());
+    return state.withVolumes(all);
   }
 
   /** A spare volume has no pod, so the report of its rollbacks is recorded with its PVC. */
@@ -215,71 +279,19 @@ record VolumeSwitch(InPlaceState state, ObservedRestore seen) {
     return copy;
   }
 
-  private Optional<InPlaceStep> retain() {
-    return InPlaceStep.of(
-        InPlaceReason.RETAINED.with(),
-        existing()
-            .map(this::object)
-            .filter(it -> !SwitchObjects.reclaimPolicy(it).equals(SwitchObjects.RETAIN))
-            .map(it -> SwitchObjects.setReclaimPolicy(it, SwitchObjects.RETAIN)));
+  private Write placeholder(String claim) {
+    Volume volume = existing().filter(it -> it.claim().equals(claim)).toList().getLast();
+    return SwitchObjects.placeholder(seen.namespace(), volume, object(volume));
   }
 
-  private Optional<InPlaceStep> fence() {
-    StepReason what = InPlaceReason.FENCING.with();
-    List<JsonNode> live = seen.memberClaims().filter(it -> !Json.terminating(it)).toList();
-    Map<String, Write> placeholders = new TreeMap<>();
-    existing()
-        .filter(it -> seen.claim(it.claim()).isEmpty())
-        .forEach(
-            it ->
-                placeholders.put(
-                    it.claim(), SwitchObjects.placeholder(seen.namespace(), it, object(it))));
-    return InPlaceStep.of(what, placeholders.values().stream())
-        .or(
-            () ->
-                InPlaceStep.of(
-                    what,
-                    live.stream()
-                        .filter(it -> !SwitchObjects.hasFence(it))
-                        .map(SwitchObjects::addFence)))
-        .or(() -> InPlaceStep.of(what, live.stream().map(SwitchObjects::delete)));
+  private InPlaceState withStateMaps() {
+    return state.withActiveParts(
+        activeParts()
+            .map(it -> new Part(it.side(), it.name(), it.replicas(), it.revision(), stateOf(it))));
   }
 
-  /** A StatefulSet would stop its pods one by one, and not at all while several are unready. */
-  private Optional<InPlaceStep> stop(List<MongoSet> sets) {
-    StepReason what = InPlaceReason.STOPPING.with(sets.stream().map(MongoSet::name).toList());
-    return InPlaceStep.of(
-            what,
-            sets.stream()
-                .filter(it -> seen.statefulSet(it).replicas() > 0)
-                .map(it -> new Write.Scale(it.name(), 0)))
-        .or(
-            () ->
-                InPlaceStep.of(
-                    what,
-                    seen.podsOf(sets)
-                        .filter(it -> !Json.terminating(it))
-                        .map(it -> new Write.Delete(Kind.POD, it))))
-        .or(
-            () ->
-                InPlaceStep.awaiting(
-                    InPlaceReason.PODS_TERMINATING, seen.podsOf(sets).map(Json::name)));
-  }
-
-  /** A PVC that was terminating already can't get the finalizer. A placeholder follows it. */
-  private InPlaceStep saveStateMaps() {
-    InPlaceState saved =
-        state.withActiveParts(
-            state.partsOf(state.active()).stream()
-                .map(
-                    it ->
-                        new Part(it.side(), it.name(), it.replicas(), it.revision(), stateOf(it))));
-    return InPlaceStep.awaiting(
-            InPlaceReason.CLAIMS_TERMINATING,
-            seen.memberClaims().filter(it -> !SwitchObjects.hasFence(it)).map(Json::name))
-        .orElse(
-            InPlaceStep.saving(
-                saved.withGoalActive().in(Phase.RESERVING), InPlaceReason.STOPPED.with()));
+  private Stream<Part> activeParts() {
+    return state.partsOf(state.active()).stream();
   }
 
   private Map<String, String> stateOf(Part part) {
@@ -287,14 +299,6 @@ record VolumeSwitch(InPlaceState state, ObservedRestore seen) {
   }
 
   /** Restored data has no state ConfigMap at first, so the sidecars adopt its replica set. */
-  private Optional<InPlaceStep> replaceStateMaps() {
-    return InPlaceStep.of(
-        InPlaceReason.REPLACING_STATE.with(),
-        state.partsOf(state.active()).stream()
-            .filter(it -> !stateOf(it).equals(it.state()))
-            .map(this::replaceStateMap));
-  }
-
   private Write replaceStateMap(Part part) {
     JsonNode other = seen.stateMaps().get(part.name());
     if (other != null) {
@@ -308,112 +312,15 @@ record VolumeSwitch(InPlaceState state, ObservedRestore seen) {
     return new Write.Create(Kind.CONFIG_MAP, map);
   }
 
-  /** The phase {@code Available} shows that the volume controller has seen a reservation. */
-  private Optional<InPlaceStep> reserve() {
-    StepReason what =
-        state.phase() == Phase.BINDING
-            ? InPlaceReason.BINDING.with()
-            : InPlaceReason.RESERVING.with();
-    return InPlaceStep.of(what, existing().flatMap(it -> reservation(it).stream()))
-        .or(
-            () ->
-                InPlaceStep.awaiting(
-                    InPlaceReason.VOLUMES_PENDING,
-                    existing()
-                        .map(this::object)
-                        .filter(
-                            it ->
-                                SwitchObjects.boundUid(it).isEmpty()
-                                    && !SwitchObjects.isIn("Available", it))
-                        .map(Json::name)));
-  }
-
-  /** A PVC that lost its PV before the switch was reversed binds again only by its UID. */
-  private Optional<Write> reservation(Volume volume) {
+  private Write reservation(Volume volume) {
     String name = state.claimOf(volume);
-    Optional<JsonNode> claim = seen.liveClaim(name);
     Optional<String> uid =
-        claim.filter(it -> SwitchObjects.volumeName(it).equals(volume.name())).map(Json::uid);
-    String bound = SwitchObjects.boundUid(object(volume));
-    boolean isReserved =
-        Json.text(object(volume), "spec", "claimRef", "name").equals(name)
-            && (bound.isEmpty()
-                ? uid.isEmpty() || claim.filter(it -> SwitchObjects.isIn("Pending", it)).isPresent()
-                : claim.map(Json::uid).equals(Optional.of(bound)));
-    return isReserved
-        ? Optional.empty()
-        : Optional.of(SwitchObjects.reserve(object(volume), seen.namespace(), name, uid));
+        seen.liveClaim(name)
+            .filter(it -> SwitchObjects.volumeName(it).equals(volume.name()))
+            .map(Json::uid);
+    return SwitchObjects.reserve(object(volume), seen.namespace(), name, uid);
   }
 
-  /** The StatefulSet's own PVC gets a new PV if the reserved one is smaller than its template. */
-  private Optional<InPlaceStep> stopAgainOnWrongVolume() {
-    return state.volumesOf(state.active()).stream()
-        .filter(
-            it ->
-                seen.liveClaim(it.claim())
-                    .map(SwitchObjects::volumeName)
-                    .filter(name -> !name.isEmpty() && !name.equals(it.name()))
-                    .isPresent())
-        .findFirst()
-        .map(
-            it ->
-                InPlaceStep.saving(
-                    state.in(Phase.STOPPING), InPlaceReason.WRONG_VOLUME.with(it.claim())));
-  }
-
-  private Optional<InPlaceStep> removeOldClaims() {
-    List<String> needed = existing().map(state::claimOf).toList();
-    Stream<JsonNode> spare =
-        seen.claims().stream()
-            .filter(
-                it -> state.owns(it) && !Json.terminating(it) && !needed.contains(Json.name(it)));
-    return InPlaceStep.of(
-        InPlaceReason.BINDING.with(),
-        Stream.concat(
-            spare.map(SwitchObjects::delete),
-            seen.memberClaims().filter(SwitchObjects::hasFence).map(SwitchObjects::removeFence)));
-  }
-
-  private Optional<InPlaceStep> bind() {
-    return InPlaceStep.of(
-            InPlaceReason.BINDING.with(),
-            existing()
-                .filter(it -> seen.claim(state.claimOf(it)).isEmpty())
-                .map(it -> SwitchObjects.create(seen.namespace(), state, it, object(it))))
-        .or(
-            () ->
-                InPlaceStep.awaiting(
-                    InPlaceReason.CLAIMS_PENDING,
-                    existing()
-                        .map(state::claimOf)
-                        .filter(
-                            name ->
-                                seen.liveClaim(name)
-                                    .filter(it -> SwitchObjects.isIn("Bound", it))
-                                    .flatMap(seen::volumeOf)
-                                    .isEmpty())));
-  }
-
-  private Optional<InPlaceStep> resetPolicies() {
-    return InPlaceStep.of(
-        InPlaceReason.POLICIES_RESET.with(),
-        existing()
-            .filter(it -> !SwitchObjects.reclaimPolicy(object(it)).equals(it.reclaimPolicy()))
-            .map(it -> SwitchObjects.setReclaimPolicy(object(it), it.reclaimPolicy())));
-  }
-
-  private Optional<InPlaceStep> start() {
-    List<String> stopped =
-        seen.parts()
-            .filter(it -> seen.statefulSet(it).replicas() < state.replicas(it.name()))
-            .map(MongoSet::name)
-            .toList();
-    return InPlaceStep.of(
-        InPlaceReason.STARTING.with(stopped),
-        stopped.stream().map(it -> new Write.Scale(it, state.replicas(it))));
-  }
-
-  /** The loss of a volume that is not needed does not stop a switch. */
   private Stream<Volume> existing() {
     return state.volumes().stream().filter(it -> seen.volume(it.name()).isPresent());
   }

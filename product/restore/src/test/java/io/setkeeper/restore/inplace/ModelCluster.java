@@ -2,6 +2,7 @@ package io.setkeeper.restore.inplace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.restore.InPlacePhase;
 import io.setkeeper.engine.FakeSet;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
@@ -10,7 +11,6 @@ import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.restore.inplace.InPlaceState.Part;
-import io.setkeeper.restore.inplace.InPlaceState.Phase;
 import io.setkeeper.restore.inplace.InPlaceState.Side;
 import io.setkeeper.restore.state.RestoreState;
 import io.setkeeper.testkit.kubernetes.ApiResponse;
@@ -61,7 +61,7 @@ final class ModelCluster {
         new InPlaceState(
             ID,
             new InPlaceState.Target("@9", 9, 0, false),
-            Phase.STAGING,
+            InPlacePhase.STAGING,
             Side.PREVIOUS,
             Side.PREVIOUS,
             parts,

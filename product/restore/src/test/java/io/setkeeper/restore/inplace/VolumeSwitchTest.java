@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.setkeeper.core.keys.Annotations;
+import io.setkeeper.core.restore.InPlacePhase;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.restore.Requests;
 import io.setkeeper.restore.common.RestoreTarget;
-import io.setkeeper.restore.inplace.InPlaceState.Phase;
 import io.setkeeper.restore.inplace.InPlaceState.Side;
 import java.time.Instant;
 import java.util.List;
@@ -136,7 +136,7 @@ class VolumeSwitchTest {
 
   @Test
   void finishAndAbortAreRefusedDuringASwitch() {
-    runUntil(Phase.BINDING);
+    runUntil(InPlacePhase.BINDING);
 
     assertRefused(FINISH, InPlaceReason.SWITCH_UNFINISHED);
     assertRefused(new InPlaceRequest.Abort(), InPlaceReason.TOO_LATE_TO_ABORT);
@@ -161,7 +161,7 @@ class VolumeSwitchTest {
 
   @Test
   void theSwitchDoesNotBeginWhileAnotherPodHasAMembersPvc() {
-    runUntil(Phase.READY);
+    runUntil(InPlacePhase.READY);
     String spec =
         """
         {"volumes": [{"persistentVolumeClaim": {"claimName": "data-db-0"}}]}
@@ -225,17 +225,17 @@ class VolumeSwitchTest {
                 Requests.of(new RestoreTarget.Latest(), false, none, none, none, Optional.empty())),
             true);
 
-    runUntil(Phase.READY);
+    runUntil(InPlacePhase.READY);
     assertThat(InPlacePlan.hidesTime(latest, cluster.state.orElseThrow())).isTrue();
     assertThat(InPlacePlan.hidesTime(FORWARD, cluster.state.orElseThrow())).isFalse();
 
-    runUntil(Phase.STOPPING);
+    runUntil(InPlacePhase.STOPPING);
     assertThat(InPlacePlan.hidesTime(latest, cluster.state.orElseThrow())).isFalse();
   }
 
   @Test
   void aVolumeThatTakesAMembersNameIsSetAside() {
-    runUntil(Phase.BINDING);
+    runUntil(InPlacePhase.BINDING);
     cluster.remove(PVC, "data-db-0");
     cluster.send(new Write.Create(PVC, Meta.create("v1", PVC.kind(), "shop", "data-db-0")));
     cluster.provision(cluster.get(PVC, "data-db-0"), "other");
@@ -251,7 +251,7 @@ class VolumeSwitchTest {
     Epoch back =
         Epoch.afterSwitch(
             Optional.empty(),
-            cluster.state.orElseThrow().towards(Side.RESTORED, staged).in(Phase.SWITCHED));
+            cluster.state.orElseThrow().towards(Side.RESTORED, staged).in(InPlacePhase.SWITCHED));
 
     assertThat(List.of(old, forward, staged, back))
         .map(Epoch::term)
@@ -297,7 +297,7 @@ class VolumeSwitchTest {
     cluster.settle();
   }
 
-  private void runUntil(Phase phase) {
+  private void runUntil(InPlacePhase phase) {
     while (cluster.state.orElseThrow().phase() != phase) {
       assertThat(run(FORWARD, 1)).isTrue();
     }

@@ -1,0 +1,252 @@
+package io.setkeeper.core.restore;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The steps that give the members other volumes under the same PVC names. No data is copied, and
+ * both directions take the same steps. Pure.
+ *
+ * <p>Why no data is lost, wherever the command is killed:
+ *
+ * <ol>
+ *   <li>A PV is recorded, and gets the reclaim policy {@code Retain}, before its PVC is deleted.
+ *   <li>It always has a {@code claimRef}, so no other PVC can take it.
+ *   <li>It gets its own policy back only when it is bound to its next PVC.
+ * </ol>
+ *
+ * <p>Why no member starts empty, or beside members with the other data, even if Argo CD or {@code
+ * kubectl apply} scales the StatefulSet up at any moment:
+ *
+ * <ol>
+ *   <li>The members' PVCs are deleted first, but a finalizer keeps them. Kubernetes starts no pod
+ *       whose PVC is terminating, and can't create another PVC of that name. This is the fence.
+ *   <li>The pods are read after the PVCs. So once all PVCs are fenced and no pod is left, no member
+ *       runs, and none can start. No router remembers the other data's chunks, either.
+ *   <li>Behind the fence, the state ConfigMaps are replaced, and each PV is reserved for the name
+ *       of its next PVC.
+ *   <li>Only then is the fence removed. Whoever creates a member's PVC now gets the reserved PV.
+ * </ol>
+ *
+ * <p>The StatefulSets are scaled to 0 only while their PVCs are terminating, so a {@code
+ * persistentVolumeClaimRetentionPolicy} finds nothing to delete.
+ *
+ * @param volumes the recorded PVs that exist. The loss of one that is not needed stops no switch.
+ * @param claims the PVCs of the namespace
+ */
+public record SwitchPlan(
+    InPlacePhase phase, List<Pv> volumes, List<Pvc> claims, List<Workload> workloads) {
+  /**
+   * A PersistentVolume.
+   *
+   * @param memberClaim the name of its member's PVC
+   * @param nextClaim the same if the member is to use it, or else the name of a spare PVC
+   * @param ownPolicy its reclaim policy before the switch
+   * @param claimName from its {@code claimRef}
+   * @param claimUid from there too; empty if the PV is only reserved for the name
+   */
+  public record Pv(
+      String name,
+      String memberClaim,
+      String nextClaim,
+      String policy,
+      String ownPolicy,
+      String claimName,
+      String claimUid,
+      boolean isAvailable) {}
+
+  /**
+   * A PersistentVolumeClaim.
+   *
+   * @param volume the PV that it names; empty if there is none yet
+   * @param hasVolume whether that PV names it too
+   */
+  public record Pvc(
+      String name,
+      String uid,
+      Role role,
+      String phase,
+      String volume,
+      boolean hasVolume,
+      boolean isTerminating,
+      boolean isFenced) {}
+
+  /** Whether a PVC has a member's name, the restore's label, or neither. */
+  public enum Role {
+    MEMBER,
+    SPARE,
+    OTHER
+  }
+
+  /**
+   * A StatefulSet.
+   *
+   * @param wanted its replicas after the switch
+   * @param livePods those of its pods that are not terminating
+   * @param hasStaleState whether its state ConfigMap does not belong to the data that it gets
+   */
+  public record Workload(
+      String name,
+      boolean isRouter,
+      int replicas,
+      int wanted,
+      List<String> pods,
+      List<String> livePods,
+      boolean hasStaleState) {}
+
+  /** What a step does. Those that end a phase, or return to the first one, store the next. */
+  public enum Action {
+    RECORD_VOLUMES,
+    RETAIN_VOLUMES,
+    CREATE_PLACEHOLDERS,
+    FENCE_CLAIMS,
+    DELETE_CLAIMS,
+    SCALE_DOWN,
+    DELETE_PODS,
+    AWAIT_PODS,
+    AWAIT_UNFENCED_CLAIMS,
+    END_STOPPING,
+    REPLACE_STATE,
+    RESERVE_VOLUMES,
+    AWAIT_VOLUMES,
+    END_RESERVING,
+    STOP_AGAIN,
+    RELEASE_CLAIMS,
+    BIND_VOLUMES,
+    AWAIT_CLAIMS,
+    RESET_POLICIES,
+    SCALE_UP,
+    END_BINDING
+  }
+
+  /** An action, and the names of its objects. The command may be killed after any of them. */
+  public record Step(Action action, List<String> names) {}
+
+  /** The next step of a switch that is moving volumes. */
+  public Step next() {
+    return switch (phase) {
+      case STOPPING ->
+          retain()
+              .or(this::fence)
+              .or(() -> stop(Workload::isRouter))
+              .or(() -> stop(it -> !it.isRouter()))
+              // A PVC that was terminating already can't get the finalizer. A placeholder follows
+              // it.
+              .or(() -> onMembers(Action.AWAIT_UNFENCED_CLAIMS, it -> !it.isFenced()))
+              .orElse(new Step(Action.END_STOPPING, List.of()));
+      case RESERVING ->
+          onWorkloads(Action.REPLACE_STATE, Workload::hasStaleState)
+              .or(this::reserve)
+              .orElse(new Step(Action.END_RESERVING, List.of()));
+      case BINDING ->
+          onMembers(Action.STOP_AGAIN, this::hasWrongVolume)
+              .or(this::reserve)
+              .or(this::release)
+              .or(this::bind)
+              .or(() -> onVolumes(Action.RESET_POLICIES, it -> !it.policy().equals(it.ownPolicy())))
+              .or(() -> onWorkloads(Action.SCALE_UP, it -> it.replicas() < it.wanted()))
+              .orElse(new Step(Action.END_BINDING, List.of()));
+      case STAGING, READY, STARTING, SWITCHED, DISCARDING ->
+          throw new IllegalStateException("no switch in phase " + phase);
+    };
+  }
+
+  private Optional<Step> retain() {
+    List<String> recorded = volumes.stream().map(Pv::name).toList();
+    return onMembers(Action.RECORD_VOLUMES, it -> it.hasVolume() && !recorded.contains(it.volume()))
+        .or(() -> onVolumes(Action.RETAIN_VOLUMES, it -> !it.policy().equals("Retain")));
+  }
+
+  private Optional<Step> fence() {
+    Stream<String> free = volumes.stream().map(Pv::memberClaim).filter(it -> claim(it).isEmpty());
+    return step(Action.CREATE_PLACEHOLDERS, free.distinct().sorted())
+        .or(() -> onMembers(Action.FENCE_CLAIMS, it -> !it.isTerminating() && !it.isFenced()))
+        .or(() -> onMembers(Action.DELETE_CLAIMS, it -> !it.isTerminating()));
+  }
+
+  /** A StatefulSet would stop its pods one by one, and not at all while several are unready. */
+  private Optional<Step> stop(Predicate<Workload> which) {
+    List<Workload> group = workloads.stream().filter(which).toList();
+    return onWorkloads(Action.SCALE_DOWN, which.and(it -> it.replicas() > 0))
+        .or(() -> step(Action.DELETE_PODS, group.stream().flatMap(it -> it.livePods().stream())))
+        .or(() -> step(Action.AWAIT_PODS, group.stream().flatMap(it -> it.pods().stream())));
+  }
+
+  /** The phase {@code Available} shows that the volume controller has seen a reservation. */
+  private Optional<Step> reserve() {
+    return onVolumes(Action.RESERVE_VOLUMES, it -> !isReserved(it))
+        .or(
+            () ->
+                onVolumes(
+                    Action.AWAIT_VOLUMES, it -> it.claimUid().isEmpty() && !it.isAvailable()));
+  }
+
+  /** A PVC that lost its PV before the switch was reversed binds again only by its UID. */
+  private boolean isReserved(Pv volume) {
+    Stream<Pvc> next = liveClaim(volume.nextClaim());
+    return volume.claimName().equals(volume.nextClaim())
+        && (volume.claimUid().isEmpty()
+            ? next.allMatch(
+                it -> !it.volume().equals(volume.name()) || it.phase().equals("Pending"))
+            : next.anyMatch(it -> it.uid().equals(volume.claimUid())));
+  }
+
+  /** The StatefulSet's own PVC gets a new PV if the reserved one is smaller than its template. */
+  private boolean hasWrongVolume(Pvc claim) {
+    return !claim.isTerminating()
+        && !claim.volume().isEmpty()
+        && volumes.stream()
+            .anyMatch(
+                it -> it.nextClaim().equals(claim.name()) && !it.name().equals(claim.volume()));
+  }
+
+  /** Deletes the spare PVCs that have lost their PVs, and removes the fence. */
+  private Optional<Step> release() {
+    List<String> needed = volumes.stream().map(Pv::nextClaim).toList();
+    return step(
+        Action.RELEASE_CLAIMS,
+        Stream.concat(
+            names(Role.SPARE, it -> !it.isTerminating() && !needed.contains(it.name())),
+            names(Role.MEMBER, Pvc::isFenced)));
+  }
+
+  private Optional<Step> bind() {
+    Stream<String> unbound = volumes.stream().map(Pv::nextClaim).filter(it -> !isBound(it));
+    return onVolumes(Action.BIND_VOLUMES, it -> claim(it.nextClaim()).isEmpty())
+        .or(() -> step(Action.AWAIT_CLAIMS, unbound));
+  }
+
+  private boolean isBound(String claim) {
+    return liveClaim(claim).anyMatch(it -> it.phase().equals("Bound") && it.hasVolume());
+  }
+
+  private Optional<Pvc> claim(String name) {
+    return claims.stream().filter(it -> it.name().equals(name)).findFirst();
+  }
+
+  private Stream<Pvc> liveClaim(String name) {
+    return claim(name).filter(it -> !it.isTerminating()).stream();
+  }
+
+  private Stream<String> names(Role role, Predicate<Pvc> which) {
+    return claims.stream().filter(it -> it.role() == role).filter(which).map(Pvc::name);
+  }
+
+  private Optional<Step> onMembers(Action action, Predicate<Pvc> which) {
+    return step(action, names(Role.MEMBER, which));
+  }
+
+  private Optional<Step> onVolumes(Action action, Predicate<Pv> which) {
+    return step(action, volumes.stream().filter(which).map(Pv::name));
+  }
+
+  private Optional<Step> onWorkloads(Action action, Predicate<Workload> which) {
+    return step(action, workloads.stream().filter(which).map(Workload::name));
+  }
+
+  private static Optional<Step> step(Action action, Stream<String> names) {
+    return Optional.of(new Step(action, names.toList())).filter(it -> !it.names().isEmpty());
+  }
+}
