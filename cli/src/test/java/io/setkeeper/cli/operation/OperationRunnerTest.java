@@ -123,6 +123,16 @@ class OperationRunnerTest {
   }
 
   @Test
+  void theTimeOfWorkInThePodsDoesNotCountForAWaitThatReturns() throws InterruptedException {
+    Duration timeout = Duration.ofSeconds(2);
+    StepResult work = new StepResult.Running(List.of(), timeout);
+
+    runner(timeout).run(operation(WAITING, work, WAITING, DONE));
+
+    assertThat(printed).endsWith("done");
+  }
+
+  @Test
   void afterTheTimeoutItGivesUpWithTheProblemsAndTheAdvice() {
     problems =
         List.of(

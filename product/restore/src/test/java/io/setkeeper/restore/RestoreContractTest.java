@@ -70,7 +70,7 @@ class RestoreContractTest {
       """
       {'spec': {'replicas': 1, 'serviceName': 'db', 'selector': {'matchLabels': {'app': 'db'}},
         'volumeClaimTemplates': [{'metadata': {'name': 'data'}, 'spec': {}}],
-        'template': {'spec': {'containers': [
+        'template': {'metadata': {'labels': {'app': 'db'}}, 'spec': {'containers': [
           {'name': 'mongo', 'image': 'mongo', 'command': ['mongod', '--replSet', 'rs0'],
            'volumeMounts': [{'name': 'data', 'mountPath': '/data/db'}]},
           {'name': 'backup', 'image': 'mongo', 'command': ['java'],
@@ -335,7 +335,12 @@ class RestoreContractTest {
         "Finished: all\n");
     Ref claim =
         Ref.to(Kind.PERSISTENT_VOLUME_CLAIM, podRef().namespace(), "data-" + podRef().name());
-    fixture.create(claim.type(), claim.namespace(), claim.name(), "{'spec': {'volumeName': 'pv'}}");
+    fixture.create(
+        claim.type(),
+        claim.namespace(),
+        claim.name(),
+        "{'metadata': {'labels': %s}, 'spec': {'volumeName': 'pv'}}"
+            .formatted(statefulSet().at("/spec/selector/matchLabels")));
     fixture.create(
         Kind.PERSISTENT_VOLUME,
         "",
@@ -366,15 +371,24 @@ class RestoreContractTest {
         ref.namespace(),
         ref.name(),
         "{'status': {'%s': [{'name': 'restore', %s}]}}".formatted(list, container));
-    Ref owner = Ref.to(Kind.STATEFUL_SET, ref.namespace(), ref.name().replaceFirst("-0$", ""));
     ObjectNode pod = fixture.objects().get(ref.path());
-    pod.set("spec", PodTemplate.of(fixture.objects().read(owner.path())).spec());
+    pod.set("spec", PodTemplate.of(statefulSet()).spec());
     api.with(logRequest(), log);
     return Json.with(pod, "status");
   }
 
+  private JsonNode statefulSet() {
+    Ref pod = podRef();
+    return kube.find(Ref.to(Kind.STATEFUL_SET, pod.namespace(), pod.name().replaceFirst("-0$", "")))
+        .orElseThrow();
+  }
+
   private Ref podRef() {
-    RestoreState state = restores().getFirst();
+    RestoreState state =
+        api.stored().stream()
+            .flatMap(it -> RestoreState.of(fixture.objects().get(it)).stream())
+            .findFirst()
+            .orElseThrow();
     return Ref.to(Kind.POD, state.namespace(), state.names(RestoreState.PODS).getFirst());
   }
 
