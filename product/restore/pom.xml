@@ -15,6 +15,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>io.soabase.record-builder</groupId>
+      <artifactId>record-builder-core</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.setkeeper</groupId>
       <artifactId>setkeeper-operations</artifactId>
     </dependency>

@@ -9,10 +9,10 @@ import io.setkeeper.engine.ProcedureFixture;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.engine.wording.Wording;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.connection.MongodAccess;
-import io.setkeeper.remote.cluster.ApiException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
@@ -156,6 +156,18 @@ class RestoreContractTest {
     assertThat(kube.list(Kind.STATEFUL_SET, "")).isEqualTo(statefulSets);
     assertThat(printed()).containsOnlyOnce("Again");
     assertFinishes();
+  }
+
+  @Test
+  void aContainerThatKeepsFailingAfterAResumptionFailsTheRestore() {
+    assertContinues();
+    newCommand();
+    assertContinues();
+    pod(
+        "'state': {'waiting': {'reason': 'CrashLoopBackOff'}}, 'lastState': {'terminated': {'exitCode': 1, 'message': 'no space'}}",
+        "");
+
+    assertThat(run()).contains(StepResult.Blocked.refused(RestoreReason.FAILED.with("no space")));
   }
 
   @Test

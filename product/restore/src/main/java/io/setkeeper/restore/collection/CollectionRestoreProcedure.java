@@ -49,7 +49,7 @@ public final class CollectionRestoreProcedure implements Procedure<Optional<Coll
   private Optional<StepReason> stop = Optional.empty();
   private boolean hasConflicts;
   private boolean isChecked;
-  private boolean isResumed;
+  private int restartsBeforeResume;
   private boolean isAborted;
 
   /**
@@ -163,7 +163,7 @@ public final class CollectionRestoreProcedure implements Procedure<Optional<Coll
       worker.select(request).restart(pod);
     }
     own = Optional.of(worker.state());
-    isResumed = true;
+    restartsBeforeResume = hasStopped ? 0 : new RestoringPod(pod).restarts();
     return new StepResult.Applied(CollectionReason.RESUMING.with(worker.ref()));
   }
 
@@ -225,7 +225,7 @@ public final class CollectionRestoreProcedure implements Procedure<Optional<Coll
     Set<StepReason.Code> usual =
         Set.of(RestoreReason.NO_NODE, RestoreReason.CONTAINER_WAITS, RestoreReason.CONTAINER_RUNS);
     // The container resumes after a restart, so a single past failure does not count.
-    return switch (pod.result(isResumed || pod.restarts() < 2)) {
+    return switch (pod.result(pod.restarts() < restartsBeforeResume + 2)) {
       case StepResult.Blocked it when it.why().code() == RestoreReason.OLD_BACKUP_IMAGE ->
           StepResult.Blocked.refused(CollectionReason.OLD_BACKUP_IMAGE.with());
       case StepResult.Blocked it -> it;

@@ -1,9 +1,7 @@
 package io.setkeeper.restore.collection;
 
 import io.setkeeper.core.keys.Labels;
-import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.pod.PodEditor;

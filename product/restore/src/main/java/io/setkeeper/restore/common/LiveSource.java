@@ -1,7 +1,6 @@
 package io.setkeeper.restore.common;
 
 import io.setkeeper.engine.BlockedException;
-import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.pod.BackupContainer;
 import io.setkeeper.mongodb.backup.BackupReport;

@@ -8,7 +8,6 @@ import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.repository.RestoreFailure;
 import io.setkeeper.restore.state.ResumeReason;
-import java.net.HttpURLConnection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;

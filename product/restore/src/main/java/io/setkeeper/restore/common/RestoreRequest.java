@@ -5,6 +5,7 @@ import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.pod.PodEditor;
 import io.setkeeper.manifests.template.Container;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -24,6 +25,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param storage the size of each member's volume; empty for that of the original's
  * @param anyway see {@link io.setkeeper.repository.BackupSettings#ANYWAY}
  */
+@RecordBuilder
 public record RestoreRequest(
     RestoreTarget to,
     boolean readOnly,
@@ -33,7 +35,8 @@ public record RestoreRequest(
     Optional<Integer> replicas,
     Optional<Quantity> storage,
     boolean anyway,
-    BackupMode backups) {
+    BackupMode backups)
+    implements RestoreRequestBuilder.With {
   private static final DateTimeFormatter NAME = DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss");
 
   /** The members of a restored set whose original is scaled to 0. */
@@ -61,11 +64,6 @@ public record RestoreRequest(
       Optional<Quantity> storage,
       boolean anyway) {
     this(to, readOnly, image, into, serviceAccount, replicas, storage, anyway, BackupMode.AUTO);
-  }
-
-  public RestoreRequest withBackups(BackupMode mode) {
-    return new RestoreRequest(
-        to, readOnly, image, into, serviceAccount, replicas, storage, anyway, mode);
   }
 
   /** Whether the restored set is meant to stay in service. */
@@ -98,16 +96,7 @@ public record RestoreRequest(
 
   /** The request for each part of a cluster. */
   public RestoreRequest forParts(String namespace, String usualImage) {
-    return new RestoreRequest(
-        to,
-        readOnly,
-        Optional.of(image.orElse(usualImage)),
-        Optional.of(namespace),
-        serviceAccount,
-        replicas,
-        storage,
-        anyway,
-        backups);
+    return withImage(Optional.of(image.orElse(usualImage))).withInto(Optional.of(namespace));
   }
 
   /** The number of members of the restored set. */

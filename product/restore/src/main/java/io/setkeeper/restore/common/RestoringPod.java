@@ -47,7 +47,7 @@ public record RestoringPod(JsonNode pod) {
   /** Whether two waits have one cause. The kubelet's message changes between its attempts. */
   public static boolean isSameWait(StepReason first, StepReason second) {
     return first.equals(second)
-        || (first.code() == second.code()
+        || (first.code().equals(second.code())
             && (first.code() == ResumeReason.PULL_FAILS
                 || first.code() == ResumeReason.START_FAILS));
   }
@@ -132,11 +132,11 @@ public record RestoringPod(JsonNode pod) {
   }
 
   /**
-   * The same for a command that may have resumed the restore. Kubernetes repeats an attempt that
-   * failed while no command was watching, so only the current attempt counts then.
+   * The same, but a running container may be forgiven its previous attempt, such as one that failed
+   * while no command was watching.
    */
-  public StepResult result(boolean isResumed) {
-    return isResumed && isRunning() && !isEvicted()
+  public StepResult result(boolean ignoresPastFailure) {
+    return ignoresPastFailure && isRunning() && !isEvicted()
         ? new StepResult.Waiting(stage(), true)
         : result();
   }

@@ -21,8 +21,6 @@ import io.setkeeper.restore.inplace.InPlaceState.Volume;
 import io.setkeeper.restore.state.RestoreState;
 import io.setkeeper.restore.state.RestoreStore;
 import io.setkeeper.status.problem.InPlaceSwitch;
-import java.time.Instant;
-import java.net.HttpURLConnection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -28,6 +28,7 @@ import io.setkeeper.restore.inplace.InPlaceState.Part;
 import io.setkeeper.restore.inplace.InPlaceState.Side;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -57,7 +58,9 @@ final class Staging {
   private final TargetTime time;
   private final RestoreRequest request;
   private final RestoreLogs logs;
-  private boolean isResumed = true;
+
+  /** The run of each pod that this command saw first. Earlier failures do not count. */
+  private final Map<String, String> firstRuns = new HashMap<>();
 
   Staging(
       MongoDeployment deployment,
@@ -137,7 +140,6 @@ final class Staging {
 
   /** The state of a new restore. */
   InPlaceState newState(RestorePoint point, Epoch epoch, ObservedRestore seen) {
-    isResumed = false;
     boolean hasNoRouter = seen.routers().stream().allMatch(it -> it.replicas() == 0);
     List<Part> parts = new ArrayList<>();
     for (MongoSet set : seen.parts().toList()) {
@@ -183,7 +185,8 @@ final class Staging {
         RestoringPod pod = RestoringPod.among(seen.pods(), name);
         String member = set.name() + name.substring(name.lastIndexOf('-'));
         var _ = logs.follow(pod, member + ": ", log::add);
-        StepResult result = pod.result(isResumed);
+        firstRuns.putIfAbsent(name, pod.run());
+        StepResult result = pod.result(pod.run().equals(firstRuns.get(name)));
         results.add(
             result instanceof StepResult.Waiting
                 ? result.map(it -> InPlaceReason.STAGING_POD.with(name, it))

@@ -12,6 +12,7 @@ import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.remote.cluster.Ref;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -46,6 +47,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param objects the API paths of the objects that it may create, in that order
  * @param details whatever else the mode needs to resume; never credentials
  */
+@RecordBuilder
 public record RestoreState(
     String id,
     Mode mode,
@@ -55,7 +57,8 @@ public record RestoreState(
     Instant time,
     List<String> command,
     List<String> objects,
-    Map<String, String> details) {
+    Map<String, String> details)
+    implements RestoreStateBuilder.With {
 
   /** The detail with the names of the pods whose progress {@code status} shows. */
   public static final String PODS = "pods";
@@ -161,29 +164,14 @@ public record RestoreState(
         new MongoSet(sourceNamespace, name, name, 0, 0, name, "", "", 0, false, false, List.of()));
   }
 
-  public RestoreState withId(String other) {
-    return new RestoreState(
-        other, mode, sourceNamespace, source, namespace, time, command, objects, details);
-  }
-
-  public RestoreState withCommand(List<String> other) {
-    return new RestoreState(
-        id, mode, sourceNamespace, source, namespace, time, other, objects, details);
-  }
-
-  public RestoreState withObjects(List<String> other) {
-    return new RestoreState(
-        id, mode, sourceNamespace, source, namespace, time, command, other, details);
-  }
-
   public RestoreState with(String detail, String value) {
     Map<String, String> all = new HashMap<>(details);
     all.put(detail, value);
-    return new RestoreState(
-        id, mode, sourceNamespace, source, namespace, time, command, objects, all);
+    return withDetails(all);
   }
 
-  public ObjectNode toConfigMap(String in) { ObjectNode map = Meta.create("v1", Kind.CONFIG_MAP.kind(), in, ref().name());
+  public ObjectNode toConfigMap(String in) {
+    ObjectNode map = Meta.create("v1", Kind.CONFIG_MAP.kind(), in, ref().name());
     Json.with(map, "metadata", "labels").put(Labels.RESTORE_STATE, FORMAT);
     Json.with(map, "data").put(KEY, Json.MAPPER.writeValueAsString(this));
     return marked(map);

@@ -99,7 +99,8 @@ public record RestoreStore(Kube kube) {
    *
    * @return whether the object belongs to the restore; false if it was there before
    */
-  public boolean create(RestoreState state, Ref ref, ObjectNode object) { try {
+  public boolean create(RestoreState state, Ref ref, ObjectNode object) {
+    try {
       kube.create(ref, state.marked(object));
       return true;
     } catch (ApiException e) {
