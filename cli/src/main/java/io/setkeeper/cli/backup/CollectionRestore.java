@@ -130,7 +130,7 @@ final class CollectionRestore implements RestoreMode {
       throws InterruptedException {
     Environment environment = Environment.ofProcess();
     Clock clock = Clock.system(ZoneId.systemDefault());
-    RestoreSource source = LiveSource.of(at, arguments.streams()::println);
+    RestoreSource source = LiveSource.of(at, environment, clock, arguments.streams()::println);
     CollectionRestoreProcedure restore =
         new CollectionRestoreProcedure(
             at,

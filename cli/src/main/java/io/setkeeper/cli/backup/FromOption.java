@@ -37,6 +37,7 @@ import io.setkeeper.system.Poll;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -158,7 +159,8 @@ final class FromOption {
               ? KubernetesPermissions.TO_RESTORE_AND_CONNECT
               : KubernetesPermissions.TO_RESTORE,
           it -> {
-            RestoreSource source = LiveSource.of(it, out::println);
+            RestoreSource source =
+                LiveSource.of(it, environment, InstantSource.system(), out::println);
             return work.with(
                 Optional.of(it.kube()), it.place(), source, () -> Access.of(environment));
           });

@@ -5,6 +5,7 @@ import io.setkeeper.cli.option.KubernetesPermissions;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.engine.wording.Wording;
 import io.setkeeper.remote.CommandException;
+import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.DeploymentSelector;
 import io.setkeeper.remote.cluster.KubeSession;
 import io.setkeeper.remote.cluster.MongoDeployment;
@@ -124,7 +125,8 @@ final class InPlaceRestore implements RestoreMode {
       MongoDeployment it, InPlaceRequest request, RestoreArguments arguments)
       throws InterruptedException {
     Clock clock = Clock.system(ZoneId.systemDefault());
-    RestoreSource source = LiveSource.of(it, arguments.streams()::println);
+    RestoreSource source =
+        LiveSource.of(it, Environment.ofProcess(), clock, arguments.streams()::println);
     InPlaceProcedure procedure =
         new InPlaceProcedure(it, source, set -> it.open(set).access(), request, clock);
     arguments.perform(

@@ -13,6 +13,7 @@ import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.connection.MongodAccess;
+import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
@@ -111,7 +112,7 @@ class RestoreContractTest {
         "{\"status\": {\"allowed\": true}}");
     deployment =
         new MongoDeployment.ReplicaSet(kube, fixture.place(), MongoSet.in(kube, "shop").getFirst());
-    source = LiveSource.of(deployment, _ -> {});
+    source = LiveSource.of(deployment, new Environment(Map.of()), CLOCK, _ -> {});
     request = Requests.of(TIME, mode == Mode.AT, Optional.empty());
     before = api.stored();
   }

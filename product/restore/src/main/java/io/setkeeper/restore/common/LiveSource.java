@@ -30,11 +30,15 @@ import tools.jackson.databind.node.ObjectNode;
 public record LiveSource(Kube kube, MongoSet set, Environment environment, Consumer<String> notes)
     implements RestoreSource {
   /** The source for a replica set or a sharded cluster that exists. */
-  public static RestoreSource of(MongoDeployment deployment, Consumer<String> notes) {
+  public static RestoreSource of(
+      MongoDeployment deployment,
+      Environment environment,
+      InstantSource clock,
+      Consumer<String> notes) {
     Kube kube = deployment.kube();
     return deployment.select(
-        set -> new LiveSource(kube, set, Environment.ofProcess(), notes),
-        cluster -> new LiveShardedSource(kube, cluster, InstantSource.system(), notes));
+        set -> new LiveSource(kube, set, environment, notes),
+        cluster -> new LiveShardedSource(kube, cluster, clock, notes));
   }
 
   @Override
