@@ -48,7 +48,7 @@
     <module>deploy/release</module>
     <module>deploy/chart-test</module>
     <module>tests/fixture</module>
-    <module>tests/stories</module>
+    <module>tests/integration</module>
     <module>tests/clients</module>
     <module>tests/e2e</module>
     <module>tests/benchmarks</module>
@@ -108,7 +108,7 @@
     <!-- The tests named IT that run, as an expression of JUnit tags. CONTRIBUTING.md lists the tags. -->
     <tags>smoke</tags>
     <!-- The mongod of their sandboxes, and the folder of their reports. .ci/play sets both. -->
-    <story.mongod>standin</story.mongod>
+    <integration.mongod>standin</integration.mongod>
     <reports>${project.build.directory}/failsafe-reports</reports>
     <!-- The profile coverage sets this to the option that loads JaCoCo. -->
     <jacoco.agent />
@@ -698,8 +698,8 @@
       </build>
     </profile>
     <profile>
-      <!-- Of the tests named IT, only those of tests/stories run. That module resets the property. -->
-      <id>stories</id>
+      <!-- Of the tests named IT, only those of tests/integration run. That module resets the property. -->
+      <id>integration</id>
       <properties>
         <skipITs>true</skipITs>
       </properties>
@@ -818,7 +818,7 @@
           <configuration>
             <environmentVariables>
               <!-- A test downloads nothing. -->
-              <SETKEEPER_MONGOD>${story.mongod}</SETKEEPER_MONGOD>
+              <SETKEEPER_MONGOD>${integration.mongod}</SETKEEPER_MONGOD>
               <!-- A test never reaches the developer's cluster through the current context. -->
               <KUBECONFIG>${project.build.directory}/no-kubeconfig</KUBECONFIG>
             </environmentVariables>

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.condition.DisabledIfEnvironmentVariable;
 @DisabledIfEnvironmentVariable(
     named = "SETKEEPER_MONGOD",
     matches = "standin",
-    disabledReason = "needs a real mongod: -Dstory.mongod=PATH")
+    disabledReason = "needs a real mongod: -Dintegration.mongod=PATH")
 class CachedApplicationIT {
   private static final AtomicBoolean STARTED = new AtomicBoolean();
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.condition.DisabledIfEnvironmentVariable;
 @DisabledIfEnvironmentVariable(
     named = "SETKEEPER_MONGOD",
     matches = "standin",
-    disabledReason = "needs a real mongod: -Dstory.mongod=PATH")
+    disabledReason = "needs a real mongod: -Dintegration.mongod=PATH")
 class ShardedClusterIT {
   @Retention(RetentionPolicy.RUNTIME)
   @MongoShardedCluster(database = "shop", auth = true, seed = "src/test/sharded-seed")

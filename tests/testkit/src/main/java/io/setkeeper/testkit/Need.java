@@ -11,9 +11,9 @@ import java.util.stream.Stream;
 /** A program or a right that not every machine has. {@code .ci/tools} installs the programs. */
 public enum Need {
   /** A real mongod. The stand-in has no logins, no TLS, no transactions and no oplog. */
-  MONGOD("a real mongod: -Dstory.mongod=PATH"),
+  MONGOD("a real mongod: -Dintegration.mongod=PATH"),
   /** A real mongod of the major release before that of {@link #MONGOD}. */
-  FORMER_MONGOD("a mongod of the release before: -Dstory.formerMongod=PATH"),
+  FORMER_MONGOD("a mongod of the release before: -Dintegration.formerMongod=PATH"),
   /** MongoDB's shell. */
   MONGOSH("mongosh on the PATH, which npm has"),
   /** The program that writes dumps. */
@@ -70,8 +70,8 @@ public enum Need {
   /** The program that meets the need, if this machine has one. */
   public Optional<Path> find() {
     return switch (this) {
-      case MONGOD -> namedBy("story.mongod");
-      case FORMER_MONGOD -> namedBy("story.formerMongod");
+      case MONGOD -> namedBy("integration.mongod");
+      case FORMER_MONGOD -> namedBy("integration.formerMongod");
       case MONGOSH -> onPath("mongosh");
       case MONGODUMP -> onPath("mongodump");
       case PYMONGO -> onPath("python-current");

@@ -1,0 +1,74 @@
+package io.setkeeper.integration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.testkit.Cli;
+import io.setkeeper.testkit.FakeApi;
+import io.setkeeper.testkit.Need;
+import io.setkeeper.testkit.Needs;
+import io.setkeeper.testkit.Run;
+import io.setkeeper.testkit.S3Server;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.node.ObjectNode;
+
+/** {@code setkeeper backup list} for a set on a cluster: a fake API server, and a real bucket. */
+@Needs({Need.RESTIC, Need.S3})
+@Tag("long")
+class BackupsOfClusterIT {
+  private static final String SECRET = "GET /api/v1/namespaces/shop/secrets/backup";
+  private static final String SETS = "GET /apis/apps/v1/namespaces/shop/statefulsets";
+  private static final String SET =
+      """
+      {"metadata": {"name": "mongo", "namespace": "shop"},
+       "spec": {"serviceName": "mongo", "template": {"spec": {"containers": [
+         {"name": "mongo", "image": "mongo", "command": ["mongod", "--replSet", "rs0"]},
+         {"name": "backup", "image": "mongo", "command": ["java"],
+          "envFrom": [{"secretRef": {"name": "backup"}}],
+          "env": [{"name": "SETKEEPER_BACKUP_OF", "value": "shop/mongo"}]}]}}}}""";
+
+  @Test
+  void theBucketIsListedWithTheSetsSecretOrElseWhatThePodsReport(@TempDir Path folder)
+      throws IOException {
+    try (S3Server server = S3Server.start();
+        FakeApi api = new FakeApi()) {
+      Map<String, String> variables = new HashMap<>(server.variables("shop"));
+      variables.put("RESTIC_PASSWORD", "open-sesame");
+      saveACopy(folder, variables);
+      ObjectNode secret = Json.object();
+      variables.forEach(
+          (name, value) ->
+              Json.with(secret, "data").put(name, value.getBytes(StandardCharsets.UTF_8)));
+      var _ =
+          api.with(SETS, "{\"items\": [%s]}".formatted(SET))
+              .with(SETS + "/mongo", SET)
+              .with(SECRET, secret.toString());
+      Cli setkeeper = Cli.sandbox(folder, folder).at("--kubeconfig=" + api.kubeconfig(folder));
+
+      assertThat(setkeeper.ok("backups"))
+          .contains("statefulset/mongo of the namespace shop", "1, the latest from");
+
+      var _ = api.forbidding(SECRET, "secrets is forbidden");
+      assertThat(setkeeper.ok("backups"))
+          .contains("The Secret of the repository can't be read", "what the pods report");
+    }
+  }
+
+  private static void saveACopy(Path folder, Map<String, String> variables) throws IOException {
+    String restic = Need.RESTIC.program().toString();
+    Run.of(folder, variables, List.of(restic, "--no-cache", "init")).succeeded();
+    String tags = "--tag=of=shop/mongo,set=rs,copy=1.100.1";
+    Path file = Files.writeString(folder.resolve("data"), "x");
+    Run.of(folder, variables, List.of(restic, "--no-cache", "backup", file.toString(), tags))
+        .succeeded();
+  }
+}

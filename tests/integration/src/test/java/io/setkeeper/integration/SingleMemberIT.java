@@ -1,0 +1,210 @@
+package io.setkeeper.integration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.mongodb.client.MongoClient;
+import com.mongodb.client.MongoClients;
+import io.setkeeper.fixture.TestSet;
+import io.setkeeper.server.ServerProcess;
+import io.setkeeper.server.StateDirectory;
+import io.setkeeper.testkit.Authority;
+import io.setkeeper.testkit.Cli;
+import io.setkeeper.testkit.Need;
+import io.setkeeper.testkit.Needs;
+import io.setkeeper.testkit.Run;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.bson.Document;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/**
+ * Commands on a set from {@code create} with one member, where a rolling restart takes least time.
+ * The end-to-end tests of upgrades, TLS and authentication add writers and interruptions.
+ */
+@Needs({Need.MONGOD, Need.FORMER_MONGOD, Need.KUBECTL})
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class SingleMemberIT {
+  @RegisterExtension private static final TestSet set = TestSet.inSandbox().stopped().build();
+
+  private static final Cli setkeeper = set.cli();
+
+  @BeforeAll
+  static void up() {
+    String files = set.folder().resolve("shop").toString();
+    String former = "--mongodb=" + InstalledVersion.of(Need.FORMER_MONGOD);
+    setkeeper.bare().ok("create", "shop", "-n", "default", "--replicas=1", former, "-o", files);
+    setkeeper.ok(
+        "up", "--detach", "--timeout=180", "--mongod=" + Need.FORMER_MONGOD.program(), "-f", files);
+  }
+
+  @Test
+  @Order(0)
+  void anUpgradeIsRolledBackRepeatedAndFinished() {
+    String[] upgrade = {
+      "upgrade", "--to=" + InstalledVersion.of(Need.MONGOD), "--mongod=" + Cli.MONGOD
+    };
+    setkeeper.ok(upgrade);
+
+    assertThat(setkeeper.ok("upgrade", "--back")).contains("again");
+    assertThat(setkeeper.ok("status"))
+        .contains("MongoDB " + InstalledVersion.of(Need.FORMER_MONGOD));
+
+    setkeeper.ok(upgrade);
+    assertThat(setkeeper.ok("upgrade", "--finish")).contains("with all its features");
+    assertThat(setkeeper.ok("status")).contains("MongoDB " + InstalledVersion.of(Need.MONGOD));
+  }
+
+  @Test
+  @Order(1)
+  void theSetIsFoundInAllNamespacesOfTheSandboxsKubeconfig() {
+    Path kubeconfig = Path.of(setkeeper.ok("kubeconfig"));
+
+    assertThat(setkeeper.at("--kubeconfig=" + kubeconfig).ok("status", "--all-namespaces"))
+        .containsPattern("default +shop");
+  }
+
+  @Test
+  @Order(2)
+  void aFollowedLogShowsWhatHappensAfterTheCommandHasStarted() {
+    try (MongoClient client = MongoClients.create(setkeeper.ok("uri", "--login"))) {
+      var lines =
+          setkeeper.linesUntil(
+              line -> {
+                if (line.contains("Waiting for connections")) {
+                  client.getDatabase("shop").createCollection("followed");
+                }
+                return line.contains("shop.followed");
+              },
+              Run.SHORT,
+              "logs",
+              "shop-0",
+              "--container=mongo",
+              "--follow");
+
+      assertThat(lines.getLast()).contains("shop.followed");
+    }
+  }
+
+  @Test
+  @Order(3)
+  void aNewCaReplacesTheFormerOneInTwoCalls() {
+    String former = set.secret("shop-tls", "ca.crt").strip();
+
+    setkeeper.ok("rotate", "certificates", "--new-ca");
+    assertThat(set.secret("shop-tls", "ca.crt").strip()).contains(former).isNotEqualTo(former);
+
+    setkeeper.ok("rotate", "certificates");
+    assertThat(set.secret("shop-tls", "ca.crt")).doesNotContain(former);
+  }
+
+  @Test
+  @Order(4)
+  void theMemberRestartsWithANewKeyFileAndAGivenPassword() throws IOException {
+    String key = set.secret("shop-auth", "key");
+    String uid = set.pod("shop-0").getMetadata().getUid();
+    Path password = Files.writeString(set.folder().resolve("password"), "battery-staple\n");
+
+    assertThat(setkeeper.ok("rotate", "key-file")).contains("with the new key");
+    assertThat(set.pod("shop-0").getMetadata().getUid()).isNotEqualTo(uid);
+    assertThat(
+            setkeeper
+                .reading(password)
+                .run("rotate", "password", "--password-stdin")
+                .succeeded()
+                .all())
+        .contains("with the new password")
+        .doesNotContain("battery-staple");
+
+    assertThat(set.secret("shop-auth", "key")).doesNotContain(key);
+    try (MongoClient client = set.as("setkeeper:battery-staple").connect()) {
+      assertThat(client.listDatabaseNames()).contains("admin");
+    }
+  }
+
+  @Test
+  @Order(5)
+  void tlsBecomesOptionalIsRequiredAgainAndIsDisabled() {
+    setkeeper.ok("tls", "off", "--for-clients");
+    assertThat(mongodCommand()).contains("preferTLS");
+
+    setkeeper.ok("tls", "on", "--require");
+    assertThat(mongodCommand()).contains("requireTLS");
+
+    setkeeper.ok("tls", "off");
+    assertThat(mongodCommand()).doesNotContainPattern("(allow|prefer|require)TLS");
+  }
+
+  @Test
+  @Order(6)
+  void authenticationIsDisabledAndAClientWritesWithoutCredentials() {
+    setkeeper.ok("auth", "off", "--accept-double-writes");
+
+    var _ = set.orders().add("anonymous");
+    assertThat(set.orders().ids()).containsExactly("anonymous");
+    assertThat(mongodCommand()).doesNotContain("--keyFile");
+  }
+
+  @Test
+  @Order(7)
+  void authenticationIsEnabledOnceTheRiskForWritesIsAccepted() {
+    setkeeper.ok("auth", "off", "--accept-double-writes");
+    set.kubectl().ok("delete", "secret", "shop-auth", "--ignore-not-found");
+    try (MongoClient client = set.connect()) {
+      client.getDatabase("admin").runCommand(new Document("dropAllUsersFromDatabase", 1));
+    }
+
+    assertThat(set.refused("auth", "on", "--require").all())
+        .contains("no other member can take over", "--accept-double-writes");
+
+    assertThat(setkeeper.ok("auth", "on", "--require", "--accept-double-writes"))
+        .containsSubsequence(
+            "can be applied twice", "Created the Secret", "clients must authenticate");
+    assertThat(setkeeper.ok("status")).contains("Warning: TLS is disabled");
+    assertThatThrownBy(set.orders()::ids).hasMessageContaining("requires authentication");
+  }
+
+  @Test
+  @Order(8)
+  void aCertificateForAnotherNameIsRefused() {
+    Authority other = Authority.named("other");
+    set.putSecret(
+        "other",
+        Map.of("ca.crt", other.pem(), "tls-combined.pem", other.memberPem("db.example.com")));
+
+    assertThat(set.refused("tls", "on", "--secret", "other").all())
+        .contains("lacks the name *.shop.default.svc.cluster.local");
+  }
+
+  @Test
+  @Order(9)
+  void tlsIsEnabledWithANewCa() {
+    setkeeper.ok("tls", "off");
+    set.kubectl().ok("delete", "secret", "shop-tls", "shop-ca", "--ignore-not-found");
+
+    assertThat(setkeeper.ok("tls", "on"))
+        .containsSubsequence("Created the Secret shop-ca", "--tlsMode preferTLS", "--require");
+    assertThat(mongodCommand()).contains("preferTLS");
+  }
+
+  @Test
+  void theSandboxsServerLeadsItsOwnSession() {
+    String pid =
+        Long.toString(ServerProcess.require(new StateDirectory(setkeeper.state())).process().pid());
+
+    assertThat(Run.of(new ProcessBuilder("ps", "-o", "sid=", "-p", pid), Run.SHORT).out().strip())
+        .isEqualTo(pid);
+  }
+
+  /** The command of mongod's container in the running pod. */
+  private static String mongodCommand() {
+    return set.pod("shop-0").getSpec().getContainers().getFirst().getCommand().toString();
+  }
+}

@@ -1,0 +1,144 @@
+package io.setkeeper.integration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.setkeeper.fixture.Containers;
+import io.setkeeper.fixture.TestSet;
+import io.setkeeper.fixture.Writes;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.testkit.Cli;
+import io.setkeeper.testkit.Need;
+import io.setkeeper.testkit.Needs;
+import io.setkeeper.testkit.Printed;
+import io.setkeeper.testkit.Run;
+import io.setkeeper.testkit.Shell;
+import io.setkeeper.testkit.Writer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/**
+ * Clients behind two routers, with authentication and TLS, while the shard's primary is frozen. As
+ * on a dead node, no connection is closed.
+ */
+@Needs(Need.MONGOD)
+class StuckRoutersIT {
+  private static final String SHARD = "shop-shard-0";
+  private static final String CONFIG = "shop-config";
+
+  @RegisterExtension private final TestSet sandbox = TestSet.inSandbox().stopped().build();
+
+  private final Cli setkeeper = sandbox.cli();
+  private final Path manifests = sandbox.folder().resolve("shop");
+  private final List<ProcessHandle> frozen = new ArrayList<>();
+
+  @AfterEach
+  void killTheFrozen() {
+    frozen.forEach(ProcessHandle::destroyForcibly);
+  }
+
+  @Test
+  void writesThatHangOnTheShardsPrimaryAreRetriedOnItsSuccessor() throws IOException {
+    String uri = up();
+    try (Writer both = Writer.start(uri, "both");
+        Writer last = Writer.start(throughTheLastRouter(uri), "last")) {
+      freeze(primaryOf(SHARD));
+      assertResumes("a frozen shard primary, client of both routers", both);
+      assertResumes("a frozen shard primary, client of one router", last);
+    }
+    TestSet.patiently("the history")
+        .atMost(Duration.ofMinutes(1))
+        .until(
+            () -> setkeeper.ok("history", CONFIG),
+            it -> it.contains("Restart the router shop-router-1"));
+    assertThat(setkeeper.run("status").out()).doesNotContain("hang on", "crashing");
+  }
+
+  @Test
+  @Tag("long")
+  void aNewCoordinatorRestartsTheOnlyRouterThatIsLeft() throws IOException {
+    try (Writer writer = Writer.start(throughTheLastRouter(up()), "last")) {
+      freeze(primaryOf(SHARD), primaryOf(CONFIG), "shop-router-0");
+      assertResumes("a frozen shard primary, config primary and router", writer);
+    }
+  }
+
+  @Test
+  @Tag("long")
+  @Needs(Need.KUBECTL)
+  void inAPausedClusterThePrintedCommandRestartsTheRouter() throws IOException {
+    try (Writer writer = Writer.start(throughTheLastRouter(up()), "last")) {
+      Shell shell = Shell.of(setkeeper);
+      shell.ok(
+          "kubectl annotate statefulset/shop-router setkeeper.io/paused=true --kubeconfig "
+              + setkeeper.kubeconfig());
+      freeze(primaryOf(SHARD));
+      String restart = "kubectl delete pod shop-router";
+      String said =
+          await()
+              .atMost(Duration.ofMinutes(2))
+              .until(() -> setkeeper.run("status").out(), it -> it.contains(restart + "-1"));
+      Printed.commands(said, restart).forEach(shell::ok);
+      assertResumes("a frozen shard primary, routers restarted by hand", writer);
+    }
+    assertThat(setkeeper.run("status").out()).doesNotContain("hang on");
+    assertThat(setkeeper.ok("history", CONFIG)).doesNotContain("Restart the router");
+  }
+
+  /** A sandbox has one node, so only the annotation gives it the election timeout of production. */
+  private String up() throws IOException {
+    setkeeper
+        .bare()
+        .ok("create", "shop", "--shards=1", "--database=story", "-o", manifests.toString());
+    for (String set : List.of(SHARD, CONFIG)) {
+      Path file = manifests.resolve(set + ".yaml");
+      Files.writeString(
+          file,
+          Files.readString(file)
+              .replaceFirst(
+                  "(?m)^ *sandbox.setkeeper.io/backups:",
+                  "    setkeeper.io/election-timeout: 4s\n$0"));
+    }
+    setkeeper.up("-f", manifests.toString());
+    return setkeeper.ok("uri", "--login").lines().toList().getLast();
+  }
+
+  private static String throughTheLastRouter(String uri) {
+    return uri.replaceFirst("@[^,/]*,", "@");
+  }
+
+  private String primaryOf(String set) {
+    String status =
+        setkeeper.awaitStatus(
+            it -> Json.parse(it).path("healthy").asBoolean(), "statefulset/" + set);
+    return Json.text(Json.parse(status), "primary");
+  }
+
+  /** The ID of a sandbox's container is that of its process. */
+  private void freeze(String... pods) {
+
+    Stream.of(pods)
+        .map(sandbox::pod)
+        .flatMap(Containers::statuses)
+        .filter(it -> it.getState().getRunning() != null)
+        .map(it -> Long.parseLong(it.getContainerID().replace("process://", "")))
+        .forEach(pid -> frozen.add(ProcessHandle.of(pid).orElseThrow()));
+    Run.ok(
+        Stream.concat(Stream.of("kill", "-STOP"), frozen.stream().map(it -> "" + it.pid()))
+            .toList());
+  }
+
+  private static void assertResumes(String fault, Writer writer) {
+    writer.awaitMore(20);
+    Writes.assertFlawless(fault, writer);
+  }
+}

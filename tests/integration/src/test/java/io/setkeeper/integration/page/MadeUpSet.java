@@ -1,0 +1,314 @@
+package io.setkeeper.integration.page;
+
+import io.setkeeper.core.diagnostic.Diagnostic;
+import io.setkeeper.core.state.AnnotationSpec;
+import io.setkeeper.core.state.ConfigVersion;
+import io.setkeeper.core.state.HostPort;
+import io.setkeeper.core.state.LeaseView;
+import io.setkeeper.core.state.Member;
+import io.setkeeper.core.state.MemberState;
+import io.setkeeper.core.state.Mongod;
+import io.setkeeper.core.state.MongodContainer;
+import io.setkeeper.core.state.OpTime;
+import io.setkeeper.core.state.PeerView;
+import io.setkeeper.core.state.PersistedState;
+import io.setkeeper.core.state.Placement;
+import io.setkeeper.core.state.Pod;
+import io.setkeeper.core.state.ReplicaSetConfig;
+import io.setkeeper.core.state.Snapshot;
+import io.setkeeper.core.state.StatefulSetView;
+import io.setkeeper.engine.progress.OperationProgress;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.mongodb.backup.BackupReport;
+import io.setkeeper.mongodb.connection.Credentials;
+import io.setkeeper.remote.cluster.ClusterPlace;
+import io.setkeeper.remote.cluster.KubeContext;
+import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.remote.cluster.Place;
+import io.setkeeper.remote.cluster.PodInfo;
+import io.setkeeper.status.Assessment;
+import io.setkeeper.status.MongodVersion;
+import io.setkeeper.status.SetStatus;
+import io.setkeeper.status.StatusSnapshot;
+import io.setkeeper.status.explain.SetExplanation;
+import io.setkeeper.status.history.SetHistory;
+import io.setkeeper.status.overview.SetRow;
+import io.setkeeper.status.overview.SetSummary;
+import io.setkeeper.status.problem.CredentialsProblem;
+import io.setkeeper.status.problem.StatusCode;
+import io.setkeeper.status.vitals.SetVitals;
+import io.setkeeper.testkit.FakeApi;
+import io.setkeeper.testkit.TempDirectory;
+import io.setkeeper.web.SetDetail;
+import io.setkeeper.web.WebJson;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import tools.jackson.databind.node.ObjectNode;
+
+/** A set that no cluster has. The product's own code judges its snapshot. */
+final class MadeUpSet {
+  static final Instant NOW = Instant.parse("2026-12-10T08:30:00Z");
+
+  private final String namespace;
+  private final String name;
+  private final List<MemberState> states;
+  private final Map<Integer, Integer> sources = new HashMap<>();
+  private final ObjectNode statefulSet = Json.object();
+  private SetVitals vitals = SetVitals.UNKNOWN;
+  private List<Diagnostic> problems = List.of();
+  private Optional<BackupReport> backups = Optional.of(MadeUpPast.PROVED);
+  private Optional<Diagnostic> unreadable = Optional.empty();
+
+  private final Map<Integer, String> failures = new HashMap<>();
+
+  /** A healthy set whose second member is primary. */
+  MadeUpSet(String namespace, String name, int size) {
+    this.namespace = namespace;
+    this.name = name;
+    states = new ArrayList<>(Collections.nCopies(size, MemberState.SECONDARY));
+    states.set(1, MemberState.PRIMARY);
+    IntStream.range(0, size).forEach(id -> sources.put(id, id > 3 ? id % 3 : 1));
+  }
+
+  MadeUpSet with(int member, MemberState state) {
+    states.set(member, state);
+    return this;
+  }
+
+  MadeUpSet with(Diagnostic... all) {
+    problems = List.of(all);
+    return this;
+  }
+
+  MadeUpSet with(Optional<BackupReport> report) {
+    backups = report;
+    return this;
+  }
+
+  MadeUpSet with(SetVitals read) {
+    vitals = read;
+    return this;
+  }
+
+  MadeUpSet annotated(String key, String value) {
+    Json.with(statefulSet, "metadata", "annotations").put(key, value);
+    return this;
+  }
+
+  /** The member runs, but can't be queried. */
+  MadeUpSet withFailure(int member, String why) {
+    failures.put(member, why);
+    return this;
+  }
+
+  MadeUpSet withoutLogin() {
+    unreadable = Optional.of(CredentialsProblem.of(set()));
+    return this;
+  }
+
+  /** The history of a set in which nothing has happened. */
+  SetHistory quietHistory() {
+    return SetHistory.of(
+        namespace, name, MadeUpPast.quiet(name, states.size()), true, NOW, List.of());
+  }
+
+  SetHistory history() {
+    return SetHistory.of(namespace, name, MadeUpPast.history(name, states), true, NOW, List.of());
+  }
+
+  SetRow row() {
+    List<PodInfo> pods = ids().map(this::info).toList();
+    SetStatus status =
+        Assessment.of(set(), snapshot(), pods, NOW, _ -> -1)
+            .withMongodb(new MongodVersion(List.of("8.0.23"), false))
+            .withProblems(problems);
+    SetSummary.Health health =
+        status.healthy() ? SetSummary.Health.HEALTHY : SetSummary.Health.UNHEALTHY;
+    int ready = (int) pods.stream().filter(PodInfo::isReady).count();
+    StatusSnapshot state =
+        new StatusSnapshot(states.size(), pods, Map.of(), status, Optional.empty(), vitals);
+    return unreadable
+        .map(
+            it ->
+                new SetRow(
+                    new SetSummary(
+                        set(),
+                        ready,
+                        backups.isPresent(),
+                        backups,
+                        List.of(),
+                        SetSummary.Health.UNKNOWN,
+                        Optional.of(it.withCause("its mongods require authentication")),
+                        Optional.empty()),
+                    Optional.empty(),
+                    Optional.empty()))
+        .orElseGet(
+            () ->
+                new SetRow(
+                    new SetSummary(
+                        set(),
+                        ready,
+                        backups.isPresent(),
+                        backups,
+                        status.mongodb().versions(),
+                        health,
+                        Optional.of(StatusCode.UNHEALTHY.error(status.obstacle(), ""))
+                            .filter(_ -> !status.healthy()),
+                        Optional.of(state)),
+                    Optional.of(new SetRow.Answers(NOW, state, snapshot())),
+                    Optional.of(Credentials.of("setkeeper", "sesame"))));
+  }
+
+  ObjectNode detail(OperationProgress... operations) {
+    SetRow row = row();
+    SetExplanation explanation = SetExplanation.of("prod", NOW, namespace, name, "rs0", snapshot());
+    Map<String, String> zones =
+        ids()
+            .collect(
+                Collectors.toMap(id -> name + "-" + id, id -> "eu-west-1" + "abc".charAt(id % 3)));
+
+    return WebJson.detail(
+        new SetDetail(
+            prod(),
+            NOW,
+            statefulSet,
+            row,
+            row.state().map(it -> new SetDetail.Members(it, explanation, zones, sources)),
+            history()),
+        List.of(operations));
+  }
+
+  /** The place only gives its name to commands. Nothing connects to it. */
+  static Place prod() {
+    try (TempDirectory folder = TempDirectory.create("page-")) {
+      KubeContext read =
+          KubeContext.read(Optional.of(FakeApi.kubeconfig(folder.path(), 0)), Optional.empty());
+      return new ClusterPlace(
+          new KubeContext(Optional.empty(), read.context(), read.environment()), Optional.empty());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  MongoSet set() {
+    return new MongoSet(
+        namespace,
+        name,
+        "rs0",
+        states.size(),
+        0,
+        name,
+        "cluster.local",
+        "mongod",
+        27017,
+        false,
+        true,
+        List.of());
+  }
+
+  private Stream<Integer> ids() {
+    return IntStream.range(0, states.size()).boxed();
+  }
+
+  private Snapshot snapshot() {
+    ReplicaSetConfig config =
+        new ReplicaSetConfig(
+            "rs0",
+            new ConfigVersion(2, 7),
+            ids()
+                .map(
+                    id ->
+                        id < 7
+                            ? Member.voter(id, pod(id).host())
+                            : Member.newcomer(id, pod(id).host()))
+                .toList(),
+            Optional.of("65aa"));
+    return new Snapshot(
+        name + "-1",
+        new StatefulSetView.Known(
+            namespace,
+            name,
+            states.size(),
+            0,
+            false,
+            true,
+            AnnotationSpec.NONE.withElectionTimeout(Optional.of(Duration.ofSeconds(10)))),
+        ids().map(this::pod).toList(),
+        List.of(),
+        new PersistedState.Initiated("1", "65aa", states.size() - 1).havingCommitted(config),
+        new LeaseView.Held(name + "-0", NOW.minusSeconds(60)),
+        ids().collect(Collectors.toMap(id -> name + "-" + id, id -> mongod(id, config))));
+  }
+
+  private boolean runs(int id) {
+    return states.get(id) != MemberState.DOWN;
+  }
+
+  private Pod pod(int id) {
+    String pod = name + "-" + id;
+    return new Pod(
+            pod,
+            id,
+            pod,
+            HostPort.parse(set().host(pod)),
+            Optional.empty(),
+            runs(id),
+            Optional.empty(),
+            Optional.empty())
+        .withMongod(
+            Optional.of(new MongodContainer("mongo:8.0", NOW.minusSeconds(3600), false))
+                .filter(_ -> runs(id)))
+        .withPlacement(Placement.on("worker-" + (id % 27 + 1)));
+  }
+
+  private PodInfo info(int id) {
+    return new PodInfo(
+        name + "-" + id,
+        states.get(id).readable() ? 1 : 0,
+        runs(id) ? "Running" : "CrashLoopBackOff",
+        List.of(new PodInfo.Container("mongod", OptionalLong.empty(), 0, "")));
+  }
+
+  private Mongod mongod(int id, ReplicaSetConfig config) {
+    if (failures.containsKey(id)) {
+      return new Mongod.Unknown(failures.get(id), false);
+    }
+    boolean isPrimary = states.get(id) == MemberState.PRIMARY;
+    List<PeerView> peers =
+        ids()
+            .map(
+                it ->
+                    PeerView.of(
+                        it,
+                        states.get(it),
+                        runs(it),
+                        states.get(it).readable()
+                            ? new OpTime(2, it % 4 == 2 ? 999 : 1000, 1)
+                            : OpTime.NONE))
+            .toList();
+    return runs(id)
+        ? new Mongod.InSet(
+            id,
+            states.get(id),
+            isPrimary,
+            2,
+            config,
+            isPrimary,
+            peers,
+            Mongod.InSet.DEFAULT_HEARTBEAT_INTERVAL,
+            true)
+        : new Mongod.Unknown("connection refused", true);
+  }
+}

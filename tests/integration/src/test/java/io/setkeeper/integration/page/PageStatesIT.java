@@ -1,0 +1,170 @@
+package io.setkeeper.integration.page;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.setkeeper.core.vitals.DiskUse;
+import io.setkeeper.core.vitals.OplogWindow;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.status.problem.StatusCode;
+import io.setkeeper.status.vitals.CertificateStatus;
+import io.setkeeper.status.vitals.MemberVitals;
+import io.setkeeper.status.vitals.SetVitals;
+import io.setkeeper.testkit.Need;
+import io.setkeeper.testkit.Needs;
+import io.setkeeper.web.WebServer;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.openqa.selenium.Keys;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The page in a browser, with made-up sets. With {@code -Dpage.shots=FOLDER} it saves each state.
+ */
+@Needs({Need.CHROMIUM, Need.CHROMEDRIVER})
+class PageStatesIT {
+  private static Browser browser;
+
+  private volatile ObjectNode answer = Json.object();
+  private final WebServer server =
+      WebServer.start(
+          0,
+          Map.of(
+              "GET api/sets",
+              _ -> answer,
+              "GET api/set",
+              _ -> answer,
+              "GET api/cluster",
+              _ -> answer,
+              "GET api/playground",
+              _ -> PageState.playground()));
+
+  @BeforeAll
+  static void startBrowser() {
+    browser = new Browser(1);
+  }
+
+  @AfterAll
+  static void endBrowser() {
+    browser.close();
+  }
+
+  @AfterEach
+  void noScriptHasFailed() {
+    server.close();
+    assertThat(browser.errors()).isEmpty();
+  }
+
+  private void show(ObjectNode first) {
+    answer = first;
+    String view = first.path("detail").has("shards") ? "#/cluster" : "#/set";
+    browser.open(
+        server.address()
+            + (first.has("sets") ? "" : view + "?place=prod&namespace=shop&name=orders"));
+    browser.awaitText("h1", "");
+  }
+
+  private static void fitsBothWidths(String name) throws IOException {
+    for (int width : List.of(Browser.NARROW, Browser.WIDE)) {
+      browser.resize(width);
+      browser.shoot(name + "-" + width, "main > :last-child");
+      assertThat(browser.run("return document.documentElement.scrollWidth"))
+          .isEqualTo((long) width);
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("io.setkeeper.integration.page.PageState#all")
+  void eachStateIsNamedAndFitsTheWindow(PageState state) throws IOException {
+    show(state.answer());
+
+    browser.awaitText(state.selector(), state.text());
+    fitsBothWidths(state.name());
+  }
+
+  @Test
+  void aLostConnectionLeavesTheLastStateAndSaysSo() throws IOException {
+    show(PageState.set(PageState.orders(3)));
+
+    server.close();
+
+    browser.awaitText(".notice", "is lost");
+    assertThat(browser.texts(".stale .member")).hasSize(3);
+    fitsBothWidths("lost-connection");
+  }
+
+  @Test
+  void anAddressWithoutTheTokenIsRefused() throws IOException {
+    browser.open(server.address().resolve("/").toString());
+
+    browser.awaitText("h1", "no valid token");
+    assertThat(browser.run("return fetch('/api/sets').then(it => it.status)")).isEqualTo(403L);
+    fitsBothWidths("no-token");
+  }
+
+  @Test
+  void aNearlyFullDiskNeedsAttentionAndTheVitalSignsAreShown() throws IOException {
+    MemberVitals member =
+        new MemberVitals(
+            "orders-0",
+            Optional.of(new DiskUse(9L << 30, 10L << 30)),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.of(new OplogWindow(Duration.ofHours(30), 1, 1, Duration.ZERO)),
+            Optional.empty());
+    SetVitals vitals =
+        new SetVitals(
+            List.of(member),
+            new CertificateStatus(Optional.of(MadeUpSet.NOW.plus(Duration.ofDays(400))), List.of()),
+            List.of(
+                StatusCode.DISK_FILLING.warning(
+                    "the disk of orders-0 is 90% full", "Expand it: setkeeper resize")));
+    show(PageState.set(PageState.orders(3).with(vitals)));
+
+    browser.awaitText(".title", "Has a problem");
+    browser.awaitText("#problems code", "setkeeper resize");
+    browser.awaitText("#vitals", "expires in 400 days");
+    assertThat(browser.texts("#vitals td")).containsExactly("90% of 10 GiB", "30h");
+    fitsBothWidths("vital-signs");
+  }
+
+  @Test
+  void aLogLineStaysTextAndLosesItsPassword() {
+    show(PageState.set(PageState.troubled()));
+
+    browser.awaitText("#problems pre", "<b>seed</b> failed for mongodb://shop:***@orders/shop");
+  }
+
+  @Test
+  void whatNeedsAPersonComesFirstAndTheFilterKeepsTheFocusWhileTheListChanges() {
+    show(PageState.sets(PageState.prod(10)));
+    assertThat(browser.texts("tbody a")).startsWith("orders", "invoices", "events", "accounts");
+
+    browser.find("input").sendKeys("ca");
+    answer = PageState.sets(PageState.prod(20));
+    browser.awaitText(".heading", "20 sets");
+    browser.focused().sendKeys("rts", Keys.TAB, Keys.TAB);
+
+    assertThat(browser.texts("tbody a")).containsExactly("carts", "carts");
+    assertThat(browser.focused().getText()).isEqualTo("carts");
+  }
+
+  @Test
+  void aMarkZoomsToTheSecondsOfAFailover() throws IOException {
+    show(PageState.set(PageState.orders(3)));
+
+    browser.find("#history .mark.bad").sendKeys(Keys.ENTER);
+
+    assertThat(browser.texts(".events strong"))
+        .containsExactly("orders-1 · Elected primary", "Warningorders-0 · mongod ended");
+    fitsBothWidths("history-zoom");
+  }
+}

@@ -1,0 +1,80 @@
+package io.setkeeper.integration.page;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.setkeeper.core.state.MemberState;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.mongodb.backup.BackupReport;
+import io.setkeeper.status.overview.SetRow;
+import io.setkeeper.status.problem.StatusCode;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** What the page is told about a set. */
+class SetDetailTest {
+  @ParameterizedTest
+  @ValueSource(ints = {3, 5, 50})
+  void aHealthySetHasNoProblemAndItsZonesCauseNoStep(int members) {
+    ObjectNode detail = PageState.orders(members).detail();
+
+    assertThat(Json.text(detail, "next", "what")).isEqualTo("Nothing to do");
+    assertThat(detail.path("problems").findValuesAsString("cause")).isEmpty();
+    assertThat(detail.findValuesAsString("zone")).startsWith("eu-west-1a", "eu-west-1b");
+  }
+
+  @Test
+  void aProblemOfAHealthySetRanksItsRowAndShowsNoPassword() {
+    String event = "command \"mongosh -u root -p hunter2 --eval login('sesame')\" timed out";
+    MadeUpSet set =
+        PageState.orders(3)
+            .with(StatusCode.CONTAINER_CANNOT_RUN.error("pod/orders-0", event, "Correct it"));
+
+    assertThat(set.row().condition(MadeUpSet.NOW)).isEqualTo(SetRow.Condition.PROBLEM);
+    assertThat(List.of(set.row().json(MadeUpSet.NOW), set.detail()))
+        .allSatisfy(
+            it ->
+                assertThat(it.toString())
+                    .contains("timed out")
+                    .doesNotContain("hunter2", "sesame"));
+  }
+
+  @Test
+  void backupsThatNeverReportNeedAPersonOnceThePodsHaveRunForAWhile() {
+    SetRow row = PageState.orders(3).with(Optional.of(BackupReport.NONE)).row();
+
+    assertThat(row.condition(MadeUpSet.NOW.minusSeconds(3500))).isEqualTo(SetRow.Condition.HEALTHY);
+    assertThat(row.condition(MadeUpSet.NOW)).isEqualTo(SetRow.Condition.BACKUPS);
+  }
+
+  @Test
+  void aLogLineLosesOnlyItsPassword() {
+    assertThat(PageState.troubled().detail().toString())
+        .contains("<b>seed</b> failed for mongodb://shop:***@orders/shop");
+  }
+
+  @Test
+  void nobodySyncsFromAMemberThatIsDown() {
+    ObjectNode detail = PageState.orders(3).with(1, MemberState.DOWN).detail();
+
+    assertThat(detail.findValuesAsString("role")).containsExactly("secondary", "away", "secondary");
+    assertThat(detail.findValuesAsString("syncSource")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "TLS failed, the TLS handshake fails",
+    "it rejects the credentials, authentication fails"
+  })
+  void aMemberThatCannotBeQueriedKeepsItsRoleAndNamesTheFailure(String why, String note) {
+    JsonNode member = PageState.orders(3).withFailure(2, why).detail().at("/members/2");
+
+    assertThat(member.path("role").asString()).isEqualTo("secondary");
+    assertThat(member.path("notes")).map(JsonNode::asString).containsExactly(note);
+  }
+}
