@@ -26,7 +26,7 @@ record BackedUpSet(Harness harness, ClusterSet cluster, int members) {
   private static final String MOUNT = "/repositories";
   private static final String WORK = "backup-work";
 
-  /** Creates it with repository 0, and waits for the copy of the empty set. */
+  /** Creates it with repository 0, and waits for the base backup of the empty set. */
   void create() throws Exception {
     List<String> options =
         List.of(
@@ -82,8 +82,8 @@ record BackedUpSet(Harness harness, ClusterSet cluster, int members) {
         .forEach(mount -> mount.setSubPathExpr("$(POD_UID)"));
   }
 
-  private static Volume onNode(String name, String folder) {
-    return new VolumeBuilder().withName(name).withNewHostPath(folder, "Directory").build();
+  private static Volume onNode(String name, String directory) {
+    return new VolumeBuilder().withName(name).withNewHostPath(directory, "Directory").build();
   }
 
   String uri() {

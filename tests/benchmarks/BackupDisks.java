@@ -3,14 +3,14 @@ import java.io.IOException;
 /**
  * The repositories and the work volume of the backups, on the first node of {@code e2e/cluster}.
  *
- * <p>The work volume is a file system of its own, in a sparse file. On that of the members, a copy
- * would share their blocks and take no time. On that of the node, the backups would leave 15 % of
- * the machine's disk free.
+ * <p>The work volume is a file system of its own, in a sparse file. On that of the members, a base
+ * backup would share their blocks and take no time. On that of the node, the backups would leave 15
+ * % of the machine's disk free.
  */
 final class BackupDisks implements AutoCloseable {
-  private static final String FOLDER = "/var/lib/setkeeper-figures";
-  static final String REPOSITORIES = FOLDER + "/repositories";
-  static final String WORK = FOLDER + "/work";
+  private static final String DIRECTORY = "/var/lib/setkeeper-figures";
+  static final String REPOSITORIES = DIRECTORY + "/repositories";
+  static final String WORK = DIRECTORY + "/work";
 
   /** Creates them, in the place of any that a killed run has left. */
   BackupDisks() throws IOException, InterruptedException {
@@ -35,7 +35,7 @@ final class BackupDisks implements AutoCloseable {
     onNode("rm -rf repositories/" + number);
   }
 
-  /** Deletes the processes' count of failed copies, after which they would pause. */
+  /** Deletes the processes' count of failed base backups, after which they would pause. */
   void forgetFailures() throws IOException, InterruptedException {
     onNode("rm -f work/*/failed-copies");
   }
@@ -46,8 +46,8 @@ final class BackupDisks implements AutoCloseable {
   }
 
   private static String onNode(String script) throws IOException, InterruptedException {
-    String inFolder = "mkdir -p \"$0\"; cd \"$0\"; " + script;
-    return Command.run("e2e/cluster", "node", "exec", "sh", "-ec", inFolder, FOLDER);
+    String inDirectory = "mkdir -p \"$0\"; cd \"$0\"; " + script;
+    return Command.run("e2e/cluster", "node", "exec", "sh", "-ec", inDirectory, DIRECTORY);
   }
 
   @Override

@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** The log of a backup process, which has the times of a copy's steps. */
+/** The log of a backup process, which has the times of a base backup's steps. */
 record BackupLog(List<String> lines) {
   static final String DUE = "Starting a base backup";
   static final String LOCKED = "locked for";
   static final String SAVED = "Saved the base backup|Saved the snapshot";
-  static final String PROVED = "Restore test passed: ";
+  static final String VERIFIED = "Restore test passed: ";
   private static final String FAILED =
       "The base backup did not complete: |Restore test skipped|Restore test FAILED|Copying the files instead";
   private static final Pattern TIME =
@@ -20,7 +20,7 @@ record BackupLog(List<String> lines) {
         text.lines().filter(line -> time(line).filter(since::isBefore).isPresent()).toList());
   }
 
-  /** Whether it has this step. Throws if the copy or its proof has failed. */
+  /** Whether it has this step. Throws if the base backup or its restore test has failed. */
   boolean has(String step) {
     if (line(FAILED).isPresent()) {
       throw new IllegalStateException(toString());
@@ -41,7 +41,7 @@ record BackupLog(List<String> lines) {
     return Duration.ofMillis(Long.parseLong(line.replaceAll(".*locked for (\\d+) ms.*", "$1")));
   }
 
-  /** The earliest line of a step. What precedes the first due copy is of a former one. */
+  /** The earliest line of a step. What precedes the first due base backup is of a former one. */
   private Optional<String> line(String step) {
     return lines.stream()
         .dropWhile(line -> !step.equals(FAILED) && !line.contains(DUE))

@@ -72,7 +72,7 @@ record BackupProcess(ProcessHandle process, boolean ofSnapshot) {
     return megabytes(file("/work"), Set.of()) + (ofSnapshot ? megabytes(file(DATA), Set.of()) : 0);
   }
 
-  /** The size of the member's files in MB, without those that no copy has. */
+  /** The size of the member's files in MB, without those that no base backup has. */
   double memberFiles() {
     return megabytes(file(DATA), Set.of("journal", "diagnostic.data"));
   }

@@ -4,7 +4,8 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
- * A benchmark for archive, copy, proof and restore, beside mongodump and mongorestore.
+ * A benchmark for archive, base backup, restore test and restore, beside mongodump and
+ * mongorestore.
  *
  * <p>Run it as root from a built checkout with JDK 25, with mongodump and mongorestore on the PATH,
  * and with the images loaded as {@code .ci/e2e} does it: {@code e2e/cluster enter java -cp
@@ -12,9 +13,9 @@ import java.util.stream.Stream;
  * files,snapshots] [--members 2] [--restore yes|no]}.
  *
  * <p>One set grows from size to size while its oplog is archived. At each size it gets a new
- * repository with a first copy, and then one more copy with a proof for each method. The last copy
- * is restored. Each figure is printed at once, and the run goes on after a part that fails. The
- * exit code is then 1.
+ * repository with a first base backup, and then one more base backup with a restore test for each
+ * method. The last base backup is restored. Each figure is printed at once, and the run continues
+ * after a part that fails. The exit code is then 1.
  */
 public final class Backups {
   private Backups() {}

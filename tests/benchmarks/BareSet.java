@@ -20,7 +20,7 @@ import org.bson.Document;
  */
 final class BareSet implements AutoCloseable {
   private final Harness polling = new Harness(10);
-  private final Path folder = Files.createTempDirectory("setkeeper-bare-");
+  private final Path directory = Files.createTempDirectory("setkeeper-bare-");
   private final List<Process> mongods = new ArrayList<>();
   private final List<Document> members = new ArrayList<>();
 
@@ -41,11 +41,11 @@ final class BareSet implements AutoCloseable {
     try (ServerSocket free = new ServerSocket(0)) {
       port = free.getLocalPort();
     }
-    Path data = Files.createDirectory(folder.resolve("member-" + id));
+    Path data = Files.createDirectory(directory.resolve("member-" + id));
     mongods.add(
         new ProcessBuilder(
                 mongod, "--replSet=rs0", "--nounixsocket", "--port=" + port, "--dbpath=" + data)
-            .redirectOutput(folder.resolve(id + ".log").toFile())
+            .redirectOutput(directory.resolve(id + ".log").toFile())
             .start());
     members.add(new Document("_id", id).append("host", "127.0.0.1:" + port));
   }
@@ -95,6 +95,6 @@ final class BareSet implements AutoCloseable {
   public void close() throws IOException {
     mongods.forEach(Process::destroyForcibly);
     mongods.forEach(mongod -> mongod.onExit().join());
-    Harness.delete(folder);
+    Harness.delete(directory);
   }
 }

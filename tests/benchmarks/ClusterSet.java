@@ -97,9 +97,9 @@ final class ClusterSet implements AutoCloseable {
   List<HasMetadata> recipe(List<String> options, UnaryOperator<StatefulSet> change)
       throws Exception {
     String tag = Harness.option(args, "--version", "0.1.0-SNAPSHOT");
-    Path folder = Files.createTempDirectory("setkeeper-figures-");
-    Path said = folder.resolve("said");
-    Path output = folder.resolve("modern");
+    Path directory = Files.createTempDirectory("setkeeper-figures-");
+    Path said = directory.resolve("said");
+    Path output = directory.resolve("modern");
     List<String> command =
         new ArrayList<>(
             List.of(
@@ -135,7 +135,7 @@ final class ClusterSet implements AutoCloseable {
         }
       }
     }
-    Harness.delete(folder);
+    Harness.delete(directory);
     return objects.stream()
         .map(object -> object instanceof StatefulSet set ? change.apply(set) : object)
         .toList();

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** The figures of the archive, of copies and of proofs. */
+/** The figures of the archive, of base backups and of restore tests. */
 final class Copies {
   enum Method {
     FILES,
@@ -22,7 +22,7 @@ final class Copies {
     }
   }
 
-  /** What a copy has used, in MB. */
+  /** What a base backup has used, in MB. */
   private record Measured(BackupLog log, double files, double disk, double repository) {}
 
   private static final int QUIET_CHECKS = 3;
@@ -36,7 +36,7 @@ final class Copies {
   private int repository;
   private Instant locked = Instant.now();
 
-  /** When the first copy was saved, until the second one is measured. */
+  /** When the first base backup was saved, until the second one is measured. */
   private Optional<Instant> firstSaved = Optional.empty();
 
   Copies(Harness harness, BackedUpSet set, BackupDisks disks, Orders orders, Figures figures) {
@@ -67,7 +67,10 @@ final class Copies {
     figures.note("growth of the repository (MB)", disks.repositoryMegabytes() - before);
   }
 
-  /** The copy into a new repository. A proof from the last size would replay all the growth. */
+  /**
+   * The base backup into a new repository. A restore test from the last size would replay all the
+   * growth.
+   */
   void first(Method wanted) throws Exception {
     awaitIdle();
     Instant begun = Instant.now();
@@ -82,11 +85,11 @@ final class Copies {
   }
 
   /**
-   * A copy with its proof, after the data has grown by 1 %. The writer keeps the large collection's
-   * file changing, so that it must be copied during the lock.
+   * A base backup with its restore test, after the data has grown by 1 %. The writer keeps the
+   * large collection's file changing, so that it must be copied during the lock.
    */
   void next(Method wanted) throws Exception {
-    // The second copy comes by itself five minutes after the first, so it may have begun.
+    // The second base backup comes by itself five minutes after the first, so it may have begun.
     Instant begun = firstSaved.orElseGet(Instant::now);
     firstSaved = Optional.empty();
     Instant earlier = locked;
@@ -101,10 +104,10 @@ final class Copies {
             set.setkeeper("backup", "now");
           }
         };
-    Measured copy = measure(begun, BackupLog.PROVED, Orders.NAME, order);
+    Measured copy = measure(begun, BackupLog.VERIFIED, Orders.NAME, order);
     double replayed = orders.oplog(earlier, locked);
     figures.note(
-        "proof: saved → identical (s)", copy.log.seconds(BackupLog.SAVED, BackupLog.PROVED));
+        "proof: saved → identical (s)", copy.log.seconds(BackupLog.SAVED, BackupLog.VERIFIED));
     figures.note("replayed oplog (MB)", replayed);
     figures.note("(most disk − replayed oplog) ÷ files", (copy.disk - replayed) / copy.files);
     figures.note("growth of the repository (MB)", copy.repository - before);
@@ -150,7 +153,7 @@ final class Copies {
             BackedUpSet.REPOSITORY, BackedUpSet.repository(number)));
   }
 
-  /** Waits for the mongod that opens a copy, and for restic's prune after it. */
+  /** Waits for the mongod that opens a base backup, and for restic's prune after it. */
   private void awaitIdle() throws Exception {
     int[] quiet = {0};
     harness.await(

@@ -62,7 +62,7 @@ public final class Departures {
     Harness harness = new Harness(ASK_MILLIS);
     try (Sandbox sandbox = new Sandbox("departures");
         Mongods mongods = new Mongods(harness, sandbox::pods)) {
-      Path manifests = sandbox.folder().resolve("manifests");
+      Path manifests = sandbox.directory().resolve("manifests");
       sandbox.runAsIs("modernize", "examples/mongo", "-o", manifests.toString());
       System.err.println(
           sandbox.setkeeper(
@@ -118,7 +118,7 @@ public final class Departures {
         () -> {
           Set<String> before = Set.copyOf(uids().values());
           statefulSet().rolling().restart();
-          awaitAnew(before);
+          awaitRecreated(before);
         });
     scale(MANY);
     underWrites("7 → 3 members", () -> scale(MEMBERS));
@@ -151,7 +151,7 @@ public final class Departures {
       before.add(uids.get(pod));
       kubernetes.pods().inNamespace(namespace).withName(pod).delete();
     }
-    awaitAnew(before);
+    awaitRecreated(before);
   }
 
   /**
@@ -172,10 +172,10 @@ public final class Departures {
           left.removeIf(pod -> pods.inNamespace(namespace).withName(pod).evict());
           return left.isEmpty();
         });
-    awaitAnew(before);
+    awaitRecreated(before);
   }
 
-  private void awaitAnew(Set<String> before) throws Exception {
+  private void awaitRecreated(Set<String> before) throws Exception {
     harness.await(
         "new pods",
         () -> {

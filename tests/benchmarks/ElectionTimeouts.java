@@ -132,10 +132,12 @@ public final class ElectionTimeouts {
     set.getMetadata().getAnnotations().put(key, value);
   }
 
-  static void workers(String verb, String node) throws Exception {
-    Process process = new ProcessBuilder("e2e/cluster", "workers", verb, node).inheritIO().start();
+  static void workers(String subcommand, String node) throws Exception {
+    Process process =
+        new ProcessBuilder("e2e/cluster", "workers", subcommand, node).inheritIO().start();
     if (process.waitFor() != 0) {
-      throw new IllegalStateException("e2e/cluster workers %s %s failed".formatted(verb, node));
+      throw new IllegalStateException(
+          "e2e/cluster workers %s %s failed".formatted(subcommand, node));
     }
   }
 }

@@ -51,7 +51,7 @@ public final class Failover {
   }
 
   private void run(int runs, String mongod) throws Exception {
-    sandbox.setkeeper("up", "--detach", "--mongod", mongod, "-f", manifests(sandbox.folder()));
+    sandbox.setkeeper("up", "--detach", "--mongod", mongod, "-f", manifests(sandbox.directory()));
     try (Writer writer = new Writer(sandbox.setkeeper("uri"), PAUSE_MILLIS)) {
       for (int run = 1; run <= runs; run++) {
         System.err.printf("run %d of %d: killed%n", run, runs);
@@ -86,8 +86,8 @@ public final class Failover {
    * Copies the example's manifests and adds the preStop hook and a grace period that is long enough
    * for it.
    */
-  private static String manifests(Path folder) throws IOException {
-    Path copy = Files.createDirectories(folder.resolve("manifests"));
+  private static String manifests(Path directory) throws IOException {
+    Path copy = Files.createDirectories(directory.resolve("manifests"));
     try (Stream<Path> files = Files.list(Path.of("examples/mongo"))) {
       for (Path file : files.toList()) {
         Files.writeString(

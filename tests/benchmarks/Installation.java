@@ -40,10 +40,10 @@ public final class Installation {
 
   private static void measure(Path archive, String name, String mongod, Harness harness)
       throws Exception {
-    Path folder = Files.createTempDirectory("setkeeper-benchmark-");
-    Path release = Files.createDirectory(folder.resolve("release"));
+    Path directory = Files.createTempDirectory("setkeeper-benchmark-");
+    Path release = Files.createDirectory(directory.resolve("release"));
     String setkeeper = release.resolve("bin/setkeeper").toString();
-    List<String> state = List.of("--state", folder.resolve("state").toString());
+    List<String> state = List.of("--state", directory.resolve("state").toString());
     try {
       double unpacked =
           Harness.seconds(
@@ -58,7 +58,7 @@ public final class Installation {
       harness.note(name + ", unpacked and healthy, s", unpacked + healthy);
     } finally {
       run(List.of(setkeeper, "down", "--volumes"), state);
-      Harness.delete(folder);
+      Harness.delete(directory);
     }
   }
 

@@ -13,9 +13,9 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * A benchmark for what a client sees of the operations that replace all pods of a set with a login:
- * {@code tls on}, {@code rotate key-file} with TLS, and {@code tls off}, beside a rolling restart
- * with TLS.
+ * A benchmark for what a client sees of the operations that replace all pods of a set with
+ * authentication: {@code tls on}, {@code rotate key-file} with TLS, and {@code tls off}, beside a
+ * rolling restart with TLS.
  *
  * <p>Run it like {@link OnCluster}: {@code e2e/cluster enter java -cp 'cli/target/dist/lib/*'
  * tests/benchmarks/Rotations.java [--runs N] [--version IMAGES' TAG] [--mongod-image IMAGE]}. It
@@ -50,7 +50,7 @@ public final class Rotations {
   private void measure(int runs) throws Exception {
     secret("key", Map.of("key", "TheMembersKnowEachOtherByThisKeyOfTheirs"));
     secret("tls", certificates());
-    set.create(set.recipe(Rotations::withLogin));
+    set.create(set.recipe(Rotations::withAuth));
     set.awaitRollout();
     String uri = set.uri().replace("://", "://" + USER + ":" + PASSWORD + "@");
     try (Writer writer = new Writer(uri, WRITE_PAUSE_MILLIS)) {
@@ -102,17 +102,17 @@ public final class Rotations {
 
   /** One certificate for all members, which is also its own authority. */
   private Map<String, String> certificates() throws Exception {
-    Path folder = Files.createTempDirectory("setkeeper-figures-");
+    Path directory = Files.createTempDirectory("setkeeper-figures-");
     String command =
         "openssl req -x509 -newkey rsa:2048 -nodes -days 30 -subj /CN=mongo -keyout key -out crt"
             + " -addext subjectAltName=DNS:*.mongo.%s.svc.cluster.local".formatted(set.namespace());
     try {
-      run(new ProcessBuilder(command.split(" ")).directory(folder.toFile()));
-      String certificate = Files.readString(folder.resolve("crt"));
-      String key = Files.readString(folder.resolve("key"));
+      run(new ProcessBuilder(command.split(" ")).directory(directory.toFile()));
+      String certificate = Files.readString(directory.resolve("crt"));
+      String key = Files.readString(directory.resolve("key"));
       return Map.of("ca.crt", certificate, "tls-combined.pem", certificate + key);
     } finally {
-      Harness.delete(folder);
+      Harness.delete(directory);
     }
   }
 
@@ -127,7 +127,7 @@ public final class Rotations {
                 .build()));
   }
 
-  private static StatefulSet withLogin(StatefulSet set) {
+  private static StatefulSet withAuth(StatefulSet set) {
     PodSpec pod = set.getSpec().getTemplate().getSpec();
     Container mongod = container(pod, "mongo");
     mongod.getCommand().add("--keyFile=/etc/key/key");

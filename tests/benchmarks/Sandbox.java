@@ -8,16 +8,16 @@ import java.util.TreeMap;
 
 /** A sandbox in a new directory. {@link #close} removes both. */
 final class Sandbox implements AutoCloseable {
-  private final Path folder;
+  private final Path directory;
   private final Path state;
 
   Sandbox(String name) throws IOException {
-    folder = Files.createTempDirectory("setkeeper-" + name + "-");
-    state = folder.resolve("state");
+    directory = Files.createTempDirectory("setkeeper-" + name + "-");
+    state = directory.resolve("state");
   }
 
-  Path folder() {
-    return folder;
+  Path directory() {
+    return directory;
   }
 
   Path kubeconfig() {
@@ -35,7 +35,7 @@ final class Sandbox implements AutoCloseable {
   String runAsIs(String... arguments) throws IOException {
     List<String> command = new ArrayList<>(List.of("./setkeeper"));
     command.addAll(List.of(arguments));
-    Path said = folder.resolve("said");
+    Path said = directory.resolve("said");
     Process process =
         new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(said.toFile()).start();
     process.onExit().join();
@@ -57,6 +57,6 @@ final class Sandbox implements AutoCloseable {
   @Override
   public void close() throws IOException {
     setkeeper("down", "--volumes");
-    Harness.delete(folder);
+    Harness.delete(directory);
   }
 }

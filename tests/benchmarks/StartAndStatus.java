@@ -15,7 +15,7 @@ import java.util.Map;
  *   <li>{@code --runs N}: the number of rounds, 5 by default. In each, all columns take turns. One
  *       more round comes first, and does not count.
  *   <li>{@code --before CHECKOUT}: adds a column for another built checkout.
- *   <li>{@code --memory-server FOLDER}: adds one for npm's {@code mongodb-memory-server-core},
+ *   <li>{@code --memory-server DIRECTORY}: adds one for npm's {@code mongodb-memory-server-core},
  *       which is installed in that directory. It runs the same mongod.
  *   <li>{@code --kubeconfig FILE --namespace NAME [--kubectl PATH]}: measures only {@code status}
  *       for the set in that namespace. A cluster on the same machine would slow down the other
@@ -95,8 +95,8 @@ public final class StartAndStatus {
     }
     column(LIMIT).note(row, Harness.seconds(() -> BareSet.run(mongod, members)));
     if (!option("--memory-server").isEmpty()) {
-      String folder = Path.of(option("--memory-server")).toAbsolutePath().toString();
-      time(row, MEMORY_SERVER, "node", "-e", MEMORY_SERVER_SCRIPT, folder, mongod, "" + members);
+      String directory = Path.of(option("--memory-server")).toAbsolutePath().toString();
+      time(row, MEMORY_SERVER, "node", "-e", MEMORY_SERVER_SCRIPT, directory, mongod, "" + members);
     }
   }
 

@@ -84,9 +84,9 @@ public final class UpToHealthy {
 
   private static Map<Phase, Double> run(String mongod, Map<String, List<Double>> weights)
       throws Exception {
-    Path folder = Files.createTempDirectory("setkeeper-benchmark-");
-    Path state = folder.resolve("state");
-    Path log = folder.resolve("log");
+    Path directory = Files.createTempDirectory("setkeeper-benchmark-");
+    Path state = directory.resolve("state");
+    Path log = directory.resolve("log");
     try {
       var moments = new ConcurrentHashMap<Phase, Double>();
       long start = System.nanoTime();
@@ -98,11 +98,11 @@ public final class UpToHealthy {
       moments.put(Phase.HEALTHY, seconds(start));
       watcher.join(TimeUnit.SECONDS.toMillis(2));
       watcher.interrupt();
-      weigh(state, folder.resolve("status"), weights);
+      weigh(state, directory.resolve("status"), weights);
       return new EnumMap<>(moments);
     } finally {
       start(log, "down", "--volumes", "--state", state.toString()).waitFor();
-      delete(folder);
+      delete(directory);
     }
   }
 
@@ -276,8 +276,8 @@ public final class UpToHealthy {
     return matcher.find() ? Optional.of(matcher.group(1)) : Optional.empty();
   }
 
-  private static void delete(Path folder) throws IOException {
-    try (Stream<Path> paths = Files.walk(folder)) {
+  private static void delete(Path directory) throws IOException {
+    try (Stream<Path> paths = Files.walk(directory)) {
       for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
         Files.deleteIfExists(path);
       }

@@ -251,11 +251,11 @@ final class Setkeeper {
     @Mixin private Streams streams = new Streams();
 
     @Parameters(paramLabel = "DIR", description = "The working directory for the training run.")
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     @Override
     public Integer call() throws IOException {
-      Rehearsal rehearsal = new Rehearsal(folder);
+      Rehearsal rehearsal = new Rehearsal(directory);
       int code = run(rehearsal.up());
       if (code != ExitCode.OK) {
         return code;

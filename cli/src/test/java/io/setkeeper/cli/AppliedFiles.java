@@ -10,11 +10,11 @@ import io.setkeeper.manifests.model.Item;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.operations.writeback.LiveSets;
 import io.setkeeper.operations.writeback.ManifestFiles;
-import io.setkeeper.remote.cluster.ClusterPlace;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.KubeContext;
-import io.setkeeper.remote.cluster.Place;
+import io.setkeeper.remote.cluster.KubernetesTarget;
 import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.remote.cluster.RuntimeTarget;
 import io.setkeeper.testkit.FakeApi;
 import io.setkeeper.testkit.Run;
 import java.io.IOException;
@@ -113,12 +113,12 @@ public final class AppliedFiles implements AutoCloseable {
 
   /** The StatefulSets whose names begin with a prefix. */
   public LiveSets live(String prefix, Aspect... aspects) {
-    Place place =
-        new ClusterPlace(
+    RuntimeTarget runtime =
+        new KubernetesTarget(
             KubeContext.read(Optional.of(kubeconfig), Optional.of("prod")), Optional.empty());
     return new LiveSets(
         kube,
-        place,
+        runtime,
         "shop",
         List.of(aspects),
         () ->

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * show that one is broken.
  */
 class BenchmarksTest {
-  private static final Path FOLDER = Path.of("../tests/benchmarks");
+  private static final Path DIRECTORY = Path.of("../tests/benchmarks");
 
   @Test
   void everyBenchmarkCompilesAgainstWhatItMeasures(@TempDir Path classes) throws IOException {
@@ -34,7 +34,7 @@ class BenchmarksTest {
   }
 
   private static List<Path> sources() throws IOException {
-    try (Stream<Path> files = Files.list(FOLDER)) {
+    try (Stream<Path> files = Files.list(DIRECTORY)) {
       return files.filter(file -> file.toString().endsWith(".java")).toList();
     }
   }

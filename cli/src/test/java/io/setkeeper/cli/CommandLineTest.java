@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CommandLineTest {
   private final StringWriter out = new StringWriter();
   private final StringWriter err = new StringWriter();
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   private int run(String... args) {
     return Main.run(args, new PrintWriter(out, true), new PrintWriter(err, true));
@@ -48,22 +48,22 @@ class CommandLineTest {
   @ParameterizedTest
   @ValueSource(strings = {"status", "explain", "uri", "kubeconfig", "down"})
   void aCommandThatNeedsASandboxSaysThatNoneRuns(String command) {
-    assertThat(run(command, "--state", folder.toString())).isEqualTo(ExitCode.WRONG);
+    assertThat(run(command, "--state", directory.toString())).isEqualTo(ExitCode.WRONG);
     assertThat(err.toString())
-        .contains("No sandbox is running in " + folder)
+        .contains("No sandbox is running in " + directory)
         .doesNotContain("\tat ", "Exception");
   }
 
   @Test
   void aSandboxAndAClusterAtOnceAreRefused() {
-    assertThat(run("explain", "--state", folder.toString(), "--context", "prod"))
+    assertThat(run("explain", "--state", directory.toString(), "--context", "prod"))
         .isEqualTo(ExitCode.WRONG);
     assertThat(err.toString()).contains("--state names a sandbox, and --context");
   }
 
   @Test
   void aKubeconfigThatIsNotThereIsNamed() {
-    String file = folder.resolve("gone").toString();
+    String file = directory.resolve("gone").toString();
     assertThat(run("explain", "--kubeconfig", file)).isEqualTo(ExitCode.WRONG);
     assertThat(err.toString()).contains(file + " does not exist");
   }
@@ -71,7 +71,7 @@ class CommandLineTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "12 s", "-1", "5x", "99h"})
   void anInvalidTimeoutIsRefused(String time) {
-    assertThat(run("up", "--state", folder.toString(), "--timeout", time))
+    assertThat(run("up", "--state", directory.toString(), "--timeout", time))
         .isEqualTo(ExitCode.WRONG);
     assertThat(err.toString()).contains("--timeout");
   }
@@ -109,48 +109,49 @@ class CommandLineTest {
 
   @Test
   void moreReplicasThanASetMayHaveMembersAreRefused() {
-    assertThat(run("scale", "statefulset/mongo", "--replicas=9999", "--state", folder.toString()))
+    assertThat(
+            run("scale", "statefulset/mongo", "--replicas=9999", "--state", directory.toString()))
         .isEqualTo(ExitCode.WRONG);
     assertThat(err.toString()).contains("--replicas=9999").contains("50");
   }
 
   @Test
   void onlyAPodIsReplaced() {
-    assertThat(run("replace", "statefulset/mongo", "--state", folder.toString()))
+    assertThat(run("replace", "statefulset/mongo", "--state", directory.toString()))
         .isEqualTo(ExitCode.WRONG);
     assertThat(err.toString()).contains("does not work on a statefulset", "Write pod/NAME");
   }
 
   @Test
   void volumesWithoutASizeAreRefused() {
-    assertThat(run("resize", "--state", folder.toString())).isEqualTo(ExitCode.WRONG);
+    assertThat(run("resize", "--state", directory.toString())).isEqualTo(ExitCode.WRONG);
     assertThat(err.toString()).contains("--storage 200Gi");
-    assertThat(run("resize", "--storage=200GB", "--state", folder.toString()))
+    assertThat(run("resize", "--storage=200GB", "--state", directory.toString()))
         .isEqualTo(ExitCode.WRONG);
     assertThat(err.toString()).contains("--storage 200GB is not a size");
   }
 
   @Test
-  void aFolderWithVolumesAloneIsNotASandbox() throws Exception {
-    Path data = Files.createDirectories(folder.resolve("volumes")).resolve("data.txt");
+  void aDirectoryWithVolumesAloneIsNotASandbox() throws Exception {
+    Path data = Files.createDirectories(directory.resolve("volumes")).resolve("data.txt");
     Files.writeString(data, "mine");
 
-    assertThat(run("down", "--volumes", "--state", folder.toString())).isEqualTo(ExitCode.WRONG);
+    assertThat(run("down", "--volumes", "--state", directory.toString())).isEqualTo(ExitCode.WRONG);
     assertThat(data).exists();
   }
 
   @Test
-  void aFolderWithOtherFilesIsNotAStateFolder() throws Exception {
-    Files.writeString(folder.resolve("letter.txt"), "Dear");
-    int code = run("down", "--volumes", "--state", folder.toString());
+  void aDirectoryWithOtherFilesIsNotAStateDirectory() throws Exception {
+    Files.writeString(directory.resolve("letter.txt"), "Dear");
+    int code = run("down", "--volumes", "--state", directory.toString());
 
     assertThat(code).isEqualTo(ExitCode.WRONG);
-    assertThat(folder.resolve("letter.txt")).exists();
+    assertThat(directory.resolve("letter.txt")).exists();
   }
 
   @Test
   void downKeepsTheVolumesOnlyForMissingWritesOfASetThatExists() throws Exception {
-    Path state = folder.resolve("state");
+    Path state = directory.resolve("state");
     Sandbox.start(new SandboxSettings(state, List.of())).close();
     Path sets = Files.createDirectories(state.resolve("objects/statefulsets.apps/default"));
     Files.writeString(sets.resolve("shop.json"), "{}");
@@ -170,7 +171,7 @@ class CommandLineTest {
   /** {@code serve} logs to its own output, so there is no server.log. */
   @Test
   void aSandboxThatServeCreatedCanBeDeletedToo() throws Exception {
-    Path state = folder.resolve("state");
+    Path state = directory.resolve("state");
     Sandbox.start(new SandboxSettings(state, List.of())).close();
 
     assertThat(run("down", "--volumes", "--state", state.toString())).isEqualTo(ExitCode.OK);

@@ -18,12 +18,12 @@ import picocli.CommandLine;
 
 class ConvertedPicocliTest {
 
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   private Path converted() throws Exception {
     Path original =
         Path.of(CommandLine.class.getProtectionDomain().getCodeSource().getLocation().toURI());
-    Path jar = Files.copy(original, folder.resolve("picocli.jar"));
+    Path jar = Files.copy(original, directory.resolve("picocli.jar"));
     OldClasses.convert(jar);
     return jar;
   }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The verbs that work on a cluster, run against its API server. */
+/** The commands that work on a cluster, run against its API server. */
 class KubernetesCommandsTest {
   private static final String SETS = "/apis/apps/v1/namespaces/shop/statefulsets";
   private static final String PODS = "/api/v1/namespaces/shop/pods";
@@ -38,7 +38,7 @@ class KubernetesCommandsTest {
 
   private final StringWriter out = new StringWriter();
   private final StringWriter err = new StringWriter();
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
   @AutoClose private final FakeApi api = start();
 
   private static FakeApi start() {
@@ -64,7 +64,7 @@ class KubernetesCommandsTest {
   }
 
   private int atCluster(String... args) throws IOException {
-    return atCluster(api.kubeconfig(folder), args);
+    return atCluster(api.kubeconfig(directory), args);
   }
 
   private int atCluster(Path kubeconfig, String... args) {
@@ -182,11 +182,12 @@ class KubernetesCommandsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"status", "explain", "uri"})
-  void aRequestThatRbacDeniesIsReportedWithTheNeededPermissions(String verb) throws IOException {
+  void aRequestThatRbacDeniesIsReportedWithTheNeededPermissions(String subcommand)
+      throws IOException {
     api.forbidding("GET " + SETS, "User ann cannot list resource statefulsets in namespace shop");
 
     isRefused(
-        atCluster(verb),
+        atCluster(subcommand),
         "Not allowed: User ann cannot list resource statefulsets in namespace shop",
         "This command needs",
         "statefulsets.apps");
@@ -228,14 +229,14 @@ class KubernetesCommandsTest {
         "logs mongo-0",
         "delete pod/mongo-0"
       })
-  void anApiServerThatIsNotThereIsNamed(String verb) throws IOException {
+  void anApiServerThatIsNotThereIsNamed(String subcommand) throws IOException {
     int nobody;
     try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       nobody = socket.getLocalPort();
     }
 
     isRefused(
-        atCluster(FakeApi.kubeconfig(folder, nobody), verb.split(" ", 0)),
+        atCluster(FakeApi.kubeconfig(directory, nobody), subcommand.split(" ", 0)),
         "The API server can't be reached",
         "context prod, http://127.0.0.1:" + nobody);
   }
@@ -248,7 +249,7 @@ class KubernetesCommandsTest {
     }
 
     isRefused(
-        atCluster(FakeApi.kubeconfig(folder, nobody), "modernize", "../examples/mongo"),
+        atCluster(FakeApi.kubeconfig(directory, nobody), "modernize", "../examples/mongo"),
         "Context prod, http://127.0.0.1:" + nobody,
         "does not report its version",
         "--kubernetes VERSION");
@@ -324,7 +325,7 @@ class KubernetesCommandsTest {
     api.with("GET " + SETS, "{\"items\": []}").with("GET /api/v1/namespaces/shop", "{}");
 
     List<String> args =
-        List.of("connect", "--kubeconfig", api.kubeconfig(folder).toString(), "--", "sh", "-n");
+        List.of("connect", "--kubeconfig", api.kubeconfig(directory).toString(), "--", "sh", "-n");
     isRefused(run(args.toArray(new String[0])), "There is no StatefulSet with a mongod --replSet");
   }
 
@@ -335,15 +336,15 @@ class KubernetesCommandsTest {
 
   @Test
   void connectRefusesASandbox() {
-    isRefused(run("connect", "--state", folder.toString()), "setkeeper uri");
+    isRefused(run("connect", "--state", directory.toString()), "setkeeper uri");
   }
 
   @Test
   void asAPluginItUsesASandboxThatIsNamed() {
     System.setProperty(TargetOptions.PLUGIN, "true");
     try {
-      run("logs", "mongo-0", "--state", folder.toString());
-      assertThat(err.toString()).contains("No sandbox is running in " + folder);
+      run("logs", "mongo-0", "--state", directory.toString());
+      assertThat(err.toString()).contains("No sandbox is running in " + directory);
     } finally {
       System.clearProperty(TargetOptions.PLUGIN);
     }

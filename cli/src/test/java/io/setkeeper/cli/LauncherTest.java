@@ -38,14 +38,14 @@ class LauncherTest {
       echo "[INFO] Building Setkeeper: core 1 [2/9]"
       """;
 
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
   private Path checkout = Path.of("");
   private Path bin = Path.of("");
 
   @BeforeEach
   void lay() throws IOException {
-    checkout = Files.createDirectories(folder.resolve("check out"));
-    bin = Files.createDirectories(folder.resolve("bin"));
+    checkout = Files.createDirectories(directory.resolve("check out"));
+    bin = Files.createDirectories(directory.resolve("bin"));
     Files.createDirectories(checkout.resolve("cli/src/main"));
     Files.createDirectories(checkout.resolve("examples/mongo"));
     Files.createDirectories(checkout.resolve("deploy/chart/monitoring"));
@@ -53,7 +53,7 @@ class LauncherTest {
     Files.copy(LAUNCHER, checkout.resolve("setkeeper"), StandardCopyOption.COPY_ATTRIBUTES);
     Files.createDirectories(checkout.resolve(".build"));
     Files.copy(BUILDER, checkout.resolve(".build/build.sh"));
-    jdk(folder.resolve("jdk"), "25.0.1");
+    jdk(directory.resolve("jdk"), "25.0.1");
     script(bin.resolve("mvn"), MVN.replace("VERSION", "3.8.7"));
   }
 
@@ -78,9 +78,9 @@ class LauncherTest {
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
     builder.environment().clear();
     builder.environment().put("PATH", bin + ":/usr/bin:/bin");
-    builder.environment().put("HOME", folder.resolve("home").toString());
-    builder.environment().put("JAVA_HOME", folder.resolve("jdk").toString());
-    return builder.directory(folder.toFile());
+    builder.environment().put("HOME", directory.resolve("home").toString());
+    builder.environment().put("JAVA_HOME", directory.resolve("jdk").toString());
+    return builder.directory(directory.toFile());
   }
 
   private static Result end(Process process) throws IOException, InterruptedException {
@@ -98,7 +98,7 @@ class LauncherTest {
   }
 
   @Test
-  void theFirstCallBuildsAndHandsOverItsArguments() throws Exception {
+  void theFirstCallBuildsAndPassesOnItsArguments() throws Exception {
     Result result = run("status", "-o", "json");
 
     assertThat(result.code()).isZero();
@@ -106,7 +106,7 @@ class LauncherTest {
         .contains("building it from its sources")
         .contains("setkeeper-cli-1.jar status -o json");
     assertThat(Files.readString(checkout.resolve("calls")))
-        .contains(folder.resolve("jdk").toString());
+        .contains(directory.resolve("jdk").toString());
   }
 
   @Test
@@ -126,7 +126,7 @@ class LauncherTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "C", "POSIX", "xx_XX.UTF-8"})
   void whereTheLocaleHasOnlyAsciiTheProgramGetsOneWithUtf8(String locale) throws Exception {
-    script(folder.resolve("jdk/bin/java"), "#!/bin/sh\nLC_ALL=$LC_ALL locale charmap\n");
+    script(directory.resolve("jdk/bin/java"), "#!/bin/sh\nLC_ALL=$LC_ALL locale charmap\n");
     ProcessBuilder launcher = launcher(checkout.resolve("setkeeper"), "version");
     launcher.environment().put("LC_ALL", locale);
 
@@ -177,7 +177,7 @@ class LauncherTest {
 
   /** A release has the same launcher in its directory bin, and nothing to build. */
   private Path release() throws IOException {
-    Path release = folder.resolve("a release");
+    Path release = directory.resolve("a release");
     Path launcher = release.resolve("bin/setkeeper");
     Files.createDirectories(launcher.resolveSibling("."));
     Files.copy(LAUNCHER, launcher, StandardCopyOption.COPY_ATTRIBUTES);
@@ -198,7 +198,7 @@ class LauncherTest {
   @Test
   void aReleaseWithoutJavaNeedsNoCompiler() throws Exception {
     Path launcher = release();
-    Files.delete(folder.resolve("jdk/bin/javac"));
+    Files.delete(directory.resolve("jdk/bin/javac"));
 
     assertThat(end(launcher(launcher, "status").start()).said())
         .contains("setkeeper-cli-1.jar status");
@@ -224,7 +224,7 @@ class LauncherTest {
 
   @Test
   void theLauncherReturnsTheProgramsExitCode() throws Exception {
-    script(folder.resolve("jdk/bin/java"), "#!/bin/sh\nexit 7\n");
+    script(directory.resolve("jdk/bin/java"), "#!/bin/sh\nexit 7\n");
 
     assertThat(run("status").code()).isEqualTo(7);
   }

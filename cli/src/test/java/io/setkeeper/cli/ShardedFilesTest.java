@@ -25,13 +25,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The verbs that write and read the files of a sharded cluster. */
+/** The commands that write and read the files of a sharded cluster. */
 class ShardedFilesTest {
   private static final String IMAGE = "--image=example.org/a/keeper:1";
   private static final String BACKUP = "--backup=s3:https://s3.example.org/shop";
 
   @TempDir private static Path created = Path.of("");
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   @BeforeAll
   static void createOnce() {
@@ -42,7 +42,7 @@ class ShardedFilesTest {
   void copy() throws IOException {
     try (Stream<Path> all = Files.walk(created)) {
       for (Path file : all.skip(1).toList()) {
-        Files.copy(file, folder.resolve(created.relativize(file)));
+        Files.copy(file, directory.resolve(created.relativize(file)));
       }
     }
   }
@@ -69,12 +69,13 @@ class ShardedFilesTest {
   }
 
   private String part(String name) throws IOException {
-    return Files.readString(folder.resolve("shop-" + name + ".yaml"));
+    return Files.readString(directory.resolve("shop-" + name + ".yaml"));
   }
 
   private void edit(String name, String pattern, String by) throws IOException {
     assertThat(part(name)).containsPattern(pattern);
-    Files.writeString(folder.resolve("shop-" + name + ".yaml"), part(name).replaceAll(pattern, by));
+    Files.writeString(
+        directory.resolve("shop-" + name + ".yaml"), part(name).replaceAll(pattern, by));
   }
 
   @ParameterizedTest
@@ -86,7 +87,7 @@ class ShardedFilesTest {
       })
   void aGrownClusterInARestrictedNamespaceHasNoFaultAndNothingToModernize(String options)
       throws IOException {
-    Path own = folder.resolve("own");
+    Path own = directory.resolve("own");
     run("create shop -n a --shards=1 %s -o".formatted(options), own).succeeded();
     assertThat(run("add shard -f", own).succeeded().out()).doesNotContain("certificate");
     Files.writeString(
@@ -114,9 +115,9 @@ class ShardedFilesTest {
 
   @Test
   void anAllowedPortIsOpenForClientsAlsoOnAFurtherShardUnlessItLeadsToMongod() throws IOException {
-    run("modernize --in-place --allow-port=9216 --allow-port=4143 --allow-port=27017", folder)
+    run("modernize --in-place --allow-port=9216 --allow-port=4143 --allow-port=27017", directory)
         .succeeded();
-    run("add shard -f", folder).succeeded();
+    run("add shard -f", directory).succeeded();
 
     assertThat(
             ParsedFile.of("", part("shard-2")).trees().stream()
@@ -129,7 +130,7 @@ class ShardedFilesTest {
 
   @Test
   void backupsThatAreAddedLaterShareOneRepositoryAndOnePassword() throws IOException {
-    run("modernize --in-place " + BACKUP, folder).succeeded();
+    run("modernize --in-place " + BACKUP, directory).succeeded();
 
     assertThat(List.of(part("config"), part("shard-0"), part("shard-1")))
         .allSatisfy(
@@ -137,7 +138,9 @@ class ShardedFilesTest {
                 assertThat(it)
                     .contains("name: shop-backup\n", "name: shop-backup-password")
                     .doesNotContain("RESTIC_"));
-    assertThat(folder.resolve("private/backup.yaml")).content().containsOnlyOnce("RESTIC_PASSWORD");
+    assertThat(directory.resolve("private/backup.yaml"))
+        .content()
+        .containsOnlyOnce("RESTIC_PASSWORD");
   }
 
   @ParameterizedTest
@@ -163,30 +166,30 @@ class ShardedFilesTest {
       throws IOException {
     edit(part, pattern, by);
 
-    assertThat(findings(folder)).contains(check);
+    assertThat(findings(directory)).contains(check);
   }
 
   @Test
   void routersMayNameTheConfigServersByShortNames() throws IOException {
     edit("router", ".default.svc.cluster.local:27017", "");
 
-    assertThat(findings(folder)).isEmpty();
+    assertThat(findings(directory)).isEmpty();
   }
 
   @Test
-  void modernizeAddsTheCoordinatorsRightsAndThePodsLabel() throws IOException {
+  void modernizeAddsTheCoordinatorsPermissionsAndThePodsLabel() throws IOException {
     edit("config", "# Finds the shards(.*\n){4}", "");
     edit("router", " {8}setkeeper.io/cluster: shop\n", "");
-    assertThat(findings(folder)).containsExactlyInAnyOrder("cluster-rights", "cluster-label");
+    assertThat(findings(directory)).containsExactlyInAnyOrder("cluster-rights", "cluster-label");
 
-    run("modernize --in-place", folder).succeeded();
+    run("modernize --in-place", directory).succeeded();
 
-    assertThat(findings(folder)).isEmpty();
+    assertThat(findings(directory)).isEmpty();
   }
 
   @Test
   void aFurtherShardDiffersFromTheLastOnlyInItsName() throws IOException {
-    assertThat(run("add shard cluster/shop -f", folder).succeeded().out())
+    assertThat(run("add shard cluster/shop -f", directory).succeeded().out())
         .doesNotContain("NetworkPolicy");
 
     assertThat(part("shard-2")).isEqualTo(part("shard-1").replace("shard-1", "shard-2"));
@@ -198,7 +201,7 @@ class ShardedFilesTest {
     "--issuer=ca, kubectl patch certificate shop-tls"
   })
   void aShardAfterTheSpareNamesLeadsToANewCertificate(String option, String command) {
-    Path own = folder.resolve("own");
+    Path own = directory.resolve("own");
     run("create shop --shards=1 %s -o".formatted(option), own).succeeded();
 
     assertThat(run("add shard --number=16 -f", own).succeeded().out())
@@ -216,11 +219,11 @@ class ShardedFilesTest {
     "add shard --replicas=0 -f, 0 members"
   })
   void aMistakeIsRefusedAndNothingIsWritten(String command, String message) {
-    Run run = run(command, folder);
+    Run run = run(command, directory);
 
     assertThat(run.exitCode()).isEqualTo(2);
     assertThat(run.err()).contains(message);
-    assertThat(texts(folder)).isEqualTo(texts(created));
+    assertThat(texts(directory)).isEqualTo(texts(created));
   }
 
   @Test
@@ -238,7 +241,7 @@ class ShardedFilesTest {
               "GET /apis/networking.k8s.io/v1/namespaces/shop/networkpolicies/shop-shard-1", "no");
 
       assertThat(
-              run("add shard --kubeconfig=%s -o".formatted(api.kubeconfig(folder)), folder)
+              run("add shard --kubeconfig=%s -o".formatted(api.kubeconfig(directory)), directory)
                   .succeeded()
                   .out())
           .contains("The NetworkPolicy shop-shard-1 is missing, or you may not get it");
@@ -250,17 +253,17 @@ class ShardedFilesTest {
   void aShardMayDeclareAUserForMonitoringButNotForAnApplication(String roles, boolean isMisplaced)
       throws IOException {
     Files.writeString(
-        folder.resolve("metrics.yaml"),
+        directory.resolve("metrics.yaml"),
         UserObjects.userSecret("default", "metrics", "metrics", "sesame", "admin", roles));
     edit("shard-0", "sandbox.setkeeper.io/.*", "setkeeper.io/users: metrics");
-    run("modernize --in-place", folder).succeeded();
+    run("modernize --in-place", directory).succeeded();
 
-    assertThat(findings(folder)).isEqualTo(isMisplaced ? List.of("cluster-users") : List.of());
+    assertThat(findings(directory)).isEqualTo(isMisplaced ? List.of("cluster-users") : List.of());
   }
 
   @Test
   void aNewClusterNeedsExternalAddressesOnlyForItsRouters() {
-    Path own = folder.resolve("own");
+    Path own = directory.resolve("own");
     run("create shop --shards=1 --cert-manager --external=a.example.org,b.example.org -o", own)
         .succeeded();
 
@@ -276,26 +279,26 @@ class ShardedFilesTest {
   @Test
   void externalAccessIsEnabledFollowsTheNumberOfRoutersAndIsDisabled() throws IOException {
     String enable = "modernize --in-place --external=r{ordinal}.example.org";
-    assertThat(run(enable, folder.resolve("shop-shard-0.yaml")).err())
+    assertThat(run(enable, directory.resolve("shop-shard-0.yaml")).err())
         .contains("the files have none");
-    run(enable, folder).succeeded();
+    run(enable, directory).succeeded();
     edit("router", "replicas: 2", "replicas: 3");
-    assertThat(findings(folder)).containsExactly("external-service");
+    assertThat(findings(directory)).containsExactly("external-service");
 
-    run("modernize --in-place", folder).succeeded();
-    assertThat(external(folder)).hasSize(4).contains("shop-router-2-external");
+    run("modernize --in-place", directory).succeeded();
+    assertThat(external(directory)).hasSize(4).contains("shop-router-2-external");
 
-    run("modernize --in-place --external=none", folder).succeeded();
-    assertThat(external(folder)).isEmpty();
+    run("modernize --in-place --external=none", directory).succeeded();
+    assertThat(external(directory)).isEmpty();
   }
 
   @Test
   void routersWithoutTlsAreNotExposed() throws IOException {
     edit("router", "requireTLS", "disabled");
 
-    assertThat(run("modernize --in-place --external=r{ordinal}.example.org", folder).err())
+    assertThat(run("modernize --in-place --external=r{ordinal}.example.org", directory).err())
         .contains("must not be reachable from outside");
-    assertThat(external(folder)).isEmpty();
+    assertThat(external(directory)).isEmpty();
   }
 
   private static List<String> external(Path path) {

@@ -57,7 +57,7 @@ public final class AtCommand implements Callable<Integer>, CommandAfterDashes.Re
   @Mixin private SetOption set = new SetOption();
   @Mixin private RestoreOptions options = new RestoreOptions();
 
-  @Mixin private CredentialsOption login = new CredentialsOption();
+  @Mixin private CredentialsOption credentials = new CredentialsOption();
 
   @Option(
       names = "--timeout",
@@ -75,7 +75,7 @@ public final class AtCommand implements Callable<Integer>, CommandAfterDashes.Re
 
   @Override
   public Integer call() throws InterruptedException {
-    login.check();
+    credentials.check();
     if (!command.isEmpty()) {
       ChildProcess.check(command, Environment.ofProcess());
     }
@@ -100,7 +100,7 @@ public final class AtCommand implements Callable<Integer>, CommandAfterDashes.Re
 
   private int use(RestoredDeployment restored, Runnable delete, PrintWriter out)
       throws InterruptedException {
-    // That the copy has no primary is no news.
+    // The restored set is expected to have no primary.
     ConnectReporter reporter =
         new ConnectReporter(new PrintWriter(Writer.nullWriter()), Optional.empty(), false);
     boolean isSharded = restored.isSharded();
@@ -114,7 +114,7 @@ public final class AtCommand implements Callable<Integer>, CommandAfterDashes.Re
         } else {
           uri = onceReadable(ReadOnlyMember.of(uri));
         }
-        if (restored.set().demandsLogin()) {
+        if (restored.set().requiresAuth()) {
           uri = withCredentials(uri, restored.access(), out);
         }
         if (command.isEmpty()) {
@@ -138,7 +138,7 @@ public final class AtCommand implements Callable<Integer>, CommandAfterDashes.Re
    * restored data, and it can read every database.
    */
   private String withCredentials(String uri, MongodAccess access, PrintWriter out) {
-    if (!login.appliesTo(command)) {
+    if (!credentials.appliesTo(command)) {
       if (command.isEmpty()) {
         out.println(
             "Authenticate with a password that was valid at the target time, or add --login for a connection string with credentials.");
@@ -151,7 +151,7 @@ public final class AtCommand implements Callable<Integer>, CommandAfterDashes.Re
           "Warning: the connection string has no credentials, because the sidecar has no password. Set MONGODB_USERNAME and MONGODB_PASSWORD.");
       out.flush();
     }
-    return user.map(it -> ClientUri.withLogin(uri, it)).orElse(uri);
+    return user.map(it -> ClientUri.withCredentials(uri, it)).orElse(uri);
   }
 
   private String onceReadable(ReadOnlyMember member) throws InterruptedException {

@@ -52,7 +52,7 @@ public final class BackupListCommand implements Callable<Integer> {
   /** A storage that only the pods can reach may not answer this machine at all. */
   private static final Duration FROM_HERE = Duration.ofSeconds(30);
 
-  private static final String RIGHTS = "get and list on statefulsets.apps and pods";
+  private static final String PERMISSIONS = "get and list on statefulsets.apps and pods";
 
   @Mixin private Streams streams = new Streams();
 
@@ -67,12 +67,12 @@ public final class BackupListCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     if (from.isEmpty()) {
       return set.readingAny(
-          RIGHTS,
+          PERMISSIONS,
           SetOption.either(
               opened -> listOwn(opened, why -> printReport(opened, why)), this::listCluster));
     }
     NamedRepository repository = new NamedRepository(from.get(), Environment.ofProcess());
-    return print(repository.list().only(set.place().givenNamespace(), set.named()));
+    return print(repository.list().only(set.runtime().givenNamespace(), set.named()));
   }
 
   private int listCluster(MongoDeployment.Sharded opened) throws InterruptedException {
@@ -96,10 +96,10 @@ public final class BackupListCommand implements Callable<Integer> {
           "statefulset/%s has no backups".formatted(opened.set().name()),
           "Enable backups (docs/backup/configure.md), or specify a repository: --from REPOSITORY");
     }
-    Optional<BackupDirectory> folder =
-        SetBackups.folder(statefulSet).filter(_ -> opened.place().isLocal());
-    if (folder.isPresent()) {
-      return print(folder.get().open(Environment.ofProcess()).list());
+    Optional<BackupDirectory> directory =
+        SetBackups.directory(statefulSet).filter(_ -> opened.runtime().isLocal());
+    if (directory.isPresent()) {
+      return print(directory.get().open(Environment.ofProcess()).list());
     }
     ClusterRepository theirs = new ClusterRepository(opened.kube(), statefulSet);
     try (ExecutorService thread = Executors.newVirtualThreadPerTaskExecutor()) {

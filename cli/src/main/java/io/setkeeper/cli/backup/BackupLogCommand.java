@@ -72,8 +72,8 @@ public final class BackupLogCommand implements Callable<Integer> {
           it -> print(BackupLog.of(it, filter, Environment.ofProcess(), streams.err()::println)));
     }
     NamedRepository repository = new NamedRepository(from.get(), Environment.ofProcess());
-    StoredSets meant = repository.list().only(set.place().givenNamespace(), set.named());
-    return print(BackupLog.of(repository, meant, set.place().givenOptions(), filter));
+    StoredSets meant = repository.list().only(set.runtime().givenNamespace(), set.named());
+    return print(BackupLog.of(repository, meant, set.runtime().givenOptions(), filter));
   }
 
   private int print(BackupLog log) throws InterruptedException {

@@ -45,7 +45,7 @@ public final class BackupNowCommand implements Callable<Integer> {
   /** Takes a base backup, and waits for it. */
   public static int run(MongoDeployment deployment, Duration timeout, Streams streams)
       throws InterruptedException {
-    Wording wording = new Wording(deployment.place(), deployment.statefulSets().getFirst());
+    Wording wording = new Wording(deployment.runtime(), deployment.statefulSets().getFirst());
     try (Operation backup =
         new Operation(() -> new BackupProcedure(deployment, timeout, InstantSource.system()))) {
       new OperationRunner(wording, Duration.ofSeconds(1), timeout, streams::println).run(backup);

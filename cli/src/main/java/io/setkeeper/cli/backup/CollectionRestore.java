@@ -138,7 +138,7 @@ final class CollectionRestore implements RestoreMode {
             new LiveCollections.Remote(at, () -> Access.of(environment), clock),
             request,
             clock);
-    Wording wording = new Wording(at.place(), source.set(), at.clusterName(), "");
+    Wording wording = new Wording(at.runtime(), source.set(), at.clusterName(), "");
     arguments.perform(
         restore, wording, CollectionRestoreProcedure.POLL_INTERVAL, RestoreProcedure.TIMEOUT);
     Optional<StepReason> stop = restore.stop();

@@ -13,8 +13,8 @@ import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.Access;
 import io.setkeeper.remote.cluster.Kube;
-import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.remote.cluster.RuntimeTarget;
 import io.setkeeper.repository.history.StoredSet;
 import io.setkeeper.restore.common.LiveSource;
 import io.setkeeper.restore.common.RestoreRequest;
@@ -26,7 +26,7 @@ import io.setkeeper.restore.repository.RepositorySource;
 import io.setkeeper.restore.repository.StoredDeployment;
 import io.setkeeper.server.Dist;
 import io.setkeeper.server.RecordedMongod;
-import io.setkeeper.server.SandboxPlace;
+import io.setkeeper.server.SandboxTarget;
 import io.setkeeper.server.ServerProcess;
 import io.setkeeper.server.mongod.Mongos;
 import io.setkeeper.server.up.RestoreSandbox;
@@ -138,16 +138,19 @@ final class FromOption {
      * @param credentials those for the restored members
      */
     int with(
-        Optional<Kube> kube, Place place, RestoreSource source, Supplier<MongodAccess> credentials)
+        Optional<Kube> kube,
+        RuntimeTarget runtime,
+        RestoreSource source,
+        Supplier<MongodAccess> credentials)
         throws InterruptedException;
   }
 
   /** Does the work with the set from the repository, or else with the one that exists. */
   int with(SetOption set, RestoreRequest request, boolean isDryRun, PrintWriter out, Work work)
       throws InterruptedException {
-    checkPlace(set.place());
+    checkRuntime(set.runtime());
     if (request.backups() == RestoreRequest.BackupMode.SEPARATE
-        && (from.isEmpty() || !set.place().isCluster())) {
+        && (from.isEmpty() || !set.runtime().isCluster())) {
       throw new CommandException(
           "--backups separate needs --from and a Kubernetes cluster",
           "Add --from REPOSITORY --context CONTEXT; or use --backups on");
@@ -162,7 +165,7 @@ final class FromOption {
             RestoreSource source =
                 LiveSource.of(it, environment, InstantSource.system(), out::println);
             return work.with(
-                Optional.of(it.kube()), it.place(), source, () -> Access.of(environment));
+                Optional.of(it.kube()), it.runtime(), source, () -> Access.of(environment));
           });
     }
     Overrides overrides = overrides();
@@ -177,12 +180,12 @@ final class FromOption {
             environment,
             Instant.now(),
             out::println);
-    if (!set.place().isCluster()) {
-      return inSandbox(stored, set.place().state(), isDryRun, out, work);
+    if (!set.runtime().isCluster()) {
+      return inSandbox(stored, set.runtime().state(), isDryRun, out, work);
     }
     RepositoryAddress address = stored.addressInCluster(inCluster);
     stored.checkImage();
-    return set.place()
+    return set.runtime()
         .with(
             PERMISSIONS,
             at -> {
@@ -195,7 +198,7 @@ final class FromOption {
                 source =
                     stored.separated().forKubernetes(at.kube(), address, overrides, newCa, _ -> {});
               }
-              return run(Optional.of(at.kube()), at.place(), source, out, work);
+              return run(Optional.of(at.kube()), at.runtime(), source, out, work);
             });
   }
 
@@ -248,16 +251,16 @@ final class FromOption {
       throws InterruptedException {
     boolean isBrief = stored.request().readOnly();
     if (isDryRun
-        && (ServerProcess.find(state.folder()).isEmpty() || (isBrief && !state.isGiven()))) {
-      Place place = new SandboxPlace(state.folder(), Environment.ofProcess());
-      return run(Optional.empty(), place, stored.forSandbox(Optional.empty()), out, work);
+        && (ServerProcess.find(state.directory()).isEmpty() || (isBrief && !state.isGiven()))) {
+      RuntimeTarget runtime = new SandboxTarget(state.directory(), Environment.ofProcess());
+      return run(Optional.empty(), runtime, stored.forSandbox(Optional.empty()), out, work);
     }
     if (stored.request().into().isEmpty()) {
       var _ = stored.forSandbox(Optional.empty()); // fails before a sandbox starts
     }
     RestoreSandbox sandbox =
         new RestoreSandbox(
-            state.folder(),
+            state.directory(),
             state.isGiven(),
             mongod,
             stored.baseBackup().orElseThrow(),
@@ -267,19 +270,23 @@ final class FromOption {
         isBrief,
         at -> {
           RepositorySource source = stored.forSandbox(Optional.of(at.kube()));
-          if (source.isSharded() && at.place() instanceof SandboxPlace started) {
-            Mongos.require(RecordedMongod.running(started.folder()));
+          if (source.isSharded() && at.runtime() instanceof SandboxTarget started) {
+            Mongos.require(RecordedMongod.running(started.directory()));
           }
-          return run(Optional.of(at.kube()), at.place(), source, out, work);
+          return run(Optional.of(at.kube()), at.runtime(), source, out, work);
         });
   }
 
   private static int run(
-      Optional<Kube> kube, Place place, RepositorySource source, PrintWriter out, Work work)
+      Optional<Kube> kube,
+      RuntimeTarget runtime,
+      RepositorySource source,
+      PrintWriter out,
+      Work work)
       throws InterruptedException {
-    source.leftOut(place.isLocal()).ifPresent(out::println);
-    try (PrivateDirectory folder = PrivateDirectory.create()) {
-      return work.with(kube, place, source, () -> source.sets().getFirst().access(folder));
+    source.leftOut(runtime.isLocal()).ifPresent(out::println);
+    try (PrivateDirectory directory = PrivateDirectory.create()) {
+      return work.with(kube, runtime, source, () -> source.sets().getFirst().access(directory));
     }
   }
 
@@ -295,7 +302,7 @@ final class FromOption {
                                 && it.name().startsWith(set.named().orElse(""))));
     StoredSets meant =
         (set.name().isStatefulSet() ? new StoredSets(all.repository(), all.all()) : all)
-            .only(set.place().givenNamespace().or(() -> own), set.named());
+            .only(set.runtime().givenNamespace().or(() -> own), set.named());
     if (set.name().isCluster() && meant.clusters().isEmpty()) {
       throw new CommandException(
           "The repository has no sharded cluster '%s'".formatted(set.named().orElse("")),
@@ -322,7 +329,7 @@ final class FromOption {
                         + " (docs/deploy/images.md#push-the-images)"));
   }
 
-  void checkPlace(TargetOptions place) {
+  void checkRuntime(TargetOptions runtime) {
     Map<String, Boolean> forCluster =
         Map.of(
             "--storage-class",
@@ -345,12 +352,12 @@ final class FromOption {
         throw new CommandException(
             option + " needs --from", "Specify the repository: --from REPOSITORY");
       }
-      if (forCluster.containsKey(option) && !place.isCluster()) {
+      if (forCluster.containsKey(option) && !runtime.isCluster()) {
         throw new CommandException(
             option + " is for a cluster", "Name one: --context CONTEXT; or omit the option");
       }
     }
-    if (mongod.isPresent() && place.isCluster()) {
+    if (mongod.isPresent() && runtime.isCluster()) {
       throw new CommandException(
           "--mongod is for a sandbox", "On a cluster, specify an image: --mongodb-image IMAGE");
     }

@@ -41,7 +41,7 @@ final class NewSetRestore implements RestoreMode {
       throws InterruptedException {
     arguments.perform(
         new AbortProcedure(new StartedRestore(session.kube(), state), arguments.isConfirmed()),
-        state.wording(session.place()),
+        state.wording(session.runtime()),
         RestoreProcedure.POLL_INTERVAL,
         RestoreProcedure.TIMEOUT);
   }
@@ -70,7 +70,7 @@ final class NewSetRestore implements RestoreMode {
     try (ShutdownSignal.Action _ = ShutdownSignal.unlessHangUp("abort", delete);
         StatusWatch watch =
             StatusWatch.of(
-                at.kube(), at.place(), restored.set(), restored.access(), false, display)) {
+                at.kube(), at.runtime(), restored.set(), restored.access(), false, display)) {
       Duration limit = Collections.min(List.of(timeout, ANSWERS_WITHIN));
       var _ =
           Poll.of(Duration.ofMillis(250), limit).until(() -> restored.answers(watch.observer()));

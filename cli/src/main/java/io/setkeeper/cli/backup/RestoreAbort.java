@@ -4,7 +4,7 @@ import io.setkeeper.cli.option.ExitCode;
 import io.setkeeper.cli.option.KubernetesPermissions;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.KubeSession;
-import io.setkeeper.remote.cluster.Place;
+import io.setkeeper.remote.cluster.RuntimeTarget;
 import io.setkeeper.restore.state.RestoreState;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 record RestoreAbort(RestoreArguments arguments, List<RestoreMode> modes) {
 
   int run() throws InterruptedException {
-    return arguments.set().place().with(KubernetesPermissions.TO_RESTORE, this::abort);
+    return arguments.set().runtime().with(KubernetesPermissions.TO_RESTORE, this::abort);
   }
 
   private int abort(KubeSession session) throws InterruptedException {
@@ -39,10 +39,10 @@ record RestoreAbort(RestoreArguments arguments, List<RestoreMode> modes) {
       throw new CommandException(
           "There is no such unfinished restore from or into namespace " + session.namespace(),
           "A finished restore can't be aborted. To see the unfinished ones: setkeeper status"
-              + session.place().options(session.namespace()));
+              + session.runtime().options(session.namespace()));
     }
     if (found.size() > 1) {
-      throw several(found, it -> command(it, found), session.place());
+      throw several(found, it -> command(it, found), session.runtime());
     }
     return found.getFirst();
   }
@@ -59,11 +59,11 @@ record RestoreAbort(RestoreArguments arguments, List<RestoreMode> modes) {
   }
 
   static CommandException several(
-      List<RestoreState> restores, Function<RestoreState, String> command, Place place) {
+      List<RestoreState> restores, Function<RestoreState, String> command, RuntimeTarget runtime) {
     return new CommandException(
         "There are several unfinished restores",
         restores.stream()
-            .map(it -> "\n  setkeeper " + command.apply(it) + place.options(it.sourceNamespace()))
+            .map(it -> "\n  setkeeper " + command.apply(it) + runtime.options(it.sourceNamespace()))
             .collect(Collectors.joining("", "Choose one:", "")));
   }
 }

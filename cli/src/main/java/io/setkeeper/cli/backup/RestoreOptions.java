@@ -106,21 +106,21 @@ final class RestoreOptions {
       throws InterruptedException {
     RestoreRun run =
         new RestoreRun(request, Invocation.ofProcess(resumeArguments(request)), dryRun, out, use);
-    TargetOptions target = set.place();
-    from.checkPlace(target);
+    TargetOptions target = set.runtime();
+    from.checkRuntime(target);
     // A resumed restore needs neither the original nor the repository, so it is looked for first.
     boolean isRunning =
-        target.isCluster() || ServerProcess.find(target.state().folder()).isPresent();
+        target.isCluster() || ServerProcess.find(target.state().directory()).isPresent();
     if (isRunning) {
       Optional<Integer> resumed =
           target.with(
               KubernetesPermissions.TO_RESTORE,
-              at -> run.resume(at.kube(), at.place(), selector(set, at)));
+              at -> run.resume(at.kube(), at.runtime(), selector(set, at)));
       if (resumed.isPresent()) {
         return resumed.get();
       }
     }
-    if (isRunning || !Files.exists(target.state().folder().path())) {
+    if (isRunning || !Files.exists(target.state().directory().path())) {
       checkNew.run();
       return from.with(set, request, dryRun, out, run::start);
     }
@@ -130,14 +130,14 @@ final class RestoreOptions {
         request,
         dryRun,
         out,
-        (kube, place, source, credentials) -> {
+        (kube, runtime, source, credentials) -> {
           Optional<Integer> resumed =
-              kube.isPresent() ? run.resume(kube.get(), place, selector) : Optional.empty();
+              kube.isPresent() ? run.resume(kube.get(), runtime, selector) : Optional.empty();
           if (resumed.isPresent()) {
             return resumed.get();
           }
           checkNew.run();
-          return run.start(kube, place, source, credentials);
+          return run.start(kube, runtime, source, credentials);
         });
   }
 
@@ -145,7 +145,7 @@ final class RestoreOptions {
   RestoreSelector selector(SetOption set, KubeSession session) {
     return new RestoreSelector(
         command.commandLine().getParseResult().hasMatchedOption("--from")
-            ? set.place().givenNamespace()
+            ? set.runtime().givenNamespace()
             : Optional.of(session.namespace()),
         set.named(),
         into);

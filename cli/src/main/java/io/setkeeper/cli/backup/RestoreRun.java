@@ -12,7 +12,7 @@ import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.Access;
 import io.setkeeper.remote.cluster.Kube;
-import io.setkeeper.remote.cluster.Place;
+import io.setkeeper.remote.cluster.RuntimeTarget;
 import io.setkeeper.restore.common.RestoreRequest;
 import io.setkeeper.restore.common.RestoreSource;
 import io.setkeeper.restore.newset.AbortProcedure;
@@ -44,7 +44,7 @@ record RestoreRun(
     RestoreOptions.Use use) {
 
   /** Returns the exit code; empty if there is nothing to resume. */
-  Optional<Integer> resume(Kube kube, Place place, RestoreSelector selector)
+  Optional<Integer> resume(Kube kube, RuntimeTarget runtime, RestoreSelector selector)
       throws InterruptedException {
     // Another at command may be using its set, so it must certainly have exited.
     List<RestoreState> same =
@@ -56,15 +56,15 @@ record RestoreRun(
       return Optional.empty();
     }
     if (same.stream().map(it -> it.sourceNamespace() + it.source()).distinct().count() > 1) {
-      throw RestoreAbort.several(same, RestoreState::resumeCommand, place);
+      throw RestoreAbort.several(same, RestoreState::resumeCommand, runtime);
     }
     RestoreState state = Collections.max(same, Comparator.comparing(RestoreState::time));
     StartedRestore started = new StartedRestore(kube, state);
-    Wording wording = state.wording(place);
+    Wording wording = state.wording(runtime);
     if (started.isCreated()) {
       RestoreProcedure restore = RestoreProcedure.resume(started, request, invocation, clock());
       return Optional.of(
-          run(restore, wording, () -> started.access(place, Access.of(Environment.ofProcess()))));
+          run(restore, wording, () -> started.access(runtime, Access.of(Environment.ofProcess()))));
     }
     // Keys and certificates that two runs generate don't match, so their objects must not be mixed.
     if (!isDryRun && !invocation.isUsedByAnother(state).orElse(false)) {
@@ -76,7 +76,10 @@ record RestoreRun(
 
   /** See {@link FromOption.Work}. */
   int start(
-      Optional<Kube> kube, Place place, RestoreSource source, Supplier<MongodAccess> credentials)
+      Optional<Kube> kube,
+      RuntimeTarget runtime,
+      RestoreSource source,
+      Supplier<MongodAccess> credentials)
       throws InterruptedException {
     RestoreProcedure restore =
         new RestoreProcedure(
@@ -86,13 +89,13 @@ record RestoreRun(
             clock(),
             invocation,
             restored ->
-                source.hints(restored, place.isLocal(), request.readOnly()).stream()
-                    .map(new Wording(place, restored)::of)
+                source.hints(restored, runtime.isLocal(), request.readOnly()).stream()
+                    .map(new Wording(runtime, restored)::of)
                     .toList());
     // The restored members may have the original's certificate, with other host names.
     MongodAccess access =
-        isDryRun ? MongodAccess.OPEN : place.access(source.set(), credentials).onLoopback();
-    return run(restore, new Wording(place, source.set()), () -> access);
+        isDryRun ? MongodAccess.OPEN : runtime.access(source.set(), credentials).onLoopback();
+    return run(restore, new Wording(runtime, source.set()), () -> access);
   }
 
   private int run(RestoreProcedure restore, Wording wording, Supplier<MongodAccess> access)
@@ -108,7 +111,7 @@ record RestoreRun(
       runner.runOrAbort(operation);
       hasData = true;
       restore.hints().forEach(out::println);
-      return use.of(restore.result(wording.place(), access.get()), () -> runner.abort(operation));
+      return use.of(restore.result(wording.runtime(), access.get()), () -> runner.abort(operation));
     } catch (ApiException | CommandException e) {
       if (restore.isHalfCreated() && !ShutdownSignal.received()) {
         runner.abort(operation);
@@ -116,7 +119,7 @@ record RestoreRun(
       StepReason kept = restore.continuation().orElseThrow(() -> e);
       CommandException cause =
           e instanceof ApiException api
-              ? wording.place().refusal(api, KubernetesPermissions.TO_RESTORE)
+              ? wording.runtime().refusal(api, KubernetesPermissions.TO_RESTORE)
               : (CommandException) e;
       String remedy = cause.remedy() + "\n  " + wording.of(kept);
       throw hasData && cause.isAboutHealth()

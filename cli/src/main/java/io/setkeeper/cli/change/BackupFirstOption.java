@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
 
 /** The offer of {@code upgrade} to make a backup first. */
 final class BackupFirstOption {
-  /** A script may have a terminal, too. It goes on after this time. */
+  /** A script may have a terminal, too. It continues after this time. */
   private static final Duration ANSWER = Duration.ofSeconds(20);
 
   private static final Duration POLL = Duration.ofMillis(50);

@@ -19,14 +19,14 @@ import picocli.CommandLine.Parameters;
     })
 public final class DeleteCommand implements Callable<Integer> {
   @Mixin private Streams streams = new Streams();
-  @Mixin private TargetOptions place = new TargetOptions();
+  @Mixin private TargetOptions runtime = new TargetOptions();
 
   @Parameters(paramLabel = "pod/NAME", description = "For example pod/mongo-0.")
   private String target = "";
 
   @Override
   public Integer call() throws InterruptedException {
-    Ref pod = place.with(KubernetesPermissions.TO_DELETE, session -> session.deletePod(target));
+    Ref pod = runtime.with(KubernetesPermissions.TO_DELETE, session -> session.deletePod(target));
     streams.println(pod + " deleted");
     return ExitCode.OK;
   }

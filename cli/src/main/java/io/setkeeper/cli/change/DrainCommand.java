@@ -36,7 +36,7 @@ public final class DrainCommand {
         KubernetesPermissions.WHICH_CLUSTER
       })
   static final class Shard implements Callable<Integer> {
-    @Mixin private TargetOptions place = new TargetOptions();
+    @Mixin private TargetOptions runtime = new TargetOptions();
 
     @Parameters(
         paramLabel = "NAME",
@@ -69,7 +69,7 @@ public final class DrainCommand {
     public Integer call() throws InterruptedException {
       String name =
           shard.contains("/") ? ObjectArgument.parse(shard, Kind.STATEFUL_SET, "").name() : shard;
-      return place.with(KubernetesPermissions.TO_DRAIN, at -> drain(at, name));
+      return runtime.with(KubernetesPermissions.TO_DRAIN, at -> drain(at, name));
     }
 
     private int drain(KubeSession at, String name) throws InterruptedException {
@@ -94,7 +94,7 @@ public final class DrainCommand {
           clusters.stream().filter(it -> it.has(set)).findFirst().orElseThrow();
       DrainRequest request = new DrainRequest(ignoresRoom, allowsBlockedWrites, removes);
       MongoDeployment.ReplicaSet opened =
-          new MongoDeployment.ReplicaSet(at.kube(), at.place(), set);
+          new MongoDeployment.ReplicaSet(at.kube(), at.runtime(), set);
       return steps.run(
           opened, it -> DrainProcedure.of(it, cluster, request), manifests.removing(opened));
     }

@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
 public final class ReplaceCommand implements Callable<Integer> {
   private static final String OTHER_NAMESPACE = "Specify its namespace: -n NAMESPACE";
 
-  @Mixin private TargetOptions place = new TargetOptions();
+  @Mixin private TargetOptions runtime = new TargetOptions();
 
   @Parameters(paramLabel = "pod/NAME", description = "The member's pod, such as pod/mongo-2.")
   private String target = "";
@@ -47,7 +47,7 @@ public final class ReplaceCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     String pod = ObjectArgument.parse(target, Kind.POD, "").name();
-    return place.with(KubernetesPermissions.TO_REPLACE, at -> replace(at, pod));
+    return runtime.with(KubernetesPermissions.TO_REPLACE, at -> replace(at, pod));
   }
 
   /** The pod is missing between two steps, so its name chooses the set. */
@@ -65,7 +65,7 @@ public final class ReplaceCommand implements Callable<Integer> {
     ReplaceRequest request =
         new ReplaceRequest(set.firstOrdinal() + pods(set).indexOf(pod), discardsVolume);
     return steps.run(
-        new MongoDeployment.ReplicaSet(at.kube(), at.place(), set),
+        new MongoDeployment.ReplicaSet(at.kube(), at.runtime(), set),
         it -> ReplaceProcedure.of(it, request),
         ManifestSync.NONE);
   }

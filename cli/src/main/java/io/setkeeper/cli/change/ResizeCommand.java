@@ -38,7 +38,7 @@ public final class ResizeCommand implements Callable<Integer> {
           "Moves the members onto new volumes, one after the other, and deletes the old ones."
               + " For volumes that can't be expanded, for smaller ones, and for another"
               + " StorageClass.")
-  private boolean anew;
+  private boolean recreate;
 
   @Option(
       names = {"--storage-class", "--class"},
@@ -50,7 +50,7 @@ public final class ResizeCommand implements Callable<Integer> {
       names = "--claim",
       paramLabel = "NAME",
       description = "The volume claim template, if the StatefulSet has several.")
-  private Optional<String> claim = Optional.empty();
+  private Optional<String> claimTemplate = Optional.empty();
 
   @Option(
       names = "--suspended",
@@ -67,7 +67,11 @@ public final class ResizeCommand implements Callable<Integer> {
     }
     ResizeRequest request =
         new ResizeRequest(
-            storage.map(ResizeRequest::parseSize), storageClass, claim, anew, suspended);
+            storage.map(ResizeRequest::parseSize),
+            storageClass,
+            claimTemplate,
+            recreate,
+            suspended);
     return steps.run(
         Aspect.STORAGE,
         KubernetesPermissions.TO_RESIZE,

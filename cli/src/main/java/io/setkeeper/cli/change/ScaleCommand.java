@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
     })
 public final class ScaleCommand implements Callable<Integer> {
   @Mixin private Streams streams = new Streams();
-  @Mixin private TargetOptions place = new TargetOptions();
+  @Mixin private TargetOptions runtime = new TargetOptions();
   @Mixin private ManifestOption manifests = new ManifestOption();
 
   @Parameters(paramLabel = "statefulset/NAME", description = "For example statefulset/mongo.")
@@ -46,27 +46,27 @@ public final class ScaleCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     Scaling.check(replicas);
-    return place.with(KubernetesPermissions.TO_SCALE, this::scale);
+    return runtime.with(KubernetesPermissions.TO_SCALE, this::scale);
   }
 
   private int scale(KubeSession opened) {
     Ref ref = ObjectArgument.parse(target, Kind.STATEFUL_SET, opened.namespace());
     Scaling scaling = Scaling.of(opened.kube(), ref, replicas);
-    scaling.checkMigration(opened.place());
+    scaling.checkMigration(opened.runtime());
     ManifestSync sync =
         manifests.of(
             new LiveSets(
                 opened.kube(),
-                opened.place(),
+                opened.runtime(),
                 ref.namespace(),
                 List.of(Aspect.REPLICAS),
                 () -> List.of(scaling.scaled())));
-    scaling.deletedRollbackFiles(opened.place()).forEach(streams.err()::println);
+    scaling.deletedRollbackFiles(opened.runtime()).forEach(streams.err()::println);
     scaling.apply();
     streams.println(ref + " scaled");
     if (manifests.isGiven()) {
       sync.finish().forEach(streams::println);
-    } else if (!opened.place().isLocal()) {
+    } else if (!opened.runtime().isLocal()) {
       // Standard output stays that of kubectl scale.
       sync.finish().forEach(streams.err()::println);
     }

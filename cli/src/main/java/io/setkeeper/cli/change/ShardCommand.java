@@ -14,7 +14,7 @@ import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.ShardedCluster;
 import io.setkeeper.server.RecordedMongod;
-import io.setkeeper.server.SandboxPlace;
+import io.setkeeper.server.SandboxTarget;
 import io.setkeeper.server.mongod.Mongos;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -51,7 +51,7 @@ public final class ShardCommand implements Callable<Integer> {
       paramLabel = "DIR",
       description =
           "The directory for the cluster's manifests. The default is that of -f, or else STATEFULSET-cluster.")
-  private Optional<Path> folder = Optional.empty();
+  private Optional<Path> directory = Optional.empty();
 
   @Option(
       names = "--suspended",
@@ -74,7 +74,7 @@ public final class ShardCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    if (finishes && (routers.isPresent() || folder.isPresent() || isSuspended)) {
+    if (finishes && (routers.isPresent() || directory.isPresent() || isSuspended)) {
       throw new CommandException(
           "--routers, --output-dir and --suspended have no effect with --finish", "Omit them");
     }
@@ -104,18 +104,18 @@ public final class ShardCommand implements Callable<Integer> {
                     cluster.name() + " is already a sharded cluster",
                     "To add a shard: setkeeper add shard "
                         + cluster.name()
-                        + opened.place().options(cluster.namespace())));
+                        + opened.runtime().options(cluster.namespace())));
   }
 
   private int run(MongoDeployment.ReplicaSet opened) throws InterruptedException {
-    if (opened.place() instanceof SandboxPlace sandbox) {
-      Mongos.require(RecordedMongod.running(sandbox.folder()));
+    if (opened.runtime() instanceof SandboxTarget sandbox) {
+      Mongos.require(RecordedMongod.running(sandbox.directory()));
     }
     ManifestSync sync = manifests.of(opened, Aspect.SHARDING, Aspect.CERTIFICATES);
     ConversionRequest request =
         new ConversionRequest(
             routers,
-            folder.or(manifests::directory).orElse(Path.of(opened.set().name() + "-cluster")),
+            directory.or(manifests::directory).orElse(Path.of(opened.set().name() + "-cluster")),
             isSuspended,
             manifests.isGiven());
     return steps.run(

@@ -12,7 +12,7 @@ import io.setkeeper.operations.upgrade.UpgradeOperation;
 import io.setkeeper.operations.upgrade.UpgradeRequest;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.server.SandboxBinaries;
-import io.setkeeper.server.SandboxPlace;
+import io.setkeeper.server.SandboxTarget;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -153,7 +153,7 @@ public final class UpgradeCommand implements Callable<Integer> {
     return new UpgradeRequest(
         target,
         finish,
-        on.place() instanceof SandboxPlace sandbox
+        on.runtime() instanceof SandboxTarget sandbox
             ? new SandboxBinaries(sandbox, mongod, streams::println)::provide
             : (_, _) -> {});
   }

@@ -71,7 +71,7 @@ public final class ConnectCommand implements Callable<Integer>, CommandAfterDash
       description = "How long to wait until a member reports the replica set. The default is 120s.")
   private Duration timeout = Duration.ofMinutes(2);
 
-  @Mixin private CredentialsOption login = new CredentialsOption();
+  @Mixin private CredentialsOption credentials = new CredentialsOption();
 
   private List<String> command = List.of();
 
@@ -82,15 +82,15 @@ public final class ConnectCommand implements Callable<Integer>, CommandAfterDash
 
   @Override
   public Integer call() throws InterruptedException {
-    login.check();
+    credentials.check();
     if (!command.isEmpty()) {
       ChildProcess.check(command, Environment.ofProcess());
-    } else if (login.isRequested()) {
+    } else if (credentials.isRequested()) {
       throw new CommandException(
           "--login needs a command",
           "Add -- COMMAND; setkeeper uri --login prints the user and the password");
     }
-    try (KubeSession opened = set.place().openCluster()) {
+    try (KubeSession opened = set.runtime().openCluster()) {
       return opened.run(KubernetesPermissions.TO_CONNECT, at -> connect(set.select(at)));
     }
   }
@@ -107,7 +107,7 @@ public final class ConnectCommand implements Callable<Integer>, CommandAfterDash
     }
     MongoDeployment.ReplicaSet opened = deployment.open(deployment.users());
     ProxyPorts ports = new ProxyPorts(port);
-    MongodAccess access = deployment.open(opened.set().withoutLogin()).access();
+    MongodAccess access = deployment.open(opened.set().withoutAuth()).access();
     if (opened.set().demandsTls() && access.tls().isEmpty()) {
       throw new CommandException(
           "The mongods of statefulset/%s require TLS, which a proxy can't read"
@@ -133,10 +133,10 @@ public final class ConnectCommand implements Callable<Integer>, CommandAfterDash
 
   /** Without {@code --login}, missing credentials are no error: the command may have its own. */
   private String forCommand(String uri, MongoDeployment.ReplicaSet opened) {
-    if (login.isRequested()) {
+    if (credentials.isRequested()) {
       return ClientCredentials.addTo(uri, opened, Optional.empty());
     }
-    if (!opened.set().demandsLogin() || !login.appliesTo(command)) {
+    if (!opened.set().requiresAuth() || !credentials.appliesTo(command)) {
       return uri;
     }
     try {

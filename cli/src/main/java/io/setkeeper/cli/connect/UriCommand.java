@@ -58,7 +58,7 @@ public final class UriCommand implements Callable<Integer> {
           "Adds the user and the password, if the set requires them: those in MONGODB_USERNAME and"
               + " MONGODB_PASSWORD, or else its first declared user, or else, in the sandbox, the"
               + " sidecar's.")
-  private boolean login;
+  private boolean withCredentials;
 
   @Override
   public Integer call() throws InterruptedException {
@@ -76,7 +76,7 @@ public final class UriCommand implements Callable<Integer> {
     ClientUri.bypassWarning(deployment, "uri").ifPresent(streams.err()::println);
 
     ClientUri.migrationNote(deployment).ifPresent(streams.err()::println);
-    boolean isSandbox = deployment.place().isLocal();
+    boolean isSandbox = deployment.runtime().isLocal();
     if (!internal && !isSandbox) {
       hint(deployment);
     }
@@ -94,7 +94,7 @@ public final class UriCommand implements Callable<Integer> {
 
   private String uri(MongoDeployment.ReplicaSet opened, String members) {
     String uri = database.name().map(name -> ClientUri.withDatabase(members, name)).orElse(members);
-    return login ? ClientCredentials.addTo(uri, opened, database.name()) : uri;
+    return withCredentials ? ClientCredentials.addTo(uri, opened, database.name()) : uri;
   }
 
   /** Goes to standard error, because scripts read the connection string from standard output. */

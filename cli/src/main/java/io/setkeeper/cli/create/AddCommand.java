@@ -15,7 +15,7 @@ import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.KubeSession;
-import io.setkeeper.remote.cluster.Place;
+import io.setkeeper.remote.cluster.RuntimeTarget;
 import io.setkeeper.remote.cluster.ShardedCluster;
 import io.setkeeper.server.manifest.Manifests;
 import java.nio.file.Path;
@@ -48,7 +48,7 @@ public final class AddCommand {
       exitCodeList = {"0:the file is written", "2:failed; nothing was written"})
   static final class Shard implements Callable<Integer> {
     @Mixin private Streams streams = new Streams();
-    @Mixin private TargetOptions place = new TargetOptions();
+    @Mixin private TargetOptions runtime = new TargetOptions();
 
     @Parameters(
         arity = "0..1",
@@ -91,7 +91,7 @@ public final class AddCommand {
       }
       streams.print(
           paths.isEmpty()
-              ? place.reading(KubernetesPermissions.TO_ADD_A_SHARD, this::ofRunning)
+              ? runtime.reading(KubernetesPermissions.TO_ADD_A_SHARD, this::ofRunning)
               : ofFiles());
       return ExitCode.OK;
     }
@@ -111,11 +111,11 @@ public final class AddCommand {
             "%s belongs to a Helm release, which would not manage this shard".formatted(cluster),
             "Raise the value sharding.shards, and run helm upgrade");
       }
-      return write(GrowingCluster.of(at.kube(), cluster), Path.of(""), Optional.of(at.place()));
+      return write(GrowingCluster.of(at.kube(), cluster), Path.of(""), Optional.of(at.runtime()));
     }
 
     private String ofFiles() {
-      if (place.isNamed()) {
+      if (runtime.isNamed()) {
         throw new CommandException(
             "-f reads files, and --context, --kubeconfig and --state name a running cluster",
             "Use only one of them. To choose the output directory for a running cluster: -o DIR");
@@ -123,7 +123,7 @@ public final class AddCommand {
       List<SourceFile> files = new ArrayList<>(SourceReader.read(paths));
       files.addAll(SourceReader.read(ManifestDirectory.unreadSecrets(paths, files)));
       Bundle objects =
-          SourceReader.objects(files, place.givenNamespace().orElse(Manifests.DEFAULT_NAMESPACE));
+          SourceReader.objects(files, runtime.givenNamespace().orElse(Manifests.DEFAULT_NAMESPACE));
       GrowingCluster growing =
           choose(GrowingCluster.in(objects), GrowingCluster::cluster, String.join(", ", paths));
       return write(
@@ -154,7 +154,7 @@ public final class AddCommand {
       return meant.getFirst();
     }
 
-    private String write(GrowingCluster growing, Path usual, Optional<Place> running) {
+    private String write(GrowingCluster growing, Path usual, Optional<RuntimeTarget> running) {
       NewShardManifest shard = NewShardManifest.of(growing, number, replicas);
       Path file = new ManifestDirectory(output.orElse(usual)).add(shard.file().source());
       return new ShardSteps(growing.cluster(), shard, file, running).text();

@@ -63,7 +63,7 @@ public final class CheckCommand implements Callable<Integer> {
       description = "The Kubernetes version. By default, the newest.")
   private Optional<String> kubernetes = Optional.empty();
 
-  @Mixin private TargetOptions place = new TargetOptions();
+  @Mixin private TargetOptions runtime = new TargetOptions();
 
   @Option(
       names = "--fix",
@@ -73,15 +73,15 @@ public final class CheckCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    if (place.isNamed() || (fixes && place.isCluster())) {
-      return place.with(LiveComparison.PERMISSIONS, this::compare);
+    if (runtime.isNamed() || (fixes && runtime.isCluster())) {
+      return runtime.with(LiveComparison.PERMISSIONS, this::compare);
     }
     if (fixes) {
       throw new CommandException(
           "--fix needs a Kubernetes cluster to copy from", "Add --context CONTEXT");
     }
     return report(
-        read(place.givenNamespace().orElse(Manifests.DEFAULT_NAMESPACE)), List.of(), Set.of());
+        read(runtime.givenNamespace().orElse(Manifests.DEFAULT_NAMESPACE)), List.of(), Set.of());
   }
 
   private int compare(KubeSession at) {

@@ -120,7 +120,7 @@ public final class CreateCommand implements Callable<Integer> {
           "--output-dir names a directory, because the Secrets need a file of their own",
           "Name one, such as ./" + name);
     }
-    ManifestDirectory folder = new ManifestDirectory(output.orElseGet(() -> Path.of(name)));
+    ManifestDirectory directory = new ManifestDirectory(output.orElseGet(() -> Path.of(name)));
     Optional<Monitoring> monitored = monitoring.request();
     NewSet set =
         source
@@ -140,12 +140,12 @@ public final class CreateCommand implements Callable<Integer> {
     if (writesValues) {
       JoinValues values = new JoinValues(set, set.join().orElseThrow());
       SetFiles written = values.files(Instant.now());
-      folder.write(written);
-      streams.print(new NextSteps(set, folder, rules.cluster()).text(written, values));
+      directory.write(written);
+      streams.print(new NextSteps(set, directory, rules.cluster()).text(written, values));
       return ExitCode.OK;
     }
-    folder.write(files);
-    streams.print(new NextSteps(set, folder, rules.cluster()).text(files));
+    directory.write(files);
+    streams.print(new NextSteps(set, directory, rules.cluster()).text(files));
     monitored.map(Monitoring::notes).ifPresent(streams::print);
     return ExitCode.OK;
   }

@@ -61,7 +61,7 @@ public final class ModernizeCommand implements Callable<Integer> {
       paramLabel = "DIR",
       description =
           "Writes the files to this directory, under the same names. None of them may exist yet.")
-  private Optional<Path> folder = Optional.empty();
+  private Optional<Path> directory = Optional.empty();
 
   @Option(names = "--in-place", description = "Overwrites the files themselves.")
   private boolean inPlace;
@@ -106,9 +106,9 @@ public final class ModernizeCommand implements Callable<Integer> {
     if (inPlace) {
       return ManifestDirectory.replace(manifests, texts);
     }
-    if (folder.isPresent()) {
+    if (directory.isPresent()) {
       SourceWriter.write(
-          folder.get(),
+          directory.get(),
           Stream.concat(manifests.stream(), others.stream()).toList(),
           Stream.concat(texts.stream(), others.stream().map(SourceFile::source)).toList());
     } else {
@@ -133,11 +133,11 @@ public final class ModernizeCommand implements Callable<Integer> {
   }
 
   private void checkOptions() {
-    if (inPlace && folder.isPresent()) {
+    if (inPlace && directory.isPresent()) {
       throw new CommandException(
           "--in-place and --output-dir can't be combined", "Use only one of them");
     }
-    if (paths.contains("-") && (inPlace || folder.isPresent())) {
+    if (paths.contains("-") && (inPlace || directory.isPresent())) {
       throw new CommandException(
           "Standard input can't be combined with --in-place or --output-dir",
           "Omit these options, or name files");

@@ -88,7 +88,7 @@ final class GlusterfsServe implements Callable<Integer> {
     showLog();
     ServiceSettings settings =
         new ServiceSettings(
-            listen, own(), folder(), copies, access.key(), excluded, "gluster", access.socket());
+            listen, own(), directory(), copies, access.key(), excluded, "gluster", access.socket());
     try (VolumeService service = VolumeService.start(settings);
         ShutdownSignal.Action _ = ShutdownSignal.then("stop", service::close)) {
       streams.out().printf("resturl: \"%s\"%n", service.url());
@@ -123,7 +123,7 @@ final class GlusterfsServe implements Callable<Integer> {
     return own;
   }
 
-  private Path folder() {
+  private Path directory() {
     if (copies < 1) {
       throw new CommandException("--copies is %d".formatted(copies), "Give 1 or more");
     }

@@ -12,9 +12,9 @@ import io.setkeeper.glusterfs.volume.Volume;
 import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.remote.CommandException;
-import io.setkeeper.remote.cluster.ClusterPlace;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.KubeContext;
+import io.setkeeper.remote.cluster.KubernetesTarget;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -94,7 +94,7 @@ final class GlusterfsVolumes implements Callable<Integer> {
         return Optional.of(
             new VolumeTable.PersistentVolumes(kube.list(Kind.PERSISTENT_VOLUME, "")));
       } catch (ApiException e) {
-        throw new ClusterPlace(cluster).refusal(e, "list on persistentvolumes");
+        throw new KubernetesTarget(cluster).refusal(e, "list on persistentvolumes");
       }
     } catch (CommandException e) {
       if (kubeconfig.file().isPresent() || context.isPresent()) {

@@ -39,14 +39,14 @@ final class VolumeTable {
                         volume.size() + "Gi",
                         volume.bricks().stream().map(Brick::host).collect(joining(",")),
                         age(volume.created(), now),
-                        claim(volume, known))));
+                        pvc(volume, known))));
     return Columns.aligned(rows);
   }
 
-  private static String claim(Volume volume, Optional<PersistentVolumes> known) {
+  private static String pvc(Volume volume, Optional<PersistentVolumes> known) {
     return known
         .map(volumes -> volumes.use(volume).orElse(ORPHAN + volume.id()))
-        .orElseGet(() -> volume.claim().map(Object::toString).orElse("unknown"));
+        .orElseGet(() -> volume.pvc().map(Object::toString).orElse("unknown"));
   }
 
   /** The clock of the service's machine may be ahead of this one. */
@@ -63,7 +63,7 @@ final class VolumeTable {
       return objects.stream()
           .filter(object -> names(object, volume))
           .findFirst()
-          .map(PersistentVolumes::claim);
+          .map(PersistentVolumes::pvc);
     }
 
     /** Kubernetes up to 1.25 has the volume's name as a path, and later ones have a CSI volume. */
@@ -77,11 +77,11 @@ final class VolumeTable {
               .anyMatch(value -> known.contains(value.asString("")));
     }
 
-    private static String claim(JsonNode object) {
-      String claim = Json.text(object, "spec", "claimRef", "name");
-      return claim.isEmpty()
+    private static String pvc(JsonNode object) {
+      String pvc = Json.text(object, "spec", "claimRef", "name");
+      return pvc.isEmpty()
           ? "none, PersistentVolume " + Json.name(object)
-          : Json.text(object, "spec", "claimRef", "namespace") + "/" + claim;
+          : Json.text(object, "spec", "claimRef", "namespace") + "/" + pvc;
     }
   }
 }

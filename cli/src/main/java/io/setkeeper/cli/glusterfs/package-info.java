@@ -1,4 +1,4 @@
-/** The command {@code glusterfs}: volumes for claims on a Gluster pool. */
+/** The command {@code glusterfs}: volumes for PVCs on a Gluster pool. */
 @NullMarked
 package io.setkeeper.cli.glusterfs;
 

@@ -46,6 +46,6 @@ public final class ManifestOption {
   }
 
   private static LiveSets live(MongoDeployment opened, Aspect... aspects) {
-    return LiveSets.of(opened.kube(), opened.place(), opened.statefulSets(), List.of(aspects));
+    return LiveSets.of(opened.kube(), opened.runtime(), opened.statefulSets(), List.of(aspects));
   }
 }

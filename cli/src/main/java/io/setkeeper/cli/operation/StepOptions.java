@@ -10,7 +10,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import picocli.CommandLine.Mixin;
 
-/** The options of a verb that changes a running set in steps, with those that choose the set. */
+/** The options of a command that changes a running set in steps, with those that choose the set. */
 public final class StepOptions {
   @Mixin private SetOption set = new SetOption();
   @Mixin private RunOptions steps = new RunOptions();
@@ -20,40 +20,42 @@ public final class StepOptions {
    * Runs an operation on the chosen set, or prints its plan.
    *
    * @param aspect what it changes of that which manifests declare
-   * @param rights the permissions that it needs, for the message if one is missing
+   * @param permissions the permissions that it needs, for the message if one is missing
    * @return the exit code
    */
-  public int run(Aspect aspect, String rights, Function<OperationTarget, Operation> of)
+  public int run(Aspect aspect, String permissions, Function<OperationTarget, Operation> of)
       throws InterruptedException {
-    return set.with(rights, opened -> steps.run(opened, of, manifests.of(opened, aspect)));
+    return set.with(permissions, opened -> steps.run(opened, of, manifests.of(opened, aspect)));
   }
 
   /** Does the same after a change that comes before the choice of the set. A dry run omits it. */
   public int run(
       Aspect aspect,
-      String rights,
+      String permissions,
       BiConsumer<KubeSession, Optional<String>> first,
       Function<OperationTarget, Operation> of)
       throws InterruptedException {
     return steps.isDryRun()
-        ? run(aspect, rights, of)
-        : set.with(rights, first, opened -> steps.run(opened, of, manifests.of(opened, aspect)));
+        ? run(aspect, permissions, of)
+        : set.with(
+            permissions, first, opened -> steps.run(opened, of, manifests.of(opened, aspect)));
   }
 
   /** Runs an operation on the chosen replica set or sharded cluster. */
-  public int runOnDeployment(Aspect aspect, String rights, Function<OperationTarget, Operation> of)
+  public int runOnDeployment(
+      Aspect aspect, String permissions, Function<OperationTarget, Operation> of)
       throws InterruptedException {
-    return runAfter(aspect, (_, _) -> {}, rights, of);
+    return runAfter(aspect, (_, _) -> {}, permissions, of);
   }
 
   /** Does the same after a prelude. */
   public int runAfter(
       Aspect aspect,
       RunOptions.Prelude prelude,
-      String rights,
+      String permissions,
       Function<OperationTarget, Operation> of)
       throws InterruptedException {
     return set.withAny(
-        rights, opened -> steps.run(opened, of, prelude, manifests.of(opened, aspect)));
+        permissions, opened -> steps.run(opened, of, prelude, manifests.of(opened, aspect)));
   }
 }

@@ -47,7 +47,7 @@ public final class KubernetesPermissions {
           + "; for a new certificate also create on secrets, or get and create on"
           + " certificates.cert-manager.io and issuers.cert-manager.io";
 
-  public static final String TO_SWITCH_LOGIN = "get and create on secrets, " + TO_UPGRADE;
+  public static final String TO_CHANGE_AUTH = "get and create on secrets, " + TO_UPGRADE;
   public static final String TO_ROTATE = "get and patch on secrets, " + TO_UPGRADE;
 
   public static final String TO_DRAIN = "patch on statefulsets.apps, " + TO_READ;

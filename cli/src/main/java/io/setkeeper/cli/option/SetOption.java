@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
 /** The options that choose the replica set, or the sharded cluster, for a command. */
 public final class SetOption {
 
-  @Mixin private TargetOptions place = new TargetOptions();
+  @Mixin private TargetOptions runtime = new TargetOptions();
 
   @Parameters(
       arity = "0..1",
@@ -55,7 +55,7 @@ public final class SetOption {
       BiConsumer<KubeSession, Optional<String>> first,
       Work<MongoDeployment.ReplicaSet, T> work)
       throws InterruptedException {
-    return place.with(
+    return runtime.with(
         permissions,
         at -> {
           first.accept(at, named());
@@ -66,13 +66,13 @@ public final class SetOption {
   /** Does the work with the selected replica set or sharded cluster. */
   public <T> T withAny(String permissions, Work<MongoDeployment, T> work)
       throws InterruptedException {
-    return place.with(permissions, at -> work.with(select(at)));
+    return runtime.with(permissions, at -> work.with(select(at)));
   }
 
   /** Does the same for work that changes nothing: without a sandbox, in the current context. */
   public <T> T readingAny(String permissions, Work<MongoDeployment, T> work)
       throws InterruptedException {
-    return place.reading(permissions, at -> work.with(select(at)));
+    return runtime.reading(permissions, at -> work.with(select(at)));
   }
 
   /** Does one work for a replica set, and the other for a sharded cluster. */
@@ -99,8 +99,8 @@ public final class SetOption {
     return DeploymentSelector.read(at).deployment(name());
   }
 
-  public TargetOptions place() {
-    return place;
+  public TargetOptions runtime() {
+    return runtime;
   }
 
   public DeploymentSelector.Name name() {

@@ -24,7 +24,7 @@ public final class StateOption {
   }
 
   /** The sandbox's directory. It need not exist. */
-  public StateDirectory folder() {
+  public StateDirectory directory() {
     return StateDirectory.of(state, Environment.ofProcess());
   }
 
@@ -34,11 +34,11 @@ public final class StateOption {
    * @throws StoppedSandbox if none runs
    */
   public Kube connect() {
-    StateDirectory folder = folder();
-    if (ServerProcess.find(folder).isEmpty()) {
+    StateDirectory directory = directory();
+    if (ServerProcess.find(directory).isEmpty()) {
       throw new StoppedSandbox(
-          folder, isGiven() ? Optional.empty() : StoppedSandbox.contextInsteadOf(folder));
+          directory, isGiven() ? Optional.empty() : StoppedSandbox.contextInsteadOf(directory));
     }
-    return Kube.open(folder.kubeconfig());
+    return Kube.open(directory.kubeconfig());
   }
 }

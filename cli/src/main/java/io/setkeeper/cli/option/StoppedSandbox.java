@@ -15,17 +15,17 @@ import java.util.Optional;
 public final class StoppedSandbox extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  private final transient StateDirectory folder;
+  private final transient StateDirectory directory;
   private final transient Optional<KubeContext> current;
 
-  StoppedSandbox(StateDirectory folder, Optional<KubeContext> current) {
-    this.folder = folder;
+  StoppedSandbox(StateDirectory directory, Optional<KubeContext> current) {
+    this.directory = directory;
     this.current = current;
   }
 
   /** The sandbox's directory. It need not exist. */
-  public StateDirectory folder() {
-    return folder;
+  public StateDirectory directory() {
+    return directory;
   }
 
   /**
@@ -39,9 +39,9 @@ public final class StoppedSandbox extends RuntimeException {
 
   /** The message for the user of any other command. */
   public CommandException refusal() {
-    CommandException plain = ServerProcess.notRunning(folder);
+    CommandException plain = ServerProcess.notRunning(directory);
     return current
-        .map(context -> refuseChange(folder, context))
+        .map(context -> refuseChange(directory, context))
         .orElseGet(
             () ->
                 new CommandException(

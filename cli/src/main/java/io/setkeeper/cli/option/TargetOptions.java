@@ -9,10 +9,10 @@ import io.setkeeper.remote.ShellWord;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.KubeContext;
 import io.setkeeper.remote.cluster.KubeSession;
-import io.setkeeper.remote.cluster.Place;
+import io.setkeeper.remote.cluster.RuntimeTarget;
 import io.setkeeper.remote.kubeconfig.Kubeconfig;
 import io.setkeeper.restore.newset.RestoreManifests;
-import io.setkeeper.server.SandboxPlace;
+import io.setkeeper.server.SandboxTarget;
 import io.setkeeper.server.manifest.Manifests;
 import java.nio.file.Path;
 import java.util.List;
@@ -109,7 +109,7 @@ public final class TargetOptions {
   public String givenOptions() {
     return kubeconfig.file().map(it -> " --kubeconfig " + ShellWord.of(it.toString())).orElse("")
         + context.map(it -> " --context " + ShellWord.of(it)).orElse("")
-        + (state.isGiven() ? state.folder().option(Environment.ofProcess()) : "");
+        + (state.isGiven() ? state.directory().option(Environment.ofProcess()) : "");
   }
 
   /** The named context, or else all of the kubeconfig, with the current one first. */
@@ -135,13 +135,13 @@ public final class TargetOptions {
   }
 
   private KubeSession openSandbox() {
-    Place place = new SandboxPlace(state.folder(), Environment.ofProcess());
+    RuntimeTarget runtime = new SandboxTarget(state.directory(), Environment.ofProcess());
     Kube kube = state.connect();
     try {
-      return new KubeSession(kube, place, namespaceOrOnly(() -> namespacesOfSets(kube)));
+      return new KubeSession(kube, runtime, namespaceOrOnly(() -> namespacesOfSets(kube)));
     } catch (ApiException e) {
       kube.close();
-      throw place.refusal(e, "");
+      throw runtime.refusal(e, "");
     }
   }
 

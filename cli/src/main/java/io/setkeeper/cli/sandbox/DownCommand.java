@@ -28,6 +28,6 @@ public final class DownCommand implements Runnable {
 
   @Override
   public void run() {
-    streams.println(SandboxDirectory.shutDown(state.folder(), volumes, force));
+    streams.println(SandboxDirectory.shutDown(state.directory(), volumes, force));
   }
 }

@@ -17,6 +17,6 @@ public final class KubeconfigCommand implements Runnable {
 
   @Override
   public void run() {
-    streams.println(ServerProcess.require(state.folder()).state().kubeconfig());
+    streams.println(ServerProcess.require(state.directory()).state().kubeconfig());
   }
 }

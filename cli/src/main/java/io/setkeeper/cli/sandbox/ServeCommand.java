@@ -40,14 +40,14 @@ public final class ServeCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     SandboxServer.openLog();
     Dist dist = training.map(Dist.ofProcess()::trainingTo).orElseGet(Dist::ofProcess);
-    StateDirectory folder = new StateDirectory(state);
+    StateDirectory directory = new StateDirectory(state);
     Optional<ProcessHandle> starter = owner.flatMap(ProcessHandle::of);
     if (owner.isPresent() && starter.isEmpty()) {
       return ExitCode.WRONG; // it was killed a moment ago
     }
-    SandboxServer.run(folder, dist, MongodProgram.parse(mongod), gluster, starter);
+    SandboxServer.run(directory, dist, MongodProgram.parse(mongod), gluster, starter);
     if (temporary && starter.filter(ProcessHandle::isAlive).isEmpty()) {
-      SandboxDirectory.delete(folder);
+      SandboxDirectory.delete(directory);
     }
     return ExitCode.OK;
   }

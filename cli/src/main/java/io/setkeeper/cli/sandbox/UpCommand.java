@@ -152,7 +152,7 @@ public final class UpCommand implements Callable<Integer>, CommandAfterDashes.Re
     UpServer.Request request =
         new UpServer.Request(dist, mongod, gluster, objects.backup(), out(), objects.haveRouters());
     if (command.isEmpty()) {
-      UpServer server = UpServer.in(state.folder(), request, Lifetime.UNTIL_STOPPED);
+      UpServer server = UpServer.in(state.directory(), request, Lifetime.UNTIL_STOPPED);
       UpWorkflow workflow = workflow(server, objects);
       if (detach || objects.joinSource() || !server.ours()) {
         workflow.detached(streams.err());
@@ -168,7 +168,7 @@ public final class UpCommand implements Callable<Integer>, CommandAfterDashes.Re
     }
     UpServer server =
         state.isGiven()
-            ? UpServer.in(state.folder(), request, Lifetime.WITH_ITS_STARTER)
+            ? UpServer.in(state.directory(), request, Lifetime.WITH_ITS_STARTER)
             : UpServer.temporary(request);
     return new CommandRun(workflow(server, objects), command, !state.isGiven()).run();
   }

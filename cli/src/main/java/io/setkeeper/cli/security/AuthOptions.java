@@ -26,7 +26,7 @@ final class AuthOptions {
     AuthRequest request = new AuthRequest(change, secret, shutOut, acceptsDoubles);
     return steps.runOnDeployment(
         Aspect.AUTHENTICATION,
-        KubernetesPermissions.TO_SWITCH_LOGIN,
+        KubernetesPermissions.TO_CHANGE_AUTH,
         it -> AuthOperation.of(it, request));
   }
 }

@@ -92,13 +92,13 @@ record SimulationRequest(
 
   /** Checks the file before a long campaign, not after it. */
   private static void checkReport(Path file) {
-    Path folder = file.toAbsolutePath().getParent();
-    if (Files.isDirectory(file) || folder == null || !Files.isDirectory(folder)) {
+    Path directory = file.toAbsolutePath().getParent();
+    if (Files.isDirectory(file) || directory == null || !Files.isDirectory(directory)) {
       throw new CommandException(
           "--report %s can't be written".formatted(file),
           "Specify a file in an existing directory");
     }
-    if (!Files.isWritable(Files.exists(file) ? file : folder)) {
+    if (!Files.isWritable(Files.exists(file) ? file : directory)) {
       throw new CommandException("No permission to write " + file, "Specify a file elsewhere");
     }
   }

@@ -33,7 +33,7 @@ import tools.jackson.databind.JsonNode;
     })
 public final class LogsCommand implements Callable<Integer> {
   @Mixin private Streams streams = new Streams();
-  @Mixin private TargetOptions place = new TargetOptions();
+  @Mixin private TargetOptions runtime = new TargetOptions();
 
   @Parameters(paramLabel = "POD", description = "For example mongo-0.")
   private String pod = "";
@@ -52,10 +52,10 @@ public final class LogsCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     try {
-      place.with(KubernetesPermissions.TO_READ_LOGS, this::print);
+      runtime.with(KubernetesPermissions.TO_READ_LOGS, this::print);
     } catch (StoppedSandbox stopped) {
       if (!printSaved(stopped)) {
-        place.readingInsteadOf(stopped, KubernetesPermissions.TO_READ_LOGS, this::print);
+        runtime.readingInsteadOf(stopped, KubernetesPermissions.TO_READ_LOGS, this::print);
       }
     }
     return ExitCode.OK;
@@ -71,8 +71,8 @@ public final class LogsCommand implements Callable<Integer> {
    * @return whether the sandbox had the pod
    */
   private boolean printSaved(StoppedSandbox stopped) {
-    SavedLogs logs = new SavedLogs(stopped.folder().path());
-    String namespace = place.namespaceOrOnly(() -> logs.namespaces(podName()));
+    SavedLogs logs = new SavedLogs(stopped.directory().path());
+    String namespace = runtime.namespaceOrOnly(() -> logs.namespaces(podName()));
     Optional<? extends JsonNode> found = logs.pod(namespace, podName());
     if (found.isEmpty()) {
       return false;

@@ -80,7 +80,7 @@ public final class StatusCommand implements Callable<Integer> {
           "-A lists all replica sets, so it can't be combined with the name " + set.named().get(),
           "Omit the name; or specify its namespace in place of -A: -n NAMESPACE");
     }
-    return set.place().reading(KubernetesPermissions.TO_READ_ALL, this::showAll);
+    return set.runtime().reading(KubernetesPermissions.TO_READ_ALL, this::showAll);
   }
 
   private int show(MongoDeployment deployment) throws InterruptedException {
@@ -113,7 +113,7 @@ public final class StatusCommand implements Callable<Integer> {
         } else {
           List<String> advice =
               UserOutput.advice(
-                  status.users(), deployment.namespace(), deployment.place().kubectlOptions());
+                  status.users(), deployment.namespace(), deployment.runtime().kubectlOptions());
           WatchDisplay.render(status, Colours.NONE, advice).forEach(streams::println);
           unfinished.forEach(streams::println);
         }
@@ -126,7 +126,7 @@ public final class StatusCommand implements Callable<Integer> {
     Overview overview =
         new Overview(
             at.kube(),
-            at.place(),
+            at.runtime(),
             Access.of(Environment.ofProcess()),
             KubernetesPermissions.TO_READ,
             Overview.LIMIT);
@@ -156,7 +156,7 @@ public final class StatusCommand implements Callable<Integer> {
 
   private void printTable(KubeSession at, Overview.Listing listing) {
     if (listing.sets().isEmpty() && listing.clusters().isEmpty()) {
-      streams.err().println("There is no StatefulSet with a mongod --replSet in " + at.place());
+      streams.err().println("There is no StatefulSet with a mongod --replSet in " + at.runtime());
     } else {
       OverviewTable.render(listing, Instant.now()).forEach(streams::println);
       listing.remedies().forEach(streams.err()::println);

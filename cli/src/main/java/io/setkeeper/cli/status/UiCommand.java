@@ -34,7 +34,7 @@ public final class UiCommand implements Callable<Integer> {
   private static final int LAST_PORT = 65_535;
 
   @Mixin private Streams streams = new Streams();
-  @Mixin private TargetOptions place = new TargetOptions();
+  @Mixin private TargetOptions runtime = new TargetOptions();
 
   @Option(
       names = "--port",
@@ -51,9 +51,9 @@ public final class UiCommand implements Callable<Integer> {
     Site.Settings settings =
         new Site.Settings(
             Access.of(Environment.ofProcess()),
-            place.givenNamespace(),
+            runtime.givenNamespace(),
             KubernetesPermissions.TO_READ);
-    try (WebApi api = place.isCluster() ? ofClusters(settings) : ofSandboxOrClusters(settings);
+    try (WebApi api = runtime.isCluster() ? ofClusters(settings) : ofSandboxOrClusters(settings);
         WebServer server = WebServer.start(port, api.routes());
         ShutdownSignal.Action _ = ShutdownSignal.then("page", api::close)) {
       streams.println(server.address());
@@ -68,8 +68,8 @@ public final class UiCommand implements Callable<Integer> {
   }
 
   private WebApi ofSandboxOrClusters(Site.Settings settings) {
-    try (Kube _ = place.state().connect()) {
-      return SandboxPlayground.api(place.state().folder(), settings);
+    try (Kube _ = runtime.state().connect()) {
+      return SandboxPlayground.api(runtime.state().directory(), settings);
     } catch (StoppedSandbox stopped) {
       streams.err().println(StoppedSandbox.notice(stopped.current().orElseThrow(stopped::refusal)));
       return ofClusters(settings);
@@ -78,8 +78,8 @@ public final class UiCommand implements Callable<Integer> {
 
   private WebApi ofClusters(Site.Settings settings) {
     return WebApi.ofClusters(
-        place.contexts().stream()
-            .map(name -> Site.ofContext(place.kubeconfig(), name, settings))
+        runtime.contexts().stream()
+            .map(name -> Site.ofContext(runtime.kubeconfig(), name, settings))
             .toList());
   }
 }

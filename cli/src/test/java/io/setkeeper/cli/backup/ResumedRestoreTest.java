@@ -10,13 +10,13 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.modernize.Source;
-import io.setkeeper.remote.cluster.ClusterPlace;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.KubeContext;
+import io.setkeeper.remote.cluster.KubernetesTarget;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
-import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.remote.cluster.RuntimeTarget;
 import io.setkeeper.restore.UnfinishedRestore;
 import io.setkeeper.restore.state.RestoreState;
 import io.setkeeper.restore.state.RestoreStore;
@@ -250,9 +250,10 @@ class ResumedRestoreTest {
   void theWebUiShowsARestoreAsAnOperationWithCommandsToCopy() {
     start(INTO);
     createPod(DONE);
-    Place place = new ClusterPlace(KubeContext.read(Optional.of(kubeconfig), Optional.empty()));
+    RuntimeTarget runtime =
+        new KubernetesTarget(KubeContext.read(Optional.of(kubeconfig), Optional.empty()));
     MongoDeployment original =
-        new MongoDeployment.ReplicaSet(kube, place, MongoSet.in(kube, "shop").getFirst());
+        new MongoDeployment.ReplicaSet(kube, runtime, MongoSet.in(kube, "shop").getFirst());
 
     ObjectNode detail = WebJson.withRestores(Json.object(), UnfinishedRestore.of(original));
 

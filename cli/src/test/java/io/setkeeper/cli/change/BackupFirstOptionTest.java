@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class BackupFirstOptionTest {
   @Test
-  void aScriptThatHasATerminalAndTypesNothingGoesOn() throws InterruptedException {
+  void aScriptThatHasATerminalAndTypesNothingContinues() throws InterruptedException {
     assertThat(BackupFirstOption.answer(InputStream.nullInputStream(), Duration.ZERO)).isEmpty();
   }
 

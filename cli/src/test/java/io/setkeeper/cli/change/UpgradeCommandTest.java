@@ -22,15 +22,15 @@ class UpgradeCommandTest {
     "--to=8.0, mongo:7.0, --via"
   })
   void anImageOnTheWayNeedsAReleaseBeforeTheLastOne(
-      String goal, String via, String message, @TempDir Path folder) {
-    Run run = InProcess.run("upgrade", goal, "--via", via, "--state", folder.toString());
+      String goal, String via, String message, @TempDir Path directory) {
+    Run run = InProcess.run("upgrade", goal, "--via", via, "--state", directory.toString());
 
     assertThat(run.exitCode()).isEqualTo(ExitCode.WRONG);
     assertThat(run.all()).contains(message);
   }
 
   @Test
-  void bothAnswersToTheOfferOfABackupAreRefusedBeforeTheSetIsRead(@TempDir Path folder) {
+  void bothAnswersToTheOfferOfABackupAreRefusedBeforeTheSetIsRead(@TempDir Path directory) {
     Run run =
         InProcess.run(
             "upgrade",
@@ -38,7 +38,7 @@ class UpgradeCommandTest {
             "--backup-first",
             "--no-backup-first",
             "--state",
-            folder.toString());
+            directory.toString());
 
     assertThat(run.exitCode()).isEqualTo(ExitCode.WRONG);
     assertThat(run.all()).contains("can't be combined with --no-backup-first");

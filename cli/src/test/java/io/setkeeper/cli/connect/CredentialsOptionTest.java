@@ -19,10 +19,10 @@ class CredentialsOptionTest {
     "--no-login, npm test, false"
   })
   void aCommandGetsCredentialsUnlessItHasItsOwn(String option, String command, boolean expected) {
-    CredentialsOption login =
+    CredentialsOption credentials =
         CommandLine.populateCommand(new CredentialsOption(), option.lines().toArray(String[]::new));
 
-    assertThat(login.appliesTo(command.isEmpty() ? List.of() : List.of("sh", "-c", command)))
+    assertThat(credentials.appliesTo(command.isEmpty() ? List.of() : List.of("sh", "-c", command)))
         .isEqualTo(expected);
   }
 }

@@ -20,7 +20,7 @@ class CheckCommandTest {
 
   private final StringWriter out = new StringWriter();
   private final StringWriter err = new StringWriter();
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
   private String set = "";
 
   @BeforeEach
@@ -36,7 +36,7 @@ class CheckCommandTest {
   }
 
   private String saved(String text, String charset) throws IOException {
-    return Files.write(folder.resolve("set.yaml"), text.getBytes(Charset.forName(charset)))
+    return Files.write(directory.resolve("set.yaml"), text.getBytes(Charset.forName(charset)))
         .toString();
   }
 

@@ -39,17 +39,18 @@ class CreateCommandTest {
   private static final String IMAGE = "--image=example.org/a/keeper:1";
   private static final String BACKUP = "--backup=s3:https://s3.example.org/shop";
 
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   private Run create(String given) {
     String words = given.contains("--image=") ? given : given + " " + IMAGE;
     return run(
-        Stream.concat(Stream.of("create", "-o", folder.toString()), Stream.of(words.split(" ", -1)))
+        Stream.concat(
+                Stream.of("create", "-o", directory.toString()), Stream.of(words.split(" ", -1)))
             .toArray(String[]::new));
   }
 
   private Path secrets() {
-    return new ManifestDirectory(folder).secrets();
+    return new ManifestDirectory(directory).secrets();
   }
 
   private static String text(Path path) {
@@ -77,14 +78,14 @@ class CreateCommandTest {
       })
   void checkFindsNothingAndModernizeChangesNothing(String words) {
     create(words).succeeded();
-    String before = text(folder);
+    String before = text(directory);
     String version = "--kubernetes=" + (words.contains("=1.20") ? "1.20" : "1.31");
 
-    assertThat(run("check", folder.toString()).out().strip()).isEqualTo("No faults found");
-    assertThat(run("check", folder.toString(), secrets().toString()).out().strip())
+    assertThat(run("check", directory.toString()).out().strip()).isEqualTo("No faults found");
+    assertThat(run("check", directory.toString(), secrets().toString()).out().strip())
         .isEqualTo("No faults found");
-    run("modernize", "--in-place", folder.toString(), version, IMAGE).succeeded();
-    assertThat(text(folder)).isEqualTo(before);
+    run("modernize", "--in-place", directory.toString(), version, IMAGE).succeeded();
+    assertThat(text(directory)).isEqualTo(before);
   }
 
   @ParameterizedTest
@@ -92,18 +93,18 @@ class CreateCommandTest {
   void checkReportsAnExternalIssuerWithoutAnActiveSecretAndModernizeAddsIt(String words)
       throws IOException {
     create(words).succeeded();
-    Path file = folder.resolve("certificates.yaml");
+    Path file = directory.resolve("certificates.yaml");
     Files.writeString(file, Files.readString(file).replace("shop-ca", "company"));
-    assertThat(run("check", folder.toString()).out()).contains("Issuer company gets a new CA");
+    assertThat(run("check", directory.toString()).out()).contains("Issuer company gets a new CA");
 
-    run("modernize", "--in-place", folder.toString(), IMAGE).succeeded();
+    run("modernize", "--in-place", directory.toString(), IMAGE).succeeded();
 
-    assertThat(run("check", folder.toString()).out().strip()).isEqualTo("No faults found");
-    assertThat(objects(folder))
+    assertThat(run("check", directory.toString()).out().strip()).isEqualTo("No faults found");
+    assertThat(objects(directory))
         .filteredOn(it -> Meta.kind(it).equals("StatefulSet"))
         .isNotEmpty()
         .allMatch(it -> ActiveTlsSecret.of(PodTemplate.of(it)).isPresent());
-    assertThat(objects(folder))
+    assertThat(objects(directory))
         .filteredOn(it -> Meta.labels(it).containsKey(Labels.ACTIVE_TLS_FOR))
         .map(Meta::kind)
         .containsExactlyInAnyOrder("Role", "RoleBinding", "Secret");
@@ -112,7 +113,7 @@ class CreateCommandTest {
   @Test
   void eachContainerHasResourcesAndNoPrivileges() {
     create("shop --memory=8Gi --cpu=2 --cert-manager " + BACKUP).succeeded();
-    PodTemplate pod = new StatefulSetObject(objects(folder).getLast()).template(ConfigMaps.NONE);
+    PodTemplate pod = new StatefulSetObject(objects(directory).getLast()).template(ConfigMaps.NONE);
 
     assertThat(pod.containers().getFirst().tree().path("resources").toString())
         .contains("8Gi", "\"2\"");
@@ -139,7 +140,7 @@ class CreateCommandTest {
                 + " --external=m{ordinal}.db.example.org:27017")
         .succeeded();
 
-    assertThat(text(folder.resolve("certificates.yaml")))
+    assertThat(text(directory.resolve("certificates.yaml")))
         .contains("*.shop.a.svc.k8s.test", ".db.example.org");
   }
 
@@ -151,8 +152,8 @@ class CreateCommandTest {
         .map(Json::name)
         .containsExactlyInAnyOrder(
             "shop-auth", "shop-app", "shop-ca", "shop-tls", "shop-backup", "shop-backup-password");
-    assertThat(objects(folder)).noneMatch(it -> it.has("data") || it.has("stringData"));
-    assertThat(said + text(folder))
+    assertThat(objects(directory)).noneMatch(it -> it.has("data") || it.has("stringData"));
+    assertThat(said + text(directory))
         .doesNotContain(
             objects(secrets()).stream()
                 .flatMap(it -> it.findValuesAsString("password").stream())
@@ -166,27 +167,27 @@ class CreateCommandTest {
   void aSecondRunKeepsTheSecretsAlsoIfTheManifestsAreGone() throws IOException {
     create("shop --cert-manager").succeeded();
     String before = text(secrets());
-    for (SourceFile file : SourceReader.read(List.of(folder.toString()))) {
+    for (SourceFile file : SourceReader.read(List.of(directory.toString()))) {
       Files.delete(file.path().orElseThrow());
     }
 
     assertThat(create("shop --cert-manager").err()).contains("secrets.yaml already exists");
     assertThat(text(secrets())).isEqualTo(before);
-    assertThat(folder.resolve("statefulset.yaml")).doesNotExist();
+    assertThat(directory.resolve("statefulset.yaml")).doesNotExist();
   }
 
   @Test
   void backupsThatAreAddedLaterKeepTheirPasswordOutOfTheManifests() {
     create("shop --cert-manager").succeeded();
 
-    Run run = run("modernize", "--in-place", folder.toString(), BACKUP, IMAGE).succeeded();
+    Run run = run("modernize", "--in-place", directory.toString(), BACKUP, IMAGE).succeeded();
 
     assertThat(run.err()).contains("kubectl create -f");
-    assertThat(text(folder)).contains("name: shop-backup-password").doesNotContain("RESTIC_");
+    assertThat(text(directory)).contains("name: shop-backup-password").doesNotContain("RESTIC_");
     assertThat(objects(secrets().resolveSibling("backup.yaml")))
         .map(Json::name)
         .containsExactly("shop-backup", "shop-backup-password");
-    assertThat(run("check", folder.toString()).out().strip()).isEqualTo("No faults found");
+    assertThat(run("check", directory.toString()).out().strip()).isEqualTo("No faults found");
   }
 
   @Test
@@ -195,7 +196,7 @@ class CreateCommandTest {
     var kept = objects(secrets()).stream().filter(it -> !Json.name(it).equals("shop-ca")).toList();
     Files.write(secrets(), kept.stream().map(it -> "---\n" + Yaml.block(it)).toList());
 
-    assertThat(inSandbox(folder).toString())
+    assertThat(inSandbox(directory).toString())
         .contains("tls.key")
         .doesNotContain(
             kept.stream().flatMap(it -> it.findValuesAsString("tls.key").stream()).toList());
@@ -213,9 +214,9 @@ class CreateCommandTest {
   }
 
   @Test
-  void aSandboxGetsNoLoginOrKeyOfProductionUnlessTheFileIsNamed() {
+  void aSandboxGetsNoCredentialsOrKeyOfProductionUnlessTheFileIsNamed() {
     create("shop " + BACKUP).succeeded();
-    List<String> logins =
+    List<String> credentials =
         objects(secrets()).stream()
             .flatMap(
                 it ->
@@ -223,15 +224,15 @@ class CreateCommandTest {
                         .flatMap(key -> it.findValuesAsString(key).stream()))
             .toList();
 
-    List<JsonNode> taken = inSandbox(folder);
+    List<JsonNode> taken = inSandbox(directory);
 
-    assertThat(inSandbox(folder))
+    assertThat(inSandbox(directory))
         .containsAll(taken.stream().filter(it -> it.has("stringData")).toList());
     assertThat(taken).map(Json::name).contains("shop-auth", "shop-app", "shop-tls", "shop-ca");
     assertThat(taken.toString())
-        .doesNotContain(logins)
+        .doesNotContain(credentials)
         .doesNotContain("RESTIC_", "shop-backup-password");
-    assertThat(inSandbox(folder, secrets()).toString()).contains(logins);
+    assertThat(inSandbox(directory, secrets()).toString()).contains(credentials);
   }
 
   @Test
@@ -252,12 +253,12 @@ class CreateCommandTest {
     Run run =
         run(
             "restore",
-            "--from=" + folder.resolve("none"),
+            "--from=" + directory.resolve("none"),
             "--to=latest",
             "--into=past",
-            "--state=" + folder.resolve("state"),
+            "--state=" + directory.resolve("state"),
             "-f",
-            folder.toString());
+            directory.toString());
 
     assertThat(run.all()).contains("add -f " + secrets());
   }
@@ -265,8 +266,10 @@ class CreateCommandTest {
   @Test
   void addingBackupsCanBeRepeatedAfterAFailureAndReportsAsJson() throws IOException {
     create("shop --cert-manager").succeeded();
-    String[] words = {"modernize", "--in-place", folder.toString(), BACKUP, IMAGE, "--report=json"};
-    Path obstacle = Files.createFile(folder.resolve("statefulset.yaml.new"));
+    String[] words = {
+      "modernize", "--in-place", directory.toString(), BACKUP, IMAGE, "--report=json"
+    };
+    Path obstacle = Files.createFile(directory.resolve("statefulset.yaml.new"));
     assertThat(run(words).err()).contains("Can't write");
     Files.delete(obstacle);
 
@@ -304,6 +307,6 @@ class CreateCommandTest {
 
     assertThat(run.exitCode()).isEqualTo(ExitCode.WRONG);
     assertThat(run.err()).contains(message).hasLineCount(2).doesNotContain("bug");
-    assertThat(folder).isEmptyDirectory();
+    assertThat(directory).isEmptyDirectory();
   }
 }

@@ -23,7 +23,7 @@ class LiveChecksTest {
       """;
 
   @AutoClose private final FakeApi api;
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   LiveChecksTest() throws IOException {
     api = new FakeApi().with("GET /version", "{\"major\": \"1\", \"minor\": \"34\"}");
@@ -44,7 +44,7 @@ class LiveChecksTest {
   }
 
   @Test
-  void noServicesAreWrittenWhileARunningPodTakesClientsWithoutALogin() throws IOException {
+  void noServicesAreWrittenWhileARunningPodTakesClientsWithoutCredentials() throws IOException {
     api.forbidding(CORE + "secrets/shop-auth", "forbidden");
     run("create", "shop", "-o", files()).succeeded();
     api.with(
@@ -86,13 +86,13 @@ class LiveChecksTest {
   }
 
   private String files() {
-    return folder.resolve("shop").toString();
+    return directory.resolve("shop").toString();
   }
 
   private Run run(String... given) throws IOException {
     List<String> words = new ArrayList<>(List.of(given));
     words.addAll(
-        List.of("--image=example.org/a/keeper:1", "--kubeconfig=" + api.kubeconfig(folder)));
+        List.of("--image=example.org/a/keeper:1", "--kubeconfig=" + api.kubeconfig(directory)));
     return InProcess.run(words);
   }
 }

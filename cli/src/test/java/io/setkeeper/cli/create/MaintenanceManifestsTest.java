@@ -27,7 +27,7 @@ import tools.jackson.databind.JsonNode;
  * The maintenance CronJob in the files of {@code create}, {@code modernize} and {@code add shard}.
  */
 class MaintenanceManifestsTest {
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   /** Runs a command, with the directory as its last word. An underscore stands for a space. */
   private Run run(String given) {
@@ -38,13 +38,13 @@ class MaintenanceManifestsTest {
     List<String> words =
         Stream.concat(
                 Stream.of(command.split(" ", -1)).map(it -> it.replace('_', ' ')),
-                Stream.of(folder.toString()))
+                Stream.of(directory.toString()))
             .toList();
     return InProcess.run(words);
   }
 
   private List<JsonNode> all(String kind) {
-    return SourceReader.objects(SourceReader.read(List.of(folder.toString())), "default")
+    return SourceReader.objects(SourceReader.read(List.of(directory.toString())), "default")
         .items(kind)
         .map(Item::tree)
         .toList();
@@ -65,7 +65,7 @@ class MaintenanceManifestsTest {
   }
 
   private void edit(String file, String pattern, String replacement) throws IOException {
-    Path path = folder.resolve(file);
+    Path path = directory.resolve(file);
     Files.writeString(path, Files.readString(path).replaceFirst(pattern, replacement));
   }
 
@@ -86,7 +86,7 @@ class MaintenanceManifestsTest {
 
     run("modernize --in-place --no-maintenance").succeeded();
     assertThat(object("StatefulSet", "shop")).isEqualTo(before);
-    assertThat(folder.resolve("statefulset.yaml")).content().doesNotContain("shop-maintain");
+    assertThat(directory.resolve("statefulset.yaml")).content().doesNotContain("shop-maintain");
   }
 
   @Test
@@ -136,7 +136,7 @@ class MaintenanceManifestsTest {
     assertThat(cronJob.findValuesAsString("image")).containsExactly("example.org/keeper:2");
 
     run("modernize --in-place --no-maintenance").succeeded();
-    assertThat(folder.resolve("maintenance.yaml")).doesNotExist();
+    assertThat(directory.resolve("maintenance.yaml")).doesNotExist();
   }
 
   @Test
@@ -183,6 +183,6 @@ class MaintenanceManifestsTest {
   })
   void anInvalidPolicyIsRefused(String options, String message) {
     assertThat(run("create shop --cert-manager %s -o".formatted(options)).err()).contains(message);
-    assertThat(folder).isEmptyDirectory();
+    assertThat(directory).isEmptyDirectory();
   }
 }

@@ -25,12 +25,12 @@ class ModernizeCommandTest {
       "apiVersion: apps/v1beta1\nkind: StatefulSet\nmetadata: {name: web}\n";
   private StringWriter out = new StringWriter();
   private StringWriter err = new StringWriter();
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
   private Path recipe = Path.of("");
 
   @BeforeEach
   void theRecipe() throws IOException {
-    recipe = Files.createDirectories(folder.resolve("recipe"));
+    recipe = Files.createDirectories(directory.resolve("recipe"));
     try (Stream<Path> files = Files.list(Path.of("../examples/mongo"))) {
       for (Path file : files.toList()) {
         Files.copy(file, recipe.resolve(file.getFileName()));
@@ -96,8 +96,8 @@ class ModernizeCommandTest {
   }
 
   @Test
-  void filesOfTheSameNamesAreWrittenIntoAFolder() {
-    Path target = folder.resolve("new/manifests");
+  void filesOfTheSameNamesAreWrittenIntoADirectory() {
+    Path target = directory.resolve("new/manifests");
     assertThat(run(recipe.toString(), "-o", target.toString(), "--storage-class", "ssd")).isZero();
     assertThat(target.resolve(NAME)).content().contains("storageClassName: ssd");
     assertThat(target.resolve("storageclass-fast.yaml")).doesNotExist();
@@ -106,7 +106,7 @@ class ModernizeCommandTest {
 
   @Test
   void anExistingFileIsNotOverwritten() throws IOException {
-    Path target = Files.createDirectories(folder.resolve("new"));
+    Path target = Files.createDirectories(directory.resolve("new"));
     Files.writeString(target.resolve(NAME), "mine");
     refused(recipe.toString(), "-o", target.toString());
     assertThat(err.toString()).contains(NAME + " already exists");
@@ -140,10 +140,10 @@ class ModernizeCommandTest {
 
   @Test
   void filesWithoutASetAreRefusedAndNothingIsWritten() throws IOException {
-    Path web = Files.writeString(folder.resolve("web.yaml"), WEB);
-    refused(web.toString(), "-o", folder.resolve("new").toString());
+    Path web = Files.writeString(directory.resolve("web.yaml"), WEB);
+    refused(web.toString(), "-o", directory.resolve("new").toString());
     assertThat(err.toString()).contains("There is no StatefulSet of a MongoDB", web.toString());
-    assertThat(folder.resolve("new")).doesNotExist();
+    assertThat(directory.resolve("new")).doesNotExist();
 
     refused(web.toString(), "--in-place");
     assertThat(web).content().isEqualTo(WEB);
@@ -151,7 +151,7 @@ class ModernizeCommandTest {
 
   @Test
   void aFileThatIsNotTextIsRefusedByItsName() throws IOException {
-    Path picture = Files.write(folder.resolve("p.yaml"), new byte[] {'P', 0, (byte) 0xe4, 1, 2});
+    Path picture = Files.write(directory.resolve("p.yaml"), new byte[] {'P', 0, (byte) 0xe4, 1, 2});
     refused(recipe.toString(), picture.toString(), "--in-place");
     assertThat(err.toString()).contains(picture + " is not text");
     assertThat(recipe.resolve(NAME)).content().contains("v1beta1");
@@ -185,13 +185,14 @@ class ModernizeCommandTest {
     Files.writeString(recipe.resolve("kustomization.yaml"), "resources: [%s]\n".formatted(NAME));
     assertThat(run(recipe.toString())).isZero();
     assertThat(out.toString()).doesNotContain("resources: [" + NAME);
-    assertThat(run(recipe.toString(), "-o", folder.resolve("new").toString())).isZero();
-    assertThat(folder.resolve("new/kustomization.yaml")).content().contains(NAME);
+    assertThat(run(recipe.toString(), "-o", directory.resolve("new").toString())).isZero();
+    assertThat(directory.resolve("new/kustomization.yaml")).content().contains(NAME);
   }
 
   @Test
   void aBrokenLinkIsRefusedByItsName() throws IOException {
-    Path link = Files.createSymbolicLink(folder.resolve("link.yaml"), folder.resolve("gone.yaml"));
+    Path link =
+        Files.createSymbolicLink(directory.resolve("link.yaml"), directory.resolve("gone.yaml"));
     refused(recipe.toString(), link.toString(), "--in-place");
     assertThat(err.toString()).contains(link.toString());
   }
@@ -206,13 +207,13 @@ class ModernizeCommandTest {
   @Test
   void conflictingOptionsAreRefused() {
     String files = recipe.toString();
-    refused(files, "--in-place", "-o", folder.toString());
+    refused(files, "--in-place", "-o", directory.toString());
     refused("-", "--in-place");
     refused(files, "--kubernetes", "1.30", "--context", "prod");
     refused(files, "--kubernetes", "1.19");
     refused(files, "--kubernetes", "new");
     refused(files, "--storage-class", "My Class");
-    refused(folder.resolve("nowhere").toString());
+    refused(directory.resolve("nowhere").toString());
     refused();
   }
 }

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class GlusterfsCommandTest {
   private final StringWriter out = new StringWriter();
   private final StringWriter err = new StringWriter();
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   private int run(String... args) {
     return Main.run(args, new PrintWriter(out, true), new PrintWriter(err, true));
@@ -49,7 +49,7 @@ class GlusterfsCommandTest {
               "--resturl",
               url(service),
               "--kubeconfig",
-              cluster.kubeconfig(folder).toString());
+              cluster.kubeconfig(directory).toString());
 
       assertThat(code).as(err.toString()).isEqualTo(ExitCode.OK);
     }
@@ -63,7 +63,7 @@ class GlusterfsCommandTest {
 
   /** The kubeconfig names the server's address. */
   private String url(FakeApi server) throws IOException {
-    Path file = server.kubeconfig(Files.createTempDirectory(folder, "service"));
+    Path file = server.kubeconfig(Files.createTempDirectory(directory, "service"));
     return Files.readString(file).replaceAll("(?s).*server: \"([^\"]+)\".*", "$1");
   }
 
@@ -125,7 +125,9 @@ class GlusterfsCommandTest {
 
   @Test
   void theServiceDoesNotListenOnEveryNetworkWithoutAKey() {
-    String[] serve = {"glusterfs", "serve", "--listen", "0.0.0.0:0", "--bricks", folder.toString()};
+    String[] serve = {
+      "glusterfs", "serve", "--listen", "0.0.0.0:0", "--bricks", directory.toString()
+    };
     assertThat(run(serve)).isEqualTo(ExitCode.WRONG);
     assertThat(err.toString()).contains("--address ADDRESS");
 
@@ -135,9 +137,9 @@ class GlusterfsCommandTest {
 
   @Test
   void anEmptyKeyFileIsRefused() throws IOException {
-    Path key = Files.writeString(folder.resolve("key"), "\n");
+    Path key = Files.writeString(directory.resolve("key"), "\n");
     String[] serve = {
-      "glusterfs", "serve", "--listen", "127.0.0.1:0", "--bricks", folder.toString()
+      "glusterfs", "serve", "--listen", "127.0.0.1:0", "--bricks", directory.toString()
     };
 
     assertThat(run(with(serve, "--key-file", key.toString()))).isEqualTo(ExitCode.WRONG);
@@ -154,9 +156,9 @@ class GlusterfsCommandTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"serve", "volumes", "hook"})
-  void everyVerbHasAHelp(String verb) {
-    assertThat(run("glusterfs", verb, "--help")).isZero();
-    assertThat(out.toString()).contains("setkeeper glusterfs " + verb);
+  void everyCommandHasAHelp(String subcommand) {
+    assertThat(run("glusterfs", subcommand, "--help")).isZero();
+    assertThat(out.toString()).contains("setkeeper glusterfs " + subcommand);
   }
 
   private static String[] with(String[] words, String... more) {

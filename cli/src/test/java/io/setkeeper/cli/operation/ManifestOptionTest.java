@@ -15,8 +15,8 @@ import io.setkeeper.operations.writeback.EditedFiles;
 import io.setkeeper.operations.writeback.LiveSets;
 import io.setkeeper.operations.writeback.PrintedChange;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.cluster.Place;
-import io.setkeeper.server.SandboxPlace;
+import io.setkeeper.remote.cluster.RuntimeTarget;
+import io.setkeeper.server.SandboxTarget;
 import io.setkeeper.server.StateDirectory;
 import io.setkeeper.testkit.Printed;
 import io.setkeeper.testkit.Run;
@@ -360,8 +360,8 @@ class ManifestOptionTest {
     String before = shop.text(SECRETS);
     shop.change("Secret shop-auth", it -> Json.with(it, "stringData").put("key", "sandbox"));
     LiveSets live = shop.live("shop", Aspect.KEY_FILE);
-    Place sandbox =
-        new SandboxPlace(
+    RuntimeTarget sandbox =
+        new SandboxTarget(
             new StateDirectory(shop.directory.resolveSibling("state")), new Environment(Map.of()));
 
     var _ =

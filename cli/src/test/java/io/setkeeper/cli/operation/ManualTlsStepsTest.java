@@ -15,8 +15,8 @@ import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.Access;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
-import io.setkeeper.remote.cluster.Place;
-import io.setkeeper.server.SandboxPlace;
+import io.setkeeper.remote.cluster.RuntimeTarget;
+import io.setkeeper.server.SandboxTarget;
 import io.setkeeper.server.StateDirectory;
 import io.setkeeper.testkit.FakeApi;
 import java.io.IOException;
@@ -51,7 +51,7 @@ class ManualTlsStepsTest {
                 "start.sh": "exec mongod --replSet rs0"}}
       """;
 
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   /** The error of {@code tls on} for a mongod with this command. */
   private String error(String... command) throws IOException {
@@ -59,21 +59,21 @@ class ManualTlsStepsTest {
     List.of(command).forEach(object.withArray("/spec/template/spec/containers/0/command")::add);
     MongoSet set = MongoSet.of(object).orElseThrow();
     Environment none = new Environment(Map.of());
-    Place place = new SandboxPlace(new StateDirectory(folder), none);
+    RuntimeTarget runtime = new SandboxTarget(new StateDirectory(directory), none);
     TlsSecret secret = new TlsSecret("mongo-tls", TlsSecret.CERTIFICATE, TlsSecret.CA);
     try (FakeApi api =
             new FakeApi()
                 .with("GET /apis/apps/v1/namespaces/shop/statefulsets/db", object.toString())
                 .with("GET /api/v1/namespaces/shop/configmaps/db", CONFIG_MAP);
-        Kube kube = Kube.open(api.kubeconfig(folder));
+        Kube kube = Kube.open(api.kubeconfig(directory));
         Operation operation =
             TlsOperation.of(
                 new OperationTarget(
-                    kube, place, set, () -> Access.of(none), InstantSource.system()),
+                    kube, runtime, set, () -> Access.of(none), InstantSource.system()),
                 new TlsRequest.On(
                     Optional.of(secret), new CertificateSource.OwnCa(), false, false, false))) {
       CommandException refusal =
-          new Wording(place, set).refusal(operation.plan().blocked().orElseThrow());
+          new Wording(runtime, set).refusal(operation.plan().blocked().orElseThrow());
       return refusal.what() + "\n  " + refusal.remedy();
     }
   }

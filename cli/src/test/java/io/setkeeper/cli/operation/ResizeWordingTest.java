@@ -24,7 +24,7 @@ class ResizeWordingTest {
         VolumeReason.REQUEST.with(
             List.of(VolumeReason.WITH_SIZE.with("200Gi")),
             List.of(),
-            List.of(VolumeReason.WITH_CLAIM.with("data")),
+            List.of(VolumeReason.WITH_PVC.with("data")),
             List.of(VolumeReason.WITH_NEW_VOLUMES.with()));
 
     assertThat(remedy(VolumeReason.KEPT_BY_ARGO.with("shop", request)))

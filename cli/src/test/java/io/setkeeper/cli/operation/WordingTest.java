@@ -15,7 +15,7 @@ import io.setkeeper.operations.security.certificate.RenewalReason;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.MongoSet;
-import io.setkeeper.server.SandboxPlace;
+import io.setkeeper.server.SandboxTarget;
 import io.setkeeper.server.StateDirectory;
 import java.nio.file.Path;
 import java.util.List;
@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class WordingTest {
   static final Wording WORDING =
       new Wording(
-          new SandboxPlace(new StateDirectory(Path.of("/srv/box")), new Environment(Map.of())),
+          new SandboxTarget(new StateDirectory(Path.of("/srv/box")), new Environment(Map.of())),
           new MongoSet(
               "shop",
               "db",

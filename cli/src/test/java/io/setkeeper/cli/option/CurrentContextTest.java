@@ -62,7 +62,7 @@ class CurrentContextTest {
   }
 
   @Test
-  void aVerbThatReadsTakesTheContextAndItsNamespaceAndSaysSoOnStandardError() {
+  void aCommandThatReadsTakesTheContextAndItsNamespaceAndSaysSoOnStandardError() {
     Run logs = run("logs db-0").succeeded();
 
     assertThat(logs.out()).isEqualTo("hello\n");
@@ -76,7 +76,7 @@ class CurrentContextTest {
   }
 
   @Test
-  void aVerbThatChangesSomethingNamesTheContextToAdd() {
+  void aCommandThatChangesSomethingNamesTheContextToAdd() {
     asksNobody("delete pod/db-0", "For the current context, add --context prod");
   }
 
@@ -101,7 +101,7 @@ class CurrentContextTest {
   }
 
   @Test
-  void theBuildHidesTheDevelopersKubeconfigFromUnitTestsAndStories() throws IOException {
+  void theBuildHidesTheDevelopersKubeconfigFromUnitTestsAndIntegrationTests() throws IOException {
     assertThat(Files.readString(Path.of("../pom.xml")).split("<environmentVariables>", 0))
         .filteredOn(part -> part.contains("</environmentVariables>"))
         .hasSize(2)

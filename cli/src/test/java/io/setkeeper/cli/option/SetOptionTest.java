@@ -15,7 +15,7 @@ import picocli.CommandLine;
 
 /** What a name means in a namespace with a converted set, whose cluster has the same name. */
 class SetOptionTest {
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   private static String part(String name, String command) {
     return """
@@ -38,7 +38,7 @@ class SetOptionTest {
       SetOption option =
           CommandLine.populateCommand(
               new SetOption(),
-              Stream.of(name, "--kubeconfig=" + api.kubeconfig(folder), "--context=prod")
+              Stream.of(name, "--kubeconfig=" + api.kubeconfig(directory), "--context=prod")
                   .filter(it -> !it.isEmpty())
                   .toArray(String[]::new));
       return takesClusters
@@ -67,7 +67,7 @@ class SetOptionTest {
     "mongo-router, has the routers",
     "cluster/other, no sharded cluster"
   })
-  void aVerbForOneSetRefusesAnythingElseAndListsTheSets(String name, String why) {
+  void aCommandForOneSetRefusesAnythingElseAndListsTheSets(String name, String why) {
     assertThatThrownBy(() -> meant(name, false))
         .isInstanceOf(CommandException.class)
         .hasMessageContainingAll(why, "mongo-config");

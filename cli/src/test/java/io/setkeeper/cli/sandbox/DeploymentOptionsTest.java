@@ -27,12 +27,13 @@ class DeploymentOptionsTest {
         "--mongod-option=keyFile=key | Use --auth",
         "--mongod-option=--quiet --notablescan | repeat --mongod-option"
       })
-  void aMistakeIsNamedBeforeAnythingStarts(String option, String message, @TempDir Path folder) {
+  void aMistakeIsNamedBeforeAnythingStarts(String option, String message, @TempDir Path directory) {
     Run run =
-        InProcess.run("up", option, "--mongod=standin", "--state", folder.toString(), "--", "true");
+        InProcess.run(
+            "up", option, "--mongod=standin", "--state", directory.toString(), "--", "true");
 
     assertThat(run.exitCode()).isEqualTo(ExitCode.WRONG);
     assertThat(run.all()).contains(message);
-    assertThat(folder).isEmptyDirectory();
+    assertThat(directory).isEmptyDirectory();
   }
 }

@@ -17,9 +17,10 @@ class RotateCommandTest {
     "certificates, --certificate, in PEM",
     "certificates, --ca, in PEM"
   })
-  void aFileThatIsNotThereIsNamed(String verb, String option, String remedy, @TempDir Path folder) {
-    String file = folder.resolve("gone").toString();
-    Run run = InProcess.run("rotate", verb, option, file, "--state", folder.toString());
+  void aFileThatIsNotThereIsNamed(
+      String subcommand, String option, String remedy, @TempDir Path directory) {
+    String file = directory.resolve("gone").toString();
+    Run run = InProcess.run("rotate", subcommand, option, file, "--state", directory.toString());
 
     assertThat(run.exitCode()).isEqualTo(ExitCode.WRONG);
     assertThat(run.all()).contains(file + " can't be read", remedy);

@@ -30,7 +30,7 @@ class SimulationRunTest {
 
   private final StringWriter out = new StringWriter();
   private final StringWriter err = new StringWriter();
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   private int run(String... args) {
     return Main.run(args, new PrintWriter(out, true), new PrintWriter(err, true));
@@ -87,7 +87,7 @@ class SimulationRunTest {
 
   @Test
   void aSeedIsPrintedAndDrawn() {
-    Path file = folder.resolve("seed.html");
+    Path file = directory.resolve("seed.html");
 
     assertThat(run("simulate", "--seed", "3", "--trace", "--report", file.toString()))
         .isIn(ExitCode.OK, ExitCode.VIOLATED);
@@ -121,7 +121,7 @@ class SimulationRunTest {
 
   @Test
   void aReportThatExistsIsReplaced() throws Exception {
-    Path file = Files.writeString(folder.resolve("old.html"), "old");
+    Path file = Files.writeString(directory.resolve("old.html"), "old");
     run("simulate", "--seed", "3", "--report", file.toString());
 
     assertThat(file).content().startsWith("<!doctype html>").contains("seed 3");

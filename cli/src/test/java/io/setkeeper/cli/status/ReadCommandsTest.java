@@ -46,9 +46,9 @@ class ReadCommandsTest {
   private final List<String> sets = new ArrayList<>();
   private final List<String> pods = new ArrayList<>();
 
-  ReadCommandsTest(@TempDir Path folder) throws IOException {
+  ReadCommandsTest(@TempDir Path directory) throws IOException {
     api = new FakeApi();
-    kubeconfig = api.kubeconfig(folder);
+    kubeconfig = api.kubeconfig(directory);
     String label = "\"setkeeper.io/cluster\": \"orders\"";
     add("db", "", "mongod --replSet rs0");
     add("orders-config", label, "mongod --replSet config --configsvr");

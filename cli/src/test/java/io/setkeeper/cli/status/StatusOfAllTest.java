@@ -48,9 +48,9 @@ class StatusOfAllTest {
   @AutoClose private final FakeApi api;
   private final Path kubeconfig;
 
-  StatusOfAllTest(@TempDir Path folder) throws IOException {
+  StatusOfAllTest(@TempDir Path directory) throws IOException {
     api = new FakeApi();
-    kubeconfig = api.kubeconfig(folder);
+    kubeconfig = api.kubeconfig(directory);
   }
 
   private void add(String namespace, String statefulSet) {
@@ -59,18 +59,19 @@ class StatusOfAllTest {
         .with("GET /apis/apps/v1/namespaces/%s/statefulsets/db".formatted(namespace), statefulSet);
   }
 
-  /** A set that requires TLS, whose last proof ended three hours ago. */
-  private void addProved(String namespace, String fault) {
+  /** A set that requires TLS, whose last restore test ended three hours ago. */
+  private void addVerified(String namespace, String fault) {
     add(namespace, SET.formatted(namespace, 3, ", \"--tlsMode=requireTLS\"", BACKUP));
     Instant ended = Instant.now().minus(Duration.ofHours(3));
-    RestoreTestResult proof = new RestoreTestResult(ended, Duration.ofSeconds(40), fault);
+    RestoreTestResult restoreTest = new RestoreTestResult(ended, Duration.ofSeconds(40), fault);
     ObjectNode list = Json.object();
     Json.with(list.putArray("items").addObject(), "metadata")
         .put("name", "db-0")
         .putObject("annotations")
         .put(
             Annotations.BACKUP_REPORT,
-            new BackupReport(ended, List.of(), Optional.empty(), Optional.of(proof), "").json());
+            new BackupReport(ended, List.of(), Optional.empty(), Optional.of(restoreTest), "")
+                .json());
     api.with("GET /api/v1/namespaces/%s/pods".formatted(namespace), list.toString());
   }
 
@@ -87,13 +88,13 @@ class StatusOfAllTest {
 
   @Test
   void everySetHasALineEvenIfItCannotBeRead() {
-    addProved("shop", "");
+    addVerified("shop", "");
     add("idle", SET.formatted("idle", 0, "", ""));
     add("bank", SET.formatted("bank", 3, "", ""));
     add(
         "web",
         SET.formatted("web", 1, "", "").replace("mongod", "nginx").replace("--replSet", "-c"));
-    addProved("till", "orders differs");
+    addVerified("till", "orders differs");
     for (String kind : List.of("pods", "persistentvolumeclaims")) {
       api.with("GET /api/v1/namespaces/idle/" + kind, "{\"metadata\": {}, \"items\": []}");
     }
@@ -115,7 +116,7 @@ class StatusOfAllTest {
 
   @Test
   void theJsonHasAllOfFiftySetsInOrder() {
-    IntStream.range(0, 50).forEach(i -> addProved("team-" + (99 - i), ""));
+    IntStream.range(0, 50).forEach(i -> addVerified("team-" + (99 - i), ""));
 
     assertThat(status("--all-namespaces", "-o", "json")).isEqualTo(ExitCode.NOT_HEALTHY);
     List<ObjectNode> listed = Fields.objects(Json.parse(out.toString()), "sets");

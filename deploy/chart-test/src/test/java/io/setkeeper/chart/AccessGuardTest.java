@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * The test of values that would break the login, the certificate, the users or the access from
+ * The test of values that would break authentication, the certificate, the users or the access from
  * outside.
  */
 class AccessGuardTest {
@@ -62,7 +62,7 @@ class AccessGuardTest {
   }
 
   @Test
-  void theLoginChangesOneStepAtATime() {
+  void theAuthModeChangesOneStepAtATime() {
     Release open = Release.installed();
 
     assertStops(open, "auth.generate=true", "one step at a time");
@@ -108,7 +108,7 @@ class AccessGuardTest {
   }
 
   @Test
-  void horizonsFromAnAnnotationKeepTheirPatternAndTheLogin() {
+  void horizonsFromAnAnnotationKeepTheirPatternAndAuthentication() {
     Release release = annotated(SECURED, "external", "x-{ordinal}.example.org");
 
     assertStops(release, SECURED + PATTERN, "x-{ordinal}.example.org");
@@ -116,7 +116,7 @@ class AccessGuardTest {
   }
 
   @Test
-  void aSetOpensOnlyAfterItRequiresALoginAndClosesOnlyOnRequest() {
+  void aSetOpensOnlyAfterItRequiresAuthenticationAndClosesOnlyOnRequest() {
     Release open = Release.installed(split(SECURED + PATTERN));
 
     assertStops(

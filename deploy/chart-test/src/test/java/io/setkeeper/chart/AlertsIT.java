@@ -20,8 +20,8 @@ import tools.jackson.databind.node.ObjectNode;
  */
 @Needs(Need.PROMTOOL)
 class AlertsIT {
-  private static final Path RULES = Chart.FOLDER.resolve("monitoring/rules.yaml");
-  private static final Path BOARD = Chart.FOLDER.resolve("monitoring/board.json");
+  private static final Path RULES = Chart.DIRECTORY.resolve("monitoring/rules.yaml");
+  private static final Path BOARD = Chart.DIRECTORY.resolve("monitoring/board.json");
   private static final Path TESTS = Path.of("src/test/promtool/alerts.yaml");
   private static final Path DAYS = TESTS.resolveSibling("days.yaml");
   private static final Path PAGE = Path.of("../../docs/operate/monitoring.md");
@@ -55,7 +55,7 @@ class AlertsIT {
   }
 
   @Test
-  void prometheusUnderstandsTheBoardsQueries(@TempDir Path folder)
+  void prometheusUnderstandsTheBoardsQueries(@TempDir Path directory)
       throws IOException, InterruptedException {
     ObjectNode file = Documents.empty();
     ObjectNode group = file.putArray("groups").addObject().put("name", "board");
@@ -66,7 +66,7 @@ class AlertsIT {
           .put("record", "query:" + group.path("rules").size())
           .put("expr", query.asString().replace("$__rate_interval", "1m"));
     }
-    Path queries = Files.writeString(folder.resolve("queries.yaml"), file.toString());
+    Path queries = Files.writeString(directory.resolve("queries.yaml"), file.toString());
     promtool("promtool", "check", "rules", queries.toString());
   }
 }

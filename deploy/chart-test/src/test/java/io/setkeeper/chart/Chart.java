@@ -18,7 +18,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** The chart, rendered without a cluster. */
 final class Chart {
-  static final Path FOLDER = Path.of("../chart");
+  static final Path DIRECTORY = Path.of("../chart");
   static final String MANIFEST = "MANIFEST:";
 
   private Chart() {}
@@ -34,7 +34,7 @@ final class Chart {
    */
   static Map<String, ObjectNode> render(String release, String kubernetes, String... values) {
     TemplateCommand command =
-        new Helm(FOLDER)
+        new Helm(DIRECTORY)
             .template()
             .withName(release)
             .withNamespace("default")
@@ -46,7 +46,7 @@ final class Chart {
   /** Renders the chart with a values file, in which a number can be a string. */
   static Map<String, ObjectNode> render(Path values) {
     return Documents.objects(
-        new Helm(FOLDER)
+        new Helm(DIRECTORY)
             .template()
             .withName("mongo")
             .withKubeVersion("1.31.0")
@@ -60,7 +60,7 @@ final class Chart {
    */
   static String notes(String... values) {
     InstallCommand command =
-        new Helm(FOLDER)
+        new Helm(DIRECTORY)
             .install()
             .clientOnly()
             .dryRun()
@@ -79,9 +79,9 @@ final class Chart {
    */
   private static Path printingCopy() throws IOException {
     Path copy = Path.of("target/printing-chart");
-    try (Stream<Path> files = Files.walk(FOLDER)) {
+    try (Stream<Path> files = Files.walk(DIRECTORY)) {
       for (Path file : files.toList()) {
-        Path to = copy.resolve(FOLDER.relativize(file));
+        Path to = copy.resolve(DIRECTORY.relativize(file));
         if (!Files.isDirectory(to)) {
           Files.copy(file, to, StandardCopyOption.REPLACE_EXISTING);
         }

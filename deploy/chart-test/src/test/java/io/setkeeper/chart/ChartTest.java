@@ -186,7 +186,7 @@ class ChartTest {
               // The model adds fields to the PVCs that their position already implies.
               again
                   .at("/spec/volumeClaimTemplates")
-                  .forEach(claim -> ((ObjectNode) claim).remove(List.of("apiVersion", "kind")));
+                  .forEach(pvc -> ((ObjectNode) pvc).remove(List.of("apiVersion", "kind")));
               assertThat(again).as(name).isEqualTo(object);
             });
   }
@@ -245,12 +245,12 @@ class ChartTest {
 
   private static boolean isIn(JsonNode mounts, String path) {
     return mounts.findValuesAsString("mountPath").stream()
-        .anyMatch(folder -> path.startsWith(folder + "/"));
+        .anyMatch(directory -> path.startsWith(directory + "/"));
   }
 
   @Test
   void helmHasNothingToComplainOf() {
-    LintResult lint = new Helm(Chart.FOLDER).lint().strict().call();
+    LintResult lint = new Helm(Chart.DIRECTORY).lint().strict().call();
     assertThat(lint.isFailed()).as(() -> lint.getMessages().toString()).isFalse();
   }
 }

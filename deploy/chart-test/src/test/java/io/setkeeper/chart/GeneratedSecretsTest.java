@@ -77,7 +77,7 @@ class GeneratedSecretsTest {
   }
 
   @Test
-  void otherRolesKeepTheLoginThatARotationHasWritten() {
+  void otherRolesKeepTheCredentialsThatARotationHasWritten() {
     Release release = installed();
     ObjectNode data =
         secret(release, "mongo-app").withObject("data").put("username", encoded("app-alt"));
@@ -124,12 +124,12 @@ class GeneratedSecretsTest {
   }
 
   @Test
-  void aLoginOfSomebodyElseIsUsedOnlyIfTheMembersHaveItAlready() {
+  void credentialsOfSomebodyElseAreUsedOnlyIfTheMembersHaveThemAlready() {
     Release release = Release.ofOlderChart("auth.generate=true", "withoutCluster=generate");
-    ObjectNode login = secret(release, "mongo-auth");
-    login.withObject("metadata").remove("annotations");
+    ObjectNode credentials = secret(release, "mongo-auth");
+    credentials.withObject("metadata").remove("annotations");
 
-    assertThat(secret(release.upgrade("auth.generate=true"), "mongo-auth")).isSameAs(login);
+    assertThat(secret(release.upgrade("auth.generate=true"), "mongo-auth")).isSameAs(credentials);
     assertThatThrownBy(() -> release.withoutStatefulSet().upgrade("auth.generate=true"))
         .hasMessageContaining("set auth.secret=mongo-auth");
   }

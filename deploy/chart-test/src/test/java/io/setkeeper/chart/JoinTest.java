@@ -15,11 +15,11 @@ class JoinTest {
   void theValuesOfCreateOverrideThoseForProduction() {
     Map<String, ObjectNode> objects =
         Documents.objects(
-            new Helm(Chart.FOLDER)
+            new Helm(Chart.DIRECTORY)
                 .template()
                 .withName("shop")
                 .withKubeVersion("1.34.0")
-                .withValuesFile(Chart.FOLDER.resolve("values-production.yaml"))
+                .withValuesFile(Chart.DIRECTORY.resolve("values-production.yaml"))
                 .withValuesFile(
                     Path.of("../../product/authoring/src/test/expected/create/join-values.yaml"))
                 .set("withoutCluster", "generate")

@@ -32,8 +32,8 @@ class KustomizeIT {
    * Renders a directory with the patches of the token's component, because kubectl 1.20 has no
    * components.
    */
-  private String withSidecarToken(String folder) {
-    String mount = folder.endsWith("native-sidecar") ? "native-sidecar-token" : "sidecar-token";
+  private String withSidecarToken(String directory) {
+    String mount = directory.endsWith("native-sidecar") ? "native-sidecar-token" : "sidecar-token";
     try {
       for (String name : List.of("token-volume", mount)) {
         Files.writeString(
@@ -43,7 +43,8 @@ class KustomizeIT {
       Files.writeString(
           own.resolve("kustomization.yaml"),
           "bases: [%s]\npatchesStrategicMerge: [token-volume.yaml, %s.yaml]\n"
-              .formatted(own.toRealPath().relativize(DEPLOY.resolve(folder).toRealPath()), mount));
+              .formatted(
+                  own.toRealPath().relativize(DEPLOY.resolve(directory).toRealPath()), mount));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -51,11 +52,11 @@ class KustomizeIT {
   }
 
   /** Returns those objects in a namespace, and with the chart's rule that names the pods. */
-  private Map<String, ObjectNode> kustomized(String folder) {
-    Map<String, ObjectNode> objects = Documents.objects(withSidecarToken(folder));
+  private Map<String, ObjectNode> kustomized(String directory) {
+    Map<String, ObjectNode> objects = Documents.objects(withSidecarToken(directory));
     objects.values().forEach(object -> object.withObject("metadata").put("namespace", "default"));
     ObjectNode role = objects.getOrDefault("Role mongo-setkeeper", Documents.empty());
-    role.withArray("/rules/1/verbs").removeIf(verb -> verb.asString().equals("patch"));
+    role.withArray("/rules/1/verbs").removeIf(command -> command.asString().equals("patch"));
     role.withArray("/rules")
         .insert(
             2,
@@ -131,7 +132,7 @@ class KustomizeIT {
 
   @ParameterizedTest
   @MethodSource("io.setkeeper.testkit.Kustomize#all")
-  void oneBudgetSelectsThePodsAndNoOtherPod(String folder) {
-    PodsTest.assertOneBudgetSelectsThePods(Documents.objects(Kustomize.render(folder)));
+  void oneBudgetSelectsThePodsAndNoOtherPod(String directory) {
+    PodsTest.assertOneBudgetSelectsThePods(Documents.objects(Kustomize.render(directory)));
   }
 }

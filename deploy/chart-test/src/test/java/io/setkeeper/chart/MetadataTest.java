@@ -100,7 +100,7 @@ class MetadataTest {
     Files.writeString(
         Files.createDirectory(parent.resolve("templates")).resolve("_helpers.tpl"),
         "{{ define \"mongo.labels\" }}of: the-parent{{ end }}");
-    new Helm(Chart.FOLDER)
+    new Helm(Chart.DIRECTORY)
         .packageIt()
         .withDestination(Files.createDirectory(parent.resolve("charts")))
         .call();

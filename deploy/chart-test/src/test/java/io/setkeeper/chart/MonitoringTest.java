@@ -15,8 +15,8 @@ import tools.jackson.databind.node.ObjectNode;
  * The test of the objects for Prometheus and Grafana. Both texts come from the files as they are.
  */
 class MonitoringTest {
-  private static final Path RULES = Chart.FOLDER.resolve("monitoring/rules.yaml");
-  private static final Path BOARD = Chart.FOLDER.resolve("monitoring/board.json");
+  private static final Path RULES = Chart.DIRECTORY.resolve("monitoring/rules.yaml");
+  private static final Path BOARD = Chart.DIRECTORY.resolve("monitoring/board.json");
 
   private static Map<String, ObjectNode> render(String... values) {
     return Chart.render("mongo", "1.31.0", values);

@@ -39,7 +39,7 @@ class NotesTest {
   }
 
   @Test
-  void loginAndTlsAreInItWhereTheyAreDemanded() {
+  void authenticationAndTlsAreInItWhereTheyAreDemanded() {
     String notes = Chart.notes("auth.secret=users", "tls.secret=certificates");
     ConnectionString read = new ConnectionString(line(notes));
     assertThat(read.getUsername()).isEqualTo("USERNAME");

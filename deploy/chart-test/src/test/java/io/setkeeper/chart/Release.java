@@ -65,7 +65,7 @@ record Release(Map<String, ObjectNode> objects, String notes) {
     return this;
   }
 
-  /** Gives it the pods and claims of other values, as a verb of {@code setkeeper} does. */
+  /** Gives it the pods and PVCs of other values, as a command of {@code setkeeper} does. */
   Release changedTo(String... values) {
     statefulSet().set("spec", ofOlderChart(values).statefulSet().path("spec"));
     return this;

@@ -14,7 +14,7 @@ import tools.jackson.databind.node.ObjectNode;
 class ShardingTest {
   private static final String ONE = "sharding.shards=1 ";
   private static final String TWO = "sharding.shards=2 ";
-  private static final String CLAIM = "mongo-persistent-storage-mongo-";
+  private static final String PVC = "mongo-persistent-storage-mongo-";
 
   private static String[] split(String values) {
     return values.strip().split(" ", -1);
@@ -96,7 +96,7 @@ class ShardingTest {
     Release smaller = reported(release, "now", "removed").upgrade(split(ONE));
     smaller.objects().remove("StatefulSet mongo-shard-1");
     assertStops(
-        smaller.with("PersistentVolumeClaim", CLAIM + "shard-1-0", "{}"), TWO, "can't join again");
+        smaller.with("PersistentVolumeClaim", PVC + "shard-1-0", "{}"), TWO, "can't join again");
   }
 
   @Test
@@ -109,19 +109,19 @@ class ShardingTest {
   }
 
   @Test
-  void anInstallationLeavesNoClaimsOfTheFormerOneBehind() {
+  void anInstallationLeavesNoPvcsOfTheFormerOneBehind() {
     Release release = reported(rendered(TWO), "now", "active");
     release.objects().keySet().removeIf(it -> it.startsWith("StatefulSet"));
     release.objects().putAll(rendered("replicas=3").withoutStatefulSet().objects());
 
     assertStops(
-        release.with("PersistentVolumeClaim", CLAIM + "shard-1-0", "{}"), ONE, "to 2 or more");
+        release.with("PersistentVolumeClaim", PVC + "shard-1-0", "{}"), ONE, "to 2 or more");
     assertStops(
-        release.with("PersistentVolumeClaim", CLAIM + "config-0", "{}"),
+        release.with("PersistentVolumeClaim", PVC + "config-0", "{}"),
         "replicas=3",
         "sharding.shards as before");
     assertStops(
-        release.with("PersistentVolumeClaim", CLAIM + "0", "{}"), TWO, "Set sharding.shards=0");
+        release.with("PersistentVolumeClaim", PVC + "0", "{}"), TWO, "Set sharding.shards=0");
   }
 
   @Test

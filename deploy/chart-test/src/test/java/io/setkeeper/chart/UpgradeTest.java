@@ -18,7 +18,7 @@ class UpgradeTest {
   }
 
   @Test
-  void mongodsThatRunAsRootGoOnUntilTheirFilesAreGivenAway() {
+  void mongodsThatRunAsRootContinueUntilTheirFilesHaveANewOwner() {
     Release root = Release.ofOlderChart("podSecurityContext=null", "mongod.securityContext=null");
 
     assertThat(root.upgrade().notes()).contains(ROOT);
@@ -153,12 +153,12 @@ class UpgradeTest {
 
   @Test
   void theDefaultsAreOnlyForASetWithoutData() {
-    String claim = "PersistentVolumeClaim";
+    String pvc = "PersistentVolumeClaim";
     Release gone = Release.ofOlderChart().withoutStatefulSet();
     assertThat(gone.upgrade().image()).startsWith("docker.io/library/mongo:8.0.");
 
-    assertStops(gone.with(claim, "mongo-persistent-storage-mongo-0", "{}"), "Set mongod.image");
-    assertStops(gone.with(claim, "mongo-persistent-storage-mongo-3", "{}"), "Set replicas", SEVEN);
+    assertStops(gone.with(pvc, "mongo-persistent-storage-mongo-0", "{}"), "Set mongod.image");
+    assertStops(gone.with(pvc, "mongo-persistent-storage-mongo-3", "{}"), "Set replicas", SEVEN);
     assertStops(gone.with("ConfigMap", "mongo-resize", "{}"), "setkeeper resize is replacing");
   }
 }

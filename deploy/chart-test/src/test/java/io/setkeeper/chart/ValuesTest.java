@@ -53,10 +53,10 @@ class ValuesTest {
   @Test
   void theSchemaHasTheValuesThatThereAreAndNoOther() {
     SequencedSet<String> described = new LinkedHashSet<>();
-    schema("", Documents.read(Chart.FOLDER.resolve("values.schema.json")), described);
+    schema("", Documents.read(Chart.DIRECTORY.resolve("values.schema.json")), described);
     described.remove("/global");
     SequencedSet<String> given = new LinkedHashSet<>();
-    values("", Documents.read(Chart.FOLDER.resolve("values.yaml")), described, given);
+    values("", Documents.read(Chart.DIRECTORY.resolve("values.yaml")), described, given);
     assertThat(given).containsExactlyElementsOf(described);
   }
 

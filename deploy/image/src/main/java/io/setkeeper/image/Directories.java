@@ -14,8 +14,8 @@ public final class Directories {
   private Directories() {}
 
   /** Returns everything in a directory, including the directory, in a fixed order. */
-  public static List<Path> everything(Path folder) throws IOException {
-    try (Stream<Path> paths = Files.walk(folder)) {
+  public static List<Path> everything(Path directory) throws IOException {
+    try (Stream<Path> paths = Files.walk(directory)) {
       return paths.sorted().toList();
     }
   }
@@ -33,8 +33,8 @@ public final class Directories {
   }
 
   /** Sets the same modification time on everything in a directory. */
-  public static void setAge(Path folder, Instant time) throws IOException {
-    for (Path path : everything(folder)) {
+  public static void setAge(Path directory, Instant time) throws IOException {
+    for (Path path : everything(directory)) {
       if (!Files.isSymbolicLink(path)) {
         Files.setLastModifiedTime(path, FileTime.from(time));
       }

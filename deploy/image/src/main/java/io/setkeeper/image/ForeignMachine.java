@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * The files of a Linux other than this machine, in a directory. The build runs none of them: jlink
  * links the runtime from the JDK's jmods, and the headers of programs name their libraries.
  */
-record ForeignMachine(Path folder, String architecture, String javaVendor, String javaVersion)
+record ForeignMachine(Path directory, String architecture, String javaVendor, String javaVersion)
     implements Machine {
   private static final String JDK = "opt/jdk";
 
@@ -27,20 +27,22 @@ record ForeignMachine(Path folder, String architecture, String javaVendor, Strin
    *
    * @throws Unbuildable it has no JDK with jmods
    */
-  static ForeignMachine in(Path folder) throws IOException {
-    ForeignJdk jdk = ForeignJdk.in(folder.resolve(JDK));
-    return new ForeignMachine(folder, jdk.architecture(), jdk.vendor(), jdk.version());
+  static ForeignMachine in(Path directory) throws IOException {
+    ForeignJdk jdk = ForeignJdk.in(directory.resolve(JDK));
+    return new ForeignMachine(directory, jdk.architecture(), jdk.vendor(), jdk.version());
   }
 
   /** Packages may have {@code /lib} only as {@code /usr/lib}. An absolute link stays inside. */
   @Override
   public Path file(String path) {
-    Path direct = Layout.in(folder, path);
+    Path direct = Layout.in(directory, path);
     Path file =
-        Files.exists(direct, LinkOption.NOFOLLOW_LINKS) ? direct : Layout.in(folder, "/usr" + path);
+        Files.exists(direct, LinkOption.NOFOLLOW_LINKS)
+            ? direct
+            : Layout.in(directory, "/usr" + path);
     try {
       Path target = Files.isSymbolicLink(file) ? Files.readSymbolicLink(file) : Path.of("");
-      return target.isAbsolute() ? Layout.in(folder, target.toString()) : file;
+      return target.isAbsolute() ? Layout.in(directory, target.toString()) : file;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -52,7 +54,7 @@ record ForeignMachine(Path folder, String architecture, String javaVendor, Strin
     if (!first.architecture().equals(architecture)) {
       throw new Unbuildable(
           "%s is for %s, and the JDK in %s is for %s: replace one of them"
-              .formatted(program, first.architecture(), folder, architecture));
+              .formatted(program, first.architecture(), directory, architecture));
     }
     Set<String> paths = new TreeSet<>();
     first.loader().ifPresent(paths::add);
@@ -91,12 +93,12 @@ record ForeignMachine(Path folder, String architecture, String javaVendor, Strin
             () ->
                 new Unbuildable(
                     "%s needs %s, and %s lacks it: put it into lib/%s there"
-                        .formatted(program.getFileName(), library, folder, triplet)));
+                        .formatted(program.getFileName(), library, directory, triplet)));
   }
 
   @Override
   public List<String> linkOptions() {
-    return ForeignJdk.linkOptions(folder.resolve(JDK));
+    return ForeignJdk.linkOptions(directory.resolve(JDK));
   }
 
   @Override

@@ -124,15 +124,16 @@ final class GivenMongod {
    * and without one the loader searches only a few directories. The system's directories come last:
    * a mongod that brings its own C++ library does not start with the system's.
    */
-  static String folders(Collection<String> libraries) {
+  static String directories(Collection<String> libraries) {
     return libraries.stream()
         .map(library -> Path.of(library).resolveSibling("").toString())
         .distinct()
-        .sorted(Comparator.comparing(GivenMongod::isOfTheSystem).thenComparing(folder -> folder))
+        .sorted(
+            Comparator.comparing(GivenMongod::isOfTheSystem).thenComparing(directory -> directory))
         .collect(Collectors.joining(File.pathSeparator));
   }
 
-  private static boolean isOfTheSystem(String folder) {
-    return folder.startsWith("/lib") || folder.startsWith("/usr/lib");
+  private static boolean isOfTheSystem(String directory) {
+    return directory.startsWith("/lib") || directory.startsWith("/usr/lib");
   }
 }

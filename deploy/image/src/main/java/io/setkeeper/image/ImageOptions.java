@@ -70,9 +70,9 @@ record ImageOptions(
 
   /** Returns the order for the image of one release of MongoDB. It has a directory of its own. */
   ImageOptions forRelease(String release) {
-    Path folder = work.resolve("releases").resolve(release);
+    Path directory = work.resolve("releases").resolve(release);
     return new ImageOptions(
-        folder, flags, licence, version, time, prefix, release, base, revision, aot, mongod,
+        directory, flags, licence, version, time, prefix, release, base, revision, aot, mongod,
         releases, machine);
   }
 

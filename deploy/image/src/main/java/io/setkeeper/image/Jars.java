@@ -17,10 +17,10 @@ final class Jars {
    *
    * @throws Unbuildable one of them is missing
    */
-  static List<String> of(Path folder, String jar) throws IOException {
-    List<String> names = named(require(folder, jar));
+  static List<String> of(Path directory, String jar) throws IOException {
+    List<String> names = named(require(directory, jar));
     for (String name : names) {
-      require(folder, name);
+      require(directory, name);
     }
     return names;
   }
@@ -35,10 +35,10 @@ final class Jars {
     return List.copyOf(names);
   }
 
-  private static Path require(Path folder, String jar) {
-    Path file = folder.resolve(jar);
+  private static Path require(Path directory, String jar) {
+    Path file = directory.resolve(jar);
     if (!Files.isRegularFile(file)) {
-      throw new Unbuildable("%s is not among the jars in %s".formatted(jar, folder));
+      throw new Unbuildable("%s is not among the jars in %s".formatted(jar, directory));
     }
     return file;
   }

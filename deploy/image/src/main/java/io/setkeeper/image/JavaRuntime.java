@@ -24,13 +24,13 @@ public final class JavaRuntime {
   private JavaRuntime() {}
 
   /** Links the runtime of a machine into a new directory. */
-  static void link(Machine machine, List<String> modules, Path folder) throws IOException {
-    link(machine.linkOptions(), modules, folder);
+  static void link(Machine machine, List<String> modules, Path directory) throws IOException {
+    link(machine.linkOptions(), modules, directory);
   }
 
-  private static void link(List<String> options, List<String> modules, Path folder)
+  private static void link(List<String> options, List<String> modules, Path directory)
       throws IOException {
-    Files.createDirectories(folder.resolveSibling("."));
+    Files.createDirectories(directory.resolveSibling("."));
     List<String> arguments = new ArrayList<>(options);
     arguments.addAll(
         List.of(
@@ -39,9 +39,9 @@ public final class JavaRuntime {
             "--no-header-files",
             "--no-man-pages",
             "--output",
-            folder.toString()));
+            directory.toString()));
     var _ = tool("jlink", arguments.toArray(String[]::new));
-    try (Stream<Path> programs = Files.list(folder.resolve("bin"))) {
+    try (Stream<Path> programs = Files.list(directory.resolve("bin"))) {
       for (Path program : programs.filter(path -> !path.endsWith("java")).toList()) {
         Files.delete(program);
       }
@@ -72,21 +72,21 @@ public final class JavaRuntime {
   }
 
   /** Creates a runtime for the CLI from the JDK that runs the build. */
-  public static void linkOwn(Set<String> modules, Path folder) throws IOException {
-    link(new OwnMachine(), List.copyOf(modules), folder);
-    SecurityProviders.dropMissing(folder);
+  public static void linkOwn(Set<String> modules, Path directory) throws IOException {
+    link(new OwnMachine(), List.copyOf(modules), directory);
+    SecurityProviders.dropMissing(directory);
   }
 
   /** Creates a runtime for the CLI on another platform. */
-  public static void linkForeign(ForeignJdk jdk, Set<String> modules, Path folder)
+  public static void linkForeign(ForeignJdk jdk, Set<String> modules, Path directory)
       throws IOException {
-    link(ForeignJdk.linkOptions(jdk.home()), List.copyOf(modules), folder);
-    SecurityProviders.dropMissing(folder);
+    link(ForeignJdk.linkOptions(jdk.home()), List.copyOf(modules), directory);
+    SecurityProviders.dropMissing(directory);
   }
 
   /** Creates a machine's runtime with the modules that these jars need. */
-  static void linkFor(Machine machine, List<Path> jars, Path folder) throws IOException {
-    link(machine, List.copyOf(NeededModules.of(jars)), folder);
+  static void linkFor(Machine machine, List<Path> jars, Path directory) throws IOException {
+    link(machine, List.copyOf(NeededModules.of(jars)), directory);
   }
 
   /** The JDK modules that jars need, as jdeps finds them. */

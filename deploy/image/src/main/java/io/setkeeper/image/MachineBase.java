@@ -57,8 +57,8 @@ final class MachineBase {
         """);
     Directories.write(etc.resolve("group"), "root:x:0:\nnonroot:x:65532:\n");
     Directories.write(etc.resolve("nsswitch.conf"), "hosts: files dns\n");
-    for (String folder : List.of("dev", "proc", "sys", "tmp")) {
-      Files.createDirectories(root.resolve(folder));
+    for (String directory : List.of("dev", "proc", "sys", "tmp")) {
+      Files.createDirectories(root.resolve(directory));
     }
   }
 

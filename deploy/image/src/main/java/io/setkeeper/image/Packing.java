@@ -49,7 +49,7 @@ final class Packing {
     Path scratch = order.work().resolve("jib");
     FileTree.delete(scratch);
     Path tarball = order.tarball(root.program());
-    List<FileEntriesLayer> layers = Layers.of(root.folder(), order.time());
+    List<FileEntriesLayer> layers = Layers.of(root.directory(), order.time());
     String digest = write(order, root, layers, tarball);
     Tarball.complete(tarball, order.names(root.program()));
     List<FileEntriesLayer> others =
@@ -119,7 +119,7 @@ final class Packing {
     Map<String, String> environment = new LinkedHashMap<>();
     environment.put("PATH", (root.program().isMongod() ? Layout.MONGOD : Layout.JAVA) + "/bin");
     if (root.program() == Program.MONGOD && !root.libraries().isEmpty()) {
-      environment.put("LD_LIBRARY_PATH", GivenMongod.folders(root.libraries()));
+      environment.put("LD_LIBRARY_PATH", GivenMongod.directories(root.libraries()));
     }
     // This locale comes with the C library. Without it, every character outside ASCII is printed as
     // "?".

@@ -33,7 +33,7 @@ record Push(Registry registry, List<ImageOptions> orders, boolean join) {
   record Pushed(String name, List<String> architectures) {}
 
   /**
-   * Tries the registry and the login, so that a mistake shows before the build.
+   * Tries the registry and the credentials, so that a mistake shows before the build.
    *
    * @throws Unbuildable the push would fail
    */

@@ -14,12 +14,12 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * The user's registry: the connection, the login, and the words for what goes wrong.
+ * The user's registry: the connection, authentication, and the words for what goes wrong.
  *
  * @param host its name as the user wrote it, with the port
  * @param insecure whether plain HTTP and any certificate are accepted
  */
-record Registry(String host, boolean insecure, DockerLogin login, Consumer<String> out) {
+record Registry(String host, boolean insecure, DockerLogin dockerLogin, Consumer<String> out) {
   /** Work in a repository. */
   interface Work<T> {
     T in(Repository repository) throws IOException, RegistryException;
@@ -30,7 +30,8 @@ record Registry(String host, boolean insecure, DockerLogin login, Consumer<Strin
    *
    * @throws Unbuildable the prefix names none
    */
-  static Registry of(String prefix, boolean insecure, DockerLogin login, Consumer<String> out) {
+  static Registry of(
+      String prefix, boolean insecure, DockerLogin dockerLogin, Consumer<String> out) {
     String host = prefix.split("/", 2)[0];
     if (prefix.contains("://") || !host.matches("localhost|.*[.:].*")) {
       throw new Unbuildable(
@@ -39,7 +40,7 @@ record Registry(String host, boolean insecure, DockerLogin login, Consumer<Strin
               .formatted(prefix));
     }
     boolean isLoopback = host.matches("(localhost|127(\\.\\d+){3})(:\\d+)?");
-    return new Registry(host, insecure || isLoopback, login, out);
+    return new Registry(host, insecure || isLoopback, dockerLogin, out);
   }
 
   /**
@@ -49,7 +50,7 @@ record Registry(String host, boolean insecure, DockerLogin login, Consumer<Strin
    */
   <T> T with(String image, Work<T> work) throws IOException {
     ImageReference name = parse(image);
-    Optional<Credential> credential = login.to(name.getRegistry(), this::warn);
+    Optional<Credential> credential = dockerLogin.to(name.getRegistry(), this::warn);
     // An insecure connection warns of each step down to plain HTTP, which the user has allowed.
     FailoverHttpClient http =
         new FailoverHttpClient(insecure, insecure, insecure ? _ -> {} : this::warn);

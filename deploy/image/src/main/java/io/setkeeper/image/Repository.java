@@ -34,14 +34,16 @@ record Repository(ImageReference name, RegistryClient client) {
   private static final JsonMapper JSON = new JsonMapper();
 
   /** Logs in. */
-  static Repository open(ImageReference name, Optional<Credential> login, FailoverHttpClient http)
+  static Repository open(
+      ImageReference name, Optional<Credential> credentials, FailoverHttpClient http)
       throws IOException, RegistryException {
     RegistryClient.Factory factory =
         RegistryClient.factory(EventHandlers.NONE, name.getRegistry(), name.getRepository(), http)
             .setUserAgent("setkeeper");
-    login.ifPresent(factory::setCredential);
+    credentials.ifPresent(factory::setCredential);
     RegistryClient client = factory.newRegistryClient();
-    if (!client.doPushBearerAuth() && login.filter(it -> !it.isOAuth2RefreshToken()).isPresent()) {
+    if (!client.doPushBearerAuth()
+        && credentials.filter(it -> !it.isOAuth2RefreshToken()).isPresent()) {
       client.configureBasicAuth();
     }
     return new Repository(name, client);

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * @param libraries the paths of the libraries that were copied from this machine; empty with a base
  *     image
  */
-record Root(Program program, Path folder, List<String> jars, Set<String> libraries) {
+record Root(Program program, Path directory, List<String> jars, Set<String> libraries) {
   /** Creates the file system, except for the cache and the list of its contents. */
   static Root layOut(ImageOptions order, Program program) throws IOException {
     Path root = order.root(program);
@@ -57,12 +57,12 @@ record Root(Program program, Path folder, List<String> jars, Set<String> librari
 
   /** Returns the command that starts the program from the directory, with flags before its jar. */
   List<String> commandHere(String... flags) {
-    return Layout.command(folder.toString(), List.of(flags), jars.getFirst());
+    return Layout.command(directory.toString(), List.of(flags), jars.getFirst());
   }
 
   /** Returns the path of the cache. */
   Path cache() {
-    return Layout.in(folder, Layout.CACHE);
+    return Layout.in(directory, Layout.CACHE);
   }
 
   /**
@@ -115,11 +115,11 @@ record Root(Program program, Path folder, List<String> jars, Set<String> librari
           "--dest",
           scratch.toString());
       Path made = scratch.resolve("mongod");
-      Path folder = Layout.in(root, Layout.MONGOD);
+      Path directory = Layout.in(root, Layout.MONGOD);
       for (String file : List.of("bin/mongod", "lib/libapplauncher.so")) {
-        Directories.copy(made.resolve(file), folder.resolve(file));
+        Directories.copy(made.resolve(file), directory.resolve(file));
       }
-      Directories.write(folder.resolve("lib/app/mongod.cfg"), settings(jar, flags));
+      Directories.write(directory.resolve("lib/app/mongod.cfg"), settings(jar, flags));
       FileTree.delete(scratch);
     }
 

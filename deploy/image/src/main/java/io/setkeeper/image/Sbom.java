@@ -43,7 +43,7 @@ final class Sbom {
     bom.set("components", components);
     bom.set("dependencies", dependencies(bom.path("dependencies"), refs));
     subject(order, root, bom);
-    Path file = Layout.in(root.folder(), Layout.SBOM);
+    Path file = Layout.in(root.directory(), Layout.SBOM);
     Files.write(file, JSON.writerWithDefaultPrettyPrinter().writeValueAsBytes(bom));
   }
 

@@ -11,32 +11,32 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The blobs of a tarball of this build, in a directory. Closing deletes the directory. */
-record Unpacked(Path folder) implements AutoCloseable {
+record Unpacked(Path directory) implements AutoCloseable {
   private static final JsonMapper JSON = new JsonMapper();
 
   /** Unpacks a tarball into a directory beside it. */
   static Unpacked of(Path tarball) throws IOException {
-    Path folder = tarball.resolveSibling("unpacked");
-    FileTree.delete(folder);
-    Files.createDirectories(folder);
+    Path directory = tarball.resolveSibling("unpacked");
+    FileTree.delete(directory);
+    Files.createDirectories(directory);
     try (TarArchiveInputStream from = new TarArchiveInputStream(Files.newInputStream(tarball))) {
       for (TarArchiveEntry entry = from.getNextEntry();
           entry != null;
           entry = from.getNextEntry()) {
         if (!entry.isDirectory()) {
-          Path file = folder.resolve(Path.of(entry.getName()).getFileName());
+          Path file = directory.resolve(Path.of(entry.getName()).getFileName());
           // Two layers may be the same.
           Files.deleteIfExists(file);
           Files.copy(from, file);
         }
       }
     }
-    return new Unpacked(folder);
+    return new Unpacked(directory);
   }
 
   /** The file of the image's manifest. */
   Path manifest() {
-    return blob(read(folder.resolve("index.json")).path("manifests").path(0));
+    return blob(read(directory.resolve("index.json")).path("manifests").path(0));
   }
 
   /** The descriptors of the image's layers and of its config. */
@@ -52,7 +52,7 @@ record Unpacked(Path folder) implements AutoCloseable {
 
   /** The file of a descriptor. */
   Path blob(JsonNode descriptor) {
-    return folder.resolve(descriptor.path("digest").asString().replace("sha256:", ""));
+    return directory.resolve(descriptor.path("digest").asString().replace("sha256:", ""));
   }
 
   private static JsonNode read(Path file) {
@@ -61,6 +61,6 @@ record Unpacked(Path folder) implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    FileTree.delete(folder);
+    FileTree.delete(directory);
   }
 }

@@ -41,36 +41,36 @@ class ForeignDownloadIT {
       done
       """;
 
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   @BeforeEach
   void createMirror() {
-    var _ = Run.of(folder, Map.of(), List.of("bash", "-euc", SETUP)).succeeded();
+    var _ = Run.of(directory, Map.of(), List.of("bash", "-euc", SETUP)).succeeded();
   }
 
   @Test
   void itUnpacksTheNewestVersionOfEachPackage() {
     var _ = download().succeeded();
 
-    assertThat(folder.resolve("my files/libc6")).hasContent("1-1+deb13u10");
-    assertThat(folder.resolve("my files/zlib1g")).hasContent("1-1+deb13u9");
+    assertThat(directory.resolve("my files/libc6")).hasContent("1-1+deb13u10");
+    assertThat(directory.resolve("my files/zlib1g")).hasContent("1-1+deb13u9");
   }
 
   @Test
   void aDamagedPackageIsRefused() throws IOException {
-    Files.writeString(folder.resolve("debian/restic_1-1+deb13u9.deb"), "damaged");
+    Files.writeString(directory.resolve("debian/restic_1-1+deb13u9.deb"), "damaged");
 
     Run run = download();
 
     assertThat(run.exitCode()).isEqualTo(2);
     assertThat(run.err()).contains("restic_1-1+deb13u9.deb does not have the SHA-256");
-    assertThat(folder.resolve("my files")).doesNotExist();
+    assertThat(directory.resolve("my files")).doesNotExist();
   }
 
   private Run download() {
     return Run.of(
-        folder,
-        Map.of("PATH", folder + "/bin", "SETKEEPER_DEBIAN_MIRROR", "file://" + folder),
+        directory,
+        Map.of("PATH", directory + "/bin", "SETKEEPER_DEBIAN_MIRROR", "file://" + directory),
         List.of(Checkout.ROOT + "/deploy/image/foreign", "arm64", "my files"));
   }
 }

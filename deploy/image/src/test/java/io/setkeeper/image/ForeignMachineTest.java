@@ -21,10 +21,10 @@ class ForeignMachineTest {
   private static final String OTHER = OWN.architecture().equals("amd64") ? "arm64" : "amd64";
   private static final Path PROGRAM = Path.of("/bin/ls");
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
-  private static Machine machine(Path folder, String architecture) {
-    return new ForeignMachine(folder, architecture, "a vendor", "25");
+  private static Machine machine(Path directory, String architecture) {
+    return new ForeignMachine(directory, architecture, "a vendor", "25");
   }
 
   private static List<Path> names(Set<String> paths) {
@@ -34,59 +34,60 @@ class ForeignMachineTest {
   @Test
   @EnabledOnOs(OS.LINUX)
   void theHeadersNameTheSameLibrariesAsTheLoader() throws IOException {
-    assertThat(names(machine(Path.of("/"), OWN.architecture()).neededBy(PROGRAM, folder)))
+    assertThat(names(machine(Path.of("/"), OWN.architecture()).neededBy(PROGRAM, directory)))
         .isNotEmpty()
-        .isEqualTo(names(OWN.neededBy(PROGRAM, folder)));
+        .isEqualTo(names(OWN.neededBy(PROGRAM, directory)));
   }
 
   @Test
   @EnabledOnOs(OS.LINUX)
   void aMissingLibraryAndAProgramOfAnotherArchitectureAreNamed() {
-    assertThatThrownBy(() -> machine(folder, OWN.architecture()).neededBy(PROGRAM, folder))
+    assertThatThrownBy(() -> machine(directory, OWN.architecture()).neededBy(PROGRAM, directory))
         .hasMessageMatching("ls needs lib\\S+, and \\S+ lacks it.*");
-    assertThatThrownBy(() -> machine(folder, OTHER).neededBy(PROGRAM, folder))
+    assertThatThrownBy(() -> machine(directory, OTHER).neededBy(PROGRAM, directory))
         .hasMessageStartingWith("/bin/ls is for " + OWN.architecture());
   }
 
   @Test
   @EnabledOnOs(OS.LINUX)
   void aRuntimeGetsItsLibrariesAndNamesTheirLoader() throws IOException {
-    Path java = Layout.in(folder, Layout.JAVA + "/bin/java");
+    Path java = Layout.in(directory, Layout.JAVA + "/bin/java");
     Directories.copy(PROGRAM, java);
     List<String> needed = ElfFile.read(java).libraries();
 
-    var _ = BundledLibraries.add(OWN, OWN.neededBy(PROGRAM, folder), folder);
+    var _ = BundledLibraries.add(OWN, OWN.neededBy(PROGRAM, directory), directory);
 
     assertThat(ElfFile.read(java))
         .isEqualTo(new ElfFile(OWN.architecture(), Optional.of(BundledLibraries.LOADER), needed));
-    assertThat(Layout.in(folder, BundledLibraries.LOADER)).isExecutable();
-    assertThat(Layout.in(folder, Layout.JAVA + "/lib/libc.so.6")).exists();
+    assertThat(Layout.in(directory, BundledLibraries.LOADER)).isExecutable();
+    assertThat(Layout.in(directory, Layout.JAVA + "/lib/libc.so.6")).exists();
   }
 
   @Test
   @EnabledOnOs(OS.LINUX)
   void theLibrariesInTheRuntimeServeOnlyItsOwnPrograms() throws IOException {
-    Path java = Layout.in(folder, Layout.JAVA + "/bin/java");
+    Path java = Layout.in(directory, Layout.JAVA + "/bin/java");
     Directories.copy(PROGRAM, java);
-    Directories.write(Layout.in(folder, Layout.JAVA + "/lib/libc.so.6"), "");
+    Directories.write(Layout.in(directory, Layout.JAVA + "/lib/libc.so.6"), "");
     Machine machine = machine(Path.of("/"), OWN.architecture());
 
-    assertThat(names(machine.neededBy(java, folder))).doesNotContain(Path.of("libc.so.6"));
-    assertThat(names(machine.neededBy(PROGRAM, folder))).contains(Path.of("libc.so.6"));
+    assertThat(names(machine.neededBy(java, directory))).doesNotContain(Path.of("libc.so.6"));
+    assertThat(names(machine.neededBy(PROGRAM, directory))).contains(Path.of("libc.so.6"));
   }
 
   @Test
   void anAbsoluteLinkDoesNotLeadToThisMachinesLibrary() throws IOException {
-    Path link = Files.createDirectories(folder.resolve("usr/lib64")).resolve("ld.so");
+    Path link = Files.createDirectories(directory.resolve("usr/lib64")).resolve("ld.so");
     Files.createSymbolicLink(link, Path.of("/lib/ld.so"));
 
-    assertThat(machine(folder, OTHER).file("/lib64/ld.so")).isEqualTo(folder.resolve("lib/ld.so"));
+    assertThat(machine(directory, OTHER).file("/lib64/ld.so"))
+        .isEqualTo(directory.resolve("lib/ld.so"));
   }
 
   @Test
   void aMacTakesTheFilesForBothArchitecturesFromDirectories() throws IOException {
     for (String architecture : List.of("x86_64", "aarch64")) {
-      Path jdk = folder.resolve(architecture).resolve("opt/jdk");
+      Path jdk = directory.resolve(architecture).resolve("opt/jdk");
       Directories.write(jdk.resolve("release"), "OS_ARCH=" + architecture);
       Directories.write(jdk.resolve("jmods/java.base.jmod"), "");
     }
@@ -94,7 +95,7 @@ class ForeignMachineTest {
         Arguments.of(
             "image",
             "platforms=linux/amd64,linux/arm64",
-            "foreign=%1$s/aarch64:%1$s/x86_64".formatted(folder));
+            "foreign=%1$s/aarch64:%1$s/x86_64".formatted(directory));
 
     assertThat(Machines.of(given, "Mac OS X"))
         .hasOnlyElementsOfType(ForeignMachine.class)
@@ -107,16 +108,16 @@ class ForeignMachineTest {
   @Test
   void anotherPlatformNeedsAJdkWithItsJmods() throws IOException {
     String both = "platforms=linux/%s,linux/%s".formatted(OWN.architecture(), OTHER);
-    Arguments given = Arguments.of("image", both, "foreign=" + folder);
+    Arguments given = Arguments.of("image", both, "foreign=" + directory);
     Directories.write(
-        folder.resolve("opt/jdk/release"),
+        directory.resolve("opt/jdk/release"),
         "OS_ARCH=\"%s\"\n".formatted(OTHER.equals("arm64") ? "aarch64" : "x86_64"));
 
     assertThatThrownBy(() -> Machines.of(Arguments.of("image", both), "Linux"))
         .hasMessageContaining("no JDK or C library for linux/" + OTHER);
     assertThatThrownBy(() -> Machines.of(given, "Linux"))
         .hasMessageContaining("opt/jdk has no jmods");
-    Directories.write(folder.resolve("opt/jdk/jmods/java.base.jmod"), "");
+    Directories.write(directory.resolve("opt/jdk/jmods/java.base.jmod"), "");
     assertThat(Machines.of(given, "Linux"))
         .extracting(Machine::architecture)
         .containsExactly(OWN.architecture(), OTHER);

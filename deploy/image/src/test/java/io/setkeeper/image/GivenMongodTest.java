@@ -11,11 +11,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class GivenMongodTest {
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
   void aFileThatIsNoProgramIsRefused() throws IOException {
-    Path script = Files.writeString(folder.resolve("mongod"), "#!/bin/sh\n");
+    Path script = Files.writeString(directory.resolve("mongod"), "#!/bin/sh\n");
 
     assertThatThrownBy(() -> GivenMongod.release(script, "image.releases"))
         .isInstanceOf(Unbuildable.class)
@@ -46,7 +46,7 @@ class GivenMongodTest {
   @Test
   void aLibraryBesideTheProgramIsCopied() throws IOException {
     Path home = Path.of(System.getProperty("java.home"));
-    Path root = folder.resolve("root");
+    Path root = directory.resolve("root");
 
     String library = home.resolve("lib/libjli.so").toString();
     assertThat(GivenMongod.copyLibraries(home.resolve("bin/java"), root)).contains(library);
@@ -54,8 +54,8 @@ class GivenMongodTest {
   }
 
   @Test
-  void theLoaderIsToldEveryFolderOnceAndThoseOfTheSystemLast() {
-    assertThat(GivenMongod.folders(List.of("/usr/local/lib/b.so", "/lib/c.so", "/lib/a.so")))
+  void theLoaderIsToldEveryDirectoryOnceAndThoseOfTheSystemLast() {
+    assertThat(GivenMongod.directories(List.of("/usr/local/lib/b.so", "/lib/c.so", "/lib/a.so")))
         .isEqualTo("/usr/local/lib:/lib");
   }
 }

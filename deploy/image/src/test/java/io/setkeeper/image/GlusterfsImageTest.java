@@ -11,8 +11,8 @@ import org.junit.jupiter.api.io.TempDir;
 class GlusterfsImageTest {
   /** Java removes the quotes in a file of options, unless other quotes enclose them. */
   @Test
-  void theTimeFormatOfTheLogReachesTheJvmWithItsQuotes(@TempDir Path folder) throws Exception {
-    Path options = Files.write(folder.resolve("options"), GlusterfsImage.flags());
+  void theTimeFormatOfTheLogReachesTheJvmWithItsQuotes(@TempDir Path directory) throws Exception {
+    Path options = Files.write(directory.resolve("options"), GlusterfsImage.flags());
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
 
     Process process =

@@ -22,10 +22,10 @@ class PackingTest {
   private static final List<String> NAMES =
       List.of("docker.io/setkeeper/keeper:1.2", "localhost/setkeeper/keeper:1.2");
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
-  void twoBuildsInDifferentFoldersGiveOneDigest() throws IOException {
+  void twoBuildsInDifferentDirectoriesGiveOneDigest() throws IOException {
     assertThat(packed("here", "cache").digest()).isEqualTo(packed("there", "cache").digest());
   }
 
@@ -80,7 +80,7 @@ class PackingTest {
   @Test
   void aBaseThatIsNotAvailableIsNamed() throws IOException {
     Path root = root("here", "cache");
-    ImageOptions order = order("here", "base=tar://" + folder.resolve("none.tar"));
+    ImageOptions order = order("here", "base=tar://" + directory.resolve("none.tar"));
 
     assertThatThrownBy(
             () -> Packing.pack(order, new Root(Program.KEEPER, root, List.of("a.jar"), Set.of())))
@@ -118,7 +118,7 @@ class PackingTest {
 
   private ImageOptions order(String work, String base) {
     return ImageOptions.of(
-        "work=" + folder.resolve(work),
+        "work=" + directory.resolve(work),
         "flags=/",
         "licence=/",
         "version=1.2",
@@ -130,7 +130,7 @@ class PackingTest {
   }
 
   private Path root(String work, String cache) throws IOException {
-    Path root = folder.resolve(work).resolve("root");
+    Path root = directory.resolve(work).resolve("root");
     Directories.write(
         root.resolve("etc/passwd"), "nonroot:x:65532:65532:nonroot:/:/sbin/nologin\n");
     Directories.write(Layout.in(root, Layout.JAVA + "/lib/modules"), "modules");

@@ -18,18 +18,18 @@ class PinnedResticTest {
   private final PinnedRestic.Source release;
   private final PinnedRestic.Source unavailable;
 
-  PinnedResticTest(@TempDir Path folder) throws IOException {
-    published = folder.resolve("published");
+  PinnedResticTest(@TempDir Path directory) throws IOException {
+    published = directory.resolve("published");
     try (var out = new BZip2CompressorOutputStream(Files.newOutputStream(published))) {
       out.write('r');
     }
-    Path archive = folder.resolve("restic.bz2");
+    Path archive = directory.resolve("restic.bz2");
     release =
         new PinnedRestic.Source(
             List.of("cp", published.toString(), archive.toString()),
             archive,
             PinnedRestic.sha256(published));
-    unavailable = new PinnedRestic.Source(List.of("false"), folder.resolve("none"), "");
+    unavailable = new PinnedRestic.Source(List.of("false"), directory.resolve("none"), "");
   }
 
   @Test

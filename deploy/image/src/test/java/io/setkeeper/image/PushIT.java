@@ -25,11 +25,11 @@ import tools.jackson.databind.json.JsonMapper;
 class PushIT {
   private static final JsonMapper JSON = new JsonMapper();
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
   void oneNameHasTheImagesOfBothArchitectures() throws Exception {
-    try (LocalRegistry registry = LocalRegistry.start(folder, false)) {
+    try (LocalRegistry registry = LocalRegistry.start(directory, false)) {
       Push push = push(registry.host(), false, "amd64", "arm64");
       String built = pack(push.orders().getLast(), Program.BACKUP).digest();
 
@@ -48,7 +48,7 @@ class PushIT {
 
   @Test
   void aSecondMachineJoinsItsImagesAndAPlainPushReplacesThem() throws Exception {
-    try (LocalRegistry registry = LocalRegistry.start(folder, false)) {
+    try (LocalRegistry registry = LocalRegistry.start(directory, false)) {
       assertThat(Usage.of(push(registry.host(), true, "amd64").run()))
           .contains("nodeSelector kubernetes.io/arch: amd64");
       Map<String, String> first = images(registry, "keeper");
@@ -63,7 +63,7 @@ class PushIT {
 
   @Test
   void itLogsInWithDockersCredentials() throws Exception {
-    try (LocalRegistry registry = LocalRegistry.start(folder, true)) {
+    try (LocalRegistry registry = LocalRegistry.start(directory, true)) {
       Push push = push(registry.host(), false, "amd64");
       assertThatThrownBy(push::check)
           .isInstanceOf(Unbuildable.class)
@@ -72,7 +72,7 @@ class PushIT {
       logIn(registry, "builder:mistyped");
       assertThatThrownBy(push::check).hasMessageContaining("with your credentials");
 
-      logIn(registry, LocalRegistry.LOGIN);
+      logIn(registry, LocalRegistry.CREDENTIALS);
       var _ = push.run();
       assertThat(images(registry, "keeper")).containsOnlyKeys("amd64");
     }
@@ -80,7 +80,7 @@ class PushIT {
 
   @Test
   void noTagMovesIfAnUploadFails() throws Exception {
-    try (LocalRegistry registry = LocalRegistry.start(folder, false)) {
+    try (LocalRegistry registry = LocalRegistry.start(directory, false)) {
       Push push = push(registry.host(), false, "amd64");
       Files.writeString(push.orders().getFirst().tarball(Program.GLUSTERFS), "damaged".repeat(99));
 
@@ -99,11 +99,11 @@ class PushIT {
     }
   }
 
-  private void logIn(LocalRegistry registry, String login) throws IOException {
+  private void logIn(LocalRegistry registry, String credentials) throws IOException {
     Files.writeString(
-        folder.resolve("config.json"),
+        directory.resolve("config.json"),
         "{\"auths\": {\"%s\": {\"auth\": \"%s\"}}}"
-            .formatted(registry.host(), LocalRegistry.encoded(login)));
+            .formatted(registry.host(), LocalRegistry.encoded(credentials)));
   }
 
   /** The digests under the tag, by the architecture that each image itself names. */
@@ -143,7 +143,7 @@ class PushIT {
   private Push push(String host, boolean join, String... architectures) throws IOException {
     ImageOptions common =
         ImageOptions.of(
-            "work=" + folder.resolve("work"),
+            "work=" + directory.resolve("work"),
             "flags=/",
             "licence=/",
             "version=1.2",
@@ -153,14 +153,14 @@ class PushIT {
             "aot=no");
     List<ImageOptions> orders = new ArrayList<>();
     for (String architecture : architectures) {
-      ImageOptions order = common.on(new ForeignMachine(folder, architecture, "a vendor", "25"));
+      ImageOptions order = common.on(new ForeignMachine(directory, architecture, "a vendor", "25"));
       for (Program program : List.of(Program.KEEPER, Program.BACKUP, Program.GLUSTERFS)) {
         var _ = pack(order, program);
       }
       orders.add(order);
     }
-    DockerLogin login = DockerLogin.of(Map.of("DOCKER_CONFIG", folder.toString()));
-    return new Push(Registry.of(common.prefix(), false, login, _ -> {}), orders, join);
+    DockerLogin credentials = DockerLogin.of(Map.of("DOCKER_CONFIG", directory.toString()));
+    return new Push(Registry.of(common.prefix(), false, credentials, _ -> {}), orders, join);
   }
 
   private static Packing.Packed pack(ImageOptions order, Program program) throws IOException {

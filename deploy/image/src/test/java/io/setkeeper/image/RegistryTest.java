@@ -49,8 +49,8 @@ class RegistryTest {
   }
 
   @Test
-  void aDamagedFileOfCredentialsIsNamedAndNotQuoted(@TempDir Path folder) throws IOException {
-    Path file = Files.writeString(folder.resolve("config.json"), "{\"auths\": sesame}");
+  void aDamagedFileOfCredentialsIsNamedAndNotQuoted(@TempDir Path directory) throws IOException {
+    Path file = Files.writeString(directory.resolve("config.json"), "{\"auths\": sesame}");
 
     assertThatThrownBy(() -> new DockerLogin(List.of(file)).to("registry.example", _ -> {}))
         .hasMessageContaining(file.toString())

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /** The unpacked release, in a directory. */
 record Layout(ReleaseOptions order, Path root) {
   /** The directory in the working directory. {@code .build/build.sh} knows it too. */
-  static final String FOLDER = "setkeeper";
+  static final String DIRECTORY = "setkeeper";
 
   static final String CHART = "deploy/chart";
 
@@ -33,7 +33,7 @@ record Layout(ReleaseOptions order, Path root) {
 
   /** Lays out the release without a Java runtime. */
   static Layout of(ReleaseOptions order) throws IOException {
-    Layout layout = new Layout(order, order.work().resolve(FOLDER));
+    Layout layout = new Layout(order, order.work().resolve(DIRECTORY));
     layout.program();
     return layout;
   }

@@ -162,8 +162,8 @@ public final class Main {
   private static final class Templates {
 
     /** Writes a template into a directory, under its own name. */
-    static Path write(String name, Map<String, String> values, Path folder) throws IOException {
-      return Files.writeString(folder.resolve(name), fill(name, values));
+    static Path write(String name, Map<String, String> values, Path directory) throws IOException {
+      return Files.writeString(directory.resolve(name), fill(name, values));
     }
 
     static String fill(String name, Map<String, String> values) throws IOException {

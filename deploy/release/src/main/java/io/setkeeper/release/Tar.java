@@ -26,7 +26,7 @@ final class Tar implements AutoCloseable {
 
   private final TarArchiveOutputStream tar;
   private final Instant time;
-  private final Set<String> folders = new HashSet<>();
+  private final Set<String> directories = new HashSet<>();
 
   private Tar(TarArchiveOutputStream tar, Instant time) {
     this.tar = tar;
@@ -45,11 +45,11 @@ final class Tar implements AutoCloseable {
    * Adds everything in a directory, under another path. Krew unpacks no links, so the archive has
    * what they lead to.
    */
-  void addAll(Path folder, String at) throws IOException {
-    for (Path path : Directories.everything(folder)) {
-      String name = folder.equals(path) ? at : at + "/" + folder.relativize(path);
+  void addAll(Path directory, String at) throws IOException {
+    for (Path path : Directories.everything(directory)) {
+      String name = directory.equals(path) ? at : at + "/" + directory.relativize(path);
       if (Files.isDirectory(path)) {
-        folder(name);
+        directory(name);
       } else {
         try (InputStream in = Files.newInputStream(path)) {
           add(name, Files.isExecutable(path) ? PROGRAM : FILE, Files.size(path), in);
@@ -86,12 +86,12 @@ final class Tar implements AutoCloseable {
   private void parents(String name) throws IOException {
     int slash = name.lastIndexOf('/');
     if (slash > 0) {
-      folder(name.substring(0, slash));
+      directory(name.substring(0, slash));
     }
   }
 
-  private void folder(String name) throws IOException {
-    if (folders.add(name) && !name.equals(".")) {
+  private void directory(String name) throws IOException {
+    if (directories.add(name) && !name.equals(".")) {
       parents(name);
       TarArchiveEntry entry = new TarArchiveEntry(name + "/");
       entry.setMode(PROGRAM);

@@ -16,16 +16,16 @@ import java.util.stream.Stream;
  * A user who has never seen setkeeper: with an empty home directory, without Java on the PATH, and
  * without the permissions of root.
  */
-record NewUser(Path folder) {
+record NewUser(Path directory) {
   private static final List<String> NOBODY =
       List.of("setpriv", "--reuid=65534", "--regid=65534", "--clear-groups");
 
   /** Prepares the home directory, and a PATH with every program of this machine but Java. */
-  static NewUser in(Path folder) throws IOException {
-    Path home = Files.createDirectories(folder.resolve("home"));
-    Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
+  static NewUser in(Path directory) throws IOException {
+    Path home = Files.createDirectories(directory.resolve("home"));
+    Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
     Files.setPosixFilePermissions(home, PosixFilePermissions.fromString("rwxrwxrwx"));
-    Path programs = Files.createDirectories(folder.resolve("programs"));
+    Path programs = Files.createDirectories(directory.resolve("programs"));
     try (Stream<Path> all = Files.list(Path.of("/usr/bin"))) {
       for (Path program : all.toList()) {
         if (!program.getFileName().toString().matches("java.*|jar|jlink|mvn")) {
@@ -33,11 +33,11 @@ record NewUser(Path folder) {
         }
       }
     }
-    return new NewUser(folder);
+    return new NewUser(directory);
   }
 
   Path home() {
-    return folder.resolve("home");
+    return directory.resolve("home");
   }
 
   /** Runs a command, which has to succeed, and returns its output. */
@@ -47,7 +47,7 @@ record NewUser(Path folder) {
     ProcessBuilder builder = new ProcessBuilder(all).directory(home().toFile());
     builder.environment().clear();
     builder.environment().put("HOME", home().toString());
-    builder.environment().put("PATH", folder.resolve("programs").toString());
+    builder.environment().put("PATH", directory.resolve("programs").toString());
     builder.environment().put("SETKEEPER_MONGOD", "standin");
     builder.environment().putAll(more);
     return said(builder);

@@ -24,12 +24,12 @@ class ReleaseIT {
   private static final String VERSION = System.getProperty("setkeeper.version");
   private static final Path BUILT = CHECKOUT.resolve("deploy/release/target");
 
-  @TempDir private Path folder = Path.of("");
-  private NewUser user = new NewUser(folder);
+  @TempDir private Path directory = Path.of("");
+  private NewUser user = new NewUser(directory);
 
   @BeforeEach
   void arrive() throws IOException {
-    user = NewUser.in(folder);
+    user = NewUser.in(directory);
   }
 
   /**
@@ -37,7 +37,7 @@ class ReleaseIT {
    */
   @AfterEach
   void tidyUp() throws Exception {
-    shell("chmod -R u+w %1$s; rm -r %1$s/programs".formatted(folder));
+    shell("chmod -R u+w %1$s; rm -r %1$s/programs".formatted(directory));
   }
 
   private static String shell(String command) throws IOException, InterruptedException {
@@ -45,17 +45,17 @@ class ReleaseIT {
   }
 
   private String unpacked(String archive) throws IOException, InterruptedException {
-    shell("tar xzf %s -C %s".formatted(BUILT.resolve(archive), folder));
-    shell("chmod -R a-w %s/setkeeper-%s".formatted(folder, VERSION));
-    return "%s/setkeeper-%s/bin/setkeeper".formatted(folder, VERSION);
+    shell("tar xzf %s -C %s".formatted(BUILT.resolve(archive), directory));
+    shell("chmod -R a-w %s/setkeeper-%s".formatted(directory, VERSION));
+    return "%s/setkeeper-%s/bin/setkeeper".formatted(directory, VERSION);
   }
 
   @Test
-  void anArchiveWithItsOwnJavaRunsTheRecipeFromAReadOnlyFolder() throws Exception {
+  void anArchiveWithItsOwnJavaRunsTheRecipeFromAReadOnlyDirectory() throws Exception {
     String archive = "setkeeper-%s-%s.tar.gz".formatted(VERSION, Platform.ofThisMachine());
     String setkeeper = unpacked(archive);
 
-    assertThat(shell("find %s/setkeeper-%s -type l".formatted(folder, VERSION)))
+    assertThat(shell("find %s/setkeeper-%s -type l".formatted(directory, VERSION)))
         .as("links, which Krew can't unpack")
         .isEmpty();
     assertThat(user.ok(Map.of(), setkeeper, "up", "--detach")).contains("rs0 is healthy");
@@ -79,9 +79,9 @@ class ReleaseIT {
 
   @Test
   @Needs(Need.DPKG)
-  void theDebianPackageInstallsTheCommandAndTakesItAwayAgain() throws Exception {
-    Path root = Files.createDirectories(folder.resolve("root/var/lib/dpkg/updates"));
-    Path system = folder.resolve("root");
+  void theDebianPackageInstallsTheCommandAndRemovesItAgain() throws Exception {
+    Path root = Files.createDirectories(directory.resolve("root/var/lib/dpkg/updates"));
+    Path system = directory.resolve("root");
     Files.createFile(root.resolveSibling("status"));
     Files.createDirectories(root.resolveSibling("info"));
     String dpkg =
@@ -114,9 +114,9 @@ class ReleaseIT {
   /** The clone builds itself, so this test has this user's Maven. */
   @Test
   void aCloneInstallsItselfAndUninstallLeavesNothing() throws Exception {
-    Path prefix = folder.resolve("prefix");
-    shell("git clone -q file://%s %s/clone".formatted(CHECKOUT, folder));
-    String said = shell("%s/clone/setkeeper install --prefix %s".formatted(folder, prefix));
+    Path prefix = directory.resolve("prefix");
+    shell("git clone -q file://%s %s/clone".formatted(CHECKOUT, directory));
+    String said = shell("%s/clone/setkeeper install --prefix %s".formatted(directory, prefix));
     assertThat(said).contains("is installed in " + prefix.resolve("bin"));
 
     String setkeeper = prefix.resolve("bin/setkeeper").toString();

@@ -1,7 +1,7 @@
 /**
  * The backup process. One runs beside each member of a replica set. The one beside the member that
- * the set needs least copies that member's files on a schedule, archives the oplog, and proves that
- * the two together give any second back.
+ * the set needs least copies that member's files on a schedule, archives the oplog, and verifies
+ * that the two together allow point-in-time recovery.
  *
  * <p>{@code history} decides and is pure. {@code oplog}, {@code mongod} and {@code repository} are
  * the edges: files, processes, restic. {@code agent} is the process.

@@ -8,7 +8,7 @@ import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
 import java.util.List;
 
-/** The check that no Service leads to a set from outside, before it loses its login or its TLS. */
+/** The check that no Service leads to a set from outside, before it loses authentication or TLS. */
 public final class ExternalServiceCheck {
   private ExternalServiceCheck() {}
 

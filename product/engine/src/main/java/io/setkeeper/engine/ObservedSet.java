@@ -58,7 +58,7 @@ public record ObservedSet(
         stuck());
   }
 
-  /** The primary's release and the FCV; empty without a primary, or without a login. */
+  /** The primary's release and the FCV; empty without a primary, or without credentials. */
   public Optional<Compatibility> versions() {
     return primary().flatMap(Mongod.InSet::compatibility);
   }

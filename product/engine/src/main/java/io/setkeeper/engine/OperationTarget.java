@@ -14,8 +14,8 @@ import io.setkeeper.remote.cluster.Access;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
-import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.remote.cluster.RuntimeTarget;
 import io.setkeeper.remote.cluster.ShardedCluster;
 import io.setkeeper.status.ClusterStatusReader;
 import io.setkeeper.status.StatusReader;
@@ -33,31 +33,37 @@ import tools.jackson.databind.JsonNode;
  * @param set the replica set, or the first part of the sharded cluster: its config servers
  * @param cluster as it was when the operation was opened; empty if the target is one set, even a
  *     shard
- * @param login the user's credentials and TLS settings; they are read only if the set needs them
+ * @param credentials the user's credentials and TLS settings; they are read only if the set needs
+ *     them
  */
 public record OperationTarget(
     Kube kube,
-    Place place,
+    RuntimeTarget runtime,
     MongoSet set,
     Optional<ShardedCluster> cluster,
-    Supplier<MongodAccess> login,
+    Supplier<MongodAccess> credentials,
     InstantSource clock) {
 
   public OperationTarget(
-      Kube kube, Place place, MongoSet set, Supplier<MongodAccess> login, InstantSource clock) {
-    this(kube, place, set, Optional.empty(), login, clock);
+      Kube kube,
+      RuntimeTarget runtime,
+      MongoSet set,
+      Supplier<MongodAccess> credentials,
+      InstantSource clock) {
+    this(kube, runtime, set, Optional.empty(), credentials, clock);
   }
 
   /** The target of a whole deployment, with the same credentials and clock. */
   public OperationTarget of(MongoDeployment deployment) {
-    return of(deployment, login, clock);
+    return of(deployment, credentials, clock);
   }
 
   public static OperationTarget of(
-      MongoDeployment deployment, Supplier<MongodAccess> login, InstantSource clock) {
+      MongoDeployment deployment, Supplier<MongodAccess> credentials, InstantSource clock) {
     MongoSet first = deployment.statefulSets().getFirst();
     Optional<ShardedCluster> cluster = deployment.select(_ -> Optional.empty(), Optional::of);
-    return new OperationTarget(deployment.kube(), deployment.place(), first, cluster, login, clock);
+    return new OperationTarget(
+        deployment.kube(), deployment.runtime(), first, cluster, credentials, clock);
   }
 
   /**
@@ -66,13 +72,17 @@ public record OperationTarget(
    */
   public OperationTarget of(ShardedCluster.Part part) {
     return new OperationTarget(
-        kube, place, part.set(), part.role() == ClusterRole.ROUTER ? this::access : login, clock);
+        kube,
+        runtime,
+        part.set(),
+        part.role() == ClusterRole.ROUTER ? this::access : credentials,
+        clock);
   }
 
   public MongoDeployment deployment() {
     return cluster.isPresent()
-        ? new MongoDeployment.Sharded(kube, place, cluster.get())
-        : new MongoDeployment.ReplicaSet(kube, place, set);
+        ? new MongoDeployment.Sharded(kube, runtime, cluster.get())
+        : new MongoDeployment.ReplicaSet(kube, runtime, set);
   }
 
   public boolean isSharded() {
@@ -142,7 +152,7 @@ public record OperationTarget(
         .or(() -> halfConverted(statefulSet));
   }
 
-  /** The new parts have the set's image, login and TLS before the set has their label. */
+  /** The new parts have the set's image, authentication and TLS before the set has their label. */
   static Optional<StepReason> halfConverted(JsonNode statefulSet) {
     StatefulSetObject set = new StatefulSetObject(statefulSet);
     return set.cluster().isEmpty()
@@ -163,7 +173,7 @@ public record OperationTarget(
   }
 
   public MongodAccess access(MongoSet part) {
-    return place.access(part, login);
+    return runtime.access(part, credentials);
   }
 
   /**
@@ -172,7 +182,7 @@ public record OperationTarget(
    * @throws IllegalArgumentException if a file that {@code access} names is not valid
    */
   public SetClient open(MongodAccess access) {
-    return new SetClient(kube, set, new StatusReader(kube, place, set, access, clock));
+    return new SetClient(kube, set, new StatusReader(kube, runtime, set, access, clock));
   }
 
   /** Opens a client of the set with settings that are the user's. */
@@ -182,7 +192,7 @@ public record OperationTarget(
 
   /** Opens a reader of a sharded cluster, with the credentials and TLS settings for each set. */
   public ClusterStatusReader reader(ShardedCluster of, Function<MongoSet, MongodAccess> access) {
-    return new ClusterStatusReader(kube, place, of, access, clock);
+    return new ClusterStatusReader(kube, runtime, of, access, clock);
   }
 
   public StatefulSetPatches patches() {

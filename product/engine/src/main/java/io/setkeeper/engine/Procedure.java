@@ -28,7 +28,7 @@ public interface Procedure<S> extends AutoCloseable {
   StepResult step(S state);
 
   /**
-   * Goes on with a change during which the set can't be read, such as the replacement of its
+   * Resumes a change during which the set can't be read, such as the replacement of its
    * StatefulSet. It is called before each read for a step.
    *
    * @return empty if no such change is in progress

@@ -46,7 +46,7 @@ public sealed interface StepResult {
   record Running(List<StepReason> log, Duration requeueAfter) implements StepResult {}
 
   /**
-   * The operation can't go on without a person.
+   * The operation can't continue without a person.
    *
    * @param isAboutHealth whether the cause is a set that is not healthy, and not the request
    * @param advice what else the person should know or do

@@ -23,7 +23,7 @@ class ExternalServiceCheckTest {
   }
 
   @Test
-  void aServiceThatOutlivesTheHorizonsKeepsLoginAndTlsOn() {
+  void aServiceThatOutlivesTheHorizonsKeepsAuthenticationAndTlsOn() {
     assertThatThrownBy(() -> require("db-4-external")).isInstanceOf(BlockedException.class);
     set.annotations().put("setkeeper.io/external", "none");
     assertThatThrownBy(() -> require("mine")).isInstanceOf(BlockedException.class);

@@ -90,10 +90,10 @@ public final class FakeSet {
   }
 
   /** Gives the pods a PVC from the template {@code data}. */
-  public FakeSet withClaims(String size) {
-    ObjectNode claim = statefulSet.withArray("/spec/volumeClaimTemplates").addObject();
-    claim.putObject("metadata").put("name", "data");
-    claim.withObject("/spec/resources/requests").put("storage", size);
+  public FakeSet withPvcs(String size) {
+    ObjectNode pvc = statefulSet.withArray("/spec/volumeClaimTemplates").addObject();
+    pvc.putObject("metadata").put("name", "data");
+    pvc.withObject("/spec/resources/requests").put("storage", size);
     mongod().withArray("volumeMounts").addObject().put("name", "data").put("mountPath", "/data/db");
     return this;
   }
@@ -226,7 +226,7 @@ public final class FakeSet {
   }
 
   /** The description of a StatefulSet in {@code shop}, without TLS and authentication. */
-  public static MongoSet described(String name, String setName, int replicas, String... claims) {
+  public static MongoSet described(String name, String setName, int replicas, String... pvcs) {
     return new MongoSet(
         "shop",
         name,
@@ -239,6 +239,6 @@ public final class FakeSet {
         27017,
         false,
         false,
-        List.of(claims));
+        List.of(pvcs));
   }
 }

@@ -12,8 +12,8 @@ import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
-import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.remote.cluster.RuntimeTarget;
 import io.setkeeper.remote.cluster.ShardedCluster;
 import io.setkeeper.testkit.MongoWire;
 import io.setkeeper.testkit.TcpServer;
@@ -80,7 +80,7 @@ public final class FakeShardedCluster implements AutoCloseable {
    * Adds a StatefulSet of MongoDB 7.0. It has the cluster's label if the command gives it a role.
    */
   public void add(String name, String command) {
-    FakeSet set = new FakeSet(fixture, name, 1).withClaims("1Gi");
+    FakeSet set = new FakeSet(fixture, name, 1).withPvcs("1Gi");
     set.mongod().put("image", "mongo:7.0").putObject("readinessProbe");
     set.command(command);
     if (PodTemplate.of(set.statefulSet).role().isPresent()) {
@@ -101,7 +101,7 @@ public final class FakeShardedCluster implements AutoCloseable {
   public OperationTarget target() {
     OperationTarget config = target("db-config");
     ShardedCluster cluster = ShardedCluster.find(fixture.kube(), "shop", "db").orElseThrow();
-    return config.of(new MongoDeployment.Sharded(config.kube(), config.place(), cluster));
+    return config.of(new MongoDeployment.Sharded(config.kube(), config.runtime(), cluster));
   }
 
   public Map<String, String> annotations(String name) {
@@ -238,7 +238,7 @@ public final class FakeShardedCluster implements AutoCloseable {
     servers.forEach(TcpServer::close);
   }
 
-  private record Loopback() implements Place {
+  private record Loopback() implements RuntimeTarget {
     @Override
     public CommandException refusal(ApiException e, String permissions) {
       throw e;

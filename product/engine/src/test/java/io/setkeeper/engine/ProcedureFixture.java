@@ -4,12 +4,12 @@ import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.mongodb.connection.MongodAccess;
-import io.setkeeper.remote.cluster.ClusterPlace;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.KubeContext;
+import io.setkeeper.remote.cluster.KubernetesTarget;
 import io.setkeeper.remote.cluster.MongoSet;
-import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.remote.cluster.RuntimeTarget;
 import io.setkeeper.testkit.FakeApi;
 import io.setkeeper.testkit.TempDirectory;
 import io.setkeeper.testkit.kubernetes.FakeObjects;
@@ -40,8 +40,8 @@ public final class ProcedureFixture implements AutoCloseable {
 
   /** Starts without objects. The sidecars of new pods have all capabilities. */
   public ProcedureFixture() {
-    try (TempDirectory folder = TempDirectory.create("trial-")) {
-      Path kubeconfig = api.kubeconfig(folder.path());
+    try (TempDirectory directory = TempDirectory.create("trial-")) {
+      Path kubeconfig = api.kubeconfig(directory.path());
       context = KubeContext.read(Optional.of(kubeconfig), Optional.empty());
       kube = Kube.open(kubeconfig);
     } catch (IOException e) {
@@ -75,8 +75,8 @@ public final class ProcedureFixture implements AutoCloseable {
     return kube;
   }
 
-  public Place place() {
-    return new ClusterPlace(context);
+  public RuntimeTarget runtime() {
+    return new KubernetesTarget(context);
   }
 
   /** The patches of the StatefulSet {@code db}. */
@@ -86,7 +86,7 @@ public final class ProcedureFixture implements AutoCloseable {
 
   /** A set as the target of an operation. */
   public OperationTarget target(MongoSet set, InstantSource clock) {
-    return new OperationTarget(kube, place(), set, () -> MongodAccess.OPEN, clock);
+    return new OperationTarget(kube, runtime(), set, () -> MongodAccess.OPEN, clock);
   }
 
   /** Stores copies of objects, in place of earlier ones. */

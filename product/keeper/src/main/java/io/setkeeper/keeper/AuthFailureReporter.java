@@ -18,7 +18,7 @@ final class AuthFailureReporter implements ControlLoop.Listener {
   private Optional<String> reported = Optional.empty();
 
   /**
-   * @param refusal why the mongod refuses the login; empty if it accepts it
+   * @param refusal why the mongod refuses the credentials; empty if it accepts them
    * @param writeEvent writes an Event; it does not block
    */
   AuthFailureReporter(Supplier<Optional<String>> refusal, Consumer<String> writeEvent) {

@@ -31,11 +31,11 @@ final class BackupEvents implements ControlLoop.Listener {
   /** The archive is saved every minute. */
   private static final Duration ARCHIVE_STOPPED = Duration.ofMinutes(10);
 
-  /** A copy of every night takes a while. */
+  /** A nightly base backup takes a while. */
   private static final Duration COPY_MISSING = Duration.ofHours(26);
 
-  /** As for the alert: the proofs of two nights are missing. */
-  private static final Duration PROOF_MISSING = Duration.ofHours(50);
+  /** As for the alert: the restore tests of two nights are missing. */
+  private static final Duration RESTORE_TEST_MISSING = Duration.ofHours(50);
 
   /** After this time, a locked member is not ready. */
   private static final Duration LONG_LOCK = Duration.ofSeconds(10);
@@ -92,11 +92,11 @@ final class BackupEvents implements ControlLoop.Listener {
         it -> {
           before.ifPresent(
               old -> {
-                reportProof(old, it);
+                reportRestoreTest(old, it);
                 reportGap(old, it);
               });
-          warn("backup-proof-missing", unproved(it, now), now);
-          warn("backup-proof-failed", it.proof().flatMap(BackupEvents::failure), now);
+          warn("backup-proof-missing", unverified(it, now), now);
+          warn("backup-proof-failed", it.restoreTest().flatMap(BackupEvents::failure), now);
           warn("backup-snapshot-failed", withoutSnapshot(it), now);
           warn("backup-maintenance-failed", maintenance(it), now);
           reportLock(it, now);
@@ -106,15 +106,16 @@ final class BackupEvents implements ControlLoop.Listener {
     before = report;
   }
 
-  private void reportProof(BackupReport old, BackupReport report) {
-    Optional<Instant> known = old.proof().map(RestoreTestResult::ended);
+  private void reportRestoreTest(BackupReport old, BackupReport report) {
+    Optional<Instant> known = old.restoreTest().map(RestoreTestResult::ended);
     report
-        .proof()
+        .restoreTest()
         .filter(
-            proof ->
-                proof.fault().isEmpty() && known.filter(at -> !proof.ended().isAfter(at)).isEmpty())
+            restoreTest ->
+                restoreTest.fault().isEmpty()
+                    && known.filter(at -> !restoreTest.ended().isAfter(at)).isEmpty())
         .ifPresent(
-            proof -> {
+            restoreTest -> {
               String text =
                   ("The backups can be restored%s: the restore test took %d s, and found"
                           + " identical data")
@@ -126,7 +127,7 @@ final class BackupEvents implements ControlLoop.Listener {
                                       " to any point in time since "
                                           + Instant.ofEpochSecond(window.from()))
                               .orElse(""),
-                          proof.took().toSeconds());
+                          restoreTest.took().toSeconds());
               log.info("{}", text);
               write.accept(new EventRecorder.Note(false, "backup-proved", text));
             });
@@ -172,21 +173,21 @@ final class BackupEvents implements ControlLoop.Listener {
         now);
   }
 
-  private Optional<String> unproved(BackupReport report, Instant now) {
+  private Optional<String> unverified(BackupReport report, Instant now) {
     return report
-        .proof()
+        .restoreTest()
         .map(RestoreTestResult::ended)
         .or(() -> begun)
-        .filter(last -> now.isAfter(last.plus(PROOF_MISSING)))
+        .filter(last -> now.isAfter(last.plus(RESTORE_TEST_MISSING)))
         .map("The backups have not been restore-tested since %s"::formatted);
   }
 
-  private static Optional<String> failure(RestoreTestResult proof) {
-    return proof.fault().isEmpty()
+  private static Optional<String> failure(RestoreTestResult restoreTest) {
+    return restoreTest.fault().isEmpty()
         ? Optional.empty()
         : Optional.of(
             "The restore test of the backups failed at %s: %s"
-                .formatted(proof.ended(), proof.fault()));
+                .formatted(restoreTest.ended(), restoreTest.fault()));
   }
 
   private static Optional<String> withoutSnapshot(BackupReport report) {

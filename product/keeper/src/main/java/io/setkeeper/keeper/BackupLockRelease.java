@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 /**
  * A listener that unlocks this pod's mongod if a backup has locked it and does not run any more, or
  * if the set has no primary, or a stalled one. A locked member can't vote, so there might be no
- * primary until the copy is complete (recorded).
+ * primary until the base backup is complete (recorded).
  *
  * @param hasBackup whether a process beside this pod's mongod makes backups; no other locks it
  * @param unlock unlocks this pod's mongod; given whether to do so while the backup still runs.

@@ -43,7 +43,7 @@ final class BackupReports implements Endpoints.Receiver {
 
   /**
    * Takes note that there is a process beside this pod's mongod that should report. Until it does,
-   * the metrics say that there was no proof. Without them, nobody would be alerted.
+   * the metrics say that there was no restore test. Without them, nobody would be alerted.
    */
   synchronized void expect() {
     if (!isKnown) {

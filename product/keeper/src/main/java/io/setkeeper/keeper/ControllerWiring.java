@@ -54,7 +54,7 @@ import java.util.Optional;
  * @param endReporter reports the failures of this pod's mongod
  * @param backups the reports of this pod's backup process
  * @param finalArchive waits for that process if the set is shutting down
- * @param copyOrder tells that process which copy is ordered
+ * @param copyOrder tells that process which base backup is requested
  * @param restarts has the kubelet restart this pod's mongod
  */
 record ControllerWiring(
@@ -138,7 +138,7 @@ record ControllerWiring(
       listeners.add((step, _) -> exit.bypassIfStalled(step.snapshot()));
       listeners.add(readinessReporter(health));
       listeners.add((step, begun) -> reportEnd(step, cluster));
-      listeners.add(loginReporter(mongods, meters));
+      listeners.add(authReporter(mongods, meters));
       listeners.add(
           new AccessReporter(
               podEvents::record,
@@ -224,7 +224,10 @@ record ControllerWiring(
     }
   }
 
-  /** Fails if a file in the settings for login or TLS is invalid. The message names the file. */
+  /**
+   * Fails if a file in the settings for authentication or TLS is invalid. The message names the
+   * file.
+   */
   private Mongods mongods(MemberHostnames names) throws UnusableSettings {
     try {
       return new Mongods(settings.access(), names::of, wakeup::ring);
@@ -240,8 +243,8 @@ record ControllerWiring(
         () ->
             !mongods.isArbiter(own)
                 && !mongods.lacksUser(own)
-                && !mongods.lacksLogin()
-                && mongods.loginRefusal(own).isEmpty(),
+                && !mongods.lacksCredentials()
+                && mongods.authRefusal(own).isEmpty(),
         wakeup::ring,
         clock,
         steady);
@@ -270,11 +273,11 @@ record ControllerWiring(
         .isPresent();
   }
 
-  private AuthFailureReporter loginReporter(Mongods mongods, SidecarMetrics meters) {
+  private AuthFailureReporter authReporter(Mongods mongods, SidecarMetrics meters) {
     return new AuthFailureReporter(
         () -> {
-          Optional<String> refusal = mongods.loginRefusal(settings.ownMongod());
-          meters.loginRefused(refusal.isPresent());
+          Optional<String> refusal = mongods.authRefusal(settings.ownMongod());
+          meters.authRefused(refusal.isPresent());
           return refusal;
         },
         text -> podEvents.record(new EventRecorder.Note(true, "login-refused", text)));

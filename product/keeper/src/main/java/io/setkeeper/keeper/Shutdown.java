@@ -93,7 +93,7 @@ final class Shutdown {
     }
   }
 
-  /** Ends the sidecar at once, in a process that goes on. */
+  /** Ends the sidecar at once, in a process that keeps running. */
   synchronized void halt() {
     halted = true;
     asked.countDown();

@@ -287,7 +287,8 @@ final class Sidecar {
   }
 
   /**
-   * The receiver of the requests by which this pod's backup process copies from a VolumeSnapshot.
+   * The receiver of the requests by which this pod's backup process takes a base backup from a
+   * VolumeSnapshot.
    */
   private record SnapshotRequests(VolumeSnapshots snapshots) implements Endpoints.Receiver {
     @Override

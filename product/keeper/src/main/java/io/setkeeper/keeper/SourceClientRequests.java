@@ -34,7 +34,7 @@ record SourceClientRequests(Supplier<Optional<Snapshot>> latest, MongodAccess ac
   private EndpointResponse clientsOf(HostPort member) {
     try (Mongods mongods = new Mongods(access, Timeouts.FAR, HostPort::host, () -> {})) {
       return mongods
-          .logins(member)
+          .authCommands(member)
           .clients()
           .map(ConnectedClient::text)
           .map(EndpointResponse::ok)

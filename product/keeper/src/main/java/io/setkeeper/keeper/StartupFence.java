@@ -14,8 +14,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A guard that keeps this pod's mongod out of elections until the sidecar has reached the API
- * server. Somebody may have ordered a recovery while the pod was away, and until then the sidecar
- * can't read the record that says so.
+ * server. Somebody may have requested a recovery while the pod was unavailable, and until then the
+ * sidecar can't read the state ConfigMap that says so.
  */
 final class StartupFence implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(StartupFence.class);

@@ -19,9 +19,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A listener that creates the first user of a new set that requires login, as soon as this pod's
- * mongod is primary. Until the user exists, nobody can log in. From then on, nobody gets in without
- * a login.
+ * A listener that creates the first user of a new set that requires authentication, as soon as this
+ * pod's mongod is primary. Until the user exists, nobody can log in. From then on, nobody gets in
+ * without authentication.
  *
  * <p>During a migration, it creates the sidecar's user on the source's primary instead.
  */
@@ -35,7 +35,7 @@ final class UserCreation implements ControlLoop.Listener {
   private String lastReported = "";
 
   /**
-   * @param lacksUser whether this pod's mongod requires login and has no user at all
+   * @param lacksUser whether this pod's mongod requires authentication and has no user at all
    * @param create creates the user from the settings on this pod's mongod
    * @param addToSource creates that user on a primary; empty if the primary accepts it already
    * @param writeEvent writes the Event about a rejected password; it does not block

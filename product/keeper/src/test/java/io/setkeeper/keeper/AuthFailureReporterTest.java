@@ -21,7 +21,7 @@ class AuthFailureReporterTest {
   }
 
   @Test
-  void aRefusedLoginIsOneEventUntilItWasAccepted() {
+  void refusedCredentialsAreOneEventUntilTheyAreAccepted() {
     pass();
     refusal = Optional.of("it rejects the credentials: check MONGODB_PASSWORD");
     pass();

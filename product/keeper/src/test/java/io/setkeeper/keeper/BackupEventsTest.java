@@ -21,14 +21,14 @@ class BackupEventsTest {
   private final BackupEvents events = new BackupEvents(() -> latest, written::add, () -> now);
 
   /** Reports backups that are up to date. */
-  private void report(Optional<RestoreTestResult> proof) {
+  private void report(Optional<RestoreTestResult> restoreTest) {
     latest =
         Optional.of(
             new BackupReport(
                 now,
                 List.of(new Window(BEGIN.getEpochSecond(), now.getEpochSecond())),
                 Optional.of(BEGIN),
-                proof,
+                restoreTest,
                 ""));
     events.check();
   }
@@ -42,7 +42,7 @@ class BackupEventsTest {
     return written.stream().map(EventRecorder.Note::rule).toList();
   }
 
-  private static Optional<RestoreTestResult> proof(String fault) {
+  private static Optional<RestoreTestResult> restoreTest(String fault) {
     return Optional.of(new RestoreTestResult(BEGIN, Duration.ofSeconds(42), fault));
   }
 
@@ -83,10 +83,10 @@ class BackupEventsTest {
   }
 
   @Test
-  void eachProofIsAnEventWithTheSecondsThatCanBeRestored() {
+  void eachRestoreTestIsAnEventWithTheSecondsThatCanBeRestored() {
     report(Optional.empty());
-    report(proof(""));
-    report(proof(""));
+    report(restoreTest(""));
+    report(restoreTest(""));
 
     report(Optional.of(new RestoreTestResult(BEGIN.plusSeconds(60), Duration.ofSeconds(7), "")));
 
@@ -96,20 +96,20 @@ class BackupEventsTest {
   }
 
   @Test
-  void aProofFromBeforeTheSidecarsStartIsNoEvent() {
-    report(proof(""));
+  void aRestoreTestFromBeforeTheSidecarsStartIsNoEvent() {
+    report(restoreTest(""));
 
     assertThat(written).isEmpty();
   }
 
   @Test
-  void aFailedProofIsAWarningOnceADay() {
-    report(proof("shop.orders differ"));
-    report(proof("shop.orders differ"));
+  void aFailedRestoreTestIsAWarningOnceADay() {
+    report(restoreTest("shop.orders differ"));
+    report(restoreTest("shop.orders differ"));
     assertThat(written).singleElement().asString().contains("shop.orders differ");
 
     now = now.plus(Duration.ofDays(1));
-    report(proof("shop.orders differ"));
+    report(restoreTest("shop.orders differ"));
     assertThat(rules()).containsExactly("backup-proof-failed", "backup-proof-failed");
   }
 
@@ -149,13 +149,13 @@ class BackupEventsTest {
   }
 
   @Test
-  void twoNightsWithoutAProofAreAWarning() {
+  void twoNightsWithoutARestoreTestAreAWarning() {
     now = now.plus(Duration.ofHours(49));
-    report(proof(""));
+    report(restoreTest(""));
     assertThat(rules()).doesNotContain("backup-proof-missing");
 
     now = now.plus(Duration.ofHours(2));
-    report(proof(""));
+    report(restoreTest(""));
     assertThat(rules()).contains("backup-proof-missing");
   }
 

@@ -33,7 +33,7 @@ class BackupLockReleaseTest {
   }
 
   @Test
-  void aBackupMayGoOnWhileTheSetHasAPrimary() {
+  void aBackupMayContinueWhileTheSetHasAPrimary() {
     pass(Sets.inSet(0, SECONDARY, PRIMARY, SECONDARY));
     assertThat(attempts).containsExactly(false);
   }

@@ -53,7 +53,7 @@ class BackupReportsTest {
   }
 
   @Test
-  void untilTheProcessReportsTheMetricsSayThatThereWasNoProof() {
+  void untilTheProcessReportsTheMetricsSayThatThereWasNoRestoreTest() {
     reports.expect();
     reports.expect();
     assertThat(shown).containsExactly(Optional.of(BackupReport.NONE));

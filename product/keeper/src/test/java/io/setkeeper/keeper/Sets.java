@@ -106,7 +106,7 @@ public final class Sets {
   }
 
   /** The same snapshot after a scale-down that removes mongo-0. */
-  public static Snapshot scaledAway(List<Pod> pods, Map<String, Mongod> mongods) {
+  public static Snapshot scaledDown(List<Pod> pods, Map<String, Mongod> mongods) {
     return snapshot(
         new StatefulSetView.Known("default", "mongo", 2, 1, false, false, AnnotationSpec.NONE),
         pods,

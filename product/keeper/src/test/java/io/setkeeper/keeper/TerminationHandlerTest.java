@@ -78,17 +78,17 @@ class TerminationHandlerTest {
   @Test
   void aScaledDownPodIsHeldUntilItsMemberIsRemoved() {
     Mongod others = Sets.inSet(1, PRIMARY, SECONDARY, SECONDARY);
-    scaledAway(others);
+    scaledDown(others);
     sigterm();
     assertThat(stopped).isFalse();
-    scaledAway(new Mongod.Unknown("no answer in time", false));
+    scaledDown(new Mongod.Unknown("no answer in time", false));
     assertThat(stopped).isTrue();
   }
 
   /** Ordinals start at 1 now, mongo-0 has ended, and the mongod of mongo-1 has the given state. */
-  private void scaledAway(Mongod others) {
+  private void scaledDown(Mongod others) {
     Reconciliation step =
-        Sets.rests(Sets.scaledAway(ENDS, Map.of("mongo-0", GONE, "mongo-1", others)));
+        Sets.rests(Sets.scaledDown(ENDS, Map.of("mongo-0", GONE, "mongo-1", others)));
     podTermination.taken(step, Instant.EPOCH);
     handler.taken(step, Instant.EPOCH);
   }

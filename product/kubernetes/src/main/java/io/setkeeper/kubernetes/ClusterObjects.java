@@ -23,7 +23,7 @@ import tools.jackson.databind.JsonNode;
  *
  * @param report the {@link ShardReport}
  */
-public record ClusterObjects(List<SetObjects> parts, JsonNode report) {
+public record ClusterObjects(List<StatefulSetAndPods> parts, JsonNode report) {
   /**
    * Reads a cluster whose config servers have the name of {@link PartNames}.
    *
@@ -35,9 +35,9 @@ public record ClusterObjects(List<SetObjects> parts, JsonNode report) {
     Selection labelled =
         new Selection(Kind.STATEFUL_SET, Map.of(Labels.CLUSTER, name), _ -> true, false);
     try {
-      List<SetObjects> parts = new ArrayList<>();
+      List<StatefulSetAndPods> parts = new ArrayList<>();
       for (JsonNode statefulSet : api.list(labelled)) {
-        SetObjects.read(client, namespace, Json.name(statefulSet)).ifPresent(parts::add);
+        StatefulSetAndPods.read(client, namespace, Json.name(statefulSet)).ifPresent(parts::add);
       }
       String report =
           api.get(Kind.LEASE, DeclaredSet.recordName(new PartNames(name).config()))

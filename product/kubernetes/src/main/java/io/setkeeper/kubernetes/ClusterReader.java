@@ -48,7 +48,7 @@ public final class ClusterReader {
           StateMapper.statefulSet(statefulSet, true),
           StateMapper.pods(pods, scope, zones::of),
           Containers.ends(pods),
-          statefulSet.map(StatefulSetObject::new).map(this::claims).orElse(List.of()),
+          statefulSet.map(StatefulSetObject::new).map(this::pvcs).orElse(List.of()),
           record(),
           lease(),
           UserReport.ofPods(pods));
@@ -73,9 +73,9 @@ public final class ClusterReader {
   }
 
   /** Only an initiation needs the PVCs. If they can't be listed, everything else still works. */
-  private List<Pvc> claims(StatefulSetObject statefulSet) {
+  private List<Pvc> pvcs(StatefulSetObject statefulSet) {
     try {
-      return StateMapper.claims(api.list(Selection.claims(statefulSet)), statefulSet);
+      return StateMapper.pvcs(api.list(Selection.pvcs(statefulSet)), statefulSet);
     } catch (ApiException e) {
       return List.of(Pvc.unlisted(e.getMessage()));
     }

@@ -17,14 +17,14 @@ import java.util.Optional;
  * @param statefulSet unknown if the StatefulSet or the pods can't be read, because then nothing is
  *     certain
  * @param ends the failures of the pods' mongods, by pod name
- * @param claims a {@link Pvc#unlisted} if they can't be listed
+ * @param pvcs a {@link Pvc#unlisted} if they can't be listed
  * @param users the sidecars' reports by pod name. A cache leaves them out: only commands read them
  */
 public record ClusterView(
     StatefulSetView statefulSet,
     List<Pod> pods,
     Map<String, MongodTermination> ends,
-    List<Pvc> claims,
+    List<Pvc> pvcs,
     PersistedState record,
     LeaseView lease,
     Map<String, UserReport> users) {
@@ -32,7 +32,7 @@ public record ClusterView(
   public ClusterView {
     pods = named(pods, statefulSet);
     ends = Map.copyOf(ends);
-    claims = List.copyOf(claims);
+    pvcs = List.copyOf(pvcs);
     users = Map.copyOf(users);
   }
 
@@ -48,6 +48,6 @@ public record ClusterView(
   }
 
   ClusterView with(LeaseView other) {
-    return new ClusterView(statefulSet, pods, ends, claims, record, other, users);
+    return new ClusterView(statefulSet, pods, ends, pvcs, record, other, users);
   }
 }

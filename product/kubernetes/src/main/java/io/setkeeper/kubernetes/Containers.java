@@ -7,7 +7,7 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.Container;
-import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.MongodSpec;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.RestartProbe;
 import java.time.Instant;
@@ -29,7 +29,7 @@ final class Containers {
 
   /** The replica set's name, if mongod's command line has it. */
   static Optional<String> setName(PodObject pod) {
-    return pod.template(ConfigMaps.NONE).member().flatMap(Mongod::setName);
+    return pod.template(ConfigMaps.NONE).member().flatMap(MongodSpec::setName);
   }
 
   /**
@@ -57,7 +57,7 @@ final class Containers {
   static Optional<MongodContainer> mongod(PodObject pod) {
     return pod.template(ConfigMaps.NONE)
         .member()
-        .map(Mongod::container)
+        .map(MongodSpec::container)
         .flatMap(it -> pod.status(it.name()).flatMap(status -> running(it, status)));
   }
 

@@ -114,8 +114,8 @@ final class Informer implements AutoCloseable {
   }
 
   /**
-   * Whether an update of the record counts as a change. Each attempt to initiate writes the same
-   * record again, and that must not start the next attempt.
+   * Whether an update of the state ConfigMap counts as a change. Each attempt to initiate writes
+   * the same record again, and that must not start the next attempt.
    */
   static boolean isNews(JsonNode before, JsonNode after) {
     return !before.path("data").equals(after.path("data"));

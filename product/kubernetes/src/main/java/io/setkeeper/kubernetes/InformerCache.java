@@ -25,9 +25,9 @@ import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The cached objects of a replica set. Watches keep the StatefulSet, the pods and the record up to
- * date. Claims and Lease are as old as the last full read: only the initiation of a set uses them,
- * and it reads everything again before it acts.
+ * The cached objects of a replica set. Watches keep the StatefulSet, the pods and the state
+ * ConfigMap up to date. PVCs and Lease are as old as the last full read: only the initiation of a
+ * set uses them, and it reads everything again before it acts.
  */
 public final class InformerCache implements AutoCloseable {
   private final ClusterReader cluster;
@@ -38,7 +38,7 @@ public final class InformerCache implements AutoCloseable {
   private final MappedObjects<StatefulSetView> mappedStatefulSet;
   private final MappedObjects<Pods> mappedPods;
   private final MappedObjects<PersistedState> mappedRecord;
-  private volatile List<Pvc> claims = List.of();
+  private volatile List<Pvc> pvcs = List.of();
   private volatile LeaseView lease = new LeaseView.Free();
   private volatile LeaseAge leaseAge = LeaseAge.UNREAD;
   private volatile PersistedStateCache record = PersistedStateCache.EMPTY;
@@ -113,8 +113,8 @@ public final class InformerCache implements AutoCloseable {
 
   /**
    * Everything as the watches show it. Only the zone of a new node takes a request. If the
-   * StatefulSet or the pods can't be watched, nothing is known. If the record can't be watched,
-   * only the record is unknown.
+   * StatefulSet or the pods can't be watched, nothing is known. If the state ConfigMap can't be
+   * watched, only the state ConfigMap is unknown.
    */
   public ClusterView cached() {
     Optional<Informer> missing =
@@ -127,7 +127,7 @@ public final class InformerCache implements AutoCloseable {
         statefulSetCache.newest(mappedStatefulSet.get(), statefulSet.deafFor()),
         watched.all(),
         watched.ends(),
-        claims,
+        pvcs,
         record(),
         lease,
         Map.of());
@@ -167,7 +167,7 @@ public final class InformerCache implements AutoCloseable {
   public ClusterView fresh() {
     ClusterView view = cluster.read();
     mappedPods.invalidate(); // this read may have found a zone that was unknown
-    claims = view.claims();
+    pvcs = view.pvcs();
     lease = measured(view.lease(), Instant.now());
     if (!(view.record() instanceof PersistedState.Unknown)) {
       wrote(view.record()); // the watch may be behind this read, too
@@ -195,7 +195,7 @@ public final class InformerCache implements AutoCloseable {
     return StatefulSetCache.isOld(statefulSet.deafFor());
   }
 
-  /** Stores a record that was just written, or read from the API server. */
+  /** Stores a state ConfigMap that was just written, or read from the API server. */
   void wrote(PersistedState written) {
     record = record.with(watchedRecord(), written);
   }

@@ -32,8 +32,8 @@ record Selection(
    * restored, or left by an earlier StatefulSet may lack the selector's labels, and its ordinal may
    * be far above {@code replicas}. So neither labels nor a range of ordinals narrow the request.
    */
-  static Selection claims(StatefulSetObject statefulSet) {
-    List<String> prefixes = StateMapper.claimPrefixes(statefulSet);
+  static Selection pvcs(StatefulSetObject statefulSet) {
+    List<String> prefixes = StateMapper.pvcPrefixes(statefulSet);
     return new Selection(
         Kind.PERSISTENT_VOLUME_CLAIM,
         Map.of(),

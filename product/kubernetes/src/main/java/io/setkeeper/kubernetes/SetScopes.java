@@ -7,7 +7,7 @@ import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.template.ConfigMaps;
-import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.MongodSpec;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.SidecarContract;
 import java.util.List;
@@ -66,7 +66,7 @@ public final class SetScopes {
             .filter(port -> port.matches("[1-9][0-9]{0,4}"))
             .map(Integer::parseInt)
             .filter(port -> port <= 65_535)
-            .or(() -> template.server().map(Mongod::port))
+            .or(() -> template.server().map(MongodSpec::port))
             .orElse(HostPort.DEFAULT_PORT));
   }
 

@@ -197,7 +197,7 @@ public final class StateConfigMaps {
   }
 
   /**
-   * The ConfigMap of a record.
+   * The ConfigMap that stores a state.
    *
    * @param replaced the resourceVersion that it replaces; empty to create it
    */
@@ -223,8 +223,8 @@ public final class StateConfigMaps {
 
   private static Map<String, String> data(PersistedState record) {
     return switch (record) {
-      case PersistedState.Initiating(String version, String pod, String uid, List<String> claims) ->
-          Map.of(STATE, INITIATING, POD, pod, POD_UID, uid, CLAIM_UIDS, String.join(",", claims));
+      case PersistedState.Initiating(String version, String pod, String uid, List<String> pvcs) ->
+          Map.of(STATE, INITIATING, POD, pod, POD_UID, uid, CLAIM_UIDS, String.join(",", pvcs));
       case PersistedState.Initiated initiated -> initiated(initiated);
       case PersistedState.Unknown unknown -> throw notARecord(unknown);
       case PersistedState.None none -> throw notARecord(none);

@@ -120,22 +120,22 @@ final class StateMapper {
   }
 
   /** The PVCs from the StatefulSet's templates: {@code <template>-<statefulset>-<ordinal>}. */
-  static List<Pvc> claims(List<ObjectNode> objects, StatefulSetObject statefulSet) {
-    List<String> prefixes = claimPrefixes(statefulSet);
+  static List<Pvc> pvcs(List<ObjectNode> objects, StatefulSetObject statefulSet) {
+    List<String> prefixes = pvcPrefixes(statefulSet);
     return objects.stream()
-        .flatMap(object -> prefixes.stream().flatMap(prefix -> claim(object, prefix).stream()))
+        .flatMap(object -> prefixes.stream().flatMap(prefix -> pvc(object, prefix).stream()))
         .sorted(Comparator.comparingInt(Pvc::ordinal).thenComparing(Pvc::name))
         .toList();
   }
 
   /** The names of the StatefulSet's PVCs without the ordinal, one for each template. */
-  static List<String> claimPrefixes(StatefulSetObject statefulSet) {
+  static List<String> pvcPrefixes(StatefulSetObject statefulSet) {
     return statefulSet.claimTemplates().stream()
         .map(template -> Json.name(template) + "-" + statefulSet.name())
         .toList();
   }
 
-  private static Optional<Pvc> claim(JsonNode object, String prefix) {
+  private static Optional<Pvc> pvc(JsonNode object, String prefix) {
     OptionalInt ordinal = StatefulSetObject.ordinal(Json.name(object), prefix);
     return ordinal.isEmpty()
         ? Optional.empty()

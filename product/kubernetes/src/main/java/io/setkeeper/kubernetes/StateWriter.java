@@ -38,8 +38,8 @@ public final class StateWriter {
   }
 
   /**
-   * Writes the record. Creates it if {@code from} is {@link PersistedState.None}, and otherwise
-   * replaces exactly {@code from}.
+   * Writes the state ConfigMap. Creates it if {@code from} is {@link PersistedState.None}, and
+   * otherwise replaces exactly {@code from}.
    */
   public Outcome record(PersistedState from, PersistedState to) {
     if (to instanceof PersistedState.Initiated set && set.replicaSetId().isEmpty()) {
@@ -62,7 +62,7 @@ public final class StateWriter {
     }
   }
 
-  /** Writes the record again, and initiates the set only if that succeeded. */
+  /** Writes the state ConfigMap again, and initiates the set only if that succeeded. */
   public Outcome initiate(PersistedState.Initiating record, Supplier<Outcome> initiation) {
     return switch (record(record, record)) {
       case Outcome.Done done -> initiation.get();

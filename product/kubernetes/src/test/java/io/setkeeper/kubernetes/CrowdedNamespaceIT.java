@@ -17,8 +17,8 @@ class CrowdedNamespaceIT {
   @ParameterizedTest
   @EnumSource(names = {"IN_PAGES", "IN_ONE_PIECE"})
   void theSidecarsHeapIsEnoughToFindItsSetAmongThousandsOfObjects(
-      CrowdedApi.Lists lists, @TempDir Path folder) throws Exception {
-    Path said = folder.resolve("said");
+      CrowdedApi.Lists lists, @TempDir Path directory) throws Exception {
+    Path said = directory.resolve("said");
     try (CrowdedApi api = new CrowdedApi(CROWD, lists)) {
       Process process =
           new ProcessBuilder(

@@ -14,8 +14,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests that the set's PVCs are either all found or unknown. */
 class ListerTest {
   @Test
-  void claimsWithoutLabelsAreFoundOnEveryPageAndAtAnyOrdinal() {
-    assertThat(claims(CrowdedApi.Lists.IN_PAGES, Duration.ofMinutes(1)))
+  void pvcsWithoutLabelsAreFoundOnEveryPageAndAtAnyOrdinal() {
+    assertThat(pvcs(CrowdedApi.Lists.IN_PAGES, Duration.ofMinutes(1)))
         .containsExactly(
             new Pvc("data-mongo-0", 0, "uid-data-mongo-0"),
             new Pvc("logs-mongo-1", 1, "uid-logs-mongo-1"),
@@ -28,31 +28,30 @@ class ListerTest {
     "CUT_OFF, Unexpected end-of-input",
     "ENDLESS_ERROR, 502 xxx"
   })
-  void aListThatFailsLeavesTheClaimsUnknown(CrowdedApi.Lists lists, String why) {
-    assertUnknown(claims(lists, Duration.ofMinutes(1)), why);
+  void aListThatFailsLeavesThePvcsUnknown(CrowdedApi.Lists lists, String why) {
+    assertUnknown(pvcs(lists, Duration.ofMinutes(1)), why);
   }
 
   @Test
-  void aServerThatFallsSilentWithinAListLeavesTheClaimsUnknown() {
+  void aServerThatFallsSilentWithinAListLeavesThePvcsUnknown() {
     // On a busy machine, an earlier request may run into the short time limit.
     await()
         .atMost(Duration.ofMinutes(1))
         .untilAsserted(
             () ->
                 assertUnknown(
-                    claims(CrowdedApi.Lists.FALLING_SILENT, Duration.ofSeconds(1)),
-                    "is incomplete"));
+                    pvcs(CrowdedApi.Lists.FALLING_SILENT, Duration.ofSeconds(1)), "is incomplete"));
   }
 
-  private static void assertUnknown(List<Pvc> claims, String why) {
-    assertThat(claims).singleElement().matches(claim -> !claim.listed());
-    assertThat(claims.getFirst().name()).contains("list persistentvolumeclaims", why);
+  private static void assertUnknown(List<Pvc> pvcs, String why) {
+    assertThat(pvcs).singleElement().matches(pvc -> !pvc.listed());
+    assertThat(pvcs.getFirst().name()).contains("list persistentvolumeclaims", why);
   }
 
-  private static List<Pvc> claims(CrowdedApi.Lists lists, Duration timeout) {
+  private static List<Pvc> pvcs(CrowdedApi.Lists lists, Duration timeout) {
     try (CrowdedApi api = new CrowdedApi((int) Lister.PAGE, lists);
         KubernetesClient client = ReadingProgram.client(api.port(), timeout)) {
-      return new ClusterReader(client, ReadingProgram.SCOPE).read().claims();
+      return new ClusterReader(client, ReadingProgram.SCOPE).read().pvcs();
     }
   }
 }

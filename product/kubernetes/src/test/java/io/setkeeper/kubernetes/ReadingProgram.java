@@ -29,7 +29,7 @@ final class ReadingProgram {
       ClusterView fresh = cluster.fresh();
       System.out.println("watched " + cluster.cached().pods().stream().map(Pod::name).toList());
       System.out.println("listed " + fresh.pods().stream().map(Pod::name).toList());
-      System.out.println("claims " + fresh.claims().stream().map(Pvc::name).toList());
+      System.out.println("claims " + fresh.pvcs().stream().map(Pvc::name).toList());
     }
     System.exit(0);
   }

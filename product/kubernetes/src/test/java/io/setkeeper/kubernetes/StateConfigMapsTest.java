@@ -23,7 +23,7 @@ class StateConfigMapsTest {
       new SetScope("default", "mongo", Map.of(), "mongo", "cluster.local", 27017);
 
   @Test
-  void anInitiationUnderWayIsReadAsItWasWritten() {
+  void anInitiationInProgressIsReadAsItWasWritten() {
     PersistedState record = new PersistedState.Initiating("7", "mongo-0", "uid", List.of("a", "b"));
     assertThat(readBack(record)).isEqualTo(record);
   }
@@ -53,7 +53,7 @@ class StateConfigMapsTest {
   }
 
   @Test
-  void aSetWithoutClaimsIsReadAsItWasWritten() {
+  void aSetWithoutPvcsIsReadAsItWasWritten() {
     PersistedState record = new PersistedState.Initiating("7", "mongo-0", "uid", List.of());
     assertThat(readBack(record)).isEqualTo(record);
   }

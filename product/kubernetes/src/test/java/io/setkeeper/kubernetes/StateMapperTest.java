@@ -135,7 +135,7 @@ class StateMapperTest {
   }
 
   @Test
-  void claimsAreFoundByTheirTemplateEvenWithoutAPod() {
+  void pvcsAreFoundByTheirTemplateEvenWithoutAPod() {
     ObjectNode set =
         Yaml.object(
             """
@@ -143,10 +143,9 @@ class StateMapperTest {
             metadata: {name: mongo}
             spec: {volumeClaimTemplates: [{metadata: {name: data}}]}
             """);
-    List<ObjectNode> claims =
-        List.of(
-            claim("data-mongo-4"), claim("data-mongo-x"), claim("logs-mongo-0"), claim("other"));
-    assertThat(StateMapper.claims(claims, new StatefulSetObject(set)))
+    List<ObjectNode> pvcs =
+        List.of(pvc("data-mongo-4"), pvc("data-mongo-x"), pvc("logs-mongo-0"), pvc("other"));
+    assertThat(StateMapper.pvcs(pvcs, new StatefulSetObject(set)))
         .containsExactly(new Pvc("data-mongo-4", 4, "uid-data-mongo-4"));
   }
 
@@ -154,7 +153,7 @@ class StateMapperTest {
     return Optional.empty();
   }
 
-  private static ObjectNode claim(String name) {
+  private static ObjectNode pvc(String name) {
     return Yaml.object(
         "{kind: PersistentVolumeClaim, metadata: {name: %1$s, uid: uid-%1$s}}".formatted(name));
   }

@@ -59,7 +59,7 @@ class UserReportTest {
   }
 
   @Test
-  void aCallerWithoutALoginGetsTheLatestReportUnlessTheAnnotationsHaveChanged() {
+  void aCallerWithoutCredentialsGetsTheLatestReportUnlessTheAnnotationsHaveChanged() {
     UsersView latest = new UsersView.Unavailable("new");
     Map<String, UserReport> reports =
         Map.of(

@@ -14,11 +14,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/** The steps of a copy from a VolumeSnapshot, with a fake API server. */
+/** The steps of a base backup from a VolumeSnapshot, with a fake API server. */
 class VolumeSnapshotsTest {
   private static final String CORE = "/api/v1/namespaces/default/";
   private static final String POD = CORE + "pods/mongo-snapshot";
-  private static final String CLAIM = CORE + "persistentvolumeclaims/mongo-snapshot";
+  private static final String PVC = CORE + "persistentvolumeclaims/mongo-snapshot";
   private static final String SNAPSHOT =
       "/apis/snapshot.storage.k8s.io/v1/namespaces/default/volumesnapshots/mongo-snapshot";
 
@@ -55,7 +55,7 @@ class VolumeSnapshotsTest {
   }
 
   private List<String> existing() {
-    return Stream.of(SNAPSHOT, CLAIM, POD).filter(api.stored()::contains).toList();
+    return Stream.of(SNAPSHOT, PVC, POD).filter(api.stored()::contains).toList();
   }
 
   private void started() {
@@ -105,14 +105,14 @@ class VolumeSnapshotsTest {
   }
 
   @Test
-  void aClaimOfAUserWithThatNameIsNeitherDeletedNorMounted() {
-    api.has(CLAIM, "{\"metadata\": {\"name\": \"mongo-snapshot\"}}");
+  void aPvcOfAUserWithThatNameIsNeitherDeletedNorMounted() {
+    api.has(PVC, "{\"metadata\": {\"name\": \"mongo-snapshot\"}}");
 
     assertThat(take("PREPARE a class").detail()).contains("already exists");
     started();
     assertThat(existing()).doesNotContain(POD);
     take("REMOVE a");
-    assertThat(existing()).containsExactly(CLAIM);
+    assertThat(existing()).containsExactly(PVC);
   }
 
   @Test
@@ -164,12 +164,12 @@ class VolumeSnapshotsTest {
   }
 
   @Test
-  void aPendingClaimIsReplacedByOneOfTheSnapshotsSize() {
+  void aPendingPvcIsReplacedByOneOfTheSnapshotsSize() {
     assertThat(sizeAfterASmallerRequest("Pending")).isEqualTo("2Gi");
   }
 
   @Test
-  void aBoundClaimKeepsItsSize() {
+  void aBoundPvcKeepsItsSize() {
     assertThat(sizeAfterASmallerRequest("Bound")).isEqualTo("3Gi");
   }
 
@@ -177,11 +177,11 @@ class VolumeSnapshotsTest {
     take("CUT a class");
     status(SNAPSHOT, "{restoreSize: 2Gi}");
     take("START a %d snapshot".formatted(3L << 30));
-    status(CLAIM, "{phase: %s}".formatted(phase));
+    status(PVC, "{phase: %s}".formatted(phase));
     for (int i = 0; i < 3; i++) {
       assertThat(take("START a 0 snapshot").state()).isEqualTo(State.WAITING);
     }
     assertThat(existing()).hasSize(3);
-    return api.objects().get(CLAIM).at("/spec/resources/requests/storage").asString();
+    return api.objects().get(PVC).at("/spec/resources/requests/storage").asString();
   }
 }

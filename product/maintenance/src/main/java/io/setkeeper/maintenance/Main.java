@@ -50,7 +50,7 @@ public final class Main {
         new MaintenanceLoop(MaintenanceLoop.DEFAULT_TIMEOUT, false, System.out::println)
             .run(DeploymentSelector.read(session).deployment(name));
       } catch (ApiException e) {
-        throw session.place().refusal(e, MaintenanceRun.PERMISSIONS);
+        throw session.runtime().refusal(e, MaintenanceRun.PERMISSIONS);
       }
     }
   }

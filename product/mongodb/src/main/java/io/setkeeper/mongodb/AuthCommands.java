@@ -33,7 +33,7 @@ public final class AuthCommands {
     this.mongod = mongod;
   }
 
-  /** Whether it asks for a login, by the options with which it runs. */
+  /** Whether it asks for authentication, by the options with which it runs. */
   public Optional<AuthMode> mode() {
     return answer(() -> mongod.ask("getCmdLineOpts"))
         .flatMap(reply -> Replies.document(reply, "parsed"))
@@ -61,7 +61,7 @@ public final class AuthCommands {
 
   /** The addresses from which each user has logged in within this time. */
   public Optional<Map<String, Set<String>>> recent(Duration time) {
-    return answer(() -> RecentLogins.read(mongod, time));
+    return answer(() -> RecentAuthentications.read(mongod, time));
   }
 
   /** The roles of each user. Both are written as {@code NAME@DATABASE}. */
@@ -80,13 +80,13 @@ public final class AuthCommands {
     return roles;
   }
 
-  /** Whether it accepts the login of this connection. */
+  /** Whether it accepts the credentials of this connection. */
   public Optional<Boolean> isAccepted() {
     try {
       mongod.ask("ping");
       return Optional.of(!mongod.isGuest() && !mongod.isPeer());
     } catch (MongoException e) {
-      return Failures.isWrongLogin(e) ? Optional.of(false) : Optional.empty();
+      return Failures.isAuthFailure(e) ? Optional.of(false) : Optional.empty();
     }
   }
 
@@ -100,12 +100,12 @@ public final class AuthCommands {
   }
 
   /**
-   * The logins in the last 1,024 lines of a mongod's log. They show clients whose connections are
-   * short.
+   * The authentications in the last 1,024 lines of a mongod's log. They show clients whose
+   * connections are short.
    */
-  static final class RecentLogins {
-    /** The ids of a successful login: that of current releases, and that of 5.0. */
-    private static final Pattern LOGIN = Pattern.compile("\"id\":\\s*(5286306|20250),");
+  static final class RecentAuthentications {
+    /** The ids of a successful authentication: that of current releases, and that of 5.0. */
+    private static final Pattern AUTHENTICATED = Pattern.compile("\"id\":\\s*(5286306|20250),");
 
     /** The clients' addresses by user, within this time before now by the mongod's own clock. */
     static Map<String, Set<String>> read(Commands mongod, Duration time) {
@@ -116,19 +116,19 @@ public final class AuthCommands {
           .getArray("log")
           .stream()
           .map(line -> line.asString().getValue())
-          .filter(LOGIN.asPredicate())
-          .flatMap(RecentLogins::parse)
+          .filter(AUTHENTICATED.asPredicate())
+          .flatMap(RecentAuthentications::parse)
           .filter(line -> line.getDateTime("t").getValue() >= since)
           .map(line -> line.getDocument("attr", new BsonDocument()))
           .forEach(
-              login ->
+              authentication ->
                   clients
                       .computeIfAbsent(
-                          text(login, "user", "principalName")
+                          text(authentication, "user", "principalName")
                               + "@"
-                              + text(login, "db", "authenticationDatabase"),
+                              + text(authentication, "db", "authenticationDatabase"),
                           _ -> new HashSet<>())
-                      .add(text(login, "client", "remote").replaceFirst(":[0-9]+$", "")));
+                      .add(text(authentication, "client", "remote").replaceFirst(":[0-9]+$", "")));
       return clients;
     }
 
@@ -140,8 +140,10 @@ public final class AuthCommands {
       }
     }
 
-    private static String text(BsonDocument login, String field, String formerField) {
-      return Replies.text(login, field).or(() -> Replies.text(login, formerField)).orElse("");
+    private static String text(BsonDocument authentication, String field, String formerField) {
+      return Replies.text(authentication, field)
+          .or(() -> Replies.text(authentication, formerField))
+          .orElse("");
     }
   }
 }

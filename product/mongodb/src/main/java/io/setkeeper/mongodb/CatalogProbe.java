@@ -131,7 +131,7 @@ final class CatalogProbe {
 
   /**
    * Each database costs a command, so only one page of them is searched for collections. Later
-   * databases enter that page as the first ones move away.
+   * databases enter that page as the first ones move to other shards.
    */
   private Shard.Remaining remaining(
       String shard, NameList databases, ChunkPlacement placement, MongoVersion features) {

@@ -29,7 +29,7 @@ public final class ClusterMember {
   /**
    * What the primary of a set says before it is added.
    *
-   * @param hasUser whether it has a user, or requires no login
+   * @param hasUser whether it has a user, or requires no authentication
    */
   public record Standing(boolean hasUser, Optional<Identity> identity) {}
 

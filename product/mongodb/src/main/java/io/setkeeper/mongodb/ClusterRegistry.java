@@ -13,7 +13,7 @@ import org.bson.BsonDocument;
 
 /**
  * The shards and routers that the config servers know, wherever those run. Unlike a router, a
- * config server accepts the key file as a login.
+ * config server accepts the key file for authentication.
  *
  * @param shards the names of the shards' replica sets
  * @param draining those of them that are being drained

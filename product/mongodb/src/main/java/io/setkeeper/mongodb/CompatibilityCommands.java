@@ -103,8 +103,8 @@ final class CompatibilityCommands {
   }
 
   /**
-   * Sets the FCV. If that was interrupted, the same command goes on with it. From 7.0 on, mongod
-   * wants it to be confirmed, and no release before that knows the field.
+   * Sets the FCV. If that was interrupted, the same command resumes it. From 7.0 on, mongod wants
+   * it to be confirmed, and no release before that knows the field.
    */
   static Outcome raise(Commands mongod, MongoVersion to) {
     BsonDocument command =

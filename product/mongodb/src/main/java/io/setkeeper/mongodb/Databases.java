@@ -28,8 +28,8 @@ public final class Databases {
         .toList();
   }
 
-  /** Whether a replica set accepts the login in its connection string. */
-  public static boolean acceptLogin(String uri) {
+  /** Whether a replica set accepts the credentials in its connection string. */
+  public static boolean acceptCredentials(String uri) {
     try (MongoClient client = MongoClients.create(uri)) {
       client.getDatabase("admin").runCommand(new BsonDocument("ping", new BsonInt32(1)));
       return true;

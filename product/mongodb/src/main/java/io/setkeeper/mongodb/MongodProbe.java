@@ -34,7 +34,7 @@ public final class MongodProbe {
           + " rs.add({host: …, votes: 0, priority: 0}); then the sidecars take over";
 
   /**
-   * The reason for an arbiter that requires a login. Users are data, so an arbiter has none,
+   * The reason for an arbiter that requires authentication. Users are data, so an arbiter has none,
    * whatever users the set has. Drivers do not even try to log in there (specifications: auth), nor
    * with the key file.
    */

@@ -54,7 +54,7 @@ public final class Mongods implements AutoCloseable {
   /**
    * Connects to mongods in the same cluster.
    *
-   * @param access login and TLS for the mongods
+   * @param access authentication and TLS for the mongods
    * @param nameOf the host name that the certificate of the mongod at an address must have, if the
    *     mongods use TLS: the member's name in the config, because pods are reached by their IP
    * @param onChange called from any thread when a connected mongod starts or stops answering, or
@@ -74,13 +74,13 @@ public final class Mongods implements AutoCloseable {
       Runnable onChange) {
     this.timeouts = timeouts;
     this.credentials = access.credentials();
-    this.keyFile = access.keyFile().filter(file -> !KeyFile.logins(file).isEmpty());
+    this.keyFile = access.keyFile().filter(file -> !KeyFile.readCredentials(file).isEmpty());
     this.tls = access.tls().map(TlsContext::of);
     this.nameOf = nameOf;
     this.onChange = onChange;
   }
 
-  /** Connects to mongods that require neither login nor TLS. */
+  /** Connects to mongods that require neither authentication nor TLS. */
   public Mongods(Runnable onChange) {
     this(MongodAccess.OPEN, HostPort::host, onChange);
   }
@@ -227,7 +227,7 @@ public final class Mongods implements AutoCloseable {
   }
 
   /** The commands about who logs in to a mongod. */
-  public AuthCommands logins(HostPort address) {
+  public AuthCommands authCommands(HostPort address) {
     return new AuthCommands(connection(address));
   }
 
@@ -247,7 +247,8 @@ public final class Mongods implements AutoCloseable {
   /**
    * Unlocks a mongod that a backup has locked.
    *
-   * @param inUse whether to do so while the backup still runs. It then notices, and drops the copy.
+   * @param inUse whether to do so while the backup still runs. It then notices, and drops the base
+   *     backup.
    * @return whether the mongod was locked
    */
   public boolean endBackupLock(HostPort address, boolean inUse) {
@@ -295,32 +296,32 @@ public final class Mongods implements AutoCloseable {
   }
 
   /**
-   * Whether the mongod requires a login and did not know the user in the last probe. That probe
-   * used the key file or, on loopback, the localhost exception. Under the exception, the mongod has
-   * no user at all. If it is the writable primary, {@link #ensureUser} can create the user now. An
-   * arbiter never knows a user, and needs none.
+   * Whether the mongod requires authentication and did not know the user in the last probe. That
+   * probe used the key file or, on loopback, the localhost exception. Under the exception, the
+   * mongod has no user at all. If it is the writable primary, {@link #ensureUser} can create the
+   * user now. An arbiter never knows a user, and needs none.
    */
   public boolean lacksUser(HostPort address) {
     return open(address).anyMatch(c -> !c.isArbiter() && (c.isGuest() || c.isPeer()));
   }
 
   /**
-   * Why a mongod that is watched or probed refuses the login; empty if it accepts it. The login is
-   * tried again after a pause that grows to a minute, and at once when the mongod was restarted,
-   * its set has changed, or the key file has another content.
+   * Why a mongod that is watched or probed refuses the credentials; empty if it accepts them. The
+   * credentials are tried again after a pause that grows to a minute, and at once when the mongod
+   * was restarted, its set has changed, or the key file has another content.
    */
-  public Optional<String> loginRefusal(HostPort address) {
-    return open(address).flatMap(c -> c.loginRefusal().stream()).findFirst();
+  public Optional<String> authRefusal(HostPort address) {
+    return open(address).flatMap(c -> c.authRefusal().stream()).findFirst();
   }
 
-  /** Whether one of the mongods requires a login, and the access has none. */
-  public boolean lacksLogin() {
-    return connections.values().stream().anyMatch(Connection::lacksLogin);
+  /** Whether one of the mongods requires authentication, and the access has no credentials. */
+  public boolean lacksCredentials() {
+    return connections.values().stream().anyMatch(Connection::lacksCredentials);
   }
 
   /**
    * Whether a mongod that is watched or probed has said that it is an arbiter, as of its last
-   * answer. It says so without a login, too.
+   * answer. It says so without authentication, too.
    */
   public boolean isArbiter(HostPort address) {
     return open(address).anyMatch(Connection::isArbiter);
@@ -329,7 +330,7 @@ public final class Mongods implements AutoCloseable {
   /**
    * Creates the user of the credentials, with the role root, if the mongod is the writable primary
    * of a set without users. It uses the key file or MongoDB's localhost exception. Done if the
-   * login is accepted already. Stale if there is no primary yet.
+   * credentials are accepted already. Stale if there is no primary yet.
    */
   public Outcome ensureUser(HostPort address) {
     return createUser(user -> Users.ensure(connection(address), user));
@@ -370,7 +371,8 @@ public final class Mongods implements AutoCloseable {
   }
 
   /**
-   * Asks a mongod for its login, its TLS and the names in its certificate; empty without an answer.
+   * Asks a mongod for its authentication mode, its TLS mode and the names in its certificate; empty
+   * without an answer.
    */
   public Optional<Protection> protection(HostPort address) {
     TlsSettings settings = tls.map(TlsContext::settings).orElse(TlsSettings.DEFAULT);

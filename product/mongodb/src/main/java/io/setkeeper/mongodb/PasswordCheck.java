@@ -17,8 +17,9 @@ import javax.crypto.spec.SecretKeySpec;
 import org.bson.BsonDocument;
 
 /**
- * The comparison of passwords with the keys that mongod stores (RFC 5802). A trial login would fill
- * mongod's log with failures. A key takes 15,000 rounds, so each user's last result is kept.
+ * The comparison of passwords with the keys that mongod stores (RFC 5802). A trial authentication
+ * would fill mongod's log with failures. A key takes 15,000 rounds, so each user's last result is
+ * kept.
  */
 public final class PasswordCheck {
   private final Map<String, Result> bySecret = new HashMap<>();
@@ -54,11 +55,11 @@ public final class PasswordCheck {
       if (credentials.get("SCRAM-SHA-256") instanceof BsonDocument stored) {
         return derives("SHA-256", SaslPrep.saslPrepStored(user.password()), stored);
       }
-      byte[] login = (user.principal().name() + ":mongo:" + user.password()).getBytes(UTF_8);
+      byte[] digestInput = (user.principal().name() + ":mongo:" + user.password()).getBytes(UTF_8);
       return credentials.get("SCRAM-SHA-1") instanceof BsonDocument stored
           && derives(
               "SHA-1",
-              HexFormat.of().formatHex(MessageDigest.getInstance("MD5").digest(login)),
+              HexFormat.of().formatHex(MessageDigest.getInstance("MD5").digest(digestInput)),
               stored);
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("the Java runtime lacks an algorithm of SCRAM", e);

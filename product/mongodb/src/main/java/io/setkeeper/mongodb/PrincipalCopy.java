@@ -53,8 +53,8 @@ record PrincipalCopy(Commands target, SetGlobals wanted, Optional<Principal> spa
     return !spared.equals(Optional.of(principal));
   }
 
-  private void putRole(String verb, Principal role, BsonDocument document) {
-    BsonDocument command = UserDocuments.command(verb, role);
+  private void putRole(String commandName, Principal role, BsonDocument document) {
+    BsonDocument command = UserDocuments.command(commandName, role);
     OF_A_ROLE.forEach(field -> command.append(field, document.getArray(field, new BsonArray())));
     write(role.database(), command);
   }

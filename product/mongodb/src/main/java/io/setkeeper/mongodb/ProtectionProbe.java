@@ -31,10 +31,10 @@ final class ProtectionProbe {
     } catch (MongoException e) {
       return Optional.empty();
     }
-    boolean login = AuthCommands.mode(section(options, "security")) == AuthMode.REQUIRED;
+    boolean auth = AuthCommands.mode(section(options, "security")) == AuthMode.REQUIRED;
     return hasTls(section(options, "net"))
-        ? certificate.get().map(it -> new Protection(login, true, it.names()))
-        : Optional.of(new Protection(login, false, Set.of()));
+        ? certificate.get().map(it -> new Protection(auth, true, it.names()))
+        : Optional.of(new Protection(auth, false, Set.of()));
   }
 
   private static boolean hasTls(BsonDocument net) {

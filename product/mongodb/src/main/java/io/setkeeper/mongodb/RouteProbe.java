@@ -31,7 +31,7 @@ import org.bson.BsonInt32;
 
 /**
  * A probe of a member's outside address, from this machine. It takes the steps of a driver one by
- * one, to tell which fails. It sends no login.
+ * one, to tell which fails. It sends no credentials.
  */
 public record RouteProbe(TlsSettings tls, Duration timeout) {
   /**

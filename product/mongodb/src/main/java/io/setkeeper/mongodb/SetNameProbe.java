@@ -13,7 +13,7 @@ import org.bson.BsonDocument;
  * it is from a config file.
  */
 final class SetNameProbe {
-  private static final String NEEDS_LOGIN =
+  private static final String NEEDS_CREDENTIALS =
       "it reports its options only to an authenticated client, and the sidecar can't authenticate yet: write --replSet NAME into mongod's command line in the StatefulSet, or give the sidecar the mongods' key file (SETKEEPER_KEY_FILE)";
 
   private SetNameProbe() {}
@@ -46,7 +46,7 @@ final class SetNameProbe {
           .orElseGet(SetName.None::new);
     } catch (MongoException e) {
       return new SetName.NotYet(
-          e.getCode() == ErrorCodes.UNAUTHORIZED ? NEEDS_LOGIN : Failures.words(e));
+          e.getCode() == ErrorCodes.UNAUTHORIZED ? NEEDS_CREDENTIALS : Failures.words(e));
     }
   }
 }

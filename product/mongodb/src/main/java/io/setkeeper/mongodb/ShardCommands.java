@@ -81,7 +81,7 @@ public final class ShardCommands {
         Failures::outcome);
   }
 
-  /** How long a shard's mongod keeps a range that has moved away. */
+  /** How long a shard's mongod keeps a range that has moved to another shard. */
   public Optional<Duration> orphanCleanupDelay() {
     BsonDocument command = BsonDocument.parse("{getParameter: 1, orphanCleanupDelaySecs: 1}");
     return answer(() -> server.ask("admin", command))

@@ -12,7 +12,7 @@ import org.bson.BsonString;
 final class StoredDataProbe {
   private StoredDataProbe() {}
 
-  /** The answer; empty if there is none, for example because the login may not list databases. */
+  /** The answer; empty if there is none, for example because the user may not list databases. */
   static Optional<StoredData> ask(Commands mongod) {
     try {
       BsonDocument databases = mongod.ask("listDatabases");

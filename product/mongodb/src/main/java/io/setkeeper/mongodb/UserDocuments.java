@@ -141,9 +141,9 @@ final class UserDocuments {
   }
 
   /** The beginning of a command such as {@code dropUser}. */
-  static BsonDocument command(String verb, Principal principal) {
+  static BsonDocument command(String commandName, Principal principal) {
     return new BsonDocument(
-        verb + (principal.isUser() ? "User" : "Role"), new BsonString(principal.name()));
+        commandName + (principal.isUser() ? "User" : "Role"), new BsonString(principal.name()));
   }
 
   static BsonArray names(List<Principal> roles) {

@@ -25,10 +25,10 @@ import org.bson.BsonInt64;
 import org.bson.BsonString;
 
 /**
- * The creation of the sidecar's own user, and the change of its password. A login needs a user, and
- * a user needs a primary. The sidecar creates the primary under MongoDB's localhost exception, or
- * with the set's key file. The exception ends with the first user. The key file would allow more,
- * but if the set already has users, only people may add another one.
+ * The creation of the sidecar's own user, and the change of its password. Authentication needs a
+ * user, and a user needs a primary. The sidecar creates the primary under MongoDB's localhost
+ * exception, or with the set's key file. The exception ends with the first user. The key file would
+ * allow more, but if the set already has users, only people may add another one.
  */
 final class Users {
   private static final long MAJORITY_MILLIS = 5000;
@@ -119,7 +119,7 @@ final class Users {
     }
   }
 
-  /** Declared users do not count: a sidecar has made them before the set had a login. */
+  /** Declared users do not count: a sidecar has made them before the set had authentication. */
   static boolean hasUsers(Commands mongod) {
     BsonDocument all = new BsonDocument("forAllDBs", BsonBoolean.TRUE);
     BsonDocument reply = mongod.ask("admin", new BsonDocument("usersInfo", all));
@@ -154,7 +154,7 @@ final class Users {
           .runCommand(new BsonDocument("ping", new BsonInt32(1)));
       return false;
     } catch (MongoException e) {
-      return Failures.isWrongLogin(e);
+      return Failures.isAuthFailure(e);
     }
   }
 }

@@ -9,7 +9,7 @@ class AuthCommandsTest {
   private final Script mongod = new Script();
 
   @Test
-  void clientsAreListedWithAndWithoutLoginButNoMembersOrThreads() {
+  void clientsAreListedWithAndWithoutAuthenticationButNoMembersOrThreads() {
     mongod.reply(
         "aggregate",
         """

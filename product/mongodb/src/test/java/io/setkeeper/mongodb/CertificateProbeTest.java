@@ -24,7 +24,7 @@ class CertificateProbeTest {
   private static final String HOST = "mongo-0.mongo.default.svc.cluster.local";
   private static final Authority OURS = Authority.named("our-ca");
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   private Optional<Instant> read(TestCertificate server) {
     try (FakeMongod mongod =
@@ -35,7 +35,7 @@ class CertificateProbeTest {
   }
 
   private Mongods mongods() {
-    TlsSettings tls = TlsSettings.trusting(OURS.ca(folder));
+    TlsSettings tls = TlsSettings.trusting(OURS.ca(directory));
     return new Mongods(
         new MongodAccess(Optional.empty(), Optional.of(tls)),
         Timeouts.FAR,

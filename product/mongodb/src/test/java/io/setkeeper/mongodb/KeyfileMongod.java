@@ -45,7 +45,7 @@ public final class KeyfileMongod implements FakeMongod.Host {
     return this;
   }
 
-  /** Adds databases that were written before the mongod required a login. */
+  /** Adds databases that were written before the mongod required authentication. */
   public KeyfileMongod withData() {
     hasData = true;
     return this;

@@ -68,9 +68,9 @@ class LargeCatalogIT {
     }
   }
 
-  LargeCatalogIT(@TempDir Path folder) throws IOException {
+  LargeCatalogIT(@TempDir Path directory) throws IOException {
     int port = ClosedPort.free();
-    mongod = BareMongod.start(folder, port);
+    mongod = BareMongod.start(directory, port);
     client = DirectClient.open(new HostPort("127.0.0.1", port), MongodAccess.OPEN, "test", TIMEOUT);
   }
 

@@ -126,7 +126,7 @@ class MongodProbeTest {
   }
 
   @Test
-  void aMongodThatRequiresALoginIsUnknownWithThatReason() {
+  void aMongodThatRequiresAuthenticationIsUnknownWithThatReason() {
     Script mongod =
         new Script().error("replSetGetStatus", Recordings.line("with_keyfile", 2).error());
     assertThat(MongodProbe.ask(mongod))

@@ -25,10 +25,10 @@ class RouteProbeTest {
               BsonDocument.parse(
                   "{ok: 1, ismaster: true, maxWireVersion: 21, setName: 'rs0', me: 'db-0:27017'}");
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   private RouteProbe.Result ask(int port, Duration timeout) {
-    TlsSettings tls = TlsSettings.trusting(OURS.ca(folder));
+    TlsSettings tls = TlsSettings.trusting(OURS.ca(directory));
     return new RouteProbe(tls, timeout).ask(new HostPort(HOST, port), true);
   }
 

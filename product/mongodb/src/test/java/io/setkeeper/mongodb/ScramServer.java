@@ -46,7 +46,7 @@ final class ScramServer {
   BsonDocument answer(BsonDocument command) {
     String message = new String(command.getBinary("payload").getData(), UTF_8);
     try {
-      return command.containsKey("saslStart") ? start(message) : goOn(message);
+      return command.containsKey("saslStart") ? start(message) : nextMessage(message);
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException(e);
     }
@@ -65,17 +65,17 @@ final class ScramServer {
     return payload(first, false);
   }
 
-  private BsonDocument goOn(String message) throws GeneralSecurityException {
+  private BsonDocument nextMessage(String message) throws GeneralSecurityException {
     Map<String, String> fields = fields(message);
     String all = "%s,%s,c=%s,r=%s".formatted(bare, first, fields.get("c"), fields.get("r"));
     byte[] salted = salted(password.orElseThrow());
     byte[] storedKey = sha256(hmac(salted, "Client Key"));
     byte[] signature = hmac(storedKey, all);
-    byte[] proof = Base64.getDecoder().decode(fields.get("p"));
-    for (int i = 0; i < proof.length; i++) {
-      proof[i] ^= signature[i];
+    byte[] clientProof = Base64.getDecoder().decode(fields.get("p"));
+    for (int i = 0; i < clientProof.length; i++) {
+      clientProof[i] ^= signature[i];
     }
-    if (!Arrays.equals(sha256(proof), storedKey)) {
+    if (!Arrays.equals(sha256(clientProof), storedKey)) {
       return failed();
     }
     done = true;

@@ -43,7 +43,7 @@ class SetNameProbeTest {
   }
 
   @Test
-  void aNewMongodThatRequiresALoginSaysWhatToDo() {
+  void aNewMongodThatRequiresAuthenticationSaysWhatToDo() {
     try (FakeMongod mongod = FakeMongod.start(new KeyfileMongod(true));
         Mongods mongods =
             new Mongods(

@@ -30,7 +30,7 @@ class TlsTest {
   private static final Authority THEIRS = Authority.named("their-ca");
   private static final TestCertificate SERVER = OURS.issue("mongo-0", HOST);
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   @Test
   void aCertificateOfTheCaWithTheMembersNameIsAccepted() {
@@ -90,7 +90,7 @@ class TlsTest {
   }
 
   private Path clientFile(TestCertificate client) {
-    return client.write(folder.resolve("client.pem"));
+    return client.write(directory.resolve("client.pem"));
   }
 
   @Test
@@ -101,7 +101,10 @@ class TlsTest {
   @Test
   void aRevokedCertificateIsNotAccepted() {
     TlsSettings settings =
-        new Files().ca(OURS).crl(OURS.revoke(folder, SERVER.certificate())).allowing(false, false);
+        new Files()
+            .ca(OURS)
+            .crl(OURS.revoke(directory, SERVER.certificate()))
+            .allowing(false, false);
     assertThat(why(SERVER, false, settings, HOST)).startsWith("its certificate is not accepted (");
     assertThat(ask(OURS.issue("mongo-0", HOST), false, settings, HOST))
         .isInstanceOf(Mongod.InSet.class);
@@ -127,7 +130,7 @@ class TlsTest {
 
   @Test
   void aMissingFileIsReportedAtOnce() {
-    Path missing = folder.resolve("no-such.crt");
+    Path missing = directory.resolve("no-such.crt");
     TlsSettings settings = TlsSettings.trusting(missing);
     assertThatThrownBy(() -> mongods(settings, HOST))
         .isInstanceOf(IllegalArgumentException.class)
@@ -168,7 +171,7 @@ class TlsTest {
     private Optional<Path> crl = Optional.empty();
 
     Files ca(Authority authority) {
-      ca = Optional.of(authority.ca(folder));
+      ca = Optional.of(authority.ca(directory));
       return this;
     }
 

@@ -53,7 +53,7 @@ public final class RemoteSnapshotReader implements AutoCloseable {
    * Opens a reader for a StatefulSet. Empty if there is no such StatefulSet. The caller closes the
    * client.
    *
-   * @param access login and TLS for the mongods
+   * @param access authentication and TLS for the mongods
    * @param resolvers the ways to reach the pods' mongods, tried in this order until one answers
    * @throws IllegalStateException if the API server refuses the request or does not answer; the
    *     message has the reason
@@ -85,7 +85,7 @@ public final class RemoteSnapshotReader implements AutoCloseable {
             self(view.pods(), answers),
             view.statefulSet(),
             view.pods(),
-            view.claims(),
+            view.pvcs(),
             view.record(),
             view.lease(),
             ExitedMongods.explained(answers, view.ends()));
@@ -111,9 +111,9 @@ public final class RemoteSnapshotReader implements AutoCloseable {
     return Optional.empty();
   }
 
-  /** Whether a mongod requires a login, and this reader has none. */
-  public boolean lacksLogin() {
-    return mongods.values().stream().anyMatch(Mongods::lacksLogin);
+  /** Whether a mongod requires authentication, and this reader has no credentials. */
+  public boolean lacksCredentials() {
+    return mongods.values().stream().anyMatch(Mongods::lacksCredentials);
   }
 
   /**

@@ -91,7 +91,7 @@ public final class ReplicaSetProxy implements AutoCloseable {
 
   /**
    * Reserves ports for members. A proxy of theirs on another port is closed, and the next {@link
-   * #update} opens it again. Removed members lose their claim to these ports.
+   * #update} opens it again. Removed members no longer reserve these ports.
    *
    * @throws IllegalArgumentException if a port is out of range
    */

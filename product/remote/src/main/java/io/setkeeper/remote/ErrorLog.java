@@ -23,8 +23,8 @@ public final class ErrorLog {
    * @throws IOException if it can't be written
    */
   public static Path write(Exception error, Environment environment) throws IOException {
-    Path folder = Files.createDirectories(environment.cacheHome());
-    Path file = folder.resolve(NAME);
+    Path directory = Files.createDirectories(environment.cacheHome());
+    Path file = directory.resolve(NAME);
     try (PrintWriter log = new PrintWriter(Files.newBufferedWriter(file))) {
       log.println(Instant.now());
       error.printStackTrace(log);

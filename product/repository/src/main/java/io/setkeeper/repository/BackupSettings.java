@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The settings of a backup process, from environment variables. Those for login and TLS are the
- * sidecar's. restic reads its own variables, such as {@code RESTIC_REPOSITORY}.
+ * The settings of a backup process, from environment variables. Those for authentication and TLS
+ * are the sidecar's. restic reads its own variables, such as {@code RESTIC_REPOSITORY}.
  *
  * @param environment all variables
  */
@@ -35,7 +35,7 @@ public record BackupSettings(Map<String, String> environment) {
   /** The program that reads copies of this directory: a mongod of the same version. */
   public static final String PROGRAM = "SETKEEPER_BACKUP_PROGRAM";
 
-  /** The time between two copies, such as {@code 24h}. */
+  /** The time between two base backups, such as {@code 24h}. */
   public static final String EVERY = "SETKEEPER_BACKUP_EVERY";
 
   /** The VolumeSnapshotClass. Without it, the files are copied. */
@@ -70,8 +70,8 @@ public record BackupSettings(Map<String, String> environment) {
   public static final String RESTORED = "SETKEEPER_RESTORED";
 
   /**
-   * The state in the record of the restored set's sidecars. It is empty until there is a set, and
-   * says the same as {@link #RESTORED}.
+   * The state in the state ConfigMap of the restored set's sidecars. It is empty until there is a
+   * set, and says the same as {@link #RESTORED}.
    */
   public static final String RECORDED = "SETKEEPER_RESTORE_RECORD";
 
@@ -107,7 +107,7 @@ public record BackupSettings(Map<String, String> environment) {
     return HostPort.parse(new HostPort(host, HostPort.DEFAULT_PORT).host() + ":" + port);
   }
 
-  /** Login and TLS for the set's mongods. */
+  /** Authentication and TLS for the set's mongods. */
   public MongodAccess access() {
     try {
       return AccessSettings.read(environment);
@@ -133,7 +133,7 @@ public record BackupSettings(Map<String, String> environment) {
     return Path.of(value(DATA, USUAL_DATA));
   }
 
-  /** The mongod that opens copies. By default, it is the one on the PATH. */
+  /** The mongod that opens base backups. By default, it is the one on the PATH. */
   public Path program() {
     return Path.of(value(PROGRAM, "mongod"));
   }
@@ -155,7 +155,9 @@ public record BackupSettings(Map<String, String> environment) {
     }
   }
 
-  /** What is kept. A wrong value must not mean the default, which could delete wanted copies. */
+  /**
+   * What is kept. A wrong value must not mean the default, which could delete wanted base backups.
+   */
   public Retention keep() {
     try {
       return Retention.parse(value(Retention.VARIABLE, Retention.DEFAULT.toString()));

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 /**
  * The installation of this program into a directory: its Java runtime, jars and restic. An init
  * container of the image {@code setkeeper/backup} copies them into a volume. From there, they run
- * in a container of mongod's own image, because only that mongod can open copies.
+ * in a container of mongod's own image, because only that mongod can open base backups.
  */
 public final class Installation {
   /** The file with java's arguments, which only the image has. */

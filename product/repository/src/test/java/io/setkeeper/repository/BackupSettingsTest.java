@@ -28,7 +28,7 @@ class BackupSettingsTest {
   }
 
   @Test
-  void theLoginIsThatOfTheSidecar() {
+  void theCredentialsAreThoseOfTheSidecar() {
     BackupSettings settings =
         new BackupSettings(Map.of("MONGODB_USERNAME", "keeper", "MONGODB_PASSWORD", "secret"));
 

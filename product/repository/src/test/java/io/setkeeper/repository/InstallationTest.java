@@ -10,16 +10,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class InstallationTest {
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   @Test
   void anInstallationThatWasBrokenOffIsCompleted() throws IOException {
-    Path home = Files.createDirectories(folder.resolve("home"));
+    Path home = Files.createDirectories(directory.resolve("home"));
     Files.writeString(home.resolve("backup"), "arguments");
     Path java = Files.createDirectories(home.resolve("java/bin")).resolve("java");
     Files.writeString(java, "program");
     assertThat(java.toFile().setExecutable(true)).isTrue();
-    Path volume = Files.createDirectories(folder.resolve("volume"));
+    Path volume = Files.createDirectories(directory.resolve("volume"));
     Files.writeString(volume.resolve("backup"), "argu");
 
     Installation.copy(home, volume);
@@ -30,7 +30,7 @@ class InstallationTest {
 
   @Test
   void anotherProgramInstallsNothing() {
-    assertThatThrownBy(() -> Installation.copy(folder, folder.resolve("volume")))
+    assertThatThrownBy(() -> Installation.copy(directory, directory.resolve("volume")))
         .isInstanceOf(BackupFailure.class)
         .hasMessageContaining("setkeeper/backup");
   }

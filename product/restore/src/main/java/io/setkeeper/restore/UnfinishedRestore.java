@@ -7,8 +7,8 @@ import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.remote.ShellWord;
 import io.setkeeper.remote.cluster.MongoDeployment;
-import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.remote.cluster.RuntimeTarget;
 import io.setkeeper.restore.common.RestoringContainer;
 import io.setkeeper.restore.common.RestoringPod;
 import io.setkeeper.restore.newset.StartedRestore;
@@ -42,7 +42,7 @@ public record UnfinishedRestore(
   /** Reads the restores of which a deployment is the original or the result. */
   public static List<UnfinishedRestore> of(MongoDeployment deployment) {
     String source = RestoreState.sourceOf(deployment);
-    Place place = deployment.place();
+    RuntimeTarget runtime = deployment.runtime();
     return new RestoreStore(deployment.kube())
         .in(deployment.namespace()).stream()
             .filter(it -> it.source().equals(source))
@@ -50,12 +50,12 @@ public record UnfinishedRestore(
                 it ->
                     new UnfinishedRestore(
                         it,
-                        progress(new StartedRestore(deployment.kube(), it), it.wording(place)),
-                        "setkeeper " + it.resumeCommand() + place.options(it.sourceNamespace()),
+                        progress(new StartedRestore(deployment.kube(), it), it.wording(runtime)),
+                        "setkeeper " + it.resumeCommand() + runtime.options(it.sourceNamespace()),
                         abortCommand(it)
                             .map(
                                 words ->
-                                    "setkeeper " + words + place.options(it.sourceNamespace()))))
+                                    "setkeeper " + words + runtime.options(it.sourceNamespace()))))
             .toList();
   }
 

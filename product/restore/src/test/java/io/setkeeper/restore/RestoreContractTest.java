@@ -111,7 +111,8 @@ class RestoreContractTest {
         "POST /apis/authorization.k8s.io/v1/selfsubjectaccessreviews",
         "{\"status\": {\"allowed\": true}}");
     deployment =
-        new MongoDeployment.ReplicaSet(kube, fixture.place(), MongoSet.in(kube, "shop").getFirst());
+        new MongoDeployment.ReplicaSet(
+            kube, fixture.runtime(), MongoSet.in(kube, "shop").getFirst());
     source = LiveSource.of(deployment, new Environment(Map.of()), CLOCK, _ -> {});
     request = Requests.of(TIME, mode == Mode.AT, Optional.empty());
     before = api.stored();
@@ -346,12 +347,11 @@ class RestoreContractTest {
     pod(
         mode == Mode.COLLECTIONS ? RUNNING : "'state': {'terminated': {'exitCode': 0}}",
         "Finished: all\n");
-    Ref claim =
-        Ref.to(Kind.PERSISTENT_VOLUME_CLAIM, podRef().namespace(), "data-" + podRef().name());
+    Ref pvc = Ref.to(Kind.PERSISTENT_VOLUME_CLAIM, podRef().namespace(), "data-" + podRef().name());
     fixture.create(
-        claim.type(),
-        claim.namespace(),
-        claim.name(),
+        pvc.type(),
+        pvc.namespace(),
+        pvc.name(),
         "{'metadata': {'labels': %s}, 'spec': {'volumeName': 'pv'}}"
             .formatted(statefulSet().at("/spec/selector/matchLabels")));
     fixture.create(
@@ -359,7 +359,7 @@ class RestoreContractTest {
         "",
         "pv",
         "{'spec': {'claimRef': {'uid': '%s'}}}"
-            .formatted(Json.uid(fixture.objects().get(claim.path()))));
+            .formatted(Json.uid(fixture.objects().get(pvc.path()))));
     assertThat(run()).containsInstanceOf(StepResult.Done.class);
   }
 
@@ -415,7 +415,7 @@ class RestoreContractTest {
 
   private String printed() {
     return output.stream()
-        .map(new Wording(fixture.place(), source.set())::of)
+        .map(new Wording(fixture.runtime(), source.set())::of)
         .collect(Collectors.joining("\n"));
   }
 }

@@ -43,7 +43,7 @@ public record BackupFaults(BackupReport report, List<Pod> pods, Instant now) {
             + backupNow;
     List<Diagnostic> all = new ArrayList<>();
     report
-        .proof()
+        .restoreTest()
         .map(RestoreTestResult::fault)
         .filter(it -> !it.isEmpty())
         .map("the last restore test failed: "::concat)

@@ -12,7 +12,7 @@ import java.util.Optional;
 /**
  * The state of a set's backups.
  *
- * @param sentence what can be restored, and what the last proof said
+ * @param sentence what can be restored, and what the last restore test said
  * @param needsAccount whether a cloud identity opens the repository, which a new namespace lacks
  * @param warnings the failures of the backups
  */
@@ -28,7 +28,7 @@ public record BackupStatus(
     this(report, sentence, false, List.of());
   }
 
-  /** The sentence, and what a restore needs that no proof shows. */
+  /** The sentence, and what a restore needs that no restore test shows. */
   public List<String> lines() {
     return needsAccount ? List.of(sentence, NEEDS_ACCOUNT) : List.of(sentence);
   }

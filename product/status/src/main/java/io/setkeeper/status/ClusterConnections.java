@@ -9,7 +9,7 @@ import io.setkeeper.observe.PodTransport;
 import io.setkeeper.remote.cluster.Access;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
-import io.setkeeper.remote.cluster.Place;
+import io.setkeeper.remote.cluster.RuntimeTarget;
 import io.setkeeper.remote.cluster.SetReader;
 import io.setkeeper.remote.cluster.ShardedCluster;
 import java.time.InstantSource;
@@ -25,7 +25,7 @@ import java.util.function.Function;
  */
 final class ClusterConnections implements PodTransport, AutoCloseable {
   private final Kube kube;
-  private final Place place;
+  private final RuntimeTarget runtime;
   private final Function<MongoSet, MongodAccess> access;
   private final InstantSource clock;
   private final Map<String, StatusReader> sets = new HashMap<>();
@@ -34,12 +34,12 @@ final class ClusterConnections implements PodTransport, AutoCloseable {
 
   ClusterConnections(
       Kube kube,
-      Place place,
+      RuntimeTarget runtime,
       ShardedCluster cluster,
       Function<MongoSet, MongodAccess> access,
       InstantSource clock) {
     this.kube = kube;
-    this.place = place;
+    this.runtime = runtime;
     this.cluster = cluster;
     this.access = access;
     this.clock = clock;
@@ -63,11 +63,11 @@ final class ClusterConnections implements PodTransport, AutoCloseable {
   synchronized StatusReader reader(MongoSet set) {
     return sets.computeIfAbsent(
         set.name(),
-        _ -> Access.using(() -> new StatusReader(kube, place, set, access.apply(set), clock)));
+        _ -> Access.using(() -> new StatusReader(kube, runtime, set, access.apply(set), clock)));
   }
 
   /**
-   * Routers have no sidecar with a login. They know the users of the config servers, the first
+   * Routers have no sidecar with credentials. They know the users of the config servers, the first
    * part.
    */
   private synchronized Optional<SetReader> routers() {
@@ -78,7 +78,7 @@ final class ClusterConnections implements PodTransport, AutoCloseable {
               .map(
                   it ->
                       Access.using(
-                          () -> SetReader.open(kube, place, it.set(), access.apply(it.set()))));
+                          () -> SetReader.open(kube, runtime, it.set(), access.apply(it.set()))));
     }
     return routers;
   }

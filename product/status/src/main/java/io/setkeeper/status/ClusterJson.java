@@ -57,7 +57,7 @@ public final class ClusterJson {
                 json.set(
                     "backup",
                     StatusJson.restorable(
-                        it.windows().reversed().stream().findFirst(), it.proof())));
+                        it.windows().reversed().stream().findFirst(), it.restoreTest())));
     json.putArray("sets").addAll(status.sets().stream().map(ClusterJson::set).toList());
     return json;
   }

@@ -24,7 +24,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The problems of a cluster as a whole, each with its remedy. A drain that goes on is none. Pure.
+ * The problems of a cluster as a whole, each with its remedy. A drain that makes progress is no
+ * problem. Pure.
  */
 record ClusterProblems(Routing routing) {
   /** The coordinator does not know how the caller reaches the cluster. */

@@ -19,8 +19,8 @@ public record ClusterSet(MongoSet set, ClusterRole role, StatusSnapshot state) {
     return state.status();
   }
 
-  /** Whether its state is not known, because the caller has no login. */
-  public boolean lacksLogin() {
+  /** Whether its state is not known, because the caller has no credentials. */
+  public boolean lacksCredentials() {
     return status().problems().contains(CredentialsProblem.of(set));
   }
 
@@ -31,7 +31,7 @@ public record ClusterSet(MongoSet set, ClusterRole role, StatusSnapshot state) {
 
   /** Its health in a word. */
   public String health() {
-    if (lacksLogin()) {
+    if (lacksCredentials()) {
       return "unknown";
     }
     return status().healthy() ? "healthy" : "unhealthy";

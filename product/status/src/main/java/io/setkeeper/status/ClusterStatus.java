@@ -171,12 +171,12 @@ public record ClusterStatus(
     }
     // Routers refuse a caller without credentials too, and can't answer without config servers.
     List<Diagnostic> ofRouting =
-        config().filter(it -> it.lacksLogin() || it.state().isStopped()).isPresent()
+        config().filter(it -> it.lacksCredentials() || it.state().isStopped()).isPresent()
             ? routing.podProblems()
             : routing.problems();
     Stream<Diagnostic> ofConfig =
         config()
-            .filter(it -> coordinator().isEmpty() && !it.lacksLogin())
+            .filter(it -> coordinator().isEmpty() && !it.lacksCredentials())
             .filter(it -> !it.hasPodIn(diagnosis) && !it.state().isStopped())
             .map(it -> new ClusterProblems(routing).withoutPrimary(it.set()))
             .stream();
@@ -196,7 +196,7 @@ public record ClusterStatus(
         false);
   }
 
-  /** What can be restored, and what the proofs have said; empty if no set has backups. */
+  /** What can be restored, and what the restore tests have said; empty if no set has backups. */
   public Optional<String> restorable(ZoneId zone) {
     if (needed().allMatch(it -> it.status().backup().isEmpty())) {
       return Optional.empty();

@@ -20,8 +20,8 @@ import io.setkeeper.observe.ClusterSnapshotReader;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
-import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.remote.cluster.PodInfo;
+import io.setkeeper.remote.cluster.RuntimeTarget;
 import io.setkeeper.remote.cluster.ShardedCluster;
 import io.setkeeper.status.backup.SetBackups;
 import io.setkeeper.status.diagnosis.DiagnosisReader;
@@ -48,7 +48,7 @@ import tools.jackson.databind.JsonNode;
  */
 public final class ClusterStatusReader implements DeploymentReader {
   private final Kube kube;
-  private final Place place;
+  private final RuntimeTarget runtime;
   private final InstantSource clock;
   private final ClusterConnections connections;
   private final ClusterSnapshotReader snapshots;
@@ -59,28 +59,32 @@ public final class ClusterStatusReader implements DeploymentReader {
   /**
    * Opens a reader. It sends no request yet.
    *
-   * @param access the login and TLS settings for a set. The routers get those of the config
+   * @param access the credentials and TLS settings for a set. The routers get those of the config
    *     servers.
    */
   public ClusterStatusReader(
       Kube kube,
-      Place place,
+      RuntimeTarget runtime,
       ShardedCluster cluster,
       Function<MongoSet, MongodAccess> access,
       InstantSource clock) {
     this.kube = kube;
-    this.place = place;
+    this.runtime = runtime;
     this.clock = clock;
-    this.connections = new ClusterConnections(kube, place, cluster, access, clock);
+    this.connections = new ClusterConnections(kube, runtime, cluster, access, clock);
     this.snapshots = new ClusterSnapshotReader(Router.Detail.FULL, connections);
-    this.diagnosis = new DiagnosisReader(kube, place, cluster.namespace());
-    this.problems = new ProblemReader(kube, place, cluster.namespace());
+    this.diagnosis = new DiagnosisReader(kube, runtime, cluster.namespace());
+    this.problems = new ProblemReader(kube, runtime, cluster.namespace());
   }
 
   /** Opens a reader with the credentials and TLS settings of this process's environment. */
   public static ClusterStatusReader open(MongoDeployment.Sharded it) {
     return new ClusterStatusReader(
-        it.kube(), it.place(), it.cluster(), set -> it.open(set).access(), InstantSource.system());
+        it.kube(),
+        it.runtime(),
+        it.cluster(),
+        set -> it.open(set).access(),
+        InstantSource.system());
   }
 
   @Override
@@ -96,7 +100,7 @@ public final class ClusterStatusReader implements DeploymentReader {
                 routing,
                 sets,
                 SetBackups.ofCluster(cluster, pods),
-                place.connection(cluster),
+                runtime.connection(cluster),
                 List.of()));
   }
 
@@ -135,7 +139,7 @@ public final class ClusterStatusReader implements DeploymentReader {
             .stream()
             .flatMap(Optional::stream)
             .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
-    RemedyCommands commands = new RemedyCommands(place, status.cluster().namespace());
+    RemedyCommands commands = new RemedyCommands(runtime, status.cluster().namespace());
     return StalledRouters.problem(status.cluster().toString(), layout, answers, commands);
   }
 
@@ -171,7 +175,7 @@ public final class ClusterStatusReader implements DeploymentReader {
             .flatMap(set -> SetObjects.read(kube, set.namespace(), set.name()).stream())
             .flatMap(set -> problems.of(set, clock.instant()).stream())
             .toList();
-    return new Routing(cluster, snapshot, routers, found, place.options(cluster.namespace()));
+    return new Routing(cluster, snapshot, routers, found, runtime.options(cluster.namespace()));
   }
 
   /** The first read also opens the connection, which takes long far away or on a busy machine. */

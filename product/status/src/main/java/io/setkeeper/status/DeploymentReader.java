@@ -21,7 +21,7 @@ public sealed interface DeploymentReader extends AutoCloseable
         set -> StatusReader.open(deployment.open(set), access.apply(set)),
         cluster ->
             new ClusterStatusReader(
-                deployment.kube(), deployment.place(), cluster, access, InstantSource.system()));
+                deployment.kube(), deployment.runtime(), cluster, access, InstantSource.system()));
   }
 
   /** Reads the present state. This takes seconds if a server does not answer. */

@@ -99,13 +99,13 @@ public record Routing(
             .filter(_ -> routers.size() < wantedRouters()));
   }
 
-  /** A call of a verb for the cluster. */
-  public String command(String verb) {
-    return "setkeeper %s %s%s".formatted(verb, cluster, options);
+  /** A call of a command for the cluster. */
+  public String command(String subcommand) {
+    return "setkeeper %s %s%s".formatted(subcommand, cluster, options);
   }
 
-  /** A call of a verb for one of its StatefulSets. */
-  public String command(String verb, String statefulSet) {
-    return "setkeeper %s statefulset/%s%s".formatted(verb, statefulSet, options);
+  /** A call of a command for one of its StatefulSets. */
+  public String command(String subcommand, String statefulSet) {
+    return "setkeeper %s statefulset/%s%s".formatted(subcommand, statefulSet, options);
   }
 }

@@ -67,7 +67,7 @@ public record ShardStatus(
     return listed.flatMap(it -> it.bytes().stream().boxed().findFirst());
   }
 
-  /** What has yet to move away; empty unless it drains. */
+  /** What has yet to move to other shards; empty unless it drains. */
   public Optional<String> left() {
     return listed.filter(Shard::draining).map(ShardStatus::contents);
   }

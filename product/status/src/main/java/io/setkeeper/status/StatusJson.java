@@ -46,14 +46,15 @@ public final class StatusJson {
     return json;
   }
 
-  /** The latest seconds that can be restored, and the last proof. */
-  public static ObjectNode restorable(Optional<Window> latest, Optional<RestoreTestResult> proved) {
+  /** The latest seconds that can be restored, and the last restore test. */
+  public static ObjectNode restorable(
+      Optional<Window> latest, Optional<RestoreTestResult> restoreTest) {
     ObjectNode json = Json.object();
     ObjectNode restorable = json.putObject("restorable");
     latest.ifPresentOrElse(
         window -> restorable.put("from", window.from()).put("to", window.to()),
         () -> restorable.putNull("from").putNull("to"));
-    return json.set("proof", restoreTest(proved));
+    return json.set("proof", restoreTest(restoreTest));
   }
 
   /** The last restore test. Without one, its fields are null. */
@@ -69,7 +70,7 @@ public final class StatusJson {
   private static void put(ObjectNode json, BackupStatus backup) {
     BackupReport report = backup.report();
     json.put("restoreNeedsAccount", backup.needsAccount());
-    json.setAll(restorable(report.window(), report.proof()));
+    json.setAll(restorable(report.window(), report.restoreTest()));
     json.put("trouble", report.trouble());
     json.put("step", report.progress().step());
     json.put("snapshotFault", report.snapshotFault());

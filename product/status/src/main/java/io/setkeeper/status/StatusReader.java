@@ -25,8 +25,8 @@ import io.setkeeper.remote.cluster.Access;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
-import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.remote.cluster.PodInfo;
+import io.setkeeper.remote.cluster.RuntimeTarget;
 import io.setkeeper.remote.cluster.SetReader;
 import io.setkeeper.repository.report.ReportText;
 import io.setkeeper.status.backup.IdentityReader;
@@ -60,7 +60,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** The reader of one replica set's status. Each call reads it again. */
 public final class StatusReader implements DeploymentReader {
   private final Kube kube;
-  private final Place place;
+  private final RuntimeTarget runtime;
   private final MongoSet set;
   private final SetReader reader;
   private final ProblemReader problems;
@@ -75,23 +75,23 @@ public final class StatusReader implements DeploymentReader {
   private Optional<ApiObjects> objects = Optional.empty();
 
   /** The Kubernetes objects of a set, as the API server has them. */
-  public record ApiObjects(ObjectNode statefulSet, List<JsonNode> pods, List<JsonNode> claims) {}
+  public record ApiObjects(ObjectNode statefulSet, List<JsonNode> pods, List<JsonNode> pvcs) {}
 
   /**
    * Opens a reader. It sends no request to the members yet.
    *
    * @param set an existing set
-   * @param access the login and TLS settings for the mongods
+   * @param access the credentials and TLS settings for the mongods
    */
   public StatusReader(
-      Kube kube, Place place, MongoSet set, MongodAccess access, InstantSource clock) {
+      Kube kube, RuntimeTarget runtime, MongoSet set, MongodAccess access, InstantSource clock) {
     this.kube = kube;
-    this.place = place;
+    this.runtime = runtime;
     this.set = set;
-    this.reader = SetReader.open(kube, place, set, access);
-    this.problems = new ProblemReader(kube, place, set.namespace());
-    this.diagnosis = new DiagnosisReader(kube, place, set.namespace());
-    this.vitals = new VitalsReader(kube, place, set, reader);
+    this.reader = SetReader.open(kube, runtime, set, access);
+    this.problems = new ProblemReader(kube, runtime, set.namespace());
+    this.diagnosis = new DiagnosisReader(kube, runtime, set.namespace());
+    this.vitals = new VitalsReader(kube, runtime, set, reader);
     this.zones = new NodeZones(kube);
     this.external = new ExternalWarnings(kube, pod -> reader.send(pod, Mongods::protection));
     this.versions = new ReportedVersions(pod -> reader.send(pod, Mongods::version));
@@ -107,27 +107,27 @@ public final class StatusReader implements DeploymentReader {
   /** Opens a reader with settings that the user has given. */
   public static StatusReader open(MongoDeployment.ReplicaSet it, MongodAccess access) {
     return Access.using(
-        () -> new StatusReader(it.kube(), it.place(), it.set(), access, InstantSource.system()));
+        () -> new StatusReader(it.kube(), it.runtime(), it.set(), access, InstantSource.system()));
   }
 
   @Override
   public StatusSnapshot read() {
     List<JsonNode> own = set.pods(kube);
     List<PodInfo> pods = own.stream().map(PodInfo::of).sorted(PodInfo.BY_ORDINAL).toList();
-    List<JsonNode> ownClaims =
+    List<JsonNode> ownPvcs =
         kube.list(Kind.PERSISTENT_VOLUME_CLAIM, set.namespace()).stream()
-            .filter(claim -> set.ownsClaim(Json.name(claim)))
+            .filter(pvc -> set.ownsPvc(Json.name(pvc)))
             .toList();
-    Map<String, String> claims =
-        ownClaims.stream()
+    Map<String, String> pvcs =
+        ownPvcs.stream()
             .collect(toUnmodifiableMap(Json::name, c -> Json.text(c, "status", "phase")));
     Optional<ObjectNode> statefulSet = kube.find(set.ref());
-    objects = statefulSet.map(it -> new ApiObjects(it, own, ownClaims));
+    objects = statefulSet.map(it -> new ApiObjects(it, own, ownPvcs));
     int wanted = statefulSet.map(it -> new StatefulSetObject(it).replicas()).orElse(0);
     Snapshot snapshot = reader.requireSnapshot();
     last = Optional.of(snapshot);
     SetStatus status =
-        Assessment.of(set, snapshot, pods, clock.instant(), place::rssMiB)
+        Assessment.of(set, snapshot, pods, clock.instant(), runtime::rssMiB)
             .withOpen(statefulSet.map(it -> missingSafeguards(it, own, snapshot)).orElse(List.of()))
             .withUsers(UserStatus.of(snapshot.users()))
             .withCluster(statefulSet.flatMap(it -> new StatefulSetObject(it).cluster()))
@@ -141,15 +141,15 @@ public final class StatusReader implements DeploymentReader {
     return new StatusSnapshot(
         wanted,
         pods,
-        claims,
+        pvcs,
         withProblems(status, snapshot)
             .withRisks(risks(status, snapshot, own).withExternal(outside))
             .withMigration(
                 MigrationStatus.of(
                     snapshot,
                     status.mongodb().versions(),
-                    new RemedyCommands(place, set.namespace()))),
-        place.connection(set, pods.stream().map(PodInfo::name).toList()));
+                    new RemedyCommands(runtime, set.namespace()))),
+        runtime.connection(set, pods.stream().map(PodInfo::name).toList()));
   }
 
   @Override
@@ -207,7 +207,7 @@ public final class StatusReader implements DeploymentReader {
         .withWarnings(
             new BackupFaults(report, BackupFaults.podsOf(snapshot), clock.instant())
                 .warnings(
-                    new RemedyCommands(place, set.namespace()).setkeeper("backup now", target)))
+                    new RemedyCommands(runtime, set.namespace()).setkeeper("backup now", target)))
         .withNeedsAccount(identity.isUsed(statefulSet, own, clock.instant()));
   }
 
@@ -222,23 +222,23 @@ public final class StatusReader implements DeploymentReader {
             .toList();
     return new MissingSafeguards(
             templates,
-            new StatefulSetObject(statefulSet).deployment() + place.options(set.namespace()),
-            MissingSafeguards.Installation.of(statefulSet, place.isLocal()))
-        .find(() -> reportedLogin(snapshot)).stream()
+            new StatefulSetObject(statefulSet).deployment() + runtime.options(set.namespace()),
+            MissingSafeguards.Installation.of(statefulSet, runtime.isLocal()))
+        .find(() -> reportedAuthMode(snapshot)).stream()
             .map(it -> snapshot.join().isPresent() ? MissingSafeguards.duringMigration(it) : it)
             .toList();
   }
 
-  private Optional<AuthMode> reportedLogin(Snapshot snapshot) {
+  private Optional<AuthMode> reportedAuthMode(Snapshot snapshot) {
     return snapshot
         .selfPod()
         .filter(_ -> snapshot.ownMongod() instanceof Mongod.InSet)
-        .flatMap(pod -> reader.send(pod, (mongods, at) -> mongods.logins(at).mode()));
+        .flatMap(pod -> reader.send(pod, (mongods, at) -> mongods.authCommands(at).mode()));
   }
 
   /** A sandbox is one machine by design. */
   private Risks risks(SetStatus status, Snapshot snapshot, List<JsonNode> own) {
-    if (place.isLocal()) {
+    if (runtime.isLocal()) {
       return Risks.NONE;
     }
     Snapshot seen =
@@ -261,7 +261,7 @@ public final class StatusReader implements DeploymentReader {
     boolean formed = !status.members().isEmpty();
     return status.withProblems(
         Stream.concat(
-                reader.lacksLogin() ? Stream.of(CredentialsProblem.of(set)) : Stream.empty(),
+                reader.lacksCredentials() ? Stream.of(CredentialsProblem.of(set)) : Stream.empty(),
                 problems
                     .of(set, status.keeper().decision(), formed, snapshot, reader, now)
                     .stream())

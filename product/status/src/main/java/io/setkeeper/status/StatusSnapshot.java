@@ -18,14 +18,14 @@ import java.util.stream.Stream;
  *
  * @param wanted the desired number of pods
  * @param pods by ordinal
- * @param claims the phase of each PVC, by name
+ * @param pvcs the phase of each PVC, by name
  * @param connection the connection string for clients on this machine, once there is a proxy
  * @param vitals known only after a {@linkplain DeploymentReader#diagnose diagnosis}
  */
 public record StatusSnapshot(
     int wanted,
     List<PodInfo> pods,
-    Map<String, String> claims,
+    Map<String, String> pvcs,
     SetStatus status,
     Optional<String> connection,
     SetVitals vitals)
@@ -33,17 +33,17 @@ public record StatusSnapshot(
 
   public StatusSnapshot {
     pods = List.copyOf(pods);
-    claims = Map.copyOf(claims);
+    pvcs = Map.copyOf(pvcs);
   }
 
   /** A snapshot without vital signs. */
   public StatusSnapshot(
       int wanted,
       List<PodInfo> pods,
-      Map<String, String> claims,
+      Map<String, String> pvcs,
       SetStatus status,
       Optional<String> connection) {
-    this(wanted, pods, claims, status, connection, SetVitals.UNKNOWN);
+    this(wanted, pods, pvcs, status, connection, SetVitals.UNKNOWN);
   }
 
   /** The snapshot before anything exists. */
@@ -53,12 +53,12 @@ public record StatusSnapshot(
 
   /** The same snapshot with another status. */
   public StatusSnapshot with(SetStatus other) {
-    return new StatusSnapshot(wanted, pods, claims, other, connection, vitals);
+    return new StatusSnapshot(wanted, pods, pvcs, other, connection, vitals);
   }
 
   /** The same snapshot with vital signs. */
   public StatusSnapshot with(SetVitals read) {
-    return new StatusSnapshot(wanted, pods, claims, status, connection, read);
+    return new StatusSnapshot(wanted, pods, pvcs, status, connection, read);
   }
 
   @Override
@@ -113,8 +113,8 @@ public record StatusSnapshot(
   /** The phase of a pod's PVCs: {@code Bound} if all are bound; empty if the pod has none. */
   public String volume(String pod) {
     List<String> phases =
-        claims.entrySet().stream()
-            .filter(claim -> claim.getKey().endsWith("-" + pod))
+        pvcs.entrySet().stream()
+            .filter(pvc -> pvc.getKey().endsWith("-" + pod))
             .map(Map.Entry::getValue)
             .toList();
     return phases.stream()

@@ -60,7 +60,7 @@ class BackupStatusTest {
   }
 
   @Test
-  void aCloudIdentityIsNamedBesideTheProof() {
+  void aCloudIdentityIsNamedBesideTheRestoreTest() {
     BackupStatus status = new BackupStatus(BackupReport.newest(Stream.empty()), "identical.");
 
     assertThat(status.withNeedsAccount(false).lines()).containsExactly("identical.");

@@ -23,7 +23,7 @@ import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.PodInfo;
 import io.setkeeper.status.explain.Snapshots;
 import io.setkeeper.status.migration.MigrationStatus;
-import io.setkeeper.status.problem.FolderPlace;
+import io.setkeeper.status.problem.DirectoryTarget;
 import io.setkeeper.status.problem.RemedyCommands;
 import io.setkeeper.status.view.Colours;
 import io.setkeeper.status.view.SetTable;
@@ -196,7 +196,7 @@ class MigratingSetTest {
     return Assessment.of(SET, snapshot, pods(), NOW, _ -> -1)
         .withMigration(
             MigrationStatus.of(
-                snapshot, List.of(version), new RemedyCommands(new FolderPlace(), "shop")));
+                snapshot, List.of(version), new RemedyCommands(new DirectoryTarget(), "shop")));
   }
 
   private String text(SetStatus status) {

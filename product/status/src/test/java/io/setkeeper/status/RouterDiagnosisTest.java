@@ -10,7 +10,7 @@ import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.mongodb.tls.TlsSettings;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.ShardedCluster;
-import io.setkeeper.status.problem.FolderPlace;
+import io.setkeeper.status.problem.DirectoryTarget;
 import io.setkeeper.status.view.ClusterTable;
 import io.setkeeper.status.view.Colours;
 import io.setkeeper.testkit.Authority;
@@ -52,10 +52,10 @@ class RouterDiagnosisTest {
 
   /** The driver reports a failed handshake only after a timeout, so all readings start at once. */
   @BeforeAll
-  static void read(@TempDir Path folder) {
+  static void read(@TempDir Path directory) {
     Authority other = Authority.named("other");
     MongodAccess trusting =
-        new MongodAccess(Optional.empty(), Optional.of(TlsSettings.trusting(OWN.ca(folder))));
+        new MongodAccess(Optional.empty(), Optional.of(TlsSettings.trusting(OWN.ca(directory))));
     MongodAccess outdated =
         new MongodAccess(Optional.of(Credentials.of("setkeeper", "old")), Optional.empty());
     try (ExecutorService threads = Executors.newCachedThreadPool()) {
@@ -133,9 +133,9 @@ class RouterDiagnosisTest {
       ServerSocketFactory sockets, String options, MongodAccess access, boolean hasSecret)
       throws IOException {
     try (FakeApi api = new FakeApi();
-        TempDirectory folder = TempDirectory.create("router-");
+        TempDirectory directory = TempDirectory.create("router-");
         ServerSocket router = sockets.createServerSocket(0, 50, InetAddress.getLoopbackAddress());
-        Kube kube = Kube.open(api.kubeconfig(folder.path()))) {
+        Kube kube = Kube.open(api.kubeconfig(directory.path()))) {
       if (hasSecret) {
         storeTlsSecret(api);
       }
@@ -148,7 +148,11 @@ class RouterDiagnosisTest {
               () -> {
                 try (ClusterStatusReader reader =
                     new ClusterStatusReader(
-                        kube, new FolderPlace(), cluster, _ -> access, InstantSource.system())) {
+                        kube,
+                        new DirectoryTarget(),
+                        cluster,
+                        _ -> access,
+                        InstantSource.system())) {
                   return reader.diagnose();
                 }
               },

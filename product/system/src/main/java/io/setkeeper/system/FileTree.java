@@ -39,11 +39,11 @@ public final class FileTree {
    * Deletes a directory or a file if it exists. A link is deleted, and what it leads to stays.
    * Another process may delete files meanwhile.
    */
-  public static void delete(Path folder) throws IOException {
-    if (!Files.exists(folder, LinkOption.NOFOLLOW_LINKS)) {
+  public static void delete(Path directory) throws IOException {
+    if (!Files.exists(directory, LinkOption.NOFOLLOW_LINKS)) {
       return;
     }
-    try (Stream<Path> paths = Files.walk(folder)) {
+    try (Stream<Path> paths = Files.walk(directory)) {
       for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
         Files.deleteIfExists(path);
       }
@@ -58,14 +58,14 @@ public final class FileTree {
    * @return false if they can still enter: it belongs to another user, or its file system has no
    *     modes
    */
-  public static boolean makePrivate(Path folder) {
+  public static boolean makePrivate(Path directory) {
     Set<PosixFilePermission> owners = PosixFilePermissions.fromString("rwx------");
     try {
-      Set<PosixFilePermission> mode = new HashSet<>(Files.getPosixFilePermissions(folder));
+      Set<PosixFilePermission> mode = new HashSet<>(Files.getPosixFilePermissions(directory));
       if (mode.retainAll(owners)) {
-        Files.setPosixFilePermissions(folder, mode);
+        Files.setPosixFilePermissions(directory, mode);
       }
-      return owners.containsAll(Files.getPosixFilePermissions(folder));
+      return owners.containsAll(Files.getPosixFilePermissions(directory));
     } catch (IOException | UnsupportedOperationException e) {
       return false;
     }

@@ -13,8 +13,8 @@ public final class SearchPath {
   /** Returns the first program of this name. An empty entry does not mean the working directory. */
   public static Optional<Path> find(String path, String name) {
     return Arrays.stream(path.split(File.pathSeparator, -1))
-        .filter(folder -> !folder.isEmpty())
-        .map(folder -> Path.of(folder, name))
+        .filter(directory -> !directory.isEmpty())
+        .map(directory -> Path.of(directory, name))
         .filter(SearchPath::isProgram)
         .findFirst();
   }

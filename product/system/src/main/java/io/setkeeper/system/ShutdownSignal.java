@@ -4,7 +4,7 @@ import java.util.concurrent.Semaphore;
 
 /**
  * The signal that asks this process to end, such as Ctrl-C at a terminal. After it, other threads
- * run on for a moment, and what they wait for goes away. They have nothing to report any more.
+ * run on for a moment, and what they wait for disappears. They have nothing to report any more.
  */
 public final class ShutdownSignal {
   private ShutdownSignal() {}

@@ -49,8 +49,8 @@ public final class Subprocess {
   }
 
   /** Sets the working directory. */
-  public Subprocess in(Path folder) {
-    executor.directory(folder.toFile());
+  public Subprocess in(Path directory) {
+    executor.directory(directory.toFile());
     return this;
   }
 

@@ -11,11 +11,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class AtomicFileTest {
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   @Test
   void aWriteThatFailsLeavesTheOldContent() throws IOException {
-    Path file = Files.writeString(folder.resolve("a"), "old");
+    Path file = Files.writeString(directory.resolve("a"), "old");
 
     assertThatThrownBy(
             () ->
@@ -31,8 +31,8 @@ class AtomicFileTest {
 
   @Test
   void theLeftoverOfACrashDoesNotPassOnItsPermissions() throws IOException {
-    Path file = Files.writeString(folder.resolve("a"), "old");
-    Files.writeString(folder.resolve("a.new"), "half");
+    Path file = Files.writeString(directory.resolve("a"), "old");
+    Files.writeString(directory.resolve("a.new"), "half");
     var ownerOnly = PosixFilePermissions.fromString("rw-------");
 
     AtomicFile.replace(
@@ -44,6 +44,6 @@ class AtomicFileTest {
 
     assertThat(file).hasContent("new");
     assertThat(Files.getPosixFilePermissions(file)).isEqualTo(ownerOnly);
-    assertThat(folder.resolve("a.new")).doesNotExist();
+    assertThat(directory.resolve("a.new")).doesNotExist();
   }
 }

@@ -9,19 +9,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class FileTreeTest {
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   @Test
-  void aFolderGoesWithItsLinksAndWhatTheyLeadToStays() throws IOException {
-    Path outside = Files.createDirectory(folder.resolve("outside"));
+  void aDirectoryGoesWithItsLinksAndWhatTheyLeadToStays() throws IOException {
+    Path outside = Files.createDirectory(directory.resolve("outside"));
     Path file = Files.writeString(outside.resolve("a"), "mine");
-    Path inner = Files.createDirectories(folder.resolve("tree/inner"));
+    Path inner = Files.createDirectories(directory.resolve("tree/inner"));
     Files.createSymbolicLink(inner.resolve("link"), outside);
 
-    FileTree.delete(folder.resolve("tree"));
-    FileTree.delete(folder.resolve("tree"));
+    FileTree.delete(directory.resolve("tree"));
+    FileTree.delete(directory.resolve("tree"));
 
-    assertThat(folder.resolve("tree")).doesNotExist();
+    assertThat(directory.resolve("tree")).doesNotExist();
     assertThat(file).hasContent("mine");
   }
 }

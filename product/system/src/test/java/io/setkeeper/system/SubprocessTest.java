@@ -15,10 +15,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class SubprocessTest {
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   private Subprocess shell(String script) {
-    return new Subprocess(List.of("/bin/sh", "-c", script)).in(folder);
+    return new Subprocess(List.of("/bin/sh", "-c", script)).in(directory);
   }
 
   @Test
@@ -44,7 +44,7 @@ class SubprocessTest {
 
   @Test
   void aFailedStartRevealsNeitherArgumentsNorEnvironment() {
-    String missing = folder.resolve("missing").toString();
+    String missing = directory.resolve("missing").toString();
     Subprocess run =
         new Subprocess(List.of(missing, "--key=hunter2")).environment(Map.of("KEY", "hunter2"));
 
@@ -66,7 +66,7 @@ class SubprocessTest {
     assertThatThrownBy(run::run)
         .isInstanceOf(Subprocess.TimedOut.class)
         .hasMessage("/bin/sh did not finish within 3 s");
-    long child = Long.parseLong(Files.readString(folder.resolve("pid")).strip());
+    long child = Long.parseLong(Files.readString(directory.resolve("pid")).strip());
     // A zombie has no command.
     await().until(() -> ProcessHandle.of(child).flatMap(it -> it.info().command()).isEmpty());
   }
@@ -86,11 +86,11 @@ class SubprocessTest {
             .terminateOnInterrupt();
     FutureTask<Subprocess.Result> task = new FutureTask<>(run::run);
     Thread thread = Thread.ofPlatform().start(task);
-    await().until(() -> Files.exists(folder.resolve("ready")));
+    await().until(() -> Files.exists(directory.resolve("ready")));
 
     thread.interrupt();
 
     assertThatThrownBy(task::get).hasCauseInstanceOf(InterruptedException.class);
-    await().until(() -> Files.exists(folder.resolve("cleaned")));
+    await().until(() -> Files.exists(directory.resolve("cleaned")));
   }
 }

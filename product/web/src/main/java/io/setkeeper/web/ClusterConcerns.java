@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /** What a person should know about a sharded cluster, each with its remedy. Pure. */
 record ClusterConcerns(ClusterStatus status) {
   Condition condition() {
-    if (status.needed().anyMatch(ClusterSet::lacksLogin)) {
+    if (status.needed().anyMatch(ClusterSet::lacksCredentials)) {
       return Condition.UNKNOWN;
     }
     if (!status.healthy()) {

@@ -7,8 +7,8 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.connection.Credentials;
 import io.setkeeper.remote.cluster.MongoSet;
-import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.remote.cluster.PodInfo;
+import io.setkeeper.remote.cluster.RuntimeTarget;
 import io.setkeeper.remote.connect.ClientUri;
 import io.setkeeper.repository.sharding.ClusterBackups;
 import io.setkeeper.status.BackupStatus;
@@ -30,10 +30,13 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * One reading of a sharded cluster. Pure.
  *
- * @param login the reader's own, whose password no text may show
+ * @param credentials the reader's own, whose password no text may show
  */
 public record ClusterDetail(
-    Place place, ClusterStatus status, SetHistory history, Optional<Credentials> login) {
+    RuntimeTarget runtime,
+    ClusterStatus status,
+    SetHistory history,
+    Optional<Credentials> credentials) {
   /** The reading as JSON. It is no contract with scripts. */
   public ObjectNode json() {
     ClusterConcerns concerns = new ClusterConcerns(status);
@@ -57,7 +60,7 @@ public record ClusterDetail(
     json.set("history", HistoryJson.of(history));
     status.restorable(ZoneId.systemDefault()).ifPresent(it -> json.set("backups", backups(it)));
     json.set("connection", RemedyStep.json(connection()));
-    return (ObjectNode) Redaction.of(json, login.map(Credentials::password));
+    return (ObjectNode) Redaction.of(json, credentials.map(Credentials::password));
   }
 
   private ObjectNode shard(ShardStatus shard) {
@@ -86,7 +89,7 @@ public record ClusterDetail(
     return json;
   }
 
-  /** The seconds that all sets have, with the copies and proofs of each. */
+  /** The seconds that all sets have, with the base backups and restore tests of each. */
   private ObjectNode backups(String sentence) {
     BackupReport own =
         status
@@ -99,7 +102,7 @@ public record ClusterDetail(
                 status.at(),
                 status.backups().map(ClusterBackups::windows).orElse(List.of()),
                 own.copied(),
-                status.backups().flatMap(ClusterBackups::proof),
+                status.backups().flatMap(ClusterBackups::restoreTest),
                 "")
             .withEarlier(own.earlier())
             .withPeriod(own.period());
@@ -110,14 +113,14 @@ public record ClusterDetail(
 
   private List<RemedyStep> connection() {
     List<RemedyStep> ways = new ArrayList<>();
-    if (place.isLocal()) {
+    if (runtime.isLocal()) {
       status.connection().ifPresent(uri -> ways.add(new RemedyStep("From this machine:", uri)));
     } else {
       ClientUri.inside(status.cluster())
           .ifPresent(uri -> ways.add(new RemedyStep("Inside Kubernetes:", uri)));
       ways.add(new RemedyStep("From this machine:", status.routing().command("connect")));
     }
-    if (status.cluster().routers().stream().anyMatch(MongoSet::demandsLogin)) {
+    if (status.cluster().routers().stream().anyMatch(MongoSet::requiresAuth)) {
       ways.add(
           new RemedyStep(
               "The routers require authentication. Print a connection string with credentials:",

@@ -83,11 +83,11 @@ final class DetailReader implements Feeds.Source<ObjectNode> {
     MongoSet set = row.summary().set();
     Instant now = Instant.now();
     Optional<SetDetail.Members> members = row.state().map(it -> members(connections, set, it, now));
-    MongoDeployment deployment = new MongoDeployment.ReplicaSet(at.kube(), at.place(), set);
+    MongoDeployment deployment = new MongoDeployment.ReplicaSet(at.kube(), at.runtime(), set);
     SetHistory history = history(at, deployment, now);
     ObjectNode json =
         WebJson.detail(
-            new SetDetail(at.place(), now, statefulSet, row, members, history),
+            new SetDetail(at.runtime(), now, statefulSet, row, members, history),
             row.answers()
                 .map(
                     it ->
@@ -101,7 +101,7 @@ final class DetailReader implements Feeds.Source<ObjectNode> {
     StatusReader reader = connections.set().get();
     SetExplanation explanation =
         SetExplanation.of(
-            connections.at().place().toString(),
+            connections.at().runtime().toString(),
             now,
             set.namespace(),
             set.name(),
@@ -132,11 +132,11 @@ final class DetailReader implements Feeds.Source<ObjectNode> {
     MongodAccess access = connections.cluster().access(first, () -> at.access(first));
     ClusterStatusReader reader = connections.cluster().orOpen(() -> at.open(cluster));
     ClusterStatus status = reader.diagnose();
-    MongoDeployment deployment = new MongoDeployment.Sharded(at.kube(), at.place(), cluster);
+    MongoDeployment deployment = new MongoDeployment.Sharded(at.kube(), at.runtime(), cluster);
     SetHistory history = history(at, deployment, status.at());
     ObjectNode json =
         WebJson.detail(
-            new ClusterDetail(at.place(), status, history, access.credentials()),
+            new ClusterDetail(at.runtime(), status, history, access.credentials()),
             OperationInventory.read(at.kube(), reader, status));
     return WebJson.withRestores(json, UnfinishedRestore.of(deployment));
   }
@@ -151,7 +151,8 @@ final class DetailReader implements Feeds.Source<ObjectNode> {
     try {
       return DeploymentHistory.read(deployment, now).merged();
     } catch (ApiException e) {
-      String note = "The history can't be read. " + at.place().refusal(e, at.permissions()).what();
+      String note =
+          "The history can't be read. " + at.runtime().refusal(e, at.permissions()).what();
       return SetHistory.of(name.namespace(), name.name(), History.EMPTY, false, now, List.of(note));
     }
   }

@@ -15,9 +15,10 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The time that a set's backups can restore, with its gaps, copies and proofs. Pure.
+ * The time that a set's backups can restore, with its gaps, base backups and restore tests. Pure.
  *
- * @param marks the set's history; the report has only the last copy and the last proof
+ * @param marks the set's history; the report has only the last base backup and the last restore
+ *     test
  */
 record RestorableTime(BackupReport report, List<Mark> marks, Instant now) {
   /** The seconds that should be restorable and are not. What has expired is no gap. */
@@ -39,7 +40,7 @@ record RestorableTime(BackupReport report, List<Mark> marks, Instant now) {
     return gaps;
   }
 
-  /** The first second to show. Monthly copies would leave no room for the last days. */
+  /** The first second to show. Monthly base backups would leave no room for the last days. */
   long from() {
     long earliest =
         report
@@ -57,22 +58,24 @@ record RestorableTime(BackupReport report, List<Mark> marks, Instant now) {
 
   ObjectNode json() {
     ObjectNode json = Json.object().put("from", from()).put("to", now.getEpochSecond());
-    ArrayNode stretches = json.putArray("stretches");
-    report.windows().forEach(it -> put(stretches, "restorable", it));
-    gaps().forEach(it -> put(stretches, "gap", it));
+    ArrayNode periods = json.putArray("stretches");
+    report.windows().forEach(it -> put(periods, "restorable", it));
+    gaps().forEach(it -> put(periods, "gap", it));
     Map<Long, Boolean> copies = failedBySecond(Mark.Kind.COPY);
     report.copied().ifPresent(at -> copies.put(at.getEpochSecond(), false));
     put(json.putArray("copies"), copies);
-    Map<Long, Boolean> proofs = failedBySecond(Mark.Kind.PROOF);
-    report.proof().ifPresent(it -> proofs.put(it.ended().getEpochSecond(), !it.fault().isEmpty()));
-    put(json.putArray("proofs"), proofs);
+    Map<Long, Boolean> restoreTests = failedBySecond(Mark.Kind.PROOF);
+    report
+        .restoreTest()
+        .ifPresent(it -> restoreTests.put(it.ended().getEpochSecond(), !it.fault().isEmpty()));
+    put(json.putArray("proofs"), restoreTests);
     return json;
   }
 
   private Map<Long, Boolean> failedBySecond(Mark.Kind kind) {
     Map<Long, Boolean> failed = new TreeMap<>();
     for (Mark mark : marks) {
-      // A warning about a copy says that there is none.
+      // A warning about a base backup says that there is none.
       if (mark.kind() == kind && !(kind == Mark.Kind.COPY && mark.warning())) {
         Stream.of(mark.at(), mark.last())
             .map(Instant::getEpochSecond)

@@ -5,7 +5,7 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.remote.cluster.MongoSet;
-import io.setkeeper.remote.cluster.Place;
+import io.setkeeper.remote.cluster.RuntimeTarget;
 import io.setkeeper.remote.connect.ClientUri;
 import io.setkeeper.repository.report.ReportText;
 import io.setkeeper.status.BackupStatus;
@@ -30,7 +30,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param members empty if the set's health is not known
  */
 public record SetDetail(
-    Place place,
+    RuntimeTarget runtime,
     Instant at,
     JsonNode statefulSet,
     SetRow row,
@@ -63,12 +63,12 @@ public record SetDetail(
   /** A command of the CLI for this set. */
   String command(String command) {
     return "setkeeper %s statefulset/%s%s"
-        .formatted(command, set().name(), place.options(set().namespace()));
+        .formatted(command, set().name(), runtime.options(set().namespace()));
   }
 
   /** A call of kubectl in the set's namespace. */
   String kubectl(String words) {
-    return "kubectl %s -n %s%s".formatted(words, set().namespace(), place.kubectlOptions());
+    return "kubectl %s -n %s%s".formatted(words, set().namespace(), runtime.kubectlOptions());
   }
 
   /** The reading as JSON. It is no contract with scripts. Times are seconds since 1970. */
@@ -120,10 +120,10 @@ public record SetDetail(
       return List.of(
           new RemedyStep(
               "Clients connect to the routers of the sharded cluster:",
-              "setkeeper uri cluster/" + cluster().get() + place.options(set.namespace())));
+              "setkeeper uri cluster/" + cluster().get() + runtime.options(set.namespace())));
     }
     List<RemedyStep> ways = new ArrayList<>();
-    if (place.isLocal()) {
+    if (runtime.isLocal()) {
       members
           .flatMap(it -> it.state().connection())
           .ifPresent(uri -> ways.add(new RemedyStep("From this machine:", uri)));
@@ -131,7 +131,7 @@ public record SetDetail(
       ways.add(new RemedyStep("Inside Kubernetes:", inside(set)));
       ways.add(new RemedyStep("From this machine:", command("connect")));
     }
-    if (set.demandsLogin()) {
+    if (set.requiresAuth()) {
       ways.add(
           new RemedyStep(
               "The replica set requires authentication. Print a connection string with"

@@ -4,8 +4,8 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.remote.CommandException;
-import io.setkeeper.remote.cluster.ClusterPlace;
 import io.setkeeper.remote.cluster.KubeContext;
+import io.setkeeper.remote.cluster.KubernetesTarget;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.remote.cluster.ShardedCluster;
 import io.setkeeper.status.Routing;
@@ -26,7 +26,7 @@ public final class SetList implements AutoCloseable {
   /** Each reading opens a port-forward to each member. */
   private static final int AT_ONCE = 8;
 
-  /** A reading that takes longer goes on, but leaves its slot to the next set. */
+  /** A reading that takes longer continues, but leaves its slot to the next set. */
   private static final long SLOT_SECONDS = 2;
 
   /**
@@ -35,7 +35,7 @@ public final class SetList implements AutoCloseable {
    * @param note why the list may lack sets; empty if it has all
    */
   public record Known(
-      String place,
+      String runtime,
       boolean isReading,
       Optional<CommandException> failure,
       String note,
@@ -117,7 +117,7 @@ public final class SetList implements AutoCloseable {
     } catch (ApiException e) {
       if (!e.isForbidden()
           || site.namespace().isPresent()
-          || !(at.place() instanceof ClusterPlace cluster)) {
+          || !(at.runtime() instanceof KubernetesTarget cluster)) {
         throw e;
       }
       return listOwn(at, cluster.context());
@@ -135,7 +135,7 @@ public final class SetList implements AutoCloseable {
               .formatted(context.namespace(), other));
     } catch (ApiException e) {
       throw new CommandException(
-          at.place().refusal(e, at.permissions()).what(),
+          at.runtime().refusal(e, at.permissions()).what(),
           "Specify a namespace whose StatefulSets you may list: " + other);
     }
   }

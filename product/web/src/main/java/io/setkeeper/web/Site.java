@@ -5,7 +5,7 @@ import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.KubeContext;
 import io.setkeeper.remote.cluster.KubeSession;
-import io.setkeeper.remote.cluster.Place;
+import io.setkeeper.remote.cluster.RuntimeTarget;
 import io.setkeeper.status.overview.Overview;
 import java.net.HttpURLConnection;
 import java.nio.file.Path;
@@ -29,8 +29,8 @@ public final class Site implements AutoCloseable {
    * @param permissions the permissions to read a set, for the remedy if one is missing
    */
   public record Settings(MongodAccess access, Optional<String> namespace, String permissions) {
-    private Overview at(Kube kube, Place place) {
-      return new Overview(kube, place, access, permissions, Overview.LIMIT);
+    private Overview at(Kube kube, RuntimeTarget runtime) {
+      return new Overview(kube, runtime, access, permissions, Overview.LIMIT);
     }
   }
 
@@ -46,8 +46,9 @@ public final class Site implements AutoCloseable {
   }
 
   /** A site whose client the caller opens. */
-  public static Site of(String name, Place place, Supplier<Kube> open, Settings settings) {
-    return new Site(name, settings, () -> settings.at(open.get(), place));
+  public static Site of(
+      String name, RuntimeTarget runtime, Supplier<Kube> open, Settings settings) {
+    return new Site(name, settings, () -> settings.at(open.get(), runtime));
   }
 
   public static Site ofContext(Optional<Path> kubeconfig, String name, Settings settings) {
@@ -57,7 +58,7 @@ public final class Site implements AutoCloseable {
         () -> {
           KubeContext context = KubeContext.read(kubeconfig, Optional.of(name));
           KubeSession session = KubeSession.open(context, context.namespace());
-          return settings.at(session.kube(), session.place());
+          return settings.at(session.kube(), session.runtime());
         });
   }
 
@@ -82,7 +83,7 @@ public final class Site implements AutoCloseable {
       if (isBroken && open.compareAndSet(at, null)) {
         at.kube().close();
       }
-      throw at.place().refusal(e, settings.permissions());
+      throw at.runtime().refusal(e, settings.permissions());
     }
   }
 

@@ -38,11 +38,11 @@ public final class WebApi implements AutoCloseable {
     }
   }
 
-  private final List<Shown> places;
+  private final List<Shown> runtimes;
   private final Optional<Playground> playground;
 
   private WebApi(List<Site> sites, Site.Pace pace, Optional<Playground> playground) {
-    this.places = sites.stream().map(site -> new Shown(site, pace)).toList();
+    this.runtimes = sites.stream().map(site -> new Shown(site, pace)).toList();
     this.playground = playground;
   }
 
@@ -60,9 +60,9 @@ public final class WebApi implements AutoCloseable {
     Map<String, Function<Query, JsonNode>> routes = new HashMap<>();
     routes.put("GET api/sets", this::sets);
     routes.put(
-        "GET api/set", query -> detail(place(query).details().look(query.deployment(false))));
+        "GET api/set", query -> detail(runtime(query).details().look(query.deployment(false))));
     routes.put(
-        "GET api/cluster", query -> detail(place(query).clusters().look(query.deployment(true))));
+        "GET api/cluster", query -> detail(runtime(query).clusters().look(query.deployment(true))));
     playground.ifPresent(
         it -> {
           routes.put("GET api/playground", query -> it.state(query.statefulSet(), Instant.now()));
@@ -72,7 +72,7 @@ public final class WebApi implements AutoCloseable {
   }
 
   private JsonNode sets(Query query) {
-    List<Shown> chosen = query.find("all").isPresent() ? places : List.of(place(query));
+    List<Shown> chosen = query.find("all").isPresent() ? runtimes : List.of(runtime(query));
     return json().sets(names(), chosen.stream().map(it -> it.list().look()).toList());
   }
 
@@ -80,9 +80,9 @@ public final class WebApi implements AutoCloseable {
     return json().set(latest.value(), latest.failure());
   }
 
-  private Shown place(Query query) {
+  private Shown runtime(Query query) {
     String name = query.find("place").orElse(names().getFirst());
-    return places.stream()
+    return runtimes.stream()
         .filter(it -> it.site().name().equals(name))
         .findFirst()
         .orElseThrow(
@@ -93,7 +93,7 @@ public final class WebApi implements AutoCloseable {
   }
 
   private List<String> names() {
-    return places.stream().map(it -> it.site().name()).toList();
+    return runtimes.stream().map(it -> it.site().name()).toList();
   }
 
   private WebJson json() {
@@ -103,11 +103,11 @@ public final class WebApi implements AutoCloseable {
   @Override
   public void close() {
     playground.ifPresent(Playground::close);
-    for (Shown place : places) {
-      place.details().close();
-      place.clusters().close();
-      place.list().close();
-      place.site().close();
+    for (Shown runtime : runtimes) {
+      runtime.details().close();
+      runtime.clusters().close();
+      runtime.list().close();
+      runtime.site().close();
     }
   }
 }

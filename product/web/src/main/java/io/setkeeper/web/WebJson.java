@@ -37,7 +37,7 @@ public record WebJson(Instant now, boolean isSandbox) {
   public ObjectNode sets(List<String> contexts, List<SetList.Known> places) {
     ObjectNode json = answer();
     contexts.stream().sorted().forEach(json.putArray("contexts")::add);
-    json.putArray("places").addAll(places.stream().map(WebJson::place).toList());
+    json.putArray("places").addAll(places.stream().map(WebJson::runtime).toList());
     json.putArray("sets")
         .addAll(places.stream().flatMap(this::entries).sorted(NEEDIEST_FIRST).toList());
 
@@ -51,18 +51,19 @@ public record WebJson(Instant now, boolean isSandbox) {
     return Stream.concat(
             single.stream().map(it -> it.json(now)),
             known.clusters().stream().map(it -> it.json(now)))
-        .map(it -> it.put("place", known.place()));
+        .map(it -> it.put("place", known.runtime()));
   }
 
-  private static ObjectNode place(SetList.Known known) {
-    ObjectNode json = Json.object().put("name", known.place()).put("isReading", known.isReading());
+  private static ObjectNode runtime(SetList.Known known) {
+    ObjectNode json =
+        Json.object().put("name", known.runtime()).put("isReading", known.isReading());
     known.failure().ifPresent(it -> json.set("failure", FailureJson.json(it)));
     return json.set("note", RemedyStep.json(RemedyStep.of(known.note())));
   }
 
   /** A reading of a set, with its operations. */
   public static ObjectNode detail(SetDetail detail, List<OperationProgress> operations) {
-    ObjectNode json = with(detail.json(), operations, new Wording(detail.place(), detail.set()));
+    ObjectNode json = with(detail.json(), operations, new Wording(detail.runtime(), detail.set()));
     detail
         .members()
         .flatMap(it -> it.state().status().migration())
@@ -74,7 +75,7 @@ public record WebJson(Instant now, boolean isSandbox) {
   /** The same for a sharded cluster. */
   public static ObjectNode detail(ClusterDetail detail, List<OperationProgress> operations) {
     return with(
-        detail.json(), operations, Wording.ofCluster(detail.place(), detail.status().cluster()));
+        detail.json(), operations, Wording.ofCluster(detail.runtime(), detail.status().cluster()));
   }
 
   private static ObjectNode with(

@@ -81,8 +81,8 @@ public final class Sandbox implements AutoCloseable {
    * @throws SandboxException a sandbox is running there, or the directory can't be used
    */
   public static void endLeftovers(Path state) {
-    try (StateFiles folder = StateFiles.take(state)) {
-      Node.endLeftovers(folder.path());
+    try (StateFiles directory = StateFiles.take(state)) {
+      Node.endLeftovers(directory.path());
     } catch (IOException e) {
       throw StateFiles.unusable(state, e);
     }
@@ -95,8 +95,8 @@ public final class Sandbox implements AutoCloseable {
    * @throws SandboxException a sandbox is running there, or the directory can't be used
    */
   public static void killLeftovers(Path state) {
-    try (StateFiles folder = StateFiles.take(state)) {
-      Node.killLeftovers(folder.path());
+    try (StateFiles directory = StateFiles.take(state)) {
+      Node.killLeftovers(directory.path());
     } catch (IOException e) {
       throw StateFiles.unusable(state, e);
     }
@@ -104,21 +104,21 @@ public final class Sandbox implements AutoCloseable {
 
   private static Sandbox start(SandboxSettings settings, Deque<AutoCloseable> parts)
       throws IOException {
-    StateFiles folder = StateFiles.take(settings.state());
-    parts.push(folder);
-    List<String> blocks = AddressBlocks.candidates(folder.path(), folder.lastBlock());
+    StateFiles directory = StateFiles.take(settings.state());
+    parts.push(directory);
+    List<String> blocks = AddressBlocks.candidates(directory.path(), directory.lastBlock());
     AddressBlocks.check(blocks.getFirst());
     Served served = serve(settings, blocks, parts);
     ObjectStore store = served.store();
     ApiServer api = served.api();
-    folder.note(api.uri(), served.block());
+    directory.note(api.uri(), served.block());
     Recorder recorder = new Recorder(store, settings.clock());
     Optional<VolumeStorage> storage = storage(settings, served.block(), parts);
     Node node =
         Node.start(
             new NodeSettings(
                 machine(),
-                folder.path(),
+                directory.path(),
                 served.block(),
                 api.uri(),
                 settings.images(),
@@ -133,11 +133,11 @@ public final class Sandbox implements AutoCloseable {
             store,
             recorder,
             settings.clock(),
-            volumes(folder.path()),
+            volumes(directory.path()),
             storage,
             api.caCertificate()));
-    LOG.info("the sandbox in {} is serving {}", folder.path(), api.uri());
-    return new Sandbox(folder.path(), api.uri(), store, parts);
+    LOG.info("the sandbox in {} is serving {}", directory.path(), api.uri());
+    return new Sandbox(directory.path(), api.uri(), store, parts);
   }
 
   /** Starts the storage before the node, whose pods need the volumes, and ends it after that. */
@@ -261,7 +261,7 @@ public final class Sandbox implements AutoCloseable {
   }
 
   /**
-   * The default StorageClass, {@code standard}, for claims that name no class. Most clusters have
+   * The default StorageClass, {@code standard}, for PVCs that name no class. Most clusters have
    * one.
    */
   static final class DefaultClass {

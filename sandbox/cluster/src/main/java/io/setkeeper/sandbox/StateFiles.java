@@ -23,11 +23,11 @@ final class StateFiles implements AutoCloseable {
   /** The directory with the ids of the containers' processes. */
   private static final String PROCESSES = "processes";
 
-  private final Path folder;
+  private final Path directory;
   private final FileChannel channel;
 
-  private StateFiles(Path folder, FileChannel channel) {
-    this.folder = folder;
+  private StateFiles(Path directory, FileChannel channel) {
+    this.directory = directory;
     this.channel = channel;
   }
 
@@ -36,25 +36,26 @@ final class StateFiles implements AutoCloseable {
    *
    * @throws SandboxException another server has locked the directory, or it can't be written
    */
-  static StateFiles take(Path folder) {
+  static StateFiles take(Path directory) {
     try {
-      Files.createDirectories(folder);
+      Files.createDirectories(directory);
       // It has the Secrets and the data. The command warns its user if this fails.
-      var _ = FileTree.makePrivate(folder);
+      var _ = FileTree.makePrivate(directory);
       FileChannel channel =
           FileChannel.open(
-              folder.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+              directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
       if (!locked(channel)) {
         channel.close();
         throw new SandboxException(
             ("a sandbox with the state directory %s is already running%s: stop it first, or use"
                     + " another directory")
-                .formatted(folder, pid(folder).map(pid -> " (process " + pid + ")").orElse("")));
+                .formatted(
+                    directory, pid(directory).map(pid -> " (process " + pid + ")").orElse("")));
       }
-      forgetProcessesOfTheOriginal(folder);
-      return new StateFiles(folder, channel);
+      forgetProcessesOfTheOriginal(directory);
+      return new StateFiles(directory, channel);
     } catch (IOException e) {
-      throw unusable(folder, e);
+      throw unusable(directory, e);
     }
   }
 
@@ -62,10 +63,10 @@ final class StateFiles implements AutoCloseable {
    * Forgets the processes that a copy of a directory shares with the original, where they may still
    * run. Those of a directory that was moved belong to it.
    */
-  private static void forgetProcessesOfTheOriginal(Path folder) throws IOException {
-    Path listed = folder.resolve(PROCESSES);
+  private static void forgetProcessesOfTheOriginal(Path directory) throws IOException {
+    Path listed = directory.resolve(PROCESSES);
     Optional<Path> original =
-        server(folder)
+        server(directory)
             .map(server -> Path.of(Json.text(server, "folder")).resolve(PROCESSES))
             .filter(path -> path.isAbsolute() && Files.isDirectory(path));
     if (original.isEmpty()
@@ -92,7 +93,7 @@ final class StateFiles implements AutoCloseable {
   }
 
   /** An error that names the cause and the remedy. */
-  static SandboxException unusable(Path folder, IOException e) {
+  static SandboxException unusable(Path directory, IOException e) {
     String why =
         switch (e) {
           case AccessDeniedException denied -> "no permission for " + denied.getFile();
@@ -103,28 +104,28 @@ final class StateFiles implements AutoCloseable {
     return new SandboxException(
         ("the state directory %s can't be used: %s; use another directory, or make this one"
                 + " writable and free some space")
-            .formatted(folder, why),
+            .formatted(directory, why),
         e);
   }
 
   Path path() {
-    return folder;
+    return directory;
   }
 
   /** The address block that the last server used with this directory, such as {@code 127.79.3}. */
   Optional<String> lastBlock() {
-    return server(folder)
+    return server(directory)
         .map(server -> Json.text(server, "block"))
         .filter(block -> block.matches("127\\.[0-9]{1,3}\\.[0-9]{1,3}"));
   }
 
-  private static Optional<String> pid(Path folder) {
-    return server(folder).map(server -> Json.text(server, "pid")).filter(pid -> !pid.isEmpty());
+  private static Optional<String> pid(Path directory) {
+    return server(directory).map(server -> Json.text(server, "pid")).filter(pid -> !pid.isEmpty());
   }
 
-  private static Optional<ObjectNode> server(Path folder) {
+  private static Optional<ObjectNode> server(Path directory) {
     try {
-      byte[] content = Files.readAllBytes(folder.resolve("server.json"));
+      byte[] content = Files.readAllBytes(directory.resolve("server.json"));
       return Json.MAPPER.readTree(content) instanceof ObjectNode found
           ? Optional.of(found)
           : Optional.empty();
@@ -141,8 +142,8 @@ final class StateFiles implements AutoCloseable {
             .put("pid", ProcessHandle.current().pid())
             .put("api", api.toString())
             .put("block", block)
-            .put("folder", folder.toString());
-    AtomicFile.write(folder.resolve("server.json"), server.toString());
+            .put("folder", directory.toString());
+    AtomicFile.write(directory.resolve("server.json"), server.toString());
   }
 
   @Override
@@ -150,7 +151,7 @@ final class StateFiles implements AutoCloseable {
     try {
       channel.close();
     } catch (IOException e) {
-      throw unusable(folder, e);
+      throw unusable(directory, e);
     }
   }
 }

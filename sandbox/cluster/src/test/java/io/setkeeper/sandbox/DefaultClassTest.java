@@ -13,9 +13,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class DefaultClassTest {
-  private static boolean mayGrowAfterAStartWith(String present, Path folder) {
+  private static boolean mayGrowAfterAStartWith(String present, Path directory) {
     try (ObjectStore store =
-        ObjectStore.open(folder, Kinds.all(), new ClusterAdmission("127.3.4"), Clock.systemUTC())) {
+        ObjectStore.open(
+            directory, Kinds.all(), new ClusterAdmission("127.3.4"), Clock.systemUTC())) {
       store.create(Kinds.STORAGE_CLASS, Yaml.parse(present));
       DefaultClass.create(store);
       return Fields.flag(store.get(Kinds.STORAGE_CLASS, "", "standard"), "allowVolumeExpansion");
@@ -23,16 +24,17 @@ class DefaultClassTest {
   }
 
   @Test
-  void theVolumesOfAnOlderSandboxCanGrowToo(@TempDir Path folder) {
+  void theVolumesOfAnOlderSandboxCanGrowToo(@TempDir Path directory) {
     assertThat(
             mayGrowAfterAStartWith(
-                "{metadata: {name: standard}, provisioner: setkeeper.io/folder}", folder))
+                "{metadata: {name: standard}, provisioner: setkeeper.io/folder}", directory))
         .isTrue();
   }
 
   @Test
-  void aClassThatAPersonHasMadeStaysAsItIs(@TempDir Path folder) {
-    assertThat(mayGrowAfterAStartWith("{metadata: {name: standard}, provisioner: other}", folder))
+  void aClassThatAPersonHasMadeStaysAsItIs(@TempDir Path directory) {
+    assertThat(
+            mayGrowAfterAStartWith("{metadata: {name: standard}, provisioner: other}", directory))
         .isFalse();
   }
 }

@@ -24,7 +24,7 @@ class MachineTest {
   }
 
   @Test
-  void aFolderAlwaysGetsTheSameBlocks() {
+  void aDirectoryAlwaysGetsTheSameBlocks() {
     Path state = Path.of("/home/a/.local/state/setkeeper");
     assertThat(AddressBlocks.candidates(state, Optional.empty()))
         .hasSize(16)
@@ -34,7 +34,7 @@ class MachineTest {
   }
 
   @Test
-  void aFolderThatCantBeWrittenIsNamed() {
+  void aDirectoryThatCantBeWrittenIsNamed() {
     assertThat(StateFiles.unusable(Path.of("/s"), new AccessDeniedException("/s/lock")))
         .hasMessageContaining("no permission for /s/lock");
   }
@@ -48,8 +48,8 @@ class MachineTest {
   }
 
   @Test
-  void aFileInPlaceOfTheFolderIsNamed(@TempDir Path folder) throws IOException {
-    Path file = Files.createFile(folder.resolve("file"));
+  void aFileInPlaceOfTheDirectoryIsNamed(@TempDir Path directory) throws IOException {
+    Path file = Files.createFile(directory.resolve("file"));
     assertThatThrownBy(() -> Sandbox.start(new SandboxSettings(file, List.of())))
         .isInstanceOf(SandboxException.class)
         .hasMessageContaining(file.toString());

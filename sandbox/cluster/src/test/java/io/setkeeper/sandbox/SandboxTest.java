@@ -58,7 +58,7 @@ class SandboxTest {
   }
 
   @Test
-  void theRecipesPodsAreCreatedInOrderAndTheirClaimsAreBound() {
+  void theRecipesPodsAreCreatedInOrderAndTheirPvcsAreBound() {
     applyRecipe();
     awaitReady("mongo-0", "mongo-1", "mongo-2");
 
@@ -74,7 +74,7 @@ class SandboxTest {
   }
 
   @Test
-  void aScaledDownSetLosesItsHighestPodAndKeepsItsClaim() {
+  void aScaledDownSetLosesItsHighestPodAndKeepsItsPvc() {
     applyRecipe();
     awaitReady("mongo-0", "mongo-1", "mongo-2");
 
@@ -142,7 +142,7 @@ class SandboxTest {
   }
 
   @Test
-  void deletingASetDeletesItsPodsAndKeepsItsClaims() {
+  void deletingASetDeletesItsPodsAndKeepsItsPvcs() {
     applyRecipe();
     awaitSome("mongo-0");
 
@@ -154,7 +154,7 @@ class SandboxTest {
   }
 
   @Test
-  void aSecondServerOnTheSameFolderIsRefusedWithThePidOfTheFirst() {
+  void aSecondServerOnTheSameDirectoryIsRefusedWithThePidOfTheFirst() {
     assertThatThrownBy(() -> Sandbox.start(new SandboxSettings(state, List.of())))
         .isInstanceOf(SandboxException.class)
         .hasMessageContaining("is already running")

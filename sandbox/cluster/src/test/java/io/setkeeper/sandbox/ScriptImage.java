@@ -19,7 +19,7 @@ record ScriptImage(String name, String script) implements ImageLauncher {
         Launch.Kind.NATIVE,
         List.of("/bin/sh", "-c", script),
         request.environment(),
-        List.of(request.folder()),
+        List.of(request.directory()),
         List.of());
   }
 }

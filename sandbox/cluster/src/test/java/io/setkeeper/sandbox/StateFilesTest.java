@@ -11,22 +11,22 @@ import org.junit.jupiter.api.io.TempDir;
 
 class StateFilesTest {
   @Test
-  void aNewFolderIsPrivate(@TempDir Path parent) throws IOException {
+  void aNewDirectoryIsPrivate(@TempDir Path parent) throws IOException {
     StateFiles.take(parent.resolve("new")).close();
 
     assertThat(mode(parent.resolve("new"))).isEqualTo("rwx------");
   }
 
   @Test
-  void aFolderThatOthersCouldReadBecomesPrivate(@TempDir Path folder) throws IOException {
-    Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxrwxr-x"));
+  void aDirectoryThatOthersCouldReadBecomesPrivate(@TempDir Path directory) throws IOException {
+    Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxrwxr-x"));
 
-    StateFiles.take(folder).close();
+    StateFiles.take(directory).close();
 
-    assertThat(mode(folder)).isEqualTo("rwx------");
+    assertThat(mode(directory)).isEqualTo("rwx------");
   }
 
-  private static String mode(Path folder) throws IOException {
-    return PosixFilePermissions.toString(Files.getPosixFilePermissions(folder));
+  private static String mode(Path directory) throws IOException {
+    return PosixFilePermissions.toString(Files.getPosixFilePermissions(directory));
   }
 }

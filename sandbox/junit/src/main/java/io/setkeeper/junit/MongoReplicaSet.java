@@ -55,7 +55,7 @@ public @interface MongoReplicaSet {
   /** The port of the first member. The others get the next ones. With 0, free ports are found. */
   int port() default 0;
 
-  /** Whether the set requires a login. The connection string has it. Needs a real mongod. */
+  /** Whether the set requires authentication. The connection string has it. Needs a real mongod. */
   boolean auth() default false;
 
   /**

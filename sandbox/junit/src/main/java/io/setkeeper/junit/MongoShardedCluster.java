@@ -58,7 +58,7 @@ public @interface MongoShardedCluster {
   /** The port of the first router. The others get the next ones. With 0, free ports are found. */
   int port() default 0;
 
-  /** Whether the cluster requires a login. The connection string has it. */
+  /** Whether the cluster requires authentication. The connection string has it. */
   boolean auth() default false;
 
   /**

@@ -48,14 +48,14 @@ final class Program {
   /** Returns the command of the build in {@code source}, which is copied into the cache once. */
   static Path unpacked(Path source, Path cache) throws IOException {
     String build = text(source, "version") + "-" + text(source, "built").replaceAll("\\W", "");
-    Path folder = cache.resolve(build);
-    if (!Files.exists(folder)) {
+    Path directory = cache.resolve(build);
+    if (!Files.exists(directory)) {
       deleteOld(cache);
       Path fresh = Files.createTempDirectory(Files.createDirectories(cache), "new-");
       copy(source, fresh);
-      move(fresh, folder);
+      move(fresh, directory);
     }
-    return folder.resolve("bin/setkeeper");
+    return directory.resolve("bin/setkeeper");
   }
 
   private static String text(Path source, String name) throws IOException {
@@ -101,19 +101,19 @@ final class Program {
   }
 
   /** Moves a directory to its place. Another JVM may have been quicker. */
-  private static void move(Path fresh, Path folder) throws IOException {
+  private static void move(Path fresh, Path directory) throws IOException {
     try {
-      Files.move(fresh, folder, StandardCopyOption.ATOMIC_MOVE);
+      Files.move(fresh, directory, StandardCopyOption.ATOMIC_MOVE);
     } catch (IOException e) {
-      if (!Files.exists(folder)) {
+      if (!Files.exists(directory)) {
         throw e;
       }
       delete(fresh);
     }
   }
 
-  private static void delete(Path folder) throws IOException {
-    try (Stream<Path> paths = Files.walk(folder)) {
+  private static void delete(Path directory) throws IOException {
+    try (Stream<Path> paths = Files.walk(directory)) {
       for (Path path : paths.sorted((a, b) -> b.compareTo(a)).toList()) {
         Files.delete(path);
       }

@@ -37,7 +37,9 @@ public final class ReplicaSet {
     deployment.reset();
   }
 
-  /** The connection string, with the database and the login, for any client on this machine. */
+  /**
+   * The connection string, with the database and the credentials, for any client on this machine.
+   */
   public String uri() {
     return deployment.uri();
   }
@@ -62,7 +64,7 @@ public final class ReplicaSet {
   }
 
   /**
-   * Restarts a member in an orderly way, as a rolling update does. A primary hands over first.
+   * Restarts a member in an orderly way, as a rolling update does. A primary steps down first.
    *
    * @throws IllegalStateException if there is no such member
    */
@@ -72,7 +74,7 @@ public final class ReplicaSet {
 
   /**
    * Cuts a member off: neither clients nor the other members get an answer from it. The member
-   * stands still meanwhile. When it goes on, it still believes what it knew before.
+   * stands still meanwhile. When it resumes, it still believes what it knew before.
    *
    * @return the partition, which ends when it is closed
    * @throws IllegalStateException if there is no such member

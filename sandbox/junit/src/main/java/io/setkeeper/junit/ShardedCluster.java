@@ -29,7 +29,7 @@ public final class ShardedCluster {
         .as(ShardedCluster.class);
   }
 
-  /** The connection string, with all routers, the database and the login. */
+  /** The connection string, with all routers, the database and the credentials. */
   public String uri() {
     return deployment.uri();
   }
@@ -69,7 +69,7 @@ public final class ShardedCluster {
     deployment.disturb("kill " + pod);
   }
 
-  /** Restarts a member or a router in an orderly way. A primary hands over first. */
+  /** Restarts a member or a router in an orderly way. A primary steps down first. */
   public void restart(String pod) {
     deployment.disturb("restart " + pod);
   }

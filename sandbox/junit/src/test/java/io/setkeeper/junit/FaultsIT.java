@@ -58,7 +58,7 @@ class FaultsIT {
   }
 
   @Test
-  void aRestartedPrimaryHandsOver(ReplicaSet set) {
+  void aRestartedPrimarySwitchesOver(ReplicaSet set) {
     String before = set.primary();
     set.restart(before);
     set.awaitHealthy();

@@ -13,9 +13,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ProgramTest {
   @Test
-  void aBuildIsUnpackedOnceAndCanBeRun(@TempDir Path folder) throws IOException {
-    Path cache = folder.resolve("cache");
-    Path source = build(folder, "1");
+  void aBuildIsUnpackedOnceAndCanBeRun(@TempDir Path directory) throws IOException {
+    Path cache = directory.resolve("cache");
+    Path source = build(directory, "1");
     Path command = Program.unpacked(source, cache);
     Files.writeString(source.resolve("bin/setkeeper"), "changed");
 
@@ -23,20 +23,20 @@ class ProgramTest {
   }
 
   @Test
-  void aNewBuildDeletesOnlyThoseOlderThanAMonth(@TempDir Path folder) throws IOException {
-    Path cache = folder.resolve("cache");
-    Path old = Program.unpacked(build(folder, "1"), cache);
-    Path recent = Program.unpacked(build(folder, "2"), cache);
+  void aNewBuildDeletesOnlyThoseOlderThanAMonth(@TempDir Path directory) throws IOException {
+    Path cache = directory.resolve("cache");
+    Path old = Program.unpacked(build(directory, "1"), cache);
+    Path recent = Program.unpacked(build(directory, "2"), cache);
     FileTime longAgo = FileTime.from(Instant.now().minus(Duration.ofDays(31)));
     Files.setLastModifiedTime(cache.resolve("1.0-1"), longAgo);
 
-    assertThat(Program.unpacked(build(folder, "3"), cache)).hasContent("3");
+    assertThat(Program.unpacked(build(directory, "3"), cache)).hasContent("3");
     assertThat(old).doesNotExist();
     assertThat(recent).hasContent("2");
   }
 
-  private static Path build(Path folder, String built) throws IOException {
-    Path source = folder.resolve(built);
+  private static Path build(Path directory, String built) throws IOException {
+    Path source = directory.resolve(built);
     Files.createDirectories(source.resolve("bin"));
     Files.writeString(source.resolve("version"), "1.0\n");
     Files.writeString(source.resolve("built"), built + "\n");

@@ -15,7 +15,7 @@ class StandInIT {
   private interface Plain {}
 
   @MongoReplicaSet(members = 1, mongod = "standin", auth = true)
-  private interface WithLogin {}
+  private interface WithAuth {}
 
   @Test
   void theStandInComesWithAWarning() {
@@ -33,7 +33,7 @@ class StandInIT {
 
   @Test
   void whatTheStandInLacksIsRefused() {
-    assertThatThrownBy(() -> ReplicaSet.of(WithLogin.class))
+    assertThatThrownBy(() -> ReplicaSet.of(WithAuth.class))
         .hasMessageContaining("--auth needs a real mongod");
   }
 }

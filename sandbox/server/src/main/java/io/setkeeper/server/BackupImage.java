@@ -48,7 +48,7 @@ record BackupImage(List<String> command, Path mongod, Releases others) implement
               Launch.Kind.NATIVE,
               List.of("tail", "-f", "/dev/null"),
               request.environment(),
-              List.of(request.folder()),
+              List.of(request.directory()),
               List.of("there are no backups: the stand-in has no oplog"));
     }
   }
@@ -87,8 +87,8 @@ record BackupImage(List<String> command, Path mongod, Releases others) implement
     environment.put(BackupSettings.PROGRAM, mongod.toString());
     request
         .mounted(BackupSettings.USUAL_DATA)
-        .ifPresent(folder -> environment.putIfAbsent(BackupSettings.DATA, folder.toString()));
-    return new Launch(Launch.Kind.JVM, all, environment, List.of(request.folder()), List.of());
+        .ifPresent(directory -> environment.putIfAbsent(BackupSettings.DATA, directory.toString()));
+    return new Launch(Launch.Kind.JVM, all, environment, List.of(request.directory()), List.of());
   }
 
   @Override
@@ -96,9 +96,9 @@ record BackupImage(List<String> command, Path mongod, Releases others) implement
     return request.args().isEmpty()
         ? Optional.of(
             new Archiver(
-                request.folder().resolve(SetShutdown.FILE),
+                request.directory().resolve(SetShutdown.FILE),
                 pods -> new SetShutdown(pods).text(),
-                request.folder().resolve(FinalArchiveResult.FILE)))
+                request.directory().resolve(FinalArchiveResult.FILE)))
         : Optional.empty();
   }
 
@@ -112,7 +112,7 @@ record BackupImage(List<String> command, Path mongod, Releases others) implement
         Launch.Kind.NATIVE,
         List.of("true"),
         request.environment(),
-        List.of(request.folder()),
+        List.of(request.directory()),
         List.of());
   }
 }

@@ -78,8 +78,8 @@ public record Dist(Path root, Optional<Path> training) {
   }
 
   /** The same distribution, whose programs record what they load. */
-  public Dist trainingTo(Path folder) {
-    return new Dist(root, Optional.of(folder));
+  public Dist trainingTo(Path directory) {
+    return new Dist(root, Optional.of(directory));
   }
 
   /** The version of the build. */
@@ -138,9 +138,9 @@ public record Dist(Path root, Optional<Path> training) {
   public List<String> command(Program program) {
     List<String> command = new ArrayList<>(List.of(java(), flags(program)));
     training.ifPresentOrElse(
-        folder -> {
+        directory -> {
           command.add("-XX:AOTMode=record");
-          command.add("-XX:AOTConfiguration=" + folder.resolve(program.label() + ".aotconf"));
+          command.add("-XX:AOTConfiguration=" + directory.resolve(program.label() + ".aotconf"));
         },
         () -> {
           if (Files.exists(cache(program))) {

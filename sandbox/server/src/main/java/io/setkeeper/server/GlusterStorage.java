@@ -15,7 +15,7 @@ import java.util.Optional;
  * GlusterFS behind the sandbox's StorageClasses. Each PVC gets a volume of a glusterd that only
  * this sandbox has. The volume is mounted where the PVC's directory would be.
  *
- * <p>A sandbox that has begun with it goes on with it: its data is in there.
+ * <p>A sandbox that has begun with it keeps using it: its data is in there.
  */
 record GlusterStorage(PrivateGluster gluster, Path volumes) implements VolumeStorage {
 
@@ -30,12 +30,12 @@ record GlusterStorage(PrivateGluster gluster, Path volumes) implements VolumeSto
         : Optional.empty();
   }
 
-  private static GlusterStorage start(Path folder, Path volumes, InetAddress address)
+  private static GlusterStorage start(Path directory, Path volumes, InetAddress address)
       throws IOException {
     return call(
         () -> {
           MountedVolume.unmountBelow(volumes); // what a killed sandbox has left
-          PrivateGluster gluster = PrivateGluster.start(folder, address);
+          PrivateGluster gluster = PrivateGluster.start(directory, address);
           GlusterStorage storage = new GlusterStorage(gluster, volumes);
           boolean whole = false;
           try {
@@ -64,25 +64,25 @@ record GlusterStorage(PrivateGluster gluster, Path volumes) implements VolumeSto
   }
 
   @Override
-  public void make(Path folder) throws IOException {
+  public void make(Path directory) throws IOException {
     call(
         () -> {
-          gluster.mount(name(folder), folder);
-          return folder;
+          gluster.mount(name(directory), directory);
+          return directory;
         });
   }
 
   @Override
-  public void delete(Path folder) throws IOException {
+  public void delete(Path directory) throws IOException {
     call(
         () -> {
-          gluster.delete(name(folder), folder);
-          return folder;
+          gluster.delete(name(directory), directory);
+          return directory;
         });
   }
 
-  private String name(Path folder) {
-    return volumeOf(volumes.relativize(folder));
+  private String name(Path directory) {
+    return volumeOf(volumes.relativize(directory));
   }
 
   @Override
@@ -115,11 +115,11 @@ record GlusterStorage(PrivateGluster gluster, Path volumes) implements VolumeSto
   }
 
   /**
-   * The volume of a PVC's directory, {@code NAMESPACE/CLAIM}. Kubernetes' names have no {@code _},
-   * so it replaces the characters that GlusterFS does not allow.
+   * The volume of a PVC's directory, {@code NAMESPACE/PVC}. Kubernetes' names have no {@code _}, so
+   * it replaces the characters that GlusterFS does not allow.
    */
-  static String volumeOf(Path folder) {
-    return folder.toString().replace(".", "__").replace("/", "_");
+  static String volumeOf(Path directory) {
+    return directory.toString().replace(".", "__").replace("/", "_");
   }
 
   /** The directory of a volume. */

@@ -88,8 +88,8 @@ public record Installation(Path prefix) {
   }
 
   private Path target(Map.Entry<Path, String> link) {
-    Path folder = link.getKey().resolveSibling(".").normalize();
-    return folder.relativize(program().resolve(link.getValue()));
+    Path directory = link.getKey().resolveSibling(".").normalize();
+    return directory.relativize(program().resolve(link.getValue()));
   }
 
   private void checkFree() {

@@ -25,15 +25,15 @@ import tools.jackson.core.JacksonException;
  */
 record JoinedSets(Map<String, Join> joins) {
   /** Reads the stored objects, so the sandbox need not run. */
-  static JoinedSets read(StateDirectory folder) {
-    Path statefulSets = folder.objects().resolve("statefulsets.apps");
+  static JoinedSets read(StateDirectory directory) {
+    Path statefulSets = directory.objects().resolve("statefulsets.apps");
     Map<String, Join> joins = new TreeMap<>();
     for (String namespace : names(statefulSets)) {
-      String options = new SandboxPlace(folder, Environment.ofProcess()).options(namespace);
+      String options = new SandboxTarget(directory, Environment.ofProcess()).options(namespace);
       for (String file : names(statefulSets.resolve(namespace))) {
         String name = file.replaceFirst("\\.json$", "");
         recordedIn(
-                folder
+                directory
                     .objects()
                     .resolve("configmaps", namespace, DeclaredSet.recordName(name) + ".json"))
             .filter(JoinedSets::hasSourceOutside)

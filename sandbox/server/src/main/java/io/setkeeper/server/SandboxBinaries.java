@@ -21,14 +21,16 @@ import java.util.function.Consumer;
  * @param chosen the value of {@code --mongod} for the target; empty to download it
  * @param out receives lines for the user
  */
-public record SandboxBinaries(SandboxPlace sandbox, Optional<String> chosen, Consumer<String> out) {
+public record SandboxBinaries(
+    SandboxTarget sandbox, Optional<String> chosen, Consumer<String> out) {
   /** Provides the program of a release, beside the one that runs now. */
   public void provide(MongoVersion release, TargetVersion target) {
-    Releases releases = Releases.of(sandbox.folder());
+    Releases releases = Releases.of(sandbox.directory());
     releases.add(
         real(
             resolve(
-                RecordedMongod.word(sandbox.folder(), Optional.empty(), sandbox.environment()))));
+                RecordedMongod.word(
+                    sandbox.directory(), Optional.empty(), sandbox.environment()))));
     MongodProgram.Native next = program(release, target);
     if (hasRouters()) {
       Mongos.require(next, sandbox.environment());
@@ -37,7 +39,7 @@ public record SandboxBinaries(SandboxPlace sandbox, Optional<String> chosen, Con
   }
 
   private boolean hasRouters() {
-    try (Kube kube = ServerProcess.connect(sandbox.folder(), out)) {
+    try (Kube kube = ServerProcess.connect(sandbox.directory(), out)) {
       return kube.list(Kind.STATEFUL_SET, "").stream()
           .anyMatch(it -> MongoSet.template(kube, it).router().isPresent());
     }

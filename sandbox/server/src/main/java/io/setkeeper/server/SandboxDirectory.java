@@ -26,26 +26,27 @@ public final class SandboxDirectory {
    * Whether a directory is a sandbox's. A directory named {@code volumes} alone does not show that:
    * many other directories have one.
    */
-  public static boolean isSandbox(StateDirectory folder) {
-    return Files.isRegularFile(folder.lock()) && Files.isDirectory(folder.objects());
+  public static boolean isSandbox(StateDirectory directory) {
+    return Files.isRegularFile(directory.lock()) && Files.isDirectory(directory.objects());
   }
 
   /**
    * Stops the pods' processes that a killed server has left running. They still have the volumes
    * open.
    */
-  public static void stopLeftovers(StateDirectory folder) {
-    endLeftovers(folder, Sandbox::endLeftovers);
+  public static void stopLeftovers(StateDirectory directory) {
+    endLeftovers(directory, Sandbox::endLeftovers);
   }
 
-  private static void endLeftovers(StateDirectory folder, Consumer<Path> end) {
+  private static void endLeftovers(StateDirectory directory, Consumer<Path> end) {
     try {
-      end.accept(folder.path());
+      end.accept(directory.path());
     } catch (SandboxException e) {
       throw new CommandException(
-          "The sandbox can't be stopped: " + e.getMessage(), "See its log: " + folder.serverLog());
+          "The sandbox can't be stopped: " + e.getMessage(),
+          "See its log: " + directory.serverLog());
     }
-    endGluster(folder);
+    endGluster(directory);
   }
 
   /**
@@ -68,30 +69,31 @@ public final class SandboxDirectory {
   }
 
   /** Kills what a killed server has left running, and deletes the directory. */
-  static void discard(StateDirectory folder) {
-    endLeftovers(folder, Sandbox::killLeftovers);
-    deleteOwn(folder);
+  static void discard(StateDirectory directory) {
+    endLeftovers(directory, Sandbox::killLeftovers);
+    deleteOwn(directory);
   }
 
   /** Its volumes are mounted in the directory, and can't be deleted before they are unmounted. */
-  private static void endGluster(StateDirectory folder) {
+  private static void endGluster(StateDirectory directory) {
     try {
-      GlusterStorage.endLeftovers(folder);
+      GlusterStorage.endLeftovers(directory);
     } catch (IOException e) {
       throw new CommandException(
           "The sandbox's GlusterFS can't be stopped: " + e.getMessage(),
-          "See its log: " + folder.gluster().resolve("log"));
+          "See its log: " + directory.gluster().resolve("log"));
     }
   }
 
   /** Deletes a directory that this program has created for one run. It may be gone already. */
   static void deleteOwn(StateDirectory state) {
-    Path folder = state.path();
+    Path directory = state.path();
     try {
-      FileTree.delete(folder);
+      FileTree.delete(directory);
     } catch (IOException e) {
       throw new CommandException(
-          "%s can't be deleted: %s".formatted(folder, e), "Delete it manually: rm -r " + folder);
+          "%s can't be deleted: %s".formatted(directory, e),
+          "Delete it manually: rm -r " + directory);
     }
   }
 
@@ -101,25 +103,25 @@ public final class SandboxDirectory {
    * @param force whether to delete the data even if the backups lack some of it, and to stop
    *     members whose votes another replica set needs
    */
-  public static String shutDown(StateDirectory folder, boolean deletesData, boolean force) {
-    Optional<ServerProcess> running = ServerProcess.find(folder);
-    boolean kept = isSandbox(folder);
-    JoinedSets joined = JoinedSets.read(folder);
+  public static String shutDown(StateDirectory directory, boolean deletesData, boolean force) {
+    Optional<ServerProcess> running = ServerProcess.find(directory);
+    boolean kept = isSandbox(directory);
+    JoinedSets joined = JoinedSets.read(directory);
     if (!force && (deletesData || running.isPresent())) {
       joined.requireNoVotes(running.isPresent());
     }
     if (deletesData && kept) {
       running.ifPresent(ServerProcess::stopIfBackedUp);
-      Map<String, FinalArchiveResult> unarchived = unarchived(folder);
+      Map<String, FinalArchiveResult> unarchived = unarchived(directory);
       if (!force
           && unarchived.entrySet().stream()
               .anyMatch(
                   it ->
                       it.getValue().state() == State.INCOMPLETE
-                          && hasStatefulSet(folder, it.getKey()))) {
+                          && hasStatefulSet(directory, it.getKey()))) {
         running.ifPresent(ServerProcess::stop);
-        stopLeftovers(folder);
-        String option = folder.option(Environment.ofProcess());
+        stopLeftovers(directory);
+        String option = directory.option(Environment.ofProcess());
         throw new CommandException(
             "The sandbox is stopped, but its volumes are kept, because the backups are incomplete."
                 + warnings(unarchived),
@@ -129,41 +131,41 @@ public final class SandboxDirectory {
       if (running.isPresent()) {
         running.get().discard();
       } else {
-        stopLeftovers(folder); // a backup may be among them
-        delete(folder);
+        stopLeftovers(directory); // a backup may be among them
+        delete(directory);
       }
-      return "The sandbox in %s is stopped and its volumes are deleted.".formatted(folder.path())
+      return "The sandbox in %s is stopped and its volumes are deleted.".formatted(directory.path())
           + warnings(unarchived)
           + joined.warnings();
     }
     running.ifPresent(ServerProcess::stop);
     if (kept) {
-      stopLeftovers(folder);
+      stopLeftovers(directory);
     }
     if (running.isEmpty()) {
       throw new CommandException(
-          "No sandbox is running in " + folder.path(),
+          "No sandbox is running in " + directory.path(),
           kept
               ? "Its data is still there. To delete it: setkeeper down --volumes"
-                  + folder.option(Environment.ofProcess())
+                  + directory.option(Environment.ofProcess())
               : "Specify another sandbox: --state DIR");
     }
     if (deletesData) {
-      throw notOne(folder);
+      throw notOne(directory);
     }
-    return "The sandbox is stopped; its data stays in %s.".formatted(folder.path())
-        + warnings(unarchived(folder));
+    return "The sandbox is stopped; its data stays in %s.".formatted(directory.path())
+        + warnings(unarchived(directory));
   }
 
   /** Whether the stored objects include a StatefulSet, given as {@code namespace/name}. */
-  private static boolean hasStatefulSet(StateDirectory folder, String set) {
-    return Files.exists(folder.objects().resolve("statefulsets.apps").resolve(set + ".json"));
+  private static boolean hasStatefulSet(StateDirectory directory, String set) {
+    return Files.exists(directory.objects().resolve("statefulsets.apps").resolve(set + ".json"));
   }
 
-  private static Map<String, FinalArchiveResult> unarchived(StateDirectory folder) {
+  private static Map<String, FinalArchiveResult> unarchived(StateDirectory directory) {
     try {
       Map<String, FinalArchiveResult> sets = new TreeMap<>();
-      FinalArchives.read(folder.path())
+      FinalArchives.read(directory.path())
           .forEach((set, pods) -> sets.put(set, FinalArchiveResult.ofPods(pods)));
       sets.values().removeIf(FinalArchiveResult::isComplete);
       return sets;

@@ -1,7 +1,7 @@
 package io.setkeeper.server;
 
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.MongodSpec;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.mongodb.tls.TlsSettings;
@@ -55,7 +55,7 @@ public record SandboxTls(StateDirectory state, String namespace, PodTemplate tem
                     .map(ca -> settings(pod, mongod, ca)));
   }
 
-  private TlsSettings settings(String pod, Mongod mongod, Path ca) {
+  private TlsSettings settings(String pod, MongodSpec mongod, Path ca) {
     return new TlsSettings(
         Optional.of(ca),
         file(pod, mongod, "--tlsCertificateKeyFile", "--sslPEMKeyFile"),
@@ -66,7 +66,7 @@ public record SandboxTls(StateDirectory state, String namespace, PodTemplate tem
         mongod.has("--tlsAllowInvalidHostnames", "--sslAllowInvalidHostnames"));
   }
 
-  private Optional<Path> file(String pod, Mongod mongod, String... flags) {
+  private Optional<Path> file(String pod, MongodSpec mongod, String... flags) {
     return mongod
         .value(flags)
         .flatMap(
@@ -82,7 +82,7 @@ public record SandboxTls(StateDirectory state, String namespace, PodTemplate tem
   }
 
   /** Whether the sandbox writes the files of a volume itself, when a container starts. */
-  private static boolean isCopy(Mongod.Mount mount) {
+  private static boolean isCopy(MongodSpec.Mount mount) {
     return Stream.of("secret", "configMap", "projected").anyMatch(mount.volume()::has);
   }
 }

@@ -136,7 +136,7 @@ public record ServerProcess(StateDirectory state, ProcessHandle process) {
     prepare(state);
     Process shell = spawn(state, dist, mongod, lifetime, gluster);
     ClientWarmUp.start();
-    // The server ignores Ctrl-C, and would go on without anybody who knows of it.
+    // The server ignores Ctrl-C, and would keep running without anybody who knows of it.
     try (ShutdownSignal.Action _ = ShutdownSignal.then("stop", shell::destroy)) {
       return awaitStart(state, shell);
     }
@@ -217,7 +217,8 @@ public record ServerProcess(StateDirectory state, ProcessHandle process) {
     if (gluster) {
       command.add("--glusterfs");
     }
-    dist.training().ifPresent(folder -> command.addAll(List.of("--train", folder.toString())));
+    dist.training()
+        .ifPresent(directory -> command.addAll(List.of("--train", directory.toString())));
     try {
       // Linux divides the processors between sessions, and each container has one. In a busy
       // build's session, the API server and the sidecars would get less than one mongod.

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class DistTest {
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   private String jarIn(Path dist) throws IOException {
     Path lib = Files.createDirectories(dist.resolve("lib"));
@@ -21,19 +21,19 @@ class DistTest {
 
   @Test
   void aPublishedReleaseNamesTheImageInItsRegistry() throws IOException {
-    Dist dist = Dist.of(jarIn(folder));
+    Dist dist = Dist.of(jarIn(directory));
     assertThat(dist.sidecarImage()).isEqualTo("setkeeper/keeper:1.2");
 
-    Files.writeString(folder.resolve("registry"), "example.org:5000/db\n");
+    Files.writeString(directory.resolve("registry"), "example.org:5000/db\n");
 
     assertThat(dist.sidecarImage()).isEqualTo("example.org:5000/db/keeper:1.2");
   }
 
   @Test
   void aMovedDistributionRunsItsOwnPrograms() throws IOException {
-    String jar = jarIn(folder.resolve("before"));
-    Path moved = folder.resolve("after");
-    Files.move(folder.resolve("before"), moved);
+    String jar = jarIn(directory.resolve("before"));
+    Path moved = directory.resolve("after");
+    Files.move(directory.resolve("before"), moved);
 
     Dist dist = Dist.of(jar.replace("before", "after"));
 
@@ -44,14 +44,15 @@ class DistTest {
 
   @Test
   void theFirstEntryOfALongClassPathCounts() throws IOException {
-    String jar = jarIn(folder);
+    String jar = jarIn(directory);
 
-    assertThat(Dist.of(jar + File.pathSeparator + "/elsewhere/other.jar").root()).isEqualTo(folder);
+    assertThat(Dist.of(jar + File.pathSeparator + "/elsewhere/other.jar").root())
+        .isEqualTo(directory);
   }
 
   @Test
   void classesOutsideADistributionAreNone() {
-    assertThatThrownBy(() -> Dist.of(folder.resolve("classes").toString()))
+    assertThatThrownBy(() -> Dist.of(directory.resolve("classes").toString()))
         .hasMessageContaining("not run from a built distribution");
   }
 }

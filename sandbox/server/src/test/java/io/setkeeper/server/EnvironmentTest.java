@@ -45,7 +45,7 @@ class EnvironmentTest {
   }
 
   @Test
-  void aFolderGivenByHandNeedsNoHome() {
+  void aDirectoryGivenByHandNeedsNoHome() {
     assertThat(StateDirectory.of(Optional.of(Path.of("/srv/x/../y")), of()).path())
         .isEqualTo(Path.of("/srv/y"));
   }

@@ -14,16 +14,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class InstallationTest {
-  @TempDir private Path folder = Path.of("");
-  private Installation installation = new Installation(folder);
+  @TempDir private Path directory = Path.of("");
+  private Installation installation = new Installation(directory);
 
   @BeforeEach
   void choosePrefix() {
-    installation = new Installation(folder.resolve("prefix"));
+    installation = new Installation(directory.resolve("prefix"));
   }
 
   private Dist release(String version) throws IOException {
-    Path root = folder.resolve(version);
+    Path root = directory.resolve(version);
     for (String file :
         new String[] {"bin/setkeeper", "completion/setkeeper.bash", "completion/_setkeeper"}) {
       Files.createDirectories(root.resolve(file).resolveSibling("."));
@@ -43,7 +43,7 @@ class InstallationTest {
 
     installation.put(release("2"));
     assertThat(installed()).isEqualTo("2");
-    assertThat(folder.resolve("prefix/share/zsh/site-functions/_setkeeper")).hasContent("2");
+    assertThat(directory.resolve("prefix/share/zsh/site-functions/_setkeeper")).hasContent("2");
   }
 
   @Test
@@ -81,15 +81,15 @@ class InstallationTest {
   }
 
   @Test
-  void aReleaseInAReadOnlyFolderIsInstalledToo() throws IOException {
+  void aReleaseInAReadOnlyDirectoryIsInstalledToo() throws IOException {
     Dist release = release("1");
-    Path folder = release.root().resolve("bin");
-    assertThat(folder.toFile().setWritable(false)).isTrue();
+    Path directory = release.root().resolve("bin");
+    assertThat(directory.toFile().setWritable(false)).isTrue();
     installation.put(release);
 
     assertThat(installed()).isEqualTo("1");
     installation.remove();
-    assertThat(folder.toFile().setWritable(true)).isTrue();
+    assertThat(directory.toFile().setWritable(true)).isTrue();
   }
 
   @Test
@@ -104,7 +104,7 @@ class InstallationTest {
 
   @Test
   void aBuildWithoutALauncherIsNoRelease() {
-    assertThatThrownBy(() -> installation.put(new Dist(folder, Optional.empty())))
+    assertThatThrownBy(() -> installation.put(new Dist(directory, Optional.empty())))
         .isInstanceOf(CommandException.class)
         .hasMessageContaining("./setkeeper install");
   }

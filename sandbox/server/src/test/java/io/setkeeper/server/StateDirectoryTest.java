@@ -18,7 +18,7 @@ class StateDirectoryTest {
   }
 
   @Test
-  void aPrintedCommandNamesTheFolderUnlessItIsTheDefaultOne() {
+  void aPrintedCommandNamesTheDirectoryUnlessItIsTheDefaultOne() {
     assertThat(option("/home/ann/.local/state/setkeeper", ANN)).isEmpty();
     assertThat(option("/srv/box", ANN)).isEqualTo(" --state /srv/box");
     assertThat(option("/srv/ann's box", ANN)).isEqualTo(" --state '/srv/ann'\\''s box'");
@@ -26,7 +26,7 @@ class StateDirectoryTest {
   }
 
   @Test
-  void theStackTraceOfAnErrorIsInNoStateFolder(@TempDir Path home) throws IOException {
+  void theStackTraceOfAnErrorIsInNoStateDirectory(@TempDir Path home) throws IOException {
     Environment environment = new Environment(Map.of("HOME", home.toString()));
 
     assertThat(ErrorLog.write(new IllegalStateException("odd"), environment))

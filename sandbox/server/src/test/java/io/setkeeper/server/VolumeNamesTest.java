@@ -12,8 +12,8 @@ class VolumeNamesTest {
     "default/mongo-persistent-storage-mongo-0, default_mongo-persistent-storage-mongo-0",
     "shop/data.v1-db-0, shop_data__v1-db-0",
   })
-  void aFolderAndItsVolumeNameEachOther(String folder, String volume) {
-    assertThat(GlusterStorage.volumeOf(Path.of(folder))).isEqualTo(volume);
-    assertThat(GlusterStorage.directoryOf(volume)).isEqualTo(Path.of(folder));
+  void aDirectoryAndItsVolumeNameEachOther(String directory, String volume) {
+    assertThat(GlusterStorage.volumeOf(Path.of(directory))).isEqualTo(volume);
+    assertThat(GlusterStorage.directoryOf(volume)).isEqualTo(Path.of(directory));
   }
 }

@@ -167,28 +167,28 @@ public final class StandIn implements AutoCloseable {
   }
 
   private static Dbpath open(Options options) throws CannotStart {
-    var folder = options.dbpath();
-    if (!Files.isDirectory(folder)) {
+    var directory = options.dbpath();
+    if (!Files.isDirectory(directory)) {
       throw new CannotStart(
           DATA_ERROR,
           "NonExistentPath: Data directory %s not found. Create the missing directory or specify another path using (1) the --dbpath command line option, or (2) by adding the 'storage.dbPath' option in the configuration file."
-              .formatted(folder),
+              .formatted(directory),
           new IOException());
     }
     try {
-      return Dbpath.open(folder);
+      return Dbpath.open(directory);
     } catch (Dbpath.InUse e) {
       throw new CannotStart(
           DATA_ERROR,
           e.getMessage()
               + " (Resource temporarily unavailable). Another mongod instance is already running on"
               + " the "
-              + folder
+              + directory
               + " directory",
           e);
     } catch (IOException e) {
       throw new CannotStart(
-          DATA_ERROR, "Attempted to create a lock file on a read-only directory: " + folder, e);
+          DATA_ERROR, "Attempted to create a lock file on a read-only directory: " + directory, e);
     }
   }
 
@@ -216,7 +216,7 @@ public final class StandIn implements AutoCloseable {
     }
   }
 
-  /** Stops like a process that is killed: without handing over. */
+  /** Stops like a process that is killed: without stepping down. */
   @Override
   public void close() {
     server.close();

@@ -13,11 +13,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 class DiskFailureIT {
   @Test
-  void aMemberThatCannotWriteEndsAsMongodDoes(@TempDir Path folder) throws Exception {
-    try (InProcessSet set = new InProcessSet(folder, 99);
+  void aMemberThatCannotWriteEndsAsMongodDoes(@TempDir Path directory) throws Exception {
+    try (InProcessSet set = new InProcessSet(directory, 99);
         OwnProcess alone = OwnProcess.start(set.ip(1), Files.createDirectories(set.dbpath(1)))) {
       await().atMost(LONG).until(() -> set.listens(1));
-      Files.move(set.dbpath(1), folder.resolve("gone"));
+      Files.move(set.dbpath(1), directory.resolve("gone"));
 
       assertThatExceptionOfType(MongoException.class).isThrownBy(() -> set.initiate(1));
 

@@ -41,7 +41,7 @@ public final class InProcess implements AutoCloseable {
     departure = Optional.of(Thread.ofVirtual().start(running::depart));
   }
 
-  /** Stops without handing over, which is as close to kill -9 as is possible within one JVM. */
+  /** Stops without stepping down, which is as close to kill -9 as is possible within one JVM. */
   @Override
   public void close() {
     departure.ifPresent(Thread::interrupt);

@@ -31,15 +31,15 @@ final class InProcessSet implements AutoCloseable {
   static final Duration LONG = Duration.ofMinutes(3);
 
   private final Map<Integer, InProcess> running = new HashMap<>();
-  private final Path folder;
+  private final Path directory;
   private final int subnet;
 
   /**
    * Creates a set with its own range of loopback addresses, because the tests of other classes run
    * at the same time.
    */
-  InProcessSet(Path folder, int subnet) {
-    this.folder = folder;
+  InProcessSet(Path directory, int subnet) {
+    this.directory = directory;
     this.subnet = subnet;
   }
 
@@ -53,14 +53,14 @@ final class InProcessSet implements AutoCloseable {
   }
 
   Path dbpath(int number) {
-    return folder.resolve("db" + number);
+    return directory.resolve("db" + number);
   }
 
   void stop(int number) {
     Objects.requireNonNull(running.remove(number)).close();
   }
 
-  /** Starts the shutdown as after SIGTERM. The member goes on with it until it is stopped. */
+  /** Starts the shutdown as after SIGTERM. The member keeps using it until it is stopped. */
   void terminate(int number) {
     Objects.requireNonNull(running.get(number)).terminate();
   }

@@ -30,11 +30,11 @@ class LateNamesIT {
   private static final Document SELF = new Document("_id", 0).append("host", NAME + ":27017");
   private static final Duration LONG = Duration.ofMinutes(1);
 
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   @Test
   void aNameThatDidNotResolveIsLookedUpAgain() throws Exception {
-    Path hosts = Files.writeString(folder.resolve("hosts"), "127.0.0.1 localhost\n");
+    Path hosts = Files.writeString(directory.resolve("hosts"), "127.0.0.1 localhost\n");
     try (OwnProcess _ = start(hosts);
         MongoClient client = client()) {
       assertThatExceptionOfType(MongoCommandException.class).isThrownBy(() -> initiate(client));
@@ -47,7 +47,7 @@ class LateNamesIT {
   void aMemberWithARecreatedPodIsReachedAtItsNewAddress() throws Exception {
     String own = "127.0.0.1 localhost\n%s %s\n".formatted(IP, NAME);
     Path hosts =
-        Files.writeString(folder.resolve("hosts"), own + "127.77.91.2 %s\n".formatted(OTHER));
+        Files.writeString(directory.resolve("hosts"), own + "127.77.91.2 %s\n".formatted(OTHER));
     try (OwnProcess _ = start(hosts);
         MongoClient client = client()) {
       initiate(client);
@@ -70,10 +70,10 @@ class LateNamesIT {
 
   /** Starts a separate process, because the DNS cache belongs to the whole JVM. */
   private OwnProcess start(Path hosts) throws IOException {
-    Path dbpath = Files.createDirectories(folder.resolve("db"));
+    Path dbpath = Files.createDirectories(directory.resolve("db"));
     Path forEver = // so that the test does not pass because of the JDK's 30 seconds
         Files.writeString(
-            folder.resolve("security"),
+            directory.resolve("security"),
             """
             networkaddress.cache.ttl=-1
             networkaddress.cache.negative.ttl=-1

@@ -27,7 +27,7 @@ class QuiescingIT {
   /** A timeout so long that a test that waits for it fails. */
   private static final Duration TOO_LONG = Duration.ofMinutes(10);
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   /**
    * The driver sends its next hello only after ten minutes, unless the pending one is answered
@@ -43,7 +43,7 @@ class QuiescingIT {
             answers.set(event.getNewDescription().isOk());
           }
         };
-    try (InProcessSet set = new InProcessSet(folder, 95)) {
+    try (InProcessSet set = new InProcessSet(directory, 95)) {
       set.grow();
       try (MongoClient _ = patient(set.host(2), listener)) {
         await().atMost(LONG).untilTrue(answers);
@@ -54,8 +54,8 @@ class QuiescingIT {
   }
 
   @Test
-  void aPrimaryHandsOverAndIsReportedAsSecondaryUntilItEnds() throws Exception {
-    try (InProcessSet set = new InProcessSet(folder, 96)) {
+  void aPrimaryStepsDownAndIsReportedAsSecondaryUntilItEnds() throws Exception {
+    try (InProcessSet set = new InProcessSet(directory, 96)) {
       set.grow(60_000); // no election except the one that it requests
       set.terminate(1);
       await().atMost(LONG).until(() -> set.primary(2, 3) != 0);
@@ -67,8 +67,8 @@ class QuiescingIT {
 
   @Test
   void theOnlyMemberOfASetEndsAtOnce() throws Exception {
-    try (InProcessSet set = new InProcessSet(folder, 97);
-        OwnProcess alone = OwnProcess.start(set.ip(1), newFolder(set, 1), TOO_LONG)) {
+    try (InProcessSet set = new InProcessSet(directory, 97);
+        OwnProcess alone = OwnProcess.start(set.ip(1), newDirectory(set, 1), TOO_LONG)) {
       await().atMost(LONG).until(() -> set.listens(1));
       set.initiate(1);
       alone.terminate();
@@ -78,7 +78,7 @@ class QuiescingIT {
 
   @Test
   void aSecondaryQuiescesForTheTimeoutThatWasSetLast() throws Exception {
-    try (InProcessSet set = new InProcessSet(folder, 98)) {
+    try (InProcessSet set = new InProcessSet(directory, 98)) {
       set.grow();
       set.stop(3);
       try (OwnProcess ends = OwnProcess.start(set.ip(3), set.dbpath(3), TOO_LONG)) {
@@ -92,7 +92,7 @@ class QuiescingIT {
     }
   }
 
-  private static Path newFolder(InProcessSet set, int number) throws IOException {
+  private static Path newDirectory(InProcessSet set, int number) throws IOException {
     return Files.createDirectories(set.dbpath(number));
   }
 

@@ -19,13 +19,13 @@ import org.junit.jupiter.api.io.TempDir;
 /** Replica sets of stand-ins in this process, accessed with the official driver. */
 @Tag("long")
 class StandInSetIT {
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   private InProcessSet set;
 
   @BeforeEach
   void begin() {
-    set = new InProcessSet(folder, 90);
+    set = new InProcessSet(directory, 90);
   }
 
   @AfterEach

@@ -29,11 +29,11 @@ class StepDownsIT {
   private static final Document PATIENT_STEP_DOWN =
       new Document("replSetStepDown", 60).append("secondaryCatchUpPeriodSecs", 60);
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   @Test
   void noRetryableWriteFailsWhenPrimariesStepDown() throws Exception {
-    try (InProcessSet set = new InProcessSet(folder, 93)) {
+    try (InProcessSet set = new InProcessSet(directory, 93)) {
       set.grow(5_000); // no election except those that are requested
       Queue<String> failed = new ConcurrentLinkedQueue<>();
       AtomicInteger written = new AtomicInteger();
@@ -62,7 +62,7 @@ class StepDownsIT {
    */
   @Test
   void aMemberThatShutsDownDuringAStepDownAnswersButRefusesWrites() throws Exception {
-    try (InProcessSet set = new InProcessSet(folder, 94)) {
+    try (InProcessSet set = new InProcessSet(directory, 94)) {
       set.grow(30_000); // no member runs for election on its own
       await().atMost(LONG).until(() -> set.refusal(2, new Document("replSetStepUp", 1)) == 0);
       set.stop(1);

@@ -18,13 +18,13 @@ import org.junit.jupiter.api.io.TempDir;
 /** The remaining members of a set after the others are gone. */
 @Tag("long")
 class SurvivorsIT {
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   private InProcessSet set;
 
   @BeforeEach
   void begin() {
-    set = new InProcessSet(folder, 92);
+    set = new InProcessSet(directory, 92);
   }
 
   @AfterEach
@@ -36,7 +36,7 @@ class SurvivorsIT {
    * The situation when a pod is removed by scaling down and nothing delays the end of its mongod.
    */
   @Test
-  void aPrimaryThatIsTheOnlyVoterLeftGoesOnThoughTheOtherEndedFirst() throws Exception {
+  void aPrimaryThatIsTheOnlyVoterLeftContinuesThoughTheOtherEndedFirst() throws Exception {
     set.start(1);
     set.start(2);
     set.initiate(1, 10_000);

@@ -40,7 +40,7 @@ enum Client {
   /** Starts a script that inserts numbers with {@code w: majority}, and waits until it writes. */
   Writer startWriting(TestSet set) {
     List<String> command = command(script(set, "writer"), set.cli().ok("uri"));
-    return Writer.start(Run.builder(set.folder(), set.environment(), command));
+    return Writer.start(Run.builder(set.directory(), set.environment(), command));
   }
 
   /** The numbers that this client reads through the primary. */
@@ -62,7 +62,7 @@ enum Client {
     String file = name + "." + extension;
     try (InputStream content = Client.class.getResourceAsStream(file)) {
       assertThat(content).as(file).isNotNull();
-      Path script = set.folder().resolve(file);
+      Path script = set.directory().resolve(file);
       Files.write(script, content.readAllBytes());
       return script;
     } catch (IOException e) {

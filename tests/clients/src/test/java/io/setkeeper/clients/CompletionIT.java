@@ -32,11 +32,12 @@ class CompletionIT {
       """;
 
   @Test
-  void zshCompletesVerbsAndOptions(@TempDir Path folder) throws IOException {
+  void zshCompletesCommandsAndOptions(@TempDir Path directory) throws IOException {
     Run script = Run.of(Checkout.ROOT, Map.of(), List.of("./setkeeper", "completion", "zsh"));
-    Files.writeString(folder.resolve("_setkeeper"), script.succeeded().out());
+    Files.writeString(directory.resolve("_setkeeper"), script.succeeded().out());
 
-    Run typed = Run.of(folder, Map.of(), List.of("zsh", "-fc", TYPE, "type", folder.toString()));
+    Run typed =
+        Run.of(directory, Map.of(), List.of("zsh", "-fc", TYPE, "type", directory.toString()));
 
     assertThat(typed.succeeded().out()).isEqualTo("completed\n");
     assertThat(typed.err()).isEmpty();

@@ -130,14 +130,14 @@ class DocumentsTest {
   /** The source files, without the directories that a build may be writing to. */
   private static List<Path> sources() throws IOException {
     List<Path> found = new ArrayList<>();
-    for (String folder : List.of("product", "sandbox", "cli", "tests", "deploy")) {
-      addSources(Checkout.ROOT.resolve(folder), found);
+    for (String directory : List.of("product", "sandbox", "cli", "tests", "deploy")) {
+      addSources(Checkout.ROOT.resolve(directory), found);
     }
     return found;
   }
 
-  private static void addSources(Path folder, List<Path> found) throws IOException {
-    try (DirectoryStream<Path> entries = Files.newDirectoryStream(folder)) {
+  private static void addSources(Path directory, List<Path> found) throws IOException {
+    try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory)) {
       for (Path entry : entries) {
         if (Files.isDirectory(entry) && !entry.endsWith("target")) {
           addSources(entry, found);

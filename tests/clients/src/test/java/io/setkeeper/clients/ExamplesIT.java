@@ -19,14 +19,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The examples of applications whose tests need a replica set, each in a directory of its own. */
 class ExamplesIT {
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   private void copy(String example) throws IOException {
     Path from = Checkout.ROOT.resolve("examples").resolve(example);
     try (Stream<Path> files = Files.walk(from)) {
       for (Path file : files.toList()) {
-        Path to = folder.resolve(from.relativize(file).toString());
-        if (!to.equals(folder)) {
+        Path to = directory.resolve(from.relativize(file).toString());
+        if (!to.equals(directory)) {
           Files.copy(file, to);
         }
       }
@@ -36,7 +36,7 @@ class ExamplesIT {
   private Run beside(String... command) {
     var all = new ArrayList<>(List.of(Checkout.ROOT.resolve("setkeeper").toString(), "up", "--"));
     all.addAll(List.of(command));
-    return Run.of(folder, Map.of(), all);
+    return Run.of(directory, Map.of(), all);
   }
 
   @Test
@@ -51,7 +51,7 @@ class ExamplesIT {
   @Tag("long")
   void theNodeTestsPassBesideAReplicaSet() throws IOException {
     copy("retry-node");
-    Run.of(folder, Map.of(), List.of("npm", "install", "--no-audit", "--no-fund")).succeeded();
+    Run.of(directory, Map.of(), List.of("npm", "install", "--no-audit", "--no-fund")).succeeded();
 
     assertThat(beside("npm", "test").succeeded().out()).contains("pass 1");
   }
@@ -61,7 +61,7 @@ class ExamplesIT {
   @Needs(Need.MONGOD)
   void theMongooseTestsPassWithATransactionAndAChangeStream() throws IOException {
     copy("mongoose");
-    Run.of(folder, Map.of(), List.of("npm", "install", "--no-audit", "--no-fund")).succeeded();
+    Run.of(directory, Map.of(), List.of("npm", "install", "--no-audit", "--no-fund")).succeeded();
     assertThat(beside("npm", "test").succeeded().out()).contains("pass 2");
   }
 
@@ -79,7 +79,7 @@ class ExamplesIT {
     var test = new ArrayList<>(maven);
     test.add("test");
 
-    return Run.of(folder, Map.of(), test).succeeded().out();
+    return Run.of(directory, Map.of(), test).succeeded().out();
   }
 
   @Test

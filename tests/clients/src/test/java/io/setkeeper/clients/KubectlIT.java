@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The sandbox's API server as kubectl sees it: verbs, tables, messages and exit codes. */
+/** The sandbox's API server as kubectl sees it: commands, tables, messages and exit codes. */
 class KubectlIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
@@ -106,7 +106,7 @@ class KubectlIT {
 
   @Test
   void applyUpdatesAnObjectFromAChangedFile() throws IOException {
-    var file = Files.writeString(set.folder().resolve("applied.yaml"), configMap("one"));
+    var file = Files.writeString(set.directory().resolve("applied.yaml"), configMap("one"));
     try {
       assertThat(apply(file)).isEqualTo("configmap/applied created\n");
       assertThat(apply(file)).isEqualTo("configmap/applied unchanged\n");
@@ -156,8 +156,8 @@ class KubectlIT {
   }
 
   @Test
-  void theKubectlPluginUsesKubectlsContextInAnyFolder() throws IOException {
-    Path bin = Files.createDirectory(set.folder().resolve("bin"));
+  void theKubectlPluginUsesKubectlsContextInAnyDirectory() throws IOException {
+    Path bin = Files.createDirectory(set.directory().resolve("bin"));
     Files.createSymbolicLink(bin.resolve("kubectl-setkeeper"), Checkout.ROOT.resolve("setkeeper"));
 
     Run status = plugin(bin, "status").succeeded();
@@ -178,6 +178,6 @@ class KubectlIT {
     environment.put("PATH", bin + File.pathSeparator + System.getenv("PATH"));
     List<String> command = new ArrayList<>(List.of("kubectl", "setkeeper"));
     command.addAll(List.of(arguments));
-    return Run.of(set.folder(), environment, command);
+    return Run.of(set.directory(), environment, command);
   }
 }

@@ -56,7 +56,7 @@ class ModernizedRecipeIT {
   @Test
   @Order(2)
   void itRunsAVersionOfTheSidecarAndScalesToOne() {
-    assertThat(set.folder().resolve("manifests/statefulset-mongo.yaml"))
+    assertThat(set.directory().resolve("manifests/statefulset-mongo.yaml"))
         .content()
         .containsPattern("image: setkeeper/keeper:\\d");
     Status.awaitMembers(set.cli(), 3);

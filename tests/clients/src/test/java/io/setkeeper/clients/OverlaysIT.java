@@ -36,9 +36,9 @@ class OverlaysIT {
   /** A set from these directories may run any release, so they must not get a version. */
   @ParameterizedTest
   @MethodSource("io.setkeeper.testkit.Kustomize#all")
-  void eachFolderKeepsItsImageAndHasATwinThatOnlyPinsTheVersion(String folder) {
-    String floating = Kustomize.render(folder);
-    String twin = folder.replaceFirst("^(manifests|overlays)", "mongodb-8.0");
+  void eachDirectoryKeepsItsImageAndHasATwinThatOnlyPinsTheVersion(String directory) {
+    String floating = Kustomize.render(directory);
+    String twin = directory.replaceFirst("^(manifests|overlays)", "mongodb-8.0");
 
     assertThat(floating).contains("image: mongo\n").doesNotContain("image: mongo:");
     assertThat(Kustomize.render(twin).replaceAll("mongo:8\\.0\\.\\d+", "pinned"))
@@ -64,7 +64,7 @@ class OverlaysIT {
       for (String overlay : List.of("manifests", "overlays/parallel", "overlays/zones")) {
         set.kubectl().ok("apply", "-n", "shop", "--dry-run=server", "-k", "deploy/" + overlay);
       }
-      set.kubectl().ok("apply", "-k", inNamespace("shop", "native-sidecar", set.folder()));
+      set.kubectl().ok("apply", "-k", inNamespace("shop", "native-sidecar", set.directory()));
       assertThat(set.kubectl().run("get", "rolebindings", "-A", "-o", "yaml").succeeded().out())
           .contains("namespace: shop")
           .doesNotContain("namespace: default");
@@ -77,9 +77,9 @@ class OverlaysIT {
   }
 
   /** Writes a kustomization like a user's own one in docs/deploy/kustomize.md. */
-  private static String inNamespace(String namespace, String overlay, Path folder)
+  private static String inNamespace(String namespace, String overlay, Path directory)
       throws IOException {
-    Path own = Files.createDirectory(folder.resolve("own")).toRealPath();
+    Path own = Files.createDirectory(directory.resolve("own")).toRealPath();
     Files.writeString(
         own.resolve("kustomization.yaml"),
         """
@@ -112,11 +112,18 @@ class OverlaysIT {
     assertThat(sidecar).isEqualTo(plain);
   }
 
-  private static JsonNode container(TestSet set, String folder, String pointer) {
+  private static JsonNode container(TestSet set, String directory, String pointer) {
     String json =
         set.kubectl()
             .run(
-                "create", "--dry-run=client", "-n", "other", "-o", "json", "-k", "deploy/" + folder)
+                "create",
+                "--dry-run=client",
+                "-n",
+                "other",
+                "-o",
+                "json",
+                "-k",
+                "deploy/" + directory)
             .succeeded()
             .out();
     // With a kustomization, kubectl prints the objects one after the other, not as a list.

@@ -21,20 +21,20 @@ class ReadmeIT {
   private static final String VERIFY = "mvn verify";
 
   @Test
-  void theCommandsOfTheReadmeWork(@TempDir Path folder) throws IOException {
-    type("README.md", folder);
+  void theCommandsOfTheReadmeWork(@TempDir Path directory) throws IOException {
+    type("README.md", directory);
   }
 
   @Test
   @Tag("long")
-  void theCommandsOfTheQuickstartWork(@TempDir Path folder) throws IOException {
-    type("docs/start/quickstart.md", folder);
+  void theCommandsOfTheQuickstartWork(@TempDir Path directory) throws IOException {
+    type("docs/start/quickstart.md", directory);
   }
 
-  private static void type(String page, Path folder) throws IOException {
+  private static void type(String page, Path directory) throws IOException {
     Path script =
-        Files.writeString(folder.resolve("page.sh"), script(Readme.named(page).commands()));
-    var state = Map.of("XDG_STATE_HOME", folder.toString());
+        Files.writeString(directory.resolve("page.sh"), script(Readme.named(page).commands()));
+    var state = Map.of("XDG_STATE_HOME", directory.toString());
 
     Run run = Run.of(Checkout.ROOT, state, List.of("bash", script.toString()));
 

@@ -64,7 +64,7 @@ class RecipeClientsIT {
   }
 
   @Test
-  void aDeletedPodComesBackWithItsNameAndClaim() {
+  void aDeletedPodComesBackWithItsNameAndPvc() {
     String uid = set.pod("mongo-2").getMetadata().getUid();
 
     assertThat(set.kubectl().ok("delete", "pod", "mongo-2")).startsWith("pod \"mongo-2\" deleted");

@@ -23,21 +23,21 @@ class ReportTest {
       </testcase>
       """;
 
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   private Run report(String tests, String allowed) throws IOException {
     Files.writeString(
-        folder.resolve("TEST-a.SetIT.xml"),
+        directory.resolve("TEST-a.SetIT.xml"),
         "<testsuite name=\"a.SetIT\" time=\"61.5\">\n" + tests + "</testsuite>");
-    Path list = Files.writeString(folder.resolve("allowed"), allowed);
+    Path list = Files.writeString(directory.resolve("allowed"), allowed);
     return Run.of(
         Checkout.ROOT,
         Map.of(
             "SETKEEPER_ALLOWED_SKIPS",
             list.toString(),
             "SETKEEPER_TIMES",
-            folder.resolve("times").toString()),
-        List.of(".ci/report", folder.toString()));
+            directory.resolve("times").toString()),
+        List.of(".ci/report", directory.toString()));
   }
 
   @Test
@@ -80,7 +80,7 @@ class ReportTest {
   void theTimeOfEachClassAndTestIsRecorded() throws IOException {
     report(PASSED, "").succeeded();
 
-    assertThat(folder.resolve("times"))
+    assertThat(directory.resolve("times"))
         .hasContent("61.5\tclass\ta.SetIT\n1.0\ttest\ta.SetIT.itForms");
   }
 

@@ -25,8 +25,8 @@ record ApplicationPod(TestSet set) {
       """;
 
   /** Builds the image, and loads it into the node. */
-  void loadImage(Path folder) {
-    String tarball = folder.resolve("shop.tar").toString();
+  void loadImage(Path directory) {
+    String tarball = directory.resolve("shop.tar").toString();
     Path script = Checkout.ROOT.resolve("tests/e2e/src/test/resources/application/image.py");
     Run.ok(List.of(Need.PYMONGO.program().toString(), "-B", script.toString(), IMAGE, tarball));
     Run.ok(List.of(set.target().node().orElseThrow().script().toString(), "load", tarball));

@@ -24,11 +24,11 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 @Order(0)
 class AuthIT {
-  private static final String LOGIN = "shop:secret";
+  private static final String CREDENTIALS = "shop:secret";
   private static final String REPLACING = "Replacing the pods";
 
   @Test
-  void aRunningSetGetsALoginInSpiteOfKillsAndEachWriteCountsOnce() {
+  void aRunningSetGetsAuthenticationInSpiteOfKillsAndEachWriteCountsOnce() {
     try (TestSet set = TestSet.inNamespace("auth").start()) {
       Cli setkeeper = withAUser(set);
       assertThat(setkeeper.ok("status"))
@@ -43,24 +43,24 @@ class AuthIT {
             .contains("without authentication", "(old-shop)", "--ignore-clients");
         eachWriteCountedOnce("auth on", old);
       }
-      try (Writer shop = Route.to(set).as(LOGIN).named("shop").startCounters("shop")) {
+      try (Writer shop = Route.to(set).as(CREDENTIALS).named("shop").startCounters("shop")) {
         awaitNoAnonymousClient(setkeeper);
         setkeeper.killAt("1 of 3 pods", "auth", "on", "--require");
         assertThat(setkeeper.ok("auth", "on", "--require")).contains("clients must authenticate");
         eachWriteCountedOnce("auth on --require", shop);
       }
 
-      requiresALogin(set);
+      requiresAuthentication(set);
     }
   }
 
   @Test
-  void backupsGoOnWhileTheLoginComesAndGoes() {
+  void backupsContinueWhileAuthenticationComesAndGoes() {
     try (TestSet set = TestSet.inNamespace("auth-backups").backups().start()) {
       Cli setkeeper = withAUser(set);
       PodTemplateSpec before = set.statefulSet().get().getSpec().getTemplate();
 
-      try (Writer shop = Route.to(set).as(LOGIN).named("shop").startCounters("shop")) {
+      try (Writer shop = Route.to(set).as(CREDENTIALS).named("shop").startCounters("shop")) {
         long first = awaitRestorableUntilNow(setkeeper);
         awaitNoAnonymousClient(setkeeper);
         assertThat(setkeeper.ok("auth", "on", "--require"))
@@ -82,7 +82,10 @@ class AuthIT {
     }
   }
 
-  /** Creates the application's user, and ends the test's own connections, which have no login. */
+  /**
+   * Creates the application's user, and ends the test's own connections, which are not
+   * authenticated.
+   */
   private static Cli withAUser(TestSet set) {
     set.awaitWhole(3, 3);
     set.runOnPrimary(
@@ -122,14 +125,14 @@ class AuthIT {
         .asLong();
   }
 
-  private static void eachWriteCountedOnce(String story, Writer writer) {
+  private static void eachWriteCountedOnce(String scenario, Writer writer) {
     writer.awaitMore(20);
     Writer.Result result = writer.finish();
-    Writes.printFigures(story, result);
+    Writes.printFigures(scenario, result);
     assertThat(result.failedExceptForUnsignedClusterTimes()).isEmpty();
   }
 
-  private static void requiresALogin(TestSet set) {
+  private static void requiresAuthentication(TestSet set) {
     assertThat(set.cli().ok("status")).contains("Warning: TLS is disabled");
     assertThatThrownBy(() -> set.mongods().run(set.pod("mongo-0"), new Document("usersInfo", 1)))
         .hasMessageContaining("requires authentication");

@@ -42,7 +42,7 @@ import tools.jackson.databind.JsonNode;
 class BackupIT {
   private static final long WRITING_SECONDS = Long.getLong("e2e.backupSeconds", 30);
 
-  private final Set<JsonNode> proofs = ConcurrentHashMap.newKeySet();
+  private final Set<JsonNode> restoreTests = ConcurrentHashMap.newKeySet();
 
   @RegisterExtension
   private static final TestSet set = TestSet.inNamespace("backup").backups().build();
@@ -61,7 +61,7 @@ class BackupIT {
         Shop open = Shop.open(live.client())) {
       shop = open;
       writeFor(WRITING_SECONDS / 2);
-      set.deleteAndAwaitAnew(set.primary());
+      set.deleteAndAwaitRecreation(set.primary());
       failover = Instant.now();
       writeFor(WRITING_SECONDS / 2);
       addAnOfferThatExpires(live.client());
@@ -96,7 +96,7 @@ class BackupIT {
 
   private JsonNode report() {
     JsonNode report = set.backups().report();
-    report.optional("proof").ifPresent(proofs::add);
+    report.optional("proof").ifPresent(restoreTests::add);
     return report;
   }
 
@@ -142,10 +142,10 @@ class BackupIT {
         .contains("It can be restored to any point in time from");
   }
 
-  /** This comes late, so that the proof runs beside the other tests. */
+  /** This comes late, so that the restore test runs beside the other tests. */
   @Test
   @Order(4)
-  void everyProofFindsIdenticalDataAndSoDoesThatOfAnOrderedCopy() {
+  void everyRestoreTestFindsIdenticalDataAndSoDoesThatOfARequestedBackup() {
     assertThat(setkeeper.ok("backup", "now")).contains("The restore test found identical data");
     TestSet.patiently("a proof that began after the failover")
         .until(
@@ -154,8 +154,9 @@ class BackupIT {
                 it.path("ended").asLong(0) - it.path("seconds").asLong(0)
                     > failover.getEpochSecond());
 
-    System.out.println("Figures: proofs: " + proofs);
-    assertThat(proofs).allSatisfy(proof -> assertThat(proof.path("fault").asString()).isEmpty());
+    System.out.println("Figures: proofs: " + restoreTests);
+    assertThat(restoreTests)
+        .allSatisfy(restoreTest -> assertThat(restoreTest.path("fault").asString()).isEmpty());
   }
 
   /** No pod is left that could say which seconds the repository has. */

@@ -26,8 +26,8 @@ final class Bucket implements AutoCloseable {
   private String password = UUID.randomUUID().toString();
   private final List<Background> relays;
 
-  Bucket(Node node, Path folder) {
-    relays = node.relay(port, NODE, folder.resolve("s3"));
+  Bucket(Node node, Path directory) {
+    relays = node.relay(port, NODE, directory.resolve("s3"));
   }
 
   /** The repository's address for this machine. */

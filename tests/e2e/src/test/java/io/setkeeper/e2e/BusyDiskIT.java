@@ -152,14 +152,14 @@ class BusyDiskIT {
     Thread.sleep(Duration.between(Instant.now(), end));
   }
 
-  private void nothingIsElectedOrRestarted(String name, Story trouble) throws Exception {
+  private void nothingIsElectedOrRestarted(String name, Scenario trouble) throws Exception {
     awaitHealthy();
     Map<String, Long> terms = set.terms();
     Map<String, String> containers = shop.containers();
     application.awaitWrites();
     var _ = application.takeLongestStall();
 
-    trouble.play();
+    trouble.run();
 
     awaitHealthy();
     assertThat(set.terms()).as("the members' terms").isEqualTo(terms);

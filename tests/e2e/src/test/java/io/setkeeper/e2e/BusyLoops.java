@@ -15,8 +15,8 @@ final class BusyLoops {
 
   private BusyLoops() {}
 
-  /** Runs the loops during a story. */
-  static void during(Story story) throws Exception {
+  /** Runs the loops during a scenario. */
+  static void during(Scenario scenario) throws Exception {
     List<Background> loops = new ArrayList<>();
     try {
       while (loops.size() < 2 * Runtime.getRuntime().availableProcessors()) {
@@ -25,7 +25,7 @@ final class BusyLoops {
             Background.start(
                 new ProcessBuilder("sh", "-c", "while [ -e /proc/$PPID ]; do :; done")));
       }
-      story.play();
+      scenario.run();
       assertThat(loops).allMatch(loop -> loop.process().isAlive());
     } finally {
       loops.forEach(Background::close);

@@ -113,13 +113,13 @@ class BusyNodeIT {
             .orElseThrow());
   }
 
-  private void nobodyIsElected(String name, Story trouble) throws Exception {
+  private void nobodyIsElected(String name, Scenario trouble) throws Exception {
     Map<String, Long> before = set.terms();
-    Story.underAWriter(
+    Scenario.underAWriter(
         set,
         name,
         () -> {
-          trouble.play();
+          trouble.run();
           set.awaitWhole(3, 3);
           assertThat(set.terms()).as("the members' terms").isEqualTo(before);
         });

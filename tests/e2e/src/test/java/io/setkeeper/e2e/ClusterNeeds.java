@@ -19,8 +19,8 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
  * What a test needs of the cluster. If the cluster lacks it, the test is skipped and a line says
- * why. A test that no sandbox can play also has the tag {@code cluster}, and one that only a
- * sandbox can play the tag {@code sandbox}, so that a run can leave them out without a skip.
+ * why. A test that no sandbox can run also has the tag {@code cluster}, and one that only a sandbox
+ * can run the tag {@code sandbox}, so that a run can leave them out without a skip.
  */
 @java.lang.annotation.Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
@@ -31,7 +31,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 
   /** The things that not every cluster has. */
   enum Thing {
-    /** A real mongod. The stand-in has no logins, no TLS and no oplog. */
+    /** A real mongod. The stand-in has no authentication, no TLS and no oplog. */
     MONGOD,
     /** At least two major releases of MongoDB: images, or programs for a sandbox. */
     RELEASES,
@@ -57,7 +57,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
     /** Volumes that can grow. */
     GROWTH,
     /** An API server that enforces RBAC. */
-    RIGHTS,
+    PERMISSIONS,
     /** An API server that enforces the Pod Security Standards, and knows native sidecars. */
     POD_SECURITY,
     /** Pods whose IPs and names may both be in one config. A sandbox's IPs are loopback's. */
@@ -89,7 +89,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
                         && Files.exists(
                             target.checkout().resolve("deploy/image/target/setkeeper-backup.tar")),
                     "e2e/cluster and the image of the backup process, for which the build needs restic");
-        case KUBELET, RIGHTS, ADDRESSES ->
+        case KUBELET, PERMISSIONS, ADDRESSES ->
             unless(!isSandbox, "a real cluster, and this is a sandbox");
         case SMALL_VOLUMES ->
             unless(

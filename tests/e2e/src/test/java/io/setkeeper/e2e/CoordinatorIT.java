@@ -27,7 +27,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The coordinator of a cluster with a login and TLS, driven only by manifests and annotations. */
+/**
+ * The coordinator of a cluster with authentication and TLS, driven only by manifests and
+ * annotations.
+ */
 @Tag("long")
 @Tag("sandbox")
 @ClusterNeeds({ClusterNeeds.Thing.MONGOD, ClusterNeeds.Thing.SANDBOX})
@@ -41,8 +44,8 @@ class CoordinatorIT {
   private final Target target = Target.fromProperties();
   private final Authority authority = Authority.rsa();
   private final TestSet config =
-      TestSet.inNamespace(NAMESPACE).emptyFor("shop-config").login("keeper:first").start();
-  @TempDir private Path folder = Path.of("");
+      TestSet.inNamespace(NAMESPACE).emptyFor("shop-config").credentials("keeper:first").start();
+  @TempDir private Path directory = Path.of("");
 
   @Test
   void aClusterFormsRenewsItsRoutersAndFinishesADrainAfterAFailover() throws IOException {
@@ -96,12 +99,12 @@ class CoordinatorIT {
             "--replicas=1",
             "--routers=1",
             "--image=" + target.keeperImage(),
-            "--output=" + folder);
-    config.kubectl().ok("create", "-f", folder.resolve("private/secrets.yaml").toString());
+            "--output=" + directory);
+    config.kubectl().ok("create", "-f", directory.resolve("private/secrets.yaml").toString());
     change("shop-auth", Map.of("username", "keeper", "password", "first"));
     issueCertificate();
     for (String part : PARTS) {
-      Path file = folder.resolve(part + ".yaml");
+      Path file = directory.resolve(part + ".yaml");
       // The test's own connections have no TLS.
       Files.writeString(file, Files.readString(file).replace("requireTLS", "preferTLS"));
       config.kubectl().ok("apply", "-f", file.toString());

@@ -33,10 +33,10 @@ class CreateIT {
 
   private final Target target = Target.fromProperties();
 
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   @Test
-  void theVerbsOfDayTwoNeedNoVariablesAndAnotherApplyUndoesNoRotation() throws IOException {
+  void theCommandsOfDayTwoNeedNoVariablesAndAnotherApplyUndoesNoRotation() throws IOException {
     try (TestSet set = TestSet.in(target, "created-day-two", "shop")) {
       followTheReadme(set, " --kubernetes 1.32");
       Cli setkeeper = set.clusterCli();
@@ -59,12 +59,12 @@ class CreateIT {
   @Test
   @Needs({Need.RESTIC, Need.S3})
   void aSetWithBackupsIsRestoredWithItsUser() throws IOException {
-    try (Bucket bucket = new Bucket(target.node().orElseThrow(), folder);
+    try (Bucket bucket = new Bucket(target.node().orElseThrow(), directory);
         TestSet set = TestSet.in(target, "created-backups", "shop")) {
       String commands = readme(set, " --backup " + bucket.addressInCluster());
       int second = commands.indexOf('\n');
       type(set, commands.substring(0, second));
-      bucket.addKeysTo(folder.resolve("shop/private/secrets.yaml"));
+      bucket.addKeysTo(directory.resolve("shop/private/secrets.yaml"));
       type(set, commands.substring(second));
       Cli setkeeper = set.clusterCli();
       Status.pollUntilHealthy(setkeeper);
@@ -76,11 +76,13 @@ class CreateIT {
       try (TestSet copy = TestSet.in(target, "created-copy", "shop")) {
         setkeeper.ok("restore", "--to", "latest", "--replicas=1", "--into", copy.namespace());
         // The restored set accepts the original's credentials.
-        String login = setkeeper.ok("uri", "--login").replaceFirst("mongodb://(.*?)@.*", "$1");
+        String credentials =
+            setkeeper.ok("uri", "--login").replaceFirst("mongodb://(.*?)@.*", "$1");
         try (Connected connected = Connected.to(copy);
             MongoClient client =
                 MongoClients.create(
-                    connected.uri().replace("://", "://" + login + "@") + "&authSource=shop")) {
+                    connected.uri().replace("://", "://" + credentials + "@")
+                        + "&authSource=shop")) {
           assertThat(client.getDatabase("shop").getCollection("orders").countDocuments()).isOne();
         }
       }
@@ -93,9 +95,9 @@ class CreateIT {
       String commands = readme(set, " --shards 1 --replicas 1 --routers 1");
       type(set, commands.substring(0, commands.indexOf("kubectl rollout")));
       ApplicationPod application = new ApplicationPod(set);
-      application.loadImage(folder);
+      application.loadImage(directory);
 
-      // A removed shard has left its record behind, so its number is skipped.
+      // A removed shard has left its state ConfigMap behind, so its number is skipped.
       type(set, "kubectl create configmap shop-shard-1-setkeeper -n shop");
       assertThat(type(set, "setkeeper add shard -n shop -o shop"))
           .contains("shop/shop-shard-2.yaml")
@@ -154,6 +156,6 @@ class CreateIT {
   }
 
   private String type(TestSet set, String commands) {
-    return Terminal.open(set, folder).type(commands);
+    return Terminal.open(set, directory).type(commands);
   }
 }

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
- * The primary's node loses power while a client writes. The set goes on, gets its third member back
- * by the command that {@code status} gives, and takes no harm when the node returns.
+ * The primary's node loses power while a client writes. The set keeps working, gets its third
+ * member back by the command that {@code status} gives, and takes no harm when the node returns.
  */
 @Tag("long")
 @Tag("cluster")
@@ -33,10 +33,10 @@ class DeadNodeIT {
 
   @Test
   @ClusterNeeds(ClusterNeeds.Thing.STORAGE)
-  void onGlusterfsThePrimaryLosesItsStorageMachineAndNoAcknowledgedWrite(@TempDir Path folder)
+  void onGlusterfsThePrimaryLosesItsStorageMachineAndNoAcknowledgedWrite(@TempDir Path directory)
       throws Exception {
     try (Nodes nodes = Nodes.up();
-        StoragePool pool = StoragePool.start(Target.fromProperties(), folder);
+        StoragePool pool = StoragePool.start(Target.fromProperties(), directory);
         TestSet set = pool.set("dead-storage", StoragePool.PLUGIN).changing(Nodes::place).start()) {
       set.awaitConverged();
       NodeFailure.awaitQuickFailover(nodes, set);
@@ -46,9 +46,10 @@ class DeadNodeIT {
 
   @Test
   @ClusterNeeds(ClusterNeeds.Thing.STORAGE)
-  void onGlusterfsTheMemberStartsOnAnotherNodeWithItsData(@TempDir Path folder) throws Exception {
+  void onGlusterfsTheMemberStartsOnAnotherNodeWithItsData(@TempDir Path directory)
+      throws Exception {
     try (Nodes nodes = Nodes.up();
-        StoragePool pool = StoragePool.start(Target.fromProperties(), folder)) {
+        StoragePool pool = StoragePool.start(Target.fromProperties(), directory)) {
 
       try (TestSet set =
           pool.set("dead-gluster", StoragePool.PLUGIN).changing(Nodes::place).start()) {
@@ -57,7 +58,7 @@ class DeadNodeIT {
           NodeFailure failure = NodeFailure.ofThePrimary(nodes, set);
           writer.awaitMore(20);
 
-          Terminal.open(set, folder)
+          Terminal.open(set, directory)
               .type(
                   failure.advice(
                       "kubectl taint node "
@@ -70,7 +71,7 @@ class DeadNodeIT {
         }
         GlusterIT.haveMachinesOfTheirOwn(pool, set);
         assertThat(
-                Terminal.open(set, folder)
+                Terminal.open(set, directory)
                     .inside(set.target().node().orElseThrow())
                     .type("setkeeper glusterfs volumes --resturl " + pool.url().orElseThrow()))
             .contains(pool.volumes());

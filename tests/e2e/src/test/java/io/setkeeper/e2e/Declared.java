@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import org.bson.Document;
 
 /** The declared users of a running set, as its administrator handles them. */
-record Declared(TestSet set, Path folder) {
+record Declared(TestSet set, Path directory) {
 
   /** Writes the Secret of a user in the writers' database. */
   void user(String secret, String username, String password, String roles) {
@@ -34,9 +34,9 @@ record Declared(TestSet set, Path folder) {
   void applyCompanions() throws IOException {
     Path live =
         Files.writeString(
-            folder.resolve("live.yaml"),
+            directory.resolve("live.yaml"),
             set.client().getKubernetesSerialization().asYaml(set.statefulSet().get()));
-    Path output = Files.createTempDirectory(folder, "users");
+    Path output = Files.createTempDirectory(directory, "users");
     Cli.launcher()
         .ok(
             "modernize",

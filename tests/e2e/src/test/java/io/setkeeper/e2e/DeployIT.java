@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The tests of the files in deploy/, applied as a user does. */
 @Tag("long")
 class DeployIT {
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   @Test
   @Tag("cluster")
@@ -41,16 +41,16 @@ class DeployIT {
     try (TestSet set = TestSet.in(target, "deployed", "mongo")) {
       Manifests.copy(
           target.checkout().resolve("deploy/manifests"),
-          folder,
+          directory,
           text -> text.replaceAll("(?m)^metadata:$", "$0\n  namespace: " + set.namespace()));
-      Files.delete(folder.resolve("kustomization.yaml"));
+      Files.delete(directory.resolve("kustomization.yaml"));
 
       Cli.launcher()
           .ok(
               "up",
               "--detach",
               "--timeout=10m",
-              "--filename=" + folder,
+              "--filename=" + directory,
               "--state=" + target.sandbox().orElseThrow());
 
       assertThat(Status.of(set.cli()).path("members")).hasSize(3);
@@ -76,7 +76,7 @@ class DeployIT {
   /** Applies the kustomization from docs/deploy/kustomize.md, in the syntax of kubectl 1.20. */
   static void applyKustomization(TestSet set, String base) throws IOException {
     Target target = set.target();
-    Path own = Files.createDirectory(set.folder().toRealPath().resolve("own"));
+    Path own = Files.createDirectory(set.directory().toRealPath().resolve("own"));
     Path overlay = target.checkout().toRealPath().resolve("deploy").resolve(base);
     Files.writeString(
         own.resolve("kustomization.yaml"),

@@ -35,14 +35,14 @@ class ExternalIT {
   private static final String PATTERN = "localhost:{" + PORT + "+ordinal}";
 
   private final Authority authority = Authority.rsa();
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   @Test
   @Tag("cluster")
   @ClusterNeeds(ClusterNeeds.Thing.NODE)
   void aDriverOutsideFollowsAScaleUpAndAFailover() throws Exception {
     try (TestSet set = twoMembers("external");
-        NodePorts _ = new NodePorts(set.target().node().orElseThrow(), folder, PORT, 3)) {
+        NodePorts _ = new NodePorts(set.target().node().orElseThrow(), directory, PORT, 3)) {
       Cli setkeeper =
           set.clusterCli()
               .with(Map.of("MONGODB_USERNAME", Access.USER, "MONGODB_PASSWORD", Access.PASSWORD));
@@ -56,7 +56,7 @@ class ExternalIT {
       assertThat(uri).contains("@localhost:30040,localhost:30041/", "tls=true");
 
       try (Writer writer =
-          new Route(uri, List.of(), authority.clientOptions(folder), Optional.empty())
+          new Route(uri, List.of(), authority.clientOptions(directory), Optional.empty())
               .startWriter("outside")) {
         assertThat(setkeeper.run("scale", "statefulset/mongo", "--replicas=3").succeeded().err())
             .contains("No Service exposes mongo-2");
@@ -128,7 +128,7 @@ class ExternalIT {
    * Applies the annotation and the new Services that modernize writes. The pods stay as they are.
    */
   private void open(TestSet set) throws IOException {
-    Path files = Files.createTempDirectory(folder, "live");
+    Path files = Files.createTempDirectory(directory, "live");
     Files.writeString(
         files.resolve("mongo.yaml"),
         set.kubectl().ok("get", "statefulsets,services,networkpolicies", "-o", "yaml"));

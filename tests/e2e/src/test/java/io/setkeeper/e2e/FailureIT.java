@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 @Tag("cluster")
 @ClusterNeeds({ClusterNeeds.Thing.MONGOD, ClusterNeeds.Thing.KUBELET})
 class FailureIT {
-  private static final String FOLDER = "/trial";
+  private static final String DIRECTORY = "/trial";
 
   @Test
   void anUnknownOptionIsNamed() {
@@ -51,8 +51,8 @@ class FailureIT {
           add(
               pod,
               "--tlsMode=allowTLS",
-              "--tlsCAFile=" + FOLDER + "/ca",
-              "--tlsCertificateKeyFile=" + FOLDER + "/own");
+              "--tlsCAFile=" + DIRECTORY + "/ca",
+              "--tlsCertificateKeyFile=" + DIRECTORY + "/own");
         };
     try (TestSet set = setOfOne("expired", withTls)) {
       set.putSecret("tls", secret);
@@ -75,7 +75,7 @@ class FailureIT {
                   .withMedium("Memory")
                   .withSizeLimit(new Quantity("32Ki"))
                   .endEmptyDir());
-          add(pod, "--dbpath=" + FOLDER);
+          add(pod, "--dbpath=" + DIRECTORY);
         };
     try (TestSet set = setOfOne("full", onATinyVolume)) {
       isDown(set, "its volume is full", "Expand the volumes");
@@ -125,7 +125,7 @@ class FailureIT {
     pod.getVolumes().add(volume.withName("trial").build());
     mongod(pod)
         .getVolumeMounts()
-        .add(new VolumeMountBuilder().withName("trial").withMountPath(FOLDER).build());
+        .add(new VolumeMountBuilder().withName("trial").withMountPath(DIRECTORY).build());
   }
 
   private static void awaitEnd(TestSet set) {

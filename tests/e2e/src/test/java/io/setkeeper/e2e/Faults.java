@@ -23,7 +23,7 @@ final class Faults {
    * Plays a round, and waits until the set is whole and takes writes. The victims are chosen first,
    * because a port-forward to a node that is cut off hangs.
    */
-  void play(Round round) throws InterruptedException {
+  void run(Round round) throws InterruptedException {
     String primary = set.primary();
     String primarysNode = nodes.nodeOf(set.pod(primary));
     String node = round.hitsPrimary() ? primarysNode : other(nodes.names(), primarysNode, round);

@@ -47,8 +47,8 @@ class GlusterIT {
   private TestSet set;
 
   @BeforeAll
-  void apply(@TempDir Path folder) throws IOException {
-    pool = StoragePool.start(Target.fromProperties(), folder);
+  void apply(@TempDir Path directory) throws IOException {
+    pool = StoragePool.start(Target.fromProperties(), directory);
     set = pool.set("gluster", PLUGIN).start();
   }
 
@@ -77,7 +77,7 @@ class GlusterIT {
   void aDeletedPodComesBackWithItsData() throws Exception {
     Map<String, Integer> ids = set.ids();
     try (Writer writer = set.startWriter("deleted")) {
-      set.deleteAndAwaitAnew(set.primary());
+      set.deleteAndAwaitRecreation(set.primary());
       writer.awaitMore(20);
       assertThat(writer.finish().missing()).isEmpty();
     }
@@ -111,8 +111,8 @@ class GlusterIT {
   @Test
   void aServiceThatIsKilledDuringACreationLeavesNoHalfMadeVolume() {
     int before = pool.volumes().size();
-    PersistentVolumeClaim claim = claim("spare");
-    set.apply(claim);
+    PersistentVolumeClaim pvc = pvc("spare");
+    set.apply(pvc);
     TestSet.patiently("a volume in the making").until(() -> pool.volumes().size() > before);
     pool.kill();
     pool.serve();
@@ -131,27 +131,27 @@ class GlusterIT {
       try (Writer writer = other.startWriter("driver")) {
         replaceDriver();
         writer.awaitMore(20);
-        other.deleteAndAwaitAnew(other.primary());
+        other.deleteAndAwaitRecreation(other.primary());
         writer.awaitMore(20);
         assertThat(writer.finish().missing()).isEmpty();
       }
-      aDeletedClaimTakesItsFilesWithItAndTheNewOneIsOnAMachineOfItsOwn(other);
+      aDeletedPvcTakesItsFilesWithItAndTheNewOneIsOnAMachineOfItsOwn(other);
     }
     TestSet.patiently("the volumes are deleted").until(() -> pool.volumes().size() == 3);
   }
 
-  private void aDeletedClaimTakesItsFilesWithItAndTheNewOneIsOnAMachineOfItsOwn(TestSet other) {
+  private void aDeletedPvcTakesItsFilesWithItAndTheNewOneIsOnAMachineOfItsOwn(TestSet other) {
     String pod = other.primary().equals("mongo-2") ? "mongo-1" : "mongo-2";
     String volume = volumeOf(other, pod);
     int machine = pool.machineOf(volume);
-    String folder = pool.folderOf(volume);
-    assertThat(pool.on(machine, "find", folder, "-type", "f")).isNotEmpty();
+    String directory = pool.directoryOf(volume);
+    assertThat(pool.on(machine, "find", directory, "-type", "f")).isNotEmpty();
 
-    other.deleteClaimsOf(pod);
-    other.deleteAndAwaitAnew(pod);
+    other.deletePvcsOf(pod);
+    other.deleteAndAwaitRecreation(pod);
 
     TestSet.patiently("the volume is deleted").until(() -> !pool.volumes().contains(volume));
-    awaitNoFiles(machine, "-path", folder + "*");
+    awaitNoFiles(machine, "-path", directory + "*");
     haveMachinesOfTheirOwn(pool, other);
   }
 
@@ -196,7 +196,7 @@ class GlusterIT {
         .map(Images::there);
   }
 
-  private static PersistentVolumeClaim claim(String name) {
+  private static PersistentVolumeClaim pvc(String name) {
     return new PersistentVolumeClaimBuilder()
         .withNewMetadata()
         .withName(name)
@@ -216,10 +216,10 @@ class GlusterIT {
     return volume(owner, "mongo-persistent-storage-" + pod).orElseThrow();
   }
 
-  private static Optional<String> volume(TestSet owner, String claim) {
+  private static Optional<String> volume(TestSet owner, String pvc) {
     KubernetesClient client = owner.client();
     return Optional.ofNullable(
-            client.persistentVolumeClaims().inNamespace(owner.namespace()).withName(claim).get())
+            client.persistentVolumeClaims().inNamespace(owner.namespace()).withName(pvc).get())
         .map(it -> it.getSpec().getVolumeName())
         .map(volume -> client.persistentVolumes().withName(volume).get())
         .flatMap(GlusterIT::path);

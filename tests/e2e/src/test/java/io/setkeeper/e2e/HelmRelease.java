@@ -16,9 +16,10 @@ record HelmRelease(TestSet set, Need program) {
         TestSet.TIMEOUT);
   }
 
-  Run chart(String verb, String... options) {
+  Run chart(String subcommand, String... options) {
     String chart = set.target().checkout().resolve("deploy/chart").toString();
-    return helm().run(Stream.concat(Stream.of(verb, "mongo", chart), Stream.of(options)).toList());
+    return helm()
+        .run(Stream.concat(Stream.of(subcommand, "mongo", chart), Stream.of(options)).toList());
   }
 
   Run upgrade(String values) {

@@ -69,7 +69,7 @@ class HelmReleaseIT {
               "--set=mongod.image=%s,keeper.image=%s".formatted(images.get(1), renamedSidecar(set)))
           .succeeded();
       set.awaitWhole(3, 3);
-      Story.underAWriter(set, "a release of " + name, () -> life(release, images.getFirst()));
+      Scenario.underAWriter(set, "a release of " + name, () -> life(release, images.getFirst()));
     }
   }
 

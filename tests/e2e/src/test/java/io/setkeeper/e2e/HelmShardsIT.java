@@ -11,7 +11,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The life of a release that is a sharded cluster, with a login and TLS. */
+/** The life of a release that is a sharded cluster, with authentication and TLS. */
 @Tag("long")
 @Needs(Need.HELM_3)
 @ClusterNeeds(ClusterNeeds.Thing.MONGOD)

@@ -31,7 +31,7 @@ class HistoryIT {
   /** What happens to a set, and what must be true of the history. */
   @FunctionalInterface
   private interface Trial {
-    void play(Nodes nodes, TestSet set, Recording recording) throws InterruptedException;
+    void run(Nodes nodes, TestSet set, Recording recording) throws InterruptedException;
   }
 
   @Test
@@ -44,7 +44,7 @@ class HistoryIT {
           Instant start = Instant.now();
           Duration played;
           do {
-            faults.play(schedule.next());
+            faults.run(schedule.next());
             played = Duration.between(start, Instant.now());
             System.out.printf(
                 "History: %d of %d s: %s%n",
@@ -104,11 +104,11 @@ class HistoryIT {
     return doomed;
   }
 
-  private static List<Anomaly> judge(String story, History history) {
+  private static List<Anomaly> judge(String scenario, History history) {
     List<Anomaly> anomalies = Checker.check(history);
     System.out.printf(
         "Figures: a history with %s and seed %d: %s, %d anomalies%n",
-        story, SEED, history.summary(), anomalies.size());
+        scenario, SEED, history.summary(), anomalies.size());
     return anomalies;
   }
 
@@ -121,7 +121,7 @@ class HistoryIT {
       set.awaitConverged();
       try (Recording recording = Recording.start(set, w, SEED, file)) {
         recording.awaitWrites();
-        trial.play(nodes, set, recording);
+        trial.run(nodes, set, recording);
       }
     } catch (Exception | AssertionError e) {
       throw new AssertionError(

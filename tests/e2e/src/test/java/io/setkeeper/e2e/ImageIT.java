@@ -39,14 +39,14 @@ class ImageIT {
   private final Set<String> files = new TreeSet<>();
 
   @BeforeAll
-  void unpack(@TempDir Path folder) throws IOException {
+  void unpack(@TempDir Path directory) throws IOException {
     Path tarball =
         Target.fromProperties().checkout().resolve("deploy/image/target/setkeeper-keeper.tar");
-    tar("-xf", tarball.toString(), "-C", folder.toString());
-    JsonNode manifest = json(Files.readString(folder.resolve("manifest.json"))).path(0);
-    config = json(Files.readString(folder.resolve(manifest.path("Config").asString())));
+    tar("-xf", tarball.toString(), "-C", directory.toString());
+    JsonNode manifest = json(Files.readString(directory.resolve("manifest.json"))).path(0);
+    config = json(Files.readString(directory.resolve(manifest.path("Config").asString())));
     for (JsonNode layer : manifest.path("Layers")) {
-      String path = folder.resolve(layer.asString()).toString();
+      String path = directory.resolve(layer.asString()).toString();
       List<String> names = tar("-tf", path).lines().toList();
       files.addAll(names);
       if (names.contains(PARTS)) {

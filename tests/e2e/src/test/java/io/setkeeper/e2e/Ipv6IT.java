@@ -32,11 +32,11 @@ import org.junit.jupiter.api.io.TempDir;
   ClusterNeeds.Thing.BACKUPS
 })
 class Ipv6IT {
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   @Test
   void withOnlyIpv6ASetFormsScalesFailsOverAndIsRestored() throws Exception {
-    try (OwnCluster cluster = OwnCluster.start("IPv6", folder);
+    try (OwnCluster cluster = OwnCluster.start("IPv6", directory);
         TestSet set =
             TestSet.inNamespace("shop")
                 .on(cluster.target())
@@ -50,7 +50,7 @@ class Ipv6IT {
       }
       Instant written = Instant.now();
 
-      Story.underAWriter(
+      Scenario.underAWriter(
           set,
           "ipv6",
           () -> {
@@ -68,20 +68,20 @@ class Ipv6IT {
 
   @Test
   void withBothFamiliesTheOverlayServesClientsOfEach() throws Exception {
-    try (OwnCluster cluster = OwnCluster.start("IPv6,IPv4", folder);
+    try (OwnCluster cluster = OwnCluster.start("IPv6,IPv4", directory);
         TestSet set = TestSet.in(cluster.target(), "shop", "mongo")) {
       DeployIT.applyKustomization(set, "overlays/dual-stack");
       set.awaitConverged();
       assertThat(addresses(set)).hasSize(2).first().asString().startsWith("fd00:");
 
-      Story.underAWriter(
+      Scenario.underAWriter(
           with(set, "-Djava.net.preferIPv4Stack=true"),
           "ipv4",
           () ->
-              Story.underAWriter(
+              Scenario.underAWriter(
                   with(set, "-Djava.net.preferIPv6Addresses=true"),
                   "ipv6",
-                  () -> set.deleteAndAwaitAnew(set.primary())));
+                  () -> set.deleteAndAwaitRecreation(set.primary())));
 
       Status.pollUntilHealthy(set.clusterCli());
     }
@@ -102,7 +102,7 @@ class Ipv6IT {
           command(statefulSet).add("--ipv6");
           return statefulSet;
         });
-    set.deleteAndAwaitAnew("mongo-0");
+    set.deleteAndAwaitRecreation("mongo-0");
     set.awaitReady(3);
   }
 
@@ -125,8 +125,9 @@ class Ipv6IT {
   }
 
   /** Runs the command in the cluster's network, where the API server has an IPv6 address. */
-  private static String inside(OwnCluster cluster, String verb) {
-    List<String> command = Target.cli(cluster.kubeconfigInside(), "shop").builder(verb).command();
+  private static String inside(OwnCluster cluster, String subcommand) {
+    List<String> command =
+        Target.cli(cluster.kubeconfigInside(), "shop").builder(subcommand).command();
     return Run.ok(cluster.target().node().orElseThrow().inside(command));
   }
 

@@ -46,7 +46,7 @@ final class Legacy {
    */
   static Legacy start(TestSet set, int replicas) {
     List<HasMetadata> modern = new ArrayList<>();
-    Path files = Manifests.modernized(set.target(), set.namespace(), set.folder());
+    Path files = Manifests.modernized(set.target(), set.namespace(), set.directory());
     for (HasMetadata object : Manifests.read(set.client(), files)) {
       modern.add(object instanceof StatefulSet it ? sized(it, replicas) : object);
     }

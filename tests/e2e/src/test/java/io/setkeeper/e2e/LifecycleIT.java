@@ -623,11 +623,11 @@ class LifecycleIT {
    * Runs a step, and then checks what must hold after each. After a failure, the later steps fail
    * at once.
    */
-  private void step(String name, Story step) throws Exception {
+  private void step(String name, Scenario step) throws Exception {
     assertNoStepHasFailed();
     failedStep = Optional.of(name);
     Instant begun = Instant.now();
-    step.play();
+    step.run();
     lastStepFinished = Instant.now();
 
     applyAgain();
@@ -649,13 +649,13 @@ class LifecycleIT {
    * Runs a step that restarts members. The oplog of all earlier steps must be archived first,
    * because a restart could hide that one of them has stopped the archiving.
    */
-  private void restartingStep(String name, Story step) throws Exception {
+  private void restartingStep(String name, Scenario step) throws Exception {
     awaitArchive(name, lastStepFinished);
     step(name, step);
   }
 
   /** Runs a step that needs a base backup. */
-  private void restoringStep(String name, Story step) throws Exception {
+  private void restoringStep(String name, Scenario step) throws Exception {
     awaitArchive(name, Instant.EPOCH);
     step(name, step);
   }

@@ -34,8 +34,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The worst day: the namespace of a set with a login and TLS is deleted. Only the bucket and its
- * password are left.
+ * The worst day: the namespace of a set with authentication and TLS is deleted. Only the bucket and
+ * its password are left.
  */
 @Tag("long")
 @Tag("cluster")
@@ -52,8 +52,8 @@ class LostNamespaceIT {
   private Map<String, String> variables;
 
   @BeforeAll
-  void theNamespaceIsDeleted(@TempDir Path folder) throws IOException {
-    bucket = new Bucket(target.node().orElseThrow(), folder);
+  void theNamespaceIsDeleted(@TempDir Path directory) throws IOException {
+    bucket = new Bucket(target.node().orElseThrow(), directory);
     variables = new HashMap<>(bucket.forReading());
     variables.putAll(Map.of("MONGODB_USERNAME", Access.USER, "MONGODB_PASSWORD", PASSWORD));
     try (TestSet set = production()) {

@@ -189,9 +189,9 @@ final class MigrationSteps implements AutoCloseable {
   }
 
   /** Runs a step, and then applies the manifests again, as a GitOps tool would. */
-  private void step(String step, Fault fault, Story story) throws Exception {
+  private void step(String step, Fault fault, Scenario scenario) throws Exception {
     Instant begun = Instant.now();
-    story.play();
+    scenario.run();
     Duration time = Duration.between(begun, Instant.now());
     installation.applyAgain();
     terminal.type(

@@ -12,9 +12,9 @@ final class NodePorts implements AutoCloseable {
 
   private final List<Background> relays = new ArrayList<>();
 
-  NodePorts(Node node, Path folder, int first, int count) {
+  NodePorts(Node node, Path directory, int first, int count) {
     for (int port = first; port < first + count; port++) {
-      Path socket = folder.resolve("port-" + port);
+      Path socket = directory.resolve("port-" + port);
       start(
           List.of(
               "socat",

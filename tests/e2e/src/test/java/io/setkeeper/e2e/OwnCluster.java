@@ -25,10 +25,10 @@ record OwnCluster(Path script, Target target) implements AutoCloseable {
    *
    * @param families as in {@code SETKEEPER_CLUSTER_FAMILIES}
    */
-  static OwnCluster start(String families, Path folder) throws IOException {
+  static OwnCluster start(String families, Path directory) throws IOException {
     Target usual = Target.fromProperties();
-    Path script = script(usual.checkout(), families, folder);
-    Node node = new Node(folder);
+    Path script = script(usual.checkout(), families, directory);
+    Node node = new Node(directory);
     String mongod = usual.releaseImages().getLast();
     try {
       Run.ok(List.of(script.toString(), "up"));
@@ -63,8 +63,8 @@ record OwnCluster(Path script, Target target) implements AutoCloseable {
     return target.kubeconfig().resolveSibling("var/lib/kubernetes/admin.conf");
   }
 
-  private static Path script(Path checkout, String families, Path folder) throws IOException {
-    Path script = Files.createDirectories(folder.resolve("e2e")).resolve("cluster");
+  private static Path script(Path checkout, String families, Path directory) throws IOException {
+    Path script = Files.createDirectories(directory.resolve("e2e")).resolve("cluster");
     Files.writeString(
         script,
         """
@@ -74,7 +74,7 @@ record OwnCluster(Path script, Target target) implements AutoCloseable {
         exec '%s' "$@"
         """
             .formatted(
-                folder.resolve("state"), freePort(), families, checkout.resolve("e2e/cluster")));
+                directory.resolve("state"), freePort(), families, checkout.resolve("e2e/cluster")));
     return Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
   }
 

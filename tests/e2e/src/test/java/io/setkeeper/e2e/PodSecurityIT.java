@@ -68,8 +68,8 @@ class PodSecurityIT {
 
   @ParameterizedTest
   @MethodSource("io.setkeeper.testkit.Kustomize#all")
-  void thePodOfAKustomizationIsAdmitted(String folder) {
-    assertAdmitted(pod(Kustomize.render(folder)));
+  void thePodOfAKustomizationIsAdmitted(String directory) {
+    assertAdmitted(pod(Kustomize.render(directory)));
   }
 
   @ParameterizedTest
@@ -80,7 +80,7 @@ class PodSecurityIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"1.20.0", "1.31.0", "1.34.0"})
-  void thePodOfTheChartIsAdmittedWithALoginAndTls(String version) {
+  void thePodOfTheChartIsAdmittedWithAuthenticationAndTls(String version) {
     assertAdmitted(
         pod(chart(version, Map.of("auth.secret", "users", "tls.secret", "certificates"))));
   }
@@ -132,8 +132,8 @@ class PodSecurityIT {
             .endMetadata()
             .withSpec(set.getSpec().getTemplate().getSpec())
             .build();
-    for (PersistentVolumeClaim claim : set.getSpec().getVolumeClaimTemplates()) {
-      String name = claim.getMetadata().getName();
+    for (PersistentVolumeClaim pvc : set.getSpec().getVolumeClaimTemplates()) {
+      String name = pvc.getMetadata().getName();
       pod.getSpec()
           .getVolumes()
           .add(

@@ -35,21 +35,22 @@ class PublishedReleaseIT {
   private final Target target = Target.fromProperties();
   private final Node node = target.node().orElseThrow();
 
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   @Test
   void itsArchiveAndItsChartEachInstallASetWithoutAJdkOrAnImageOption() throws Exception {
-    Path bin = Files.createDirectories(folder.resolve("bin"));
+    Path bin = Files.createDirectories(directory.resolve("bin"));
     Files.createSymbolicLink(bin.resolve("helm"), Need.HELM_3.program());
     Files.createSymbolicLink(bin.resolve("bash"), Need.onPath("bash").orElseThrow());
-    try (LocalRegistry registry = LocalRegistry.start(folder, false)) {
+    try (LocalRegistry registry = LocalRegistry.start(directory, false)) {
       String prefix = registry.host() + "/db";
       var _ = publish(prefix).succeeded();
       assertBothArchitectures(registry);
       assertThat(publish(prefix).err()).contains("already has the release " + VERSION);
 
       // containerd pulls from a loopback address without TLS.
-      List<Background> relays = node.relay(registry.port(), "127.0.0.1", folder.resolve("relay"));
+      List<Background> relays =
+          node.relay(registry.port(), "127.0.0.1", directory.resolve("relay"));
       try {
         Cli setkeeper = unpack();
         installWithCreate(setkeeper, prefix);
@@ -64,12 +65,12 @@ class PublishedReleaseIT {
   private Run publish(String prefix) {
     return Run.of(
         Run.builder(
-            folder,
+            directory,
             Map.of(
                 "PATH",
-                folder + "/bin:" + System.getenv("PATH"),
+                directory + "/bin:" + System.getenv("PATH"),
                 "DOCKER_CONFIG",
-                folder.toString()),
+                directory.toString()),
             List.of(
                 Checkout.ROOT + "/deploy/release/publish",
                 VERSION,
@@ -95,18 +96,18 @@ class PublishedReleaseIT {
   private Cli unpack() {
     String architecture = System.getProperty("os.arch").replace("aarch64", "arm64");
     Path archive = FILES.resolve("setkeeper-%s-linux-%s.tar.gz".formatted(VERSION, architecture));
-    Run.ok(List.of("tar", "xzf", archive.toString(), "-C", folder.toString()));
-    Path home = folder.resolve("setkeeper-" + VERSION);
+    Run.ok(List.of("tar", "xzf", archive.toString(), "-C", directory.toString()));
+    Path home = directory.resolve("setkeeper-" + VERSION);
     assertThat(home.resolve("java/bin/java")).isExecutable();
     List<String> command =
         List.of(
             "env",
             "-i",
-            "HOME=" + folder,
-            "PATH=" + folder.resolve("bin"),
+            "HOME=" + directory,
+            "PATH=" + directory.resolve("bin"),
             "KUBECONFIG=" + target.kubeconfig(),
             home + "/bin/setkeeper");
-    Cli setkeeper = new Cli(() -> Run.builder(folder, Map.of(), command), List.of(), Run.LONG);
+    Cli setkeeper = new Cli(() -> Run.builder(directory, Map.of(), command), List.of(), Run.LONG);
     assertThat(setkeeper.ok("version")).isEqualTo("setkeeper " + VERSION);
     return setkeeper;
   }
@@ -123,7 +124,7 @@ class PublishedReleaseIT {
               "--memory=1Gi",
               "--mongodb-image=" + target.mongodImage());
       assertThat(created.succeeded().all()).doesNotContain("--sidecar-image");
-      Terminal.open(set, folder)
+      Terminal.open(set, directory)
           .type("kubectl create -f shop/private/secrets.yaml\nkubectl apply -f shop");
 
       assertTransaction(setkeeper, set);
@@ -133,7 +134,7 @@ class PublishedReleaseIT {
 
   private void installWithHelm(Cli setkeeper, String prefix) {
     try (TestSet set = TestSet.in(target, "release", "shop")) {
-      Terminal.open(set, folder)
+      Terminal.open(set, directory)
           .type(
               """
               helm install shop oci://%1$s/setkeeper-mongo --version %2$s --plain-http -n shop \
@@ -148,7 +149,7 @@ class PublishedReleaseIT {
   }
 
   private String images(TestSet set) {
-    return Terminal.open(set, folder)
+    return Terminal.open(set, directory)
         .type("kubectl get pod shop-0 -n shop -o 'jsonpath={.spec..image}'");
   }
 

@@ -173,7 +173,7 @@ class RecipeIT {
             "deleted",
             () -> {
               set.cli().ok("delete", "pod/" + primary);
-              awaitAllAnew(List.of(uid));
+              awaitAllRecreated(List.of(uid));
             });
     Writes.printFigures("the primary's pod deleted", result);
     assertThat(result.missing()).isEmpty();
@@ -184,14 +184,14 @@ class RecipeIT {
   @Test
   @Tag("cluster")
   void theBudgetAllowsOneEvictionAndNoWriteFails() throws Exception {
-    Story.underAWriter(
+    Scenario.underAWriter(
         set,
         "an eviction",
         () -> {
           List<Pod> pods = set.pods();
           TestSet.patiently("the first eviction").until(() -> set.evict(pods.getFirst()));
           assertThat(pods.subList(1, 3)).noneMatch(set::evict);
-          awaitAllAnew(List.of(pods.getFirst().getMetadata().getUid()));
+          awaitAllRecreated(List.of(pods.getFirst().getMetadata().getUid()));
         });
   }
 
@@ -200,12 +200,12 @@ class RecipeIT {
   void podsThatAreAllDeletedAtOnceComeBackAsTheSetThatTheyWere() throws Exception {
     Seen before = set.awaitWhole(3, 3);
     List<String> uids = set.uids();
-    Story.underAWriter(
+    Scenario.underAWriter(
         set,
         "all pods deleted at once",
         () -> {
           set.pods().forEach(pod -> set.delete(pod.getMetadata().getName()));
-          awaitAllAnew(uids);
+          awaitAllRecreated(uids);
         });
     assertThat(set.awaitWhole(3, 3).setId()).isEqualTo(before.setId());
   }
@@ -215,12 +215,12 @@ class RecipeIT {
   @Tag("releases")
   void aRollingRestartFailsNoRetryableWrite() throws Exception {
     List<String> uids = set.uids();
-    Story.underAWriter(
+    Scenario.underAWriter(
         set,
         "a rolling restart",
         () -> {
           set.statefulSet().rolling().restart();
-          awaitAllAnew(uids);
+          awaitAllRecreated(uids);
         });
   }
 
@@ -231,31 +231,32 @@ class RecipeIT {
    */
   @Test
   @Tag("long")
-  void aSecondaryThatIsDeletedWhileAnotherIsAwayGoesOnUntilItIsNotNeeded() throws Exception {
+  void aSecondaryThatIsDeletedWhileAnotherIsDownContinuesUntilItIsNoLongerNeeded()
+      throws Exception {
     Seen before = set.awaitWhole(3, 3);
     List<Pod> secondaries =
         set.pods().stream()
             .filter(pod -> !pod.getMetadata().getName().equals(before.self()))
             .toList();
-    Pod away = secondaries.getFirst();
+    Pod unavailable = secondaries.getFirst();
     Pod needed = secondaries.getLast();
     List<String> uids = secondaries.stream().map(pod -> pod.getMetadata().getUid()).toList();
-    Story.underAWriter(
+    Scenario.underAWriter(
         set,
         "two secondaries deleted",
         () -> {
           // Otherwise its successor could answer again between two checks.
-          setFinalizers(away, "[\"test.setkeeper.io/hold\"]");
+          setFinalizers(unavailable, "[\"test.setkeeper.io/hold\"]");
           try {
-            set.delete(away.getMetadata().getName());
+            set.delete(unavailable.getMetadata().getName());
             TestSet.patiently("its mongod no longer answers")
-                .until(() -> set.mongods().ask(away).isEmpty());
+                .until(() -> set.mongods().ask(unavailable).isEmpty());
             set.delete(needed.getMetadata().getName());
           } finally {
-            setFinalizers(away, "null");
+            setFinalizers(unavailable, "null");
           }
-          goesOnUntilBack(needed, away);
-          awaitAllAnew(uids);
+          keepsRunningUntilBack(needed, unavailable);
+          awaitAllRecreated(uids);
         });
     assertThat(set.primary()).isEqualTo(before.self());
   }
@@ -274,13 +275,13 @@ class RecipeIT {
    * Waits until the first pod is back. A single missing answer proves nothing, because the API
    * server may be busy.
    */
-  private void goesOnUntilBack(Pod needed, Pod away) {
+  private void keepsRunningUntilBack(Pod needed, Pod unavailable) {
     AtomicInteger silences = new AtomicInteger();
     AtomicBoolean back = new AtomicBoolean();
     TestSet.patiently("one is back, or the other has ended too")
         .until(
             () -> {
-              back.set(isBack(away));
+              back.set(isBack(unavailable));
               boolean answers = set.mongods().ask(needed).isPresent();
               silences.set(answers ? 0 : silences.get() + 1);
               return back.get() || silences.get() > 2;
@@ -297,21 +298,21 @@ class RecipeIT {
 
   @Test
   @Tag("long")
-  void aMemberWhoseVolumeIsGoneSyncsAnewUnderItsId() throws Exception {
+  void aMemberWhoseVolumeIsGoneRunsAnInitialSyncAndKeepsItsId() throws Exception {
     String wiped = set.primary().equals("mongo-2") ? "mongo-1" : "mongo-2";
     Map<String, Integer> ids = set.ids();
     Writer.Result result =
         underWrites(
             "wiped",
             () -> {
-              set.deleteClaimsOf(wiped);
-              set.deleteAndAwaitAnew(wiped);
+              set.deletePvcsOf(wiped);
+              set.deleteAndAwaitRecreation(wiped);
             });
     assertThat(result.missing()).isEmpty();
     assertThat(set.ids()).isEqualTo(ids);
   }
 
-  private void awaitAllAnew(List<String> before) {
+  private void awaitAllRecreated(List<String> before) {
     TestSet.patiently("every pod anew")
         .until(
             () -> {

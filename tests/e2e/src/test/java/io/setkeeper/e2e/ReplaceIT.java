@@ -28,13 +28,13 @@ class ReplaceIT {
   }
 
   @Test
-  void thePrimaryHandsOverAndGetsANewVolumeAlthoughTheCommandIsKilled() throws Exception {
+  void thePrimaryStepsDownAndGetsANewVolumeAlthoughTheCommandIsKilled() throws Exception {
     String primary = set.primary();
     String[] replace = {"replace", "pod/" + primary};
     Map<String, Integer> ids = set.ids();
-    List<String> claims = claimUids();
+    List<String> pvcs = claimUids();
 
-    Story.underAWriter(
+    Scenario.underAWriter(
         set,
         "replace",
         () -> {
@@ -44,7 +44,7 @@ class ReplaceIT {
 
     set.awaitWhole(3, 3);
     assertThat(set.ids()).isEqualTo(ids);
-    assertThat(claimUids()).hasSize(3).filteredOn(claims::contains).hasSize(2);
+    assertThat(claimUids()).hasSize(3).filteredOn(pvcs::contains).hasSize(2);
     hasNoAnnotationOfAReplacement();
   }
 
@@ -53,7 +53,7 @@ class ReplaceIT {
     String primary = set.primary();
     List<String> secondaries =
         Stream.of("mongo-0", "mongo-1", "mongo-2").filter(pod -> !pod.equals(primary)).toList();
-    List<String> claims = claimUids();
+    List<String> pvcs = claimUids();
 
     maintain(secondaries.getLast(), true);
     try {
@@ -64,7 +64,7 @@ class ReplaceIT {
     } finally {
       maintain(secondaries.getLast(), false);
     }
-    assertThat(claimUids()).isEqualTo(claims);
+    assertThat(claimUids()).isEqualTo(pvcs);
     hasNoAnnotationOfAReplacement();
   }
 
@@ -86,6 +86,6 @@ class ReplaceIT {
   }
 
   private List<String> claimUids() {
-    return set.claims().stream().map(claim -> claim.getMetadata().getUid()).sorted().toList();
+    return set.pvcs().stream().map(pvc -> pvc.getMetadata().getUid()).sorted().toList();
   }
 }

@@ -47,7 +47,7 @@ class ResizeIT {
                 it ->
                     it.getSpec()
                         .getVolumeClaimTemplates()
-                        .forEach(claim -> claim.getSpec().setStorageClassName(STORAGE_CLASS)))
+                        .forEach(pvc -> pvc.getSpec().setStorageClassName(STORAGE_CLASS)))
             .start();
     setkeeper = set.cli();
     set.awaitConverged();
@@ -81,7 +81,7 @@ class ResizeIT {
   @Tag("long")
   @Order(2)
   @ClusterNeeds(ClusterNeeds.Thing.GROWTH)
-  void aCommandThatIsKilledWhileThereIsNoStatefulSetGoesOn() throws Exception {
+  void aCommandThatIsKilledWhileThereIsNoStatefulSetContinues() throws Exception {
     String[] resize = {"resize", "--storage", "300Gi"};
     String former = set.statefulSet().get().getMetadata().getUid();
 
@@ -99,12 +99,12 @@ class ResizeIT {
   void whereVolumesCantGrowTheMembersMoveOntoNewOnesWhichMayBeSmaller() throws Exception {
     allowGrowth(false);
     Map<String, Integer> ids = set.ids();
-    List<String> claims = new Volumes(set).claimUids();
+    List<String> pvcs = new Volumes(set).claimUids();
 
     assertThat(set.refused("resize", "--storage", "400Gi").err())
         .contains("can't be expanded", "--new-volumes");
 
-    Story.underAWriter(
+    Scenario.underAWriter(
         set,
         "new volumes",
         () -> {
@@ -117,12 +117,12 @@ class ResizeIT {
     set.awaitWhole(3, 3);
     assertThat(set.ids()).isEqualTo(ids);
     new Volumes(set).allHave("50Gi");
-    assertThat(new Volumes(set).claimUids()).doesNotContainAnyElementsOf(claims);
+    assertThat(new Volumes(set).claimUids()).doesNotContainAnyElementsOf(pvcs);
   }
 
-  private void growsUnderItsPods(String size, Story growth) throws Exception {
+  private void growsUnderItsPods(String size, Scenario growth) throws Exception {
     new Volumes(set)
-        .growUnderTheirPods(size, () -> Story.underAWriter(set, "volumes of " + size, growth));
+        .growUnderTheirPods(size, () -> Scenario.underAWriter(set, "volumes of " + size, growth));
   }
 
   /** Writes the set's StorageClass, which has the cluster's provisioner. */

@@ -56,11 +56,12 @@ class RotationIT {
   @Test
   @Tag("sandbox")
   @Order(0)
-  void aDeclaredUserGetsAnotherPasswordWithoutAFailedLogin(@TempDir Path folder) throws Exception {
+  void aDeclaredUserGetsAnotherPasswordWithoutAFailedAuthentication(@TempDir Path directory)
+      throws Exception {
     String[] rotate = {"rotate", "password", "--user", "shop"};
     String[] finish = {"rotate", "password", "--user", "shop", "--finish"};
     Cli setkeeper = set.cli();
-    Declared declared = new Declared(set, folder);
+    Declared declared = new Declared(set, directory);
     declared.user("shop-app", "shop", "sesame :/?#[]@%2F+&$ äⅨ密", "readWrite");
     set.annotate(Annotations.USERS, "shop-app");
     declared.applyCompanions();
@@ -98,7 +99,7 @@ class RotationIT {
   @Tag("sandbox")
   @Order(1)
   void theMembersGetAnotherKeyInSpiteOfInterruptions() throws Exception {
-    Story.underAWriter(
+    Scenario.underAWriter(
         set,
         "another key file",
         () ->
@@ -108,20 +109,20 @@ class RotationIT {
     set.awaitWhole(3, 3);
   }
 
-  /** The command's own login is the one whose password changes. */
+  /** The password that changes is the one with which the command authenticates. */
   @Test
   @Tag("sandbox")
   @Order(2)
-  void aRotationToAGivenPasswordThatWasKilledGoesOn(@TempDir Path folder) throws Exception {
+  void aRotationToAGivenPasswordThatWasKilledResumes(@TempDir Path directory) throws Exception {
     String next = "battery-staple";
     String[] rotate = {"rotate", "password", "--password-stdin"};
     Cli setkeeper =
         set.cli()
             .with(Map.of("MONGODB_USERNAME", Access.USER, "MONGODB_PASSWORD", Access.PASSWORD))
-            .reading(Files.writeString(folder.resolve("password"), next + "\n"));
+            .reading(Files.writeString(directory.resolve("password"), next + "\n"));
     set.awaitReady(3);
 
-    Story.underAWriter(
+    Scenario.underAWriter(
         set,
         "a given password",
         () -> {
@@ -144,7 +145,7 @@ class RotationIT {
   @Tag("long")
   @Order(3)
   void theSidecarsGetAnotherPasswordInSpiteOfInterruptions() throws Exception {
-    Story.underAWriter(
+    Scenario.underAWriter(
         set,
         "another password",
         () ->

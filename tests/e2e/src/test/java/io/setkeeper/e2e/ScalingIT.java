@@ -27,7 +27,7 @@ class ScalingIT {
     try (ConfigWatch watch = watchOnceFormed(set)) {
       Map<String, Integer> ids = set.ids();
 
-      Story.underAWriter(
+      Scenario.underAWriter(
           set,
           "three to five and back",
           () -> {
@@ -102,13 +102,13 @@ class ScalingIT {
   }
 
   private static void toOneAndBackNothingIsLost(
-      TestSet set, ConfigWatch watch, Writer writer, String story) throws Exception {
+      TestSet set, ConfigWatch watch, Writer writer, String scenario) throws Exception {
     watch.awaitAtRest(3, 3);
     scale(set, watch, 1, 1);
     scale(set, watch, 3, 3);
 
     writer.awaitMore(20);
-    Writes.assertNoneLost(story, writer);
+    Writes.assertNoneLost(scenario, writer);
     assertThat(watch.violations()).isEmpty();
   }
 

@@ -47,7 +47,7 @@ class ShardedBankIT {
   private static final String COPY = "bank-copy";
 
   private final Target target = Target.fromProperties();
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
   private Releases releases;
   private TestSet set;
   private Cli setkeeper;
@@ -93,7 +93,7 @@ class ShardedBankIT {
       step("the config primary is killed", () -> killThePrimaryOf("mongo-config", writer));
       Second second = aSecondOf(writer);
       step("a router is killed", () -> kill("mongo-router-0", "mongos", writer));
-      step("the proof", this::prove);
+      step("the proof", this::verify);
       step("the upgrade", () -> upgradeTo(releases.names().getLast()));
       step("the drain", this::drainTheFirstShard);
       step("the restore", () -> restore(second, writer));
@@ -103,9 +103,9 @@ class ShardedBankIT {
     }
   }
 
-  private static void step(String name, Story story) throws Exception {
+  private static void step(String name, Scenario scenario) throws Exception {
     Instant begun = Instant.now();
-    story.play();
+    scenario.run();
     System.out.printf(
         "Figures: %s: %d s%n", name, Duration.between(begun, Instant.now()).toSeconds());
   }
@@ -129,7 +129,7 @@ class ShardedBankIT {
   }
 
   private void convert() throws Exception {
-    String files = folder.resolve("cluster").toString();
+    String files = directory.resolve("cluster").toString();
     try (Writer writer = Route.inside(set).named("old-teller").startTransfers(DIRECT)) {
       step("the conversion", () -> setkeeper.ok("shard", "statefulset/mongo", "-o", files));
       writer.awaitMore(10);
@@ -151,7 +151,7 @@ class ShardedBankIT {
 
   private void addAShard() {
     finishTheConversion().succeeded();
-    String files = folder.resolve("second").toString();
+    String files = directory.resolve("second").toString();
     setkeeper.ok("add", "shard", "-o", files);
     set.kubectl().ok("apply", "-f", files);
     awaitHealthy();
@@ -185,8 +185,8 @@ class ShardedBankIT {
     return new Second(time, before, writer.acknowledged().getLast() + 1);
   }
 
-  /** Each set's new copy proves the one before it. */
-  private void prove() {
+  /** Each set's new base backup is used to verify the previous one. */
+  private void verify() {
     setkeeper.ok("backup", "now");
     String said =
         TestSet.patiently("the proofs")

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** A sharded cluster from {@code create}, with a login, TLS, and sets of one member. */
+/** A sharded cluster from {@code create}, with authentication, TLS, and sets of one member. */
 @Tag("long")
 @Tag("cluster")
 @ClusterNeeds({
@@ -27,7 +27,7 @@ import tools.jackson.databind.JsonNode;
 })
 class ShardingIT {
   private final Target target = Target.fromProperties();
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   @Test
   void aNewClusterGrowsByAShardMovesMoneyAcrossBothAndDrainsOne() {
@@ -39,8 +39,8 @@ class ShardingIT {
       try (Connected application = Connected.loggedIn(setkeeper)) {
         Bank bank = new Bank(application.client());
         bank.open();
-        Cli.launcher().ok("add", "shard", "-f", folder.toString());
-        target.kubectl().ok("apply", "-f", folder.toString());
+        Cli.launcher().ok("add", "shard", "-f", directory.toString());
+        target.kubectl().ok("apply", "-f", directory.toString());
         setkeeper.ok("status", "--wait", "--timeout=10m");
         bank.moveHalfTo("shop-shard-1");
         LongStream.range(0, 10).forEach(number -> bank.transfer("shop", number));
@@ -84,7 +84,7 @@ class ShardingIT {
             "--mongodb=" + target.mongodImage(),
             "--cpu=50m",
             "--memory=1Gi",
-            "--output=" + folder);
+            "--output=" + directory);
     target
         .kubectl()
         .ok(
@@ -92,7 +92,7 @@ class ShardingIT {
             "namespace",
             config.namespace(),
             "pod-security.kubernetes.io/enforce=restricted");
-    target.kubectl().ok("create", "-f", folder.resolve("private/secrets.yaml").toString());
-    target.kubectl().ok("apply", "-f", folder.toString());
+    target.kubectl().ok("create", "-f", directory.resolve("private/secrets.yaml").toString());
+    target.kubectl().ok("apply", "-f", directory.toString());
   }
 }

@@ -58,18 +58,18 @@ class SnapshotIT {
   @BeforeAll
   void aSetAsksForSnapshots() throws IOException {
 
-    String rights =
+    String permissions =
         Files.readString(
                 set.target().checkout().resolve("deploy/overlays/backup-snapshots/access.yaml"))
             .replace("namespace: default", "namespace: " + set.namespace());
-    set.client().resourceList(rights).items().forEach(set::apply);
+    set.client().resourceList(permissions).items().forEach(set::apply);
     set.awaitWhole(3, 3);
   }
 
   private static void withSnapshots(StatefulSet statefulSet) {
-    PersistentVolumeClaim claim = statefulSet.getSpec().getVolumeClaimTemplates().getFirst();
-    claim.getMetadata().getAnnotations().remove("volume.beta.kubernetes.io/storage-class");
-    claim.getSpec().setStorageClassName("snapshots");
+    PersistentVolumeClaim pvc = statefulSet.getSpec().getVolumeClaimTemplates().getFirst();
+    pvc.getMetadata().getAnnotations().remove("volume.beta.kubernetes.io/storage-class");
+    pvc.getSpec().setStorageClassName("snapshots");
     List<EnvVar> variables =
         statefulSet.getSpec().getTemplate().getSpec().getContainers().getLast().getEnv();
     variables.removeIf(variable -> variable.getName().equals("SETKEEPER_BACKUP_EVERY"));
@@ -135,7 +135,7 @@ class SnapshotIT {
 
   @Test
   @Order(2)
-  void withTheClassAPodSavesAndProvesTheSnapshotAndNothingIsLeft() throws IOException {
+  void withTheClassAPodSavesAndVerifiesTheSnapshotAndNothingIsLeft() throws IOException {
     try (Connected live = Connected.of(setkeeper, "connect")) {
       Orders.of(live.client()).insertOne(new Document("_id", "before the snapshot"));
     }
@@ -173,7 +173,7 @@ class SnapshotIT {
 
   @Test
   @Order(3)
-  void thatCopyIsRestoredWithoutTheRightsForSnapshots() throws IOException {
+  void thatBackupIsRestoredWithoutThePermissionsForSnapshots() throws IOException {
     // The next snapshot stays for the last test.
     set.client().resource(snapshotClass(3600)).update();
 

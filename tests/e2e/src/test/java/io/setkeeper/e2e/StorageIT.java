@@ -119,7 +119,7 @@ class StorageIT {
 
     moveToSizedVolumes();
 
-    assertThat(set.claims())
+    assertThat(set.pvcs())
         .filteredOn(it -> it.getMetadata().getName().startsWith("data-shop-"))
         .map(it -> it.getSpec().getStorageClassName())
         .containsExactly("sized", "sized", "sized");
@@ -152,13 +152,13 @@ class StorageIT {
   @Order(4)
   void maintainRebuildsAMemberWhoseFilesAreDamaged() throws IOException {
     String pod = set.primary().equals("shop-2") ? "shop-1" : "shop-2";
-    String volume = new Volumes(set).claim(pod).getMetadata().getUid();
+    String volume = new Volumes(set).pvc(pod).getMetadata().getUid();
     new Volumes(set).damage(pod);
 
     maintainUntil("MemberRebuilt");
 
     set.awaitWhole(3, 3);
-    assertThat(new Volumes(set).claim(pod).getMetadata().getUid()).isNotEqualTo(volume);
+    assertThat(new Volumes(set).pvc(pod).getMetadata().getUid()).isNotEqualTo(volume);
     assertThat(shop.events("MemberRebuildStarted"))
         .singleElement()
         .asString()

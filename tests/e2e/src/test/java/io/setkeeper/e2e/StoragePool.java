@@ -47,18 +47,18 @@ final class StoragePool implements AutoCloseable {
   private final Path log;
   private Optional<Process> service = Optional.empty();
 
-  private StoragePool(Target target, Path folder) {
+  private StoragePool(Target target, Path directory) {
     this.target = target;
     this.node = target.node().orElseThrow();
     this.setkeeper = target.checkout().resolve("setkeeper").toString();
-    this.log = folder.resolve("volume-service.log");
+    this.log = directory.resolve("volume-service.log");
   }
 
-  static StoragePool start(Target target, Path folder) {
+  static StoragePool start(Target target, Path directory) {
     try (KubernetesClient client = target.client()) {
       install(client, target.checkout());
     }
-    StoragePool pool = new StoragePool(target, folder);
+    StoragePool pool = new StoragePool(target, directory);
     Run.ok(pool.node.storage("up"));
     for (int machine : MACHINES) {
       pool.on(machine, "mkdir", "/srv/bricks");
@@ -182,7 +182,7 @@ final class StoragePool implements AutoCloseable {
   }
 
   /** The directory with the files of a volume. */
-  String folderOf(String volume) {
+  String directoryOf(String volume) {
     return brick(volume).group(2);
   }
 

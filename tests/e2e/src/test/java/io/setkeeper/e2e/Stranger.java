@@ -26,7 +26,7 @@ final class Stranger {
    * Creates the account. Writes the administrator's kubeconfig, with the account's token, into a
    * directory.
    */
-  static Path kubeconfig(TestSet set, Path folder) throws IOException {
+  static Path kubeconfig(TestSet set, Path directory) throws IOException {
     set.apply(new ServiceAccountBuilder().withNewMetadata().withName(NAME).endMetadata().build());
     String token =
         set.client()
@@ -36,10 +36,10 @@ final class Stranger {
             .tokenRequest(new TokenRequestBuilder().withNewSpec().endSpec().build())
             .getStatus()
             .getToken();
-    AuthInfo login = new AuthInfoBuilder().withToken(token).build();
+    AuthInfo credentials = new AuthInfoBuilder().withToken(token).build();
     Config config =
         Serialization.unmarshal(Files.readString(set.target().kubeconfig()), Config.class);
-    config.getUsers().forEach(user -> user.setUser(login));
-    return Files.writeString(folder.resolve("kubeconfig"), Serialization.asYaml(config));
+    config.getUsers().forEach(user -> user.setUser(credentials));
+    return Files.writeString(directory.resolve("kubeconfig"), Serialization.asYaml(config));
   }
 }

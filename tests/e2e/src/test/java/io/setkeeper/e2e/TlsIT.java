@@ -41,7 +41,7 @@ class TlsIT {
   @RegisterExtension private static final TestSet set = TestSet.inNamespace("tls").build();
 
   private final Cli setkeeper = set.cli();
-  private final Path files = set.folder();
+  private final Path files = set.directory();
 
   /** The authority that the members trust. */
   private Authority authority = Authority.rsa();
@@ -54,7 +54,7 @@ class TlsIT {
   /** As happens to a file that went through a variable, its line feeds are lost. */
   @Test
   @Order(1)
-  void aFileThatMongodRefusesStopsAtTheFirstPodAndTheSetGoesOn() throws Exception {
+  void aFileThatMongodRefusesStopsAtTheFirstPodAndTheSetContinues() throws Exception {
     String[] on = {"tls", "on", "--secret", SECRET};
     String good = authority.memberPem(NAMES);
     writeSecret(SECRET, good.replaceAll("\\R", " "));
@@ -75,7 +75,7 @@ class TlsIT {
 
   @Test
   @Order(2)
-  void aRenewalThatWasKilledGoesOnWithoutARestart() throws Exception {
+  void aRenewalThatWasKilledResumesWithoutARestart() throws Exception {
     String[] rotate = renewal();
 
     withoutARestart(
@@ -100,7 +100,7 @@ class TlsIT {
       file(authority.memberPem(NAMES))
     };
 
-    Story.underAWriter(
+    Scenario.underAWriter(
         set,
         "another CA",
         () ->
@@ -124,13 +124,14 @@ class TlsIT {
   @Order(5)
   @ClusterNeeds(ClusterNeeds.Thing.LOCAL_PODS)
   void tlsIsRequiredOnceNoClientIsLeftWithoutIt() throws Exception {
-    Story requirement =
+    Scenario requirement =
         () -> {
-          Story.underAWriter(withoutTls(), "TLS is optional", this::isNotRequiredBecauseOfTheShop);
+          Scenario.underAWriter(
+              withoutTls(), "TLS is optional", this::isNotRequiredBecauseOfTheShop);
           assertThat(setkeeper.ok("tls", "on", "--require")).contains("--tlsMode requireTLS");
         };
 
-    Story.underAWriter(
+    Scenario.underAWriter(
         Route.inside(set).withTls(authority.clientOptions(files)),
         "TLS required",
         () -> underAWriterAtASandboxsProxies("TLS required, at the proxies", requirement));
@@ -146,7 +147,7 @@ class TlsIT {
         "TLS off, at the proxies",
         () -> {
           setkeeper.killAt("restarting them with --tlsMode allowTLS", "tls", "off");
-          Story.underAWriter(
+          Scenario.underAWriter(
               withoutTls(),
               "TLS off",
               () -> assertThat(setkeeper.ok("tls", "off")).contains("--tlsMode disabled"));
@@ -175,7 +176,7 @@ class TlsIT {
     assertThat(secrets.withName("mongo-ca").get()).isNull();
     setkeeper.killAt("Created the Secret mongo-ca", "tls", "on");
 
-    Story.underAWriter(
+    Scenario.underAWriter(
         set,
         "TLS on",
         () ->
@@ -200,7 +201,7 @@ class TlsIT {
     set.client().secrets().inNamespace(set.namespace()).withName("mongo-ca").delete();
     assertThat(setkeeper.run("rotate", "certificates").err()).contains("--new-ca");
 
-    Story.underAWriter(
+    Scenario.underAWriter(
         set,
         "a new CA",
         () -> {
@@ -216,11 +217,11 @@ class TlsIT {
     };
   }
 
-  private void withoutARestart(String name, Story story) throws Exception {
+  private void withoutARestart(String name, Scenario scenario) throws Exception {
     List<String> pods = set.uids();
     List<Integer> restarts = restartsOfTheMongods();
 
-    Story.underAWriter(set, name, story);
+    Scenario.underAWriter(set, name, scenario);
 
     assertThat(set.uids()).isEqualTo(pods);
     assertThat(restartsOfTheMongods()).isEqualTo(restarts);
@@ -245,12 +246,12 @@ class TlsIT {
     return (set.target().sandbox().isPresent() ? Route.inside(set) : Route.to(set)).named("shop");
   }
 
-  /** A client at a sandbox's proxies goes on in every mode. A cluster has no such proxies. */
-  private void underAWriterAtASandboxsProxies(String name, Story story) throws Exception {
+  /** A client at a sandbox's proxies keeps working in every mode. A cluster has no such proxies. */
+  private void underAWriterAtASandboxsProxies(String name, Scenario scenario) throws Exception {
     if (set.target().sandbox().isPresent()) {
-      Story.underAWriter(set, name, story);
+      Scenario.underAWriter(set, name, scenario);
     } else {
-      story.play();
+      scenario.run();
     }
   }
 

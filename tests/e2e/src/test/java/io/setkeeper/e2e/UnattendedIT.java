@@ -100,13 +100,13 @@ class UnattendedIT {
   }
 
   private void damage(String pod) throws IOException {
-    String volume = volumes.claim(pod).getMetadata().getUid();
+    String volume = volumes.pvc(pod).getMetadata().getUid();
     volumes.damage(pod);
     awaitRebuild(pod, volume, "damaged");
   }
 
   private void suspendDuringTheImport(String pod) {
-    String volume = volumes.claim(pod).getMetadata().getUid();
+    String volume = volumes.pvc(pod).getMetadata().getUid();
     ContainerProcess mongod = ContainerProcess.of(set.pod(pod), "mongo");
     List<Pod> others =
         set.pods().stream().filter(it -> !it.getMetadata().getName().equals(pod)).toList();
@@ -132,7 +132,7 @@ class UnattendedIT {
         "the rebuild of %s, which is %s".formatted(pod, cause),
         () -> shop.events("MemberRebuilt").stream().anyMatch(it -> it.contains(pod)));
     set.awaitWhole(3, 3);
-    assertThat(volumes.claim(pod).getMetadata().getUid()).isNotEqualTo(volume);
+    assertThat(volumes.pvc(pod).getMetadata().getUid()).isNotEqualTo(volume);
     assertThat(shop.events("MemberRebuildStarted"))
         .anyMatch(it -> it.contains(pod) && it.contains(cause));
   }

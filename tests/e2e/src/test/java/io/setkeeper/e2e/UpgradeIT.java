@@ -74,7 +74,7 @@ class UpgradeIT {
   @Order(1)
   @ClusterNeeds(ClusterNeeds.Thing.KUBELET)
   void anUpgradeStopsAtAnImageThatDoesNotExistAndTheWayBackIsOpen() throws Exception {
-    Story.underAWriter(
+    Scenario.underAWriter(
         set,
         "an upgrade that stops",
         () -> {
@@ -89,8 +89,8 @@ class UpgradeIT {
 
   @Test
   @Order(2)
-  void anUpgradeThatWasInterruptedGoesOnAndKeepsTheFormerFeatures() throws Exception {
-    Story.underAWriter(
+  void anUpgradeThatWasInterruptedResumesAndKeepsTheFormerFeatures() throws Exception {
+    Scenario.underAWriter(
         set,
         "an upgrade to " + next,
         () ->
@@ -106,7 +106,7 @@ class UpgradeIT {
     // This has nothing to do if the test before has run.
     setkeeper.ok(releases.upgradeTo(next));
 
-    Story.underAWriter(
+    Scenario.underAWriter(
         set,
         "the way back to " + first,
         () ->
@@ -122,7 +122,7 @@ class UpgradeIT {
     List<String> names = releases.names();
     String last = names.getLast();
 
-    Story.underAWriter(
+    Scenario.underAWriter(
         set,
         "an upgrade through " + String.join(", ", names),
         () -> {
@@ -151,7 +151,7 @@ class UpgradeIT {
               untagged.pod(untagged.awaitWhole(3, 3).self()),
               mustConfirm ? lower.append("confirm", true) : lower);
 
-      Story.underAWriter(
+      Scenario.underAWriter(
           untagged,
           "an upgrade to one version and back",
           () -> {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Declared users and roles on a set without a login, with the mistakes that people make. */
+/** Declared users and roles on a set without authentication, with the mistakes that people make. */
 @ClusterNeeds(ClusterNeeds.Thing.MONGOD)
 @Tag("long")
 @Needs(Need.KUBECTL)
@@ -29,7 +29,7 @@ class UsersIT {
 
   @RegisterExtension private final TestSet set = TestSet.inNamespace("users").build();
 
-  private final Declared declared = new Declared(set, set.folder());
+  private final Declared declared = new Declared(set, set.directory());
 
   @Test
   void badDeclarationsHoldUpNothingAndWhatIsDeclaredIsKept() throws Exception {

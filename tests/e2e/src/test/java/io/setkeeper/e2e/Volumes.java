@@ -16,36 +16,36 @@ import java.util.List;
 /** The PVCs of a set with three members. */
 record Volumes(TestSet set) {
   /** Checks that a growth replaces the StatefulSet, and neither pods nor PVCs. */
-  void growUnderTheirPods(String size, Story growth) throws Exception {
+  void growUnderTheirPods(String size, Scenario growth) throws Exception {
     List<String> pods = set.uids();
-    List<String> claims = claimUids();
+    List<String> pvcs = claimUids();
     List<String> revisions = revisions();
     String former = set.statefulSet().get().getMetadata().getUid();
 
-    growth.play();
+    growth.run();
 
     StatefulSet now = set.statefulSet().get();
     assertThat(now.getMetadata().getUid()).isNotEqualTo(former);
     TestSet.patiently("the new StatefulSet owns the pods").until(() -> owns(now, set.pods()));
     assertThat(set.uids()).isEqualTo(pods);
-    assertThat(claimUids()).isEqualTo(claims);
+    assertThat(claimUids()).isEqualTo(pvcs);
     assertThat(revisions()).isEqualTo(revisions);
     allHave(size);
   }
 
   void allHave(String size) {
-    assertThat(claims()).extracting(Volumes::capacity).containsExactly(size, size, size);
+    assertThat(pvcs()).extracting(Volumes::capacity).containsExactly(size, size, size);
     assertThat(set.client().apps().statefulSets().inNamespace(set.namespace()).list().getItems())
         .filteredOn(it -> it.getMetadata().getName().startsWith(set.name()))
         .hasSize(1);
     assertThat(set.statefulSet().get().getSpec().getVolumeClaimTemplates())
         .extracting(
-            claim -> String.valueOf(claim.getSpec().getResources().getRequests().get("storage")))
+            pvc -> String.valueOf(pvc.getSpec().getResources().getRequests().get("storage")))
         .containsExactly(size);
   }
 
   /** The PVC of a member of a set from {@code create}. */
-  PersistentVolumeClaim claim(String pod) {
+  PersistentVolumeClaim pvc(String pod) {
     return set.client()
         .persistentVolumeClaims()
         .inNamespace(set.namespace())
@@ -55,7 +55,7 @@ record Volumes(TestSet set) {
 
   /** Whether that member's volume is larger than a size. */
   boolean exceeds(String pod, String size) {
-    return new Quantity(size).compareTo(claim(pod).getStatus().getCapacity().get("storage")) < 0;
+    return new Quantity(size).compareTo(pvc(pod).getStatus().getCapacity().get("storage")) < 0;
   }
 
   /** Overwrites a member's WiredTiger metadata, and kills its mongod. */
@@ -70,7 +70,7 @@ record Volumes(TestSet set) {
   }
 
   List<String> claimUids() {
-    return claims().stream().map(claim -> claim.getMetadata().getUid()).sorted().toList();
+    return pvcs().stream().map(pvc -> pvc.getMetadata().getUid()).sorted().toList();
   }
 
   private static boolean owns(StatefulSet set, List<Pod> pods) {
@@ -87,13 +87,13 @@ record Volumes(TestSet set) {
         .toList();
   }
 
-  private List<PersistentVolumeClaim> claims() {
-    return set.claims().stream()
-        .filter(claim -> claim.getMetadata().getName().matches(".*-" + set.name() + "-[0-2]"))
+  private List<PersistentVolumeClaim> pvcs() {
+    return set.pvcs().stream()
+        .filter(pvc -> pvc.getMetadata().getName().matches(".*-" + set.name() + "-[0-2]"))
         .toList();
   }
 
-  private static String capacity(PersistentVolumeClaim claim) {
-    return String.valueOf(claim.getStatus().getCapacity().get("storage"));
+  private static String capacity(PersistentVolumeClaim pvc) {
+    return String.valueOf(pvc.getStatus().getCapacity().get("storage"));
   }
 }

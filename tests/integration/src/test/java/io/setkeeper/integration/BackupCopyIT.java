@@ -26,7 +26,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import tools.jackson.databind.JsonNode;
 
-/** Processes that end in the middle of a copy, while a client writes. */
+/** Processes that end in the middle of a base backup, while a client writes. */
 @Needs({Need.MONGOD, Need.RESTIC})
 @Tag("long")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -50,13 +50,13 @@ class BackupCopyIT {
         often().until(() -> !child.isAlive());
       }
 
-      assertGoesOn(writer);
+      assertContinues(writer);
     }
   }
 
   @Test
   @Order(2)
-  void theCopiedMemberIsScaledAwayAndAnotherOneGoesOn() throws Exception {
+  void theCopiedMemberIsScaledDownAndAnotherOneContinues() throws Exception {
     try (Writer writer = Writer.start(set.cli().ok("uri"), "scaled")) {
       set.cli().ok("scale", "statefulset/mongo", "--replicas=4");
       Status.awaitMembers(set.cli(), 4);
@@ -66,7 +66,7 @@ class BackupCopyIT {
       Status.awaitMembers(set.cli(), 3);
       Signals.sendIfAlive("CONT", backup.pid());
 
-      assertGoesOn(writer);
+      assertContinues(writer);
     }
   }
 
@@ -83,18 +83,18 @@ class BackupCopyIT {
       writer.awaitMore(20);
       Signals.sendIfAlive("CONT", backup.pid());
 
-      assertGoesOn(writer);
+      assertContinues(writer);
     }
   }
 
-  private static void assertGoesOn(Writer writer) {
+  private static void assertContinues(Writer writer) {
     assertThat(writer.finish().missing()).isEmpty();
     assertThat(set.backups().requestRestoreTest()).isEmpty();
     Status.awaitHealthy(set.cli(), _ -> true);
     assertThat(set.cli().ok("status")).doesNotContain("gap");
   }
 
-  /** Stops a backup process while it has locked its member, as if the copy took long. */
+  /** Stops a backup process while it has locked its member, as if the base backup took long. */
   private static ProcessHandle frozenWithTheLock(int ordinal) {
     ProcessHandle backup = process("mongo-" + ordinal, "backup");
     try (MongoClient member = set.connect(ordinal)) {

@@ -62,7 +62,7 @@ class BackupGapIT {
           .until(
               () -> {
                 if (Backups.isLocked(member)) {
-                  // The process was stopped during a copy.
+                  // The process was stopped during a base backup.
                   member.getDatabase("admin").runCommand(new Document("fsyncUnlock", 1));
                 }
                 client

@@ -44,7 +44,7 @@ class BackupPageIT {
 
   @RegisterExtension private final TestSet set = TestSet.inSandbox().stopped().build();
 
-  private final Path home = set.folder();
+  private final Path home = set.directory();
 
   @Test
   void theCommandsOfThePagesBringBackADroppedCollection() throws IOException {

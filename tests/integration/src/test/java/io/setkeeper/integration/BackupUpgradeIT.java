@@ -46,7 +46,7 @@ class BackupUpgradeIT {
     assertThat(set.backups().requestRestoreTest()).isEmpty();
   }
 
-  /** Writes an order once there is a copy with this featureCompatibilityVersion. */
+  /** Writes an order once there is a base backup with this featureCompatibilityVersion. */
   private static Instant orderWithFeatures(MongoVersion release, MongoVersion features, String id) {
     Document change = new Document("setFeatureCompatibilityVersion", features.toString());
     try (MongoClient client = set.connect()) {

@@ -37,13 +37,13 @@ class BackupsOfClusterIT {
           "env": [{"name": "SETKEEPER_BACKUP_OF", "value": "shop/mongo"}]}]}}}}""";
 
   @Test
-  void theBucketIsListedWithTheSetsSecretOrElseWhatThePodsReport(@TempDir Path folder)
+  void theBucketIsListedWithTheSetsSecretOrElseWhatThePodsReport(@TempDir Path directory)
       throws IOException {
     try (S3Server server = S3Server.start();
         FakeApi api = new FakeApi()) {
       Map<String, String> variables = new HashMap<>(server.variables("shop"));
       variables.put("RESTIC_PASSWORD", "open-sesame");
-      saveACopy(folder, variables);
+      saveACopy(directory, variables);
       ObjectNode secret = Json.object();
       variables.forEach(
           (name, value) ->
@@ -52,7 +52,8 @@ class BackupsOfClusterIT {
           api.with(SETS, "{\"items\": [%s]}".formatted(SET))
               .with(SETS + "/mongo", SET)
               .with(SECRET, secret.toString());
-      Cli setkeeper = Cli.sandbox(folder, folder).at("--kubeconfig=" + api.kubeconfig(folder));
+      Cli setkeeper =
+          Cli.sandbox(directory, directory).at("--kubeconfig=" + api.kubeconfig(directory));
 
       assertThat(setkeeper.ok("backups"))
           .contains("statefulset/mongo of the namespace shop", "1, the latest from");
@@ -63,12 +64,12 @@ class BackupsOfClusterIT {
     }
   }
 
-  private static void saveACopy(Path folder, Map<String, String> variables) throws IOException {
+  private static void saveACopy(Path directory, Map<String, String> variables) throws IOException {
     String restic = Need.RESTIC.program().toString();
-    Run.of(folder, variables, List.of(restic, "--no-cache", "init")).succeeded();
+    Run.of(directory, variables, List.of(restic, "--no-cache", "init")).succeeded();
     String tags = "--tag=of=shop/mongo,set=rs,copy=1.100.1";
-    Path file = Files.writeString(folder.resolve("data"), "x");
-    Run.of(folder, variables, List.of(restic, "--no-cache", "backup", file.toString(), tags))
+    Path file = Files.writeString(directory.resolve("data"), "x");
+    Run.of(directory, variables, List.of(restic, "--no-cache", "backup", file.toString(), tags))
         .succeeded();
   }
 }

@@ -40,12 +40,12 @@ class BadInputIT {
           .replace("SIDECAR", "{name: s, image: cvallance/mongo-k8s-sidecar, env: [LABELS]}")
           .replace("LABELS", "{name: MONGO_SIDECAR_POD_LABELS, value: app=db}");
 
-  @TempDir private Path folder = Path.of("");
-  private Cli setkeeper = Cli.sandbox(folder, folder);
+  @TempDir private Path directory = Path.of("");
+  private Cli setkeeper = Cli.sandbox(directory, directory);
 
   @BeforeEach
   void fresh() {
-    setkeeper = Cli.sandbox(folder, folder.resolve("state"));
+    setkeeper = Cli.sandbox(directory, directory.resolve("state"));
   }
 
   private void isRefused(String words, String... args) {
@@ -58,7 +58,7 @@ class BadInputIT {
   }
 
   private void fileIsRefused(String words, String text) throws IOException {
-    Path file = Files.writeString(folder.resolve("set.yaml"), text);
+    Path file = Files.writeString(directory.resolve("set.yaml"), text);
     isRefused(words, "up", "--detach", "--mongod", "standin", "-f", file.toString());
   }
 
@@ -88,15 +88,15 @@ class BadInputIT {
   }
 
   @Test
-  void aStateFolderThatCannotBeMade() throws IOException {
-    Files.writeString(folder.resolve("state"), "a file");
-    isRefused(folder.resolve("state").toString(), "up", "--detach", "--mongod", "standin");
+  void aStateDirectoryThatCannotBeMade() throws IOException {
+    Files.writeString(directory.resolve("state"), "a file");
+    isRefused(directory.resolve("state").toString(), "up", "--detach", "--mongod", "standin");
   }
 
   @Test
-  void aStateFolderWithOtherFiles() throws IOException {
-    Files.createDirectories(folder.resolve("state"));
-    Files.writeString(folder.resolve("state/letter.txt"), "Dear");
+  void aStateDirectoryWithOtherFiles() throws IOException {
+    Files.createDirectories(directory.resolve("state"));
+    Files.writeString(directory.resolve("state/letter.txt"), "Dear");
     isRefused("is not empty", "up", "--detach", "--mongod", "standin");
   }
 
@@ -108,9 +108,9 @@ class BadInputIT {
             .bare()
             .run(
                 "restore",
-                "--from=" + folder,
+                "--from=" + directory,
                 "--to=latest",
-                "--kubeconfig=" + folder.resolve("none"),
+                "--kubeconfig=" + directory.resolve("none"),
                 "--sidecar-image=" + sidecar);
 
     assertThat(refused.exitCode()).isEqualTo(2);
@@ -119,7 +119,7 @@ class BadInputIT {
 
   @Test
   void backupsOfTheStandIn() {
-    String backups = folder.resolve("backups").toString();
+    String backups = directory.resolve("backups").toString();
     isRefused(
         "the stand-in has no oplog", "up", "--detach", "--mongod", "standin", "--backup", backups);
   }

@@ -38,16 +38,17 @@ class ChartLikeCreateIT {
           db.example.org:{30000+ordinal}            | --issuer=vault         | tls.issuer=vault
           a.example.org,b.example.org,c.example.org | --cluster-issuer=vault | tls.clusterIssuer=vault
           """)
-  void certificatesRoutesAndRightsAreTheSame(
-      String pattern, String option, String value, @TempDir Path folder) throws IOException {
+  void certificatesRoutesAndPermissionsAreTheSame(
+      String pattern, String option, String value, @TempDir Path directory) throws IOException {
     assertThat(compared(rendered("--set=" + value, "--set-literal=external.pattern=" + pattern)))
         .containsKeys("Certificate shop-tls", "Service shop-2-external", "Role shop-users")
-        .isEqualTo(compared(created(folder, "--external=" + pattern, option)));
+        .isEqualTo(compared(created(directory, "--external=" + pattern, option)));
   }
 
   @Test
   @Tag("long")
-  void aShardedClusterHasTheSameObjectsRightsAndCommands(@TempDir Path folder) throws IOException {
+  void aShardedClusterHasTheSameObjectsPermissionsAndCommands(@TempDir Path directory)
+      throws IOException {
     Map<String, Object> chart =
         essentials(rendered("--set=tls.certManager=true", "--set=sharding.shards=2"));
     // `create` keeps it apart from the manifests.
@@ -56,12 +57,12 @@ class ChartLikeCreateIT {
     assertThat(chart)
         .containsKey("StatefulSet shop-router")
         .containsExactlyInAnyOrderEntriesOf(
-            essentials(created(folder, "--cert-manager", "--shards=2")));
+            essentials(created(directory, "--cert-manager", "--shards=2")));
   }
 
-  private static List<JsonNode> created(Path folder, String first, String second)
+  private static List<JsonNode> created(Path directory, String first, String second)
       throws IOException {
-    Path created = folder.resolve("shop");
+    Path created = directory.resolve("shop");
     Cli.launcher().ok("create", "shop", "-n", "sales", first, second, "-o", created.toString());
     List<JsonNode> objects = new ArrayList<>();
     try (Stream<Path> files = Files.list(created)) {

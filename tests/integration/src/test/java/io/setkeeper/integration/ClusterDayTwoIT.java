@@ -28,8 +28,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * The upgrade and the rotations of a sharded cluster with login and TLS, each killed on its way.
- * The tests share one cluster, and those that add pods come last.
+ * The upgrade and the rotations of a sharded cluster with authentication and TLS, each killed on
+ * its way. The tests share one cluster, and those that add pods come last.
  */
 @Needs({Need.MONGOD, Need.FORMER_MONGOD})
 @Tag("long")
@@ -43,7 +43,7 @@ class ClusterDayTwoIT {
 
   @BeforeAll
   static void upWithTheFormerVersion() {
-    String files = set.folder().resolve("shop").toString();
+    String files = set.directory().resolve("shop").toString();
     setkeeper
         .bare()
         .ok(
@@ -80,7 +80,7 @@ class ClusterDayTwoIT {
 
   @Test
   @Order(1)
-  void anUpgradeTurnsAroundGoesOnAndIsFinishedThroughARouter() {
+  void anUpgradeTurnsAroundContinuesAndIsFinishedThroughARouter() {
     String to = InstalledVersion.of(Need.MONGOD).toString();
     String[] upgrade = {"upgrade", "--to", to, "--mongod", Cli.MONGOD, PATIENCE};
     assertThat(set.refused("upgrade", "shop-shard-0", "--finish").all())
@@ -132,7 +132,7 @@ class ClusterDayTwoIT {
 
   @Test
   @Order(3)
-  void noLoginFailsWhileTheKeyAndThePasswordsChange() {
+  void noAuthenticationFailsWhileTheKeyAndThePasswordsChange() {
     setkeeper.ok("scale", "statefulset/shop-router", "--replicas=2");
     Status.awaitHealthy(setkeeper, it -> it.path("routers").size() == 2);
     setkeeper.ok("scale", "statefulset/shop-config", "--replicas=3");

@@ -42,7 +42,7 @@ class CondaForgeIT {
       assertThat(said).contains("from conda-forge with micromamba");
       assertThat(announced.find()).as(said).isTrue();
       Path mongos = Path.of(announced.group(2)).resolveSibling("mongos");
-      assertThat(mongos).startsWith(set.folder().resolve(".cache/setkeeper/mongodb"));
+      assertThat(mongos).startsWith(set.directory().resolve(".cache/setkeeper/mongodb"));
       assertThat(Run.of(new ProcessBuilder(mongos.toString(), "--version")).out())
           .contains("mongos version v" + announced.group(1));
       assertThat(ordersAfterATransaction(setkeeper.ok("uri"))).isEqualTo(2);

@@ -26,8 +26,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The verbs that work on a cluster. The cluster is the sandbox, used through its kubeconfig: the
- * verbs know only its API server, which forwards every byte to a mongod.
+ * The commands that work on a cluster. The cluster is the sandbox, used through its kubeconfig: the
+ * commands know only its API server, which forwards every byte to a mongod.
  */
 @Tag("long")
 class ConnectIT {
@@ -88,19 +88,19 @@ class ConnectIT {
         assertThat(writer.finish().missing()).isEmpty();
       }
       assertThat(connection.words())
-          .contains("The primary is mongo-", primaryIsAway(ready), "is back", "is closed");
+          .contains("The primary is mongo-", primaryIsUnavailable(ready), "is back", "is closed");
     }
     assertThat(ports.values()).allSatisfy(ConnectIT::isClosed);
     aCommandFindsTheStringAndItsExitCodeIsPassedOn();
   }
 
-  private static String primaryIsAway(JsonNode ready) {
+  private static String primaryIsUnavailable(JsonNode ready) {
     return ready.path("primary").asString() + " is unavailable";
   }
 
   private static Connection connect() {
     return Connection.start(
-        atCluster("connect", "statefulset/mongo", "-o", "json"), set.folder().resolve("words"));
+        atCluster("connect", "statefulset/mongo", "-o", "json"), set.directory().resolve("words"));
   }
 
   private static List<String> hostsSeen(String uri) {

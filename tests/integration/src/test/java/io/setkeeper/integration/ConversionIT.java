@@ -24,21 +24,21 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * A set from {@code create}, with login, TLS and users, becomes a shard, and then leaves its
- * cluster.
+ * A set from {@code create}, with authentication, TLS and users, becomes a shard, and then leaves
+ * its cluster.
  */
 @Needs({Need.MONGOD, Need.KUBECTL})
 class ConversionIT {
   @RegisterExtension private final TestSet set = TestSet.inSandbox().stopped().build();
 
   private final Cli setkeeper = set.cli();
-  private final Path folder = set.folder();
+  private final Path directory = set.directory();
 
-  private final Path kept = folder.resolve("cluster");
+  private final Path kept = directory.resolve("cluster");
 
   @Test
   void usersAndDataOutliveTheConversionAndTheDrainOfTheFirstShard() throws Exception {
-    String files = folder.resolve("shop").toString();
+    String files = directory.resolve("shop").toString();
     setkeeper.bare().ok("create", "shop", "-n", "default", "--replicas=1", "-o", files);
     setkeeper.up("-f", files);
     String root = "setkeeper:" + set.secret("shop-auth", "password");
@@ -139,11 +139,11 @@ class ConversionIT {
   }
 
   /** A client of the set, or of the routers once there are any. The proxies speak TLS for it. */
-  private MongoClient client(String login, String application) {
+  private MongoClient client(String credentials, String application) {
     return MongoClients.create(
         MongoClientSettings.builder()
             .applyConnectionString(
-                new ConnectionString(setkeeper.ok("uri").replace("://", "://" + login + "@")))
+                new ConnectionString(setkeeper.ok("uri").replace("://", "://" + credentials + "@")))
             .applicationName(application)
             .build());
   }

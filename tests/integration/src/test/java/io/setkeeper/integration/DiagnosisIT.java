@@ -32,7 +32,7 @@ class DiagnosisIT {
 
   private void damageAndRepairASingleMember() {
     shell().ok("setkeeper create shop --replicas 1");
-    set.cli().up("-f", set.folder().resolve("shop").toString());
+    set.cli().up("-f", set.directory().resolve("shop").toString());
     awaitNoProblem(1);
 
     deleteTheTlsSecret();
@@ -131,6 +131,6 @@ class DiagnosisIT {
     String path = Need.KUBECTL.program().getParent() + ":" + System.getenv("PATH");
     return new Shell(
         set.cli().with(Map.of("KUBECONFIG", set.cli().kubeconfig().toString(), "PATH", path)),
-        set.folder());
+        set.directory());
   }
 }

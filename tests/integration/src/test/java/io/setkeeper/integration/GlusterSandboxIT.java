@@ -22,10 +22,10 @@ class GlusterSandboxIT {
   private final TestSet set = TestSet.inSandbox().options("--glusterfs", "--replicas", "1").build();
 
   private final Cli setkeeper = set.cli();
-  private final Path folder = set.folder();
+  private final Path directory = set.directory();
 
   @Test
-  void theClaimsAreGlusterVolumesWhichOutliveTheSandboxAndItsCrash() throws Exception {
+  void thePvcsAreGlusterVolumesWhichOutliveTheSandboxAndItsCrash() throws Exception {
 
     assertThat(mounts()).isEqualTo(1);
     try (MongoClient client = set.connect()) {
@@ -40,13 +40,13 @@ class GlusterSandboxIT {
       assertThat(numbers(client).countDocuments()).isEqualTo(1);
     }
 
-    long server = Long.parseLong(Files.readString(folder.resolve("state/ready")).strip());
+    long server = Long.parseLong(Files.readString(directory.resolve("state/ready")).strip());
     ProcessHandle process = ProcessHandle.of(server).orElseThrow();
     process.destroyForcibly();
     process.onExit().join();
     setkeeper.ok("down", "--volumes");
     assertThat(mounts()).isZero();
-    assertThat(folder.resolve("state")).doesNotExist();
+    assertThat(directory.resolve("state")).doesNotExist();
   }
 
   private static MongoCollection<Document> numbers(MongoClient client) {
@@ -56,7 +56,7 @@ class GlusterSandboxIT {
   /** The number of GlusterFS volumes that are mounted in the sandbox's directory. */
   private long mounts() throws IOException {
     return Files.readAllLines(Path.of("/proc/self/mounts")).stream()
-        .filter(line -> line.contains("fuse.glusterfs") && line.contains(folder.toString()))
+        .filter(line -> line.contains("fuse.glusterfs") && line.contains(directory.toString()))
         .count();
   }
 }

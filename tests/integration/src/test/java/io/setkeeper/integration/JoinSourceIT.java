@@ -24,17 +24,18 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 @Needs({Need.MONGOD, Need.MONGOSH})
 class JoinSourceIT {
-  private final Path folder;
+  private final Path directory;
   private final int port = ClosedPort.free();
 
-  JoinSourceIT(@TempDir Path folder) throws IOException {
-    this.folder = folder;
+  JoinSourceIT(@TempDir Path directory) throws IOException {
+    this.directory = directory;
     Authority ca = Authority.named("old");
-    Files.writeString(folder.resolve("ca.pem"), ca.pem());
-    Files.writeString(folder.resolve("old.pem"), ca.memberPem("localhost"));
-    Files.writeString(folder.resolve("new.pem"), ca.memberPem("*.shop.default.svc.cluster.local"));
-    Files.writeString(folder.resolve("password"), "hunter2\r\n");
-    Files.createDirectory(folder.resolve("data"));
+    Files.writeString(directory.resolve("ca.pem"), ca.pem());
+    Files.writeString(directory.resolve("old.pem"), ca.memberPem("localhost"));
+    Files.writeString(
+        directory.resolve("new.pem"), ca.memberPem("*.shop.default.svc.cluster.local"));
+    Files.writeString(directory.resolve("password"), "hunter2\r\n");
+    Files.createDirectory(directory.resolve("data"));
   }
 
   @Test
@@ -63,12 +64,12 @@ class JoinSourceIT {
       assertThat(create(tls + " --join-key-from=KEYFILE").succeeded().out())
           .contains("to join the replica set rs0");
     }
-    assertThat(folder.resolve("shop/statefulset.yaml"))
+    assertThat(directory.resolve("shop/statefulset.yaml"))
         .content()
         .contains("localhost:" + port, "requireTLS");
-    assertThat(folder.resolve("shop/private/secrets.yaml"))
+    assertThat(directory.resolve("shop/private/secrets.yaml"))
         .content()
-        .contains(Files.readString(folder.resolve("KEYFILE")).strip());
+        .contains(Files.readString(directory.resolve("KEYFILE")).strip());
   }
 
   private Background start(String options) {
@@ -76,7 +77,7 @@ class JoinSourceIT {
         "--dbpath=data --tlsMode=requireTLS --tlsCAFile=ca.pem --tlsCertificateKeyFile=old.pem "
             + options;
     ProcessBuilder command = BareMongod.command(Need.MONGOD.program(), port, all.split(" ", -1));
-    Background mongod = Background.start(command.directory(folder.toFile()));
+    Background mongod = Background.start(command.directory(directory.toFile()));
     await()
         .atMost(Run.LONG)
         .until(
@@ -88,14 +89,14 @@ class JoinSourceIT {
     return Run.of(
         Cli.launcher()
             .builder(("create shop --join=mongodb://localhost:" + port + options).split(" ", -1))
-            .directory(folder.toFile()),
+            .directory(directory.toFile()),
         Run.LONG);
   }
 
   private String refusal(String options) {
     Run run = create(options);
     assertThat(run.exitCode()).as("%s", run).isEqualTo(2);
-    assertThat(folder.resolve("shop")).doesNotExist();
+    assertThat(directory.resolve("shop")).doesNotExist();
     return run.err();
   }
 
@@ -105,6 +106,7 @@ class JoinSourceIT {
   }
 
   private void shell(String command) {
-    Run.of(folder, Map.of("HOME", folder.toString()), List.of("sh", "-c", command)).succeeded();
+    Run.of(directory, Map.of("HOME", directory.toString()), List.of("sh", "-c", command))
+        .succeeded();
   }
 }

@@ -35,14 +35,14 @@ class MigrationRehearsalIT {
   @RegisterExtension private final TestSet set = TestSet.inSandbox().stopped().build();
 
   private final Cli setkeeper = set.cli();
-  private final Path folder = set.folder();
+  private final Path directory = set.directory();
 
   private final int port = ClosedPort.free();
   private final String source = "127.0.0.1:" + port;
 
   @Test
   void aWriterLosesNothingWhileThePrimaryMovesToTheSandboxAndBackAndAgain() throws IOException {
-    Path key = Files.writeString(folder.resolve("key"), KEY);
+    Path key = Files.writeString(directory.resolve("key"), KEY);
     Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("r--------"));
     String members =
         "mongodb://__system:%s@%s/?authSource=local&directConnection=true".formatted(KEY, source);
@@ -91,7 +91,7 @@ class MigrationRehearsalIT {
   @Tag("long")
   @Needs({Need.MONGOD, Need.MONGOSH})
   void aStandaloneMovesAfterOneRestartAndThenGetsTlsAndSurvivesARestart() throws IOException {
-    Shell shell = new Shell(setkeeper, folder);
+    Shell shell = new Shell(setkeeper, directory);
     String uri = "mongodb://" + source;
     String create = "setkeeper create shop --replicas 1 --join " + uri;
     Run refusal;
@@ -108,7 +108,7 @@ class MigrationRehearsalIT {
       awaitLog(mongod, "Transition to primary complete");
       try (Writer writer = Writer.start(uri + "/?replicaSet=rs0", "numbers")) {
         shell.ok(create);
-        setkeeper.up("-f", folder.resolve("shop").toString(), "--replicas=3");
+        setkeeper.up("-f", directory.resolve("shop").toString(), "--replicas=3");
         migrate(writer);
         migrate(writer, "--finish");
         assertNothingLost(writer);
@@ -128,7 +128,7 @@ class MigrationRehearsalIT {
   void aHiddenMemberPassesARestoreTestAndStopsWithoutTheSource() throws IOException {
     try (Background _ = startInitiated()) {
       setkeeper.up(
-          "--join=mongodb://" + source, "--replicas=1", "--backup=" + folder.resolve("backups"));
+          "--join=mongodb://" + source, "--replicas=1", "--backup=" + directory.resolve("backups"));
       await()
           .atMost(Run.SHORT)
           .until(() -> setkeeper.run("status").out().contains("can be restored"));
@@ -172,7 +172,7 @@ class MigrationRehearsalIT {
   }
 
   private Background start(String... options) throws IOException {
-    Background mongod = BareMongod.start(folder.resolve("data"), port, options);
+    Background mongod = BareMongod.start(directory.resolve("data"), port, options);
     awaitLog(mongod, "Waiting for connections");
     return mongod;
   }

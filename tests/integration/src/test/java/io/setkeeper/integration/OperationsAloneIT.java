@@ -18,7 +18,7 @@ import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.server.SandboxBinaries;
-import io.setkeeper.server.SandboxPlace;
+import io.setkeeper.server.SandboxTarget;
 import io.setkeeper.server.StateDirectory;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Need;
@@ -49,7 +49,7 @@ class OperationsAloneIT {
     MongoVersion former = InstalledVersion.of(Need.FORMER_MONGOD);
     MongoVersion next = InstalledVersion.of(Need.MONGOD);
     StateDirectory state = new StateDirectory(sandbox.cli().state());
-    SandboxPlace place = new SandboxPlace(state, new Environment(Map.of()));
+    SandboxTarget place = new SandboxTarget(state, new Environment(Map.of()));
     UpgradeRequest request =
         new UpgradeRequest(
             Optional.of(new TargetVersion(next, next.toString(), Optional.empty())),
@@ -81,7 +81,7 @@ class OperationsAloneIT {
     }
   }
 
-  private static OperationTarget target(Kube kube, SandboxPlace place) {
+  private static OperationTarget target(Kube kube, SandboxTarget place) {
     MongoSet set = MongoSet.in(kube, "default").getFirst();
     return new OperationTarget(kube, place, set, () -> MongodAccess.OPEN, InstantSource.system());
   }

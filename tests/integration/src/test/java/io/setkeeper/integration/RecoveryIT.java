@@ -119,7 +119,7 @@ class RecoveryIT {
           .getDatabase("admin")
           .runCommand(new Document("hello", 1))
           .getBoolean(field, false);
-    } catch (MongoException away) {
+    } catch (MongoException unavailable) {
       return false;
     }
   }

@@ -40,7 +40,7 @@ class RestoreInPlaceIT {
 
     setkeeper.killAt("Created the staging StatefulSet", restore);
     setkeeper.ok("restore", "--in-place", "--abort");
-    TestSet.patiently("only the members' PVCs").until(() -> set.claims().size() == 3);
+    TestSet.patiently("only the members' PVCs").until(() -> set.pvcs().size() == 3);
 
     setkeeper.ok(restore);
     assertThat(orders.ids()).containsExactly("wanted");

@@ -40,11 +40,11 @@ class RolledBackWritesIT {
   private static final Cli setkeeper = set.cli();
 
   @Test
-  void theOwnerIsToldAndCanFetchTheDocumentsBeforeTheVolumeIsDeleted(@TempDir Path folder) {
+  void theOwnerIsToldAndCanFetchTheDocumentsBeforeTheVolumeIsDeleted(@TempDir Path directory) {
     String pod = loseWrites();
 
     Status.awaitHealthy(setkeeper, it -> it.path("warnings").toString().contains(LOSS));
-    Shell shell = new Shell(setkeeper, folder);
+    Shell shell = new Shell(setkeeper, directory);
     shell.follow(setkeeper.ok("status"), "cp -R");
     assertThat(shell.ok("grep -rao lost-order rollback-" + pod).lines()).hasSize(500);
     assertThat(setkeeper.ok("explain")).contains(LOSS);

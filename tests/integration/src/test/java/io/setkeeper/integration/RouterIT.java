@@ -70,7 +70,7 @@ class RouterIT {
               return request.apply(mongods, pod.host());
             }
           });
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   @AfterEach
   void stop() {
@@ -152,7 +152,7 @@ class RouterIT {
           mongod,
           config ? "--configsvr" : "--shardsvr",
           "--replSet=" + name,
-          "--dbpath=" + Files.createDirectory(folder.resolve(name)));
+          "--dbpath=" + Files.createDirectory(directory.resolve(name)));
     }
     sets.forEach(
         name ->

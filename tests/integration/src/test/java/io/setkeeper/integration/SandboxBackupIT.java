@@ -81,7 +81,7 @@ class SandboxBackupIT {
 
   @Test
   @Order(2)
-  void aRestoreThatIsBrokenOffOrKilledLeavesNothingAndTheNextOneGoesOn() throws Exception {
+  void aRestoreThatIsBrokenOffOrKilledLeavesNothingAndTheNextOneContinues() throws Exception {
     String second = archived().toString();
     long sidecar = Status.pid(Status.of(set.cli()), "mongo-0", "mongo-sidecar");
     Process stopped = set.cli().builder("restore", "--to", second).start();
@@ -126,14 +126,14 @@ class SandboxBackupIT {
 
   @Test
   @Order(4)
-  void whatIsWrittenWhileTheRepositoryIsAwayIsArchivedLater() throws IOException {
+  void whatIsWrittenWhileTheRepositoryIsUnavailableIsArchivedLater() throws IOException {
     Path config = set.backups().repository().resolve("config");
-    Path away = Files.move(config, set.folder().resolve("away"));
+    Path moved = Files.move(config, set.directory().resolve("away"));
     Instant meanwhile = set.orders().add("meanwhile");
     try {
       awaitTrouble("Is there a repository");
     } finally {
-      Files.move(away, config);
+      Files.move(moved, config);
     }
 
     assertThat(set.orders().idsAt(meanwhile)).contains("meanwhile");
@@ -158,7 +158,7 @@ class SandboxBackupIT {
 
   @Test
   @Order(6)
-  void afterAllThatTheNextCopyProvesTheOneBeforeIt() {
+  void afterAllThatTheNextBackupVerifiesTheOneBeforeIt() {
     assertThat(set.backups().nextRestoreTest()).isEmpty();
     assertThat(set.cli().ok("status"))
         .contains("to any point in time since", ", identical.")
@@ -181,7 +181,7 @@ class SandboxBackupIT {
 
   @Test
   @Order(8)
-  void oneChangedByteOfTheArchiveFailsTheNextProof() {
+  void oneChangedByteOfTheArchiveFailsTheNextRestoreTest() {
     // The repository may just be pruned.
     ArchiveDamage.Change damage =
         await()

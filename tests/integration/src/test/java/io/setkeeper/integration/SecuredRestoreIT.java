@@ -61,7 +61,7 @@ class SecuredRestoreIT {
   @Order(1)
   void thePastIsReadAndRestoredIntoANewNamespace() {
     Document wanted = new Document("_id", "wanted");
-    assertThat(set.folder().resolve("modernize.log"))
+    assertThat(set.directory().resolve("modernize.log"))
         .content()
         .contains("keep a copy outside the cluster");
 
@@ -197,7 +197,7 @@ class SecuredRestoreIT {
 
   private void applyTheManifests() {
     set.kubectl().ok("delete", "statefulset", "mongo", "--cascade=orphan");
-    set.kubectl().ok("apply", "-f", set.folder().resolve("manifests").toString());
+    set.kubectl().ok("apply", "-f", set.directory().resolve("manifests").toString());
     set.kubectl().ok("rollout", "status", "statefulset/mongo");
   }
 }

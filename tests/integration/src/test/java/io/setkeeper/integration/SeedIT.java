@@ -53,7 +53,7 @@ class SeedIT {
   @RegisterExtension private final TestSet set = TestSet.inSandbox().stopped().build();
 
   private final Cli setkeeper = set.cli();
-  private final Path folder = set.folder();
+  private final Path directory = set.directory();
 
   private static Map<String, List<Object>> contents(String uri) {
     Map<String, List<Object>> all = new TreeMap<>();
@@ -76,7 +76,8 @@ class SeedIT {
 
   @Test
   void whatAScriptHasCreatedComesBackFromEveryKindOfDump() throws Exception {
-    Path script = Files.writeString(folder.resolve("a shop.js"), SCRIPT, StandardCharsets.UTF_16);
+    Path script =
+        Files.writeString(directory.resolve("a shop.js"), SCRIPT, StandardCharsets.UTF_16);
     setkeeper.up("--replicas=1", "--database=shop", "--seed=" + script);
     String uri = setkeeper.ok("uri");
     var seeded = contents(uri);
@@ -86,7 +87,7 @@ class SeedIT {
     try (TestData data = new TestData(uri)) {
       for (String kind :
           List.of("--oplog --out", "--gzip --out", "--oplog --archive", "--gzip --archive")) {
-        Path dump = folder.resolve(kind);
+        Path dump = directory.resolve(kind);
         String[] options = kind.split(" ", -1);
         Run.ok(
             List.of(Need.MONGODUMP.program().toString(), uri, options[0], options[1] + "=" + dump));
@@ -97,7 +98,7 @@ class SeedIT {
 
         assertThat(contents(uri)).as(kind).isEqualTo(seeded);
       }
-      data.save(folder.resolve("saved"));
+      data.save(directory.resolve("saved"));
       data.resetDocuments();
       assertThat(contents(uri)).isEqualTo(seeded);
       data.resetDatabases();
@@ -108,7 +109,7 @@ class SeedIT {
   @Test
   @Tag("long")
   void aSeedThatFailsHalfwayIsNeverTakenForAWholeOne() throws IOException {
-    Path seed = Files.createDirectory(folder.resolve("seed"));
+    Path seed = Files.createDirectory(directory.resolve("seed"));
     Files.write(seed.resolve("items.bson"), new byte[] {5, 0, 0, 0, 0});
     Files.writeString(seed.resolve("more.sh"), "echo $MONGODB_URI\r\nexit 3\r\n");
     List<String> up =

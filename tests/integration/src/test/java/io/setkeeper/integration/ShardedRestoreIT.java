@@ -36,8 +36,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * A cluster with login and TLS is restored to a second in which money moved between two shards. One
- * of them has since been drained and deleted.
+ * A cluster with authentication and TLS is restored to a second in which money moved between two
+ * shards. One of them has since been drained and deleted.
  */
 @Needs({Need.MONGOD, Need.RESTIC, Need.KUBECTL})
 @Tag("long")
@@ -50,7 +50,7 @@ class ShardedRestoreIT {
 
   @RegisterExtension
   private static final TestSet set =
-      TestSet.inSandbox().login("setkeeper:sesame").stopped().build();
+      TestSet.inSandbox().credentials("setkeeper:sesame").stopped().build();
 
   private final AtomicLong acknowledged = new AtomicLong();
   private final Cli setkeeper = set.cli();
@@ -87,7 +87,7 @@ class ShardedRestoreIT {
 
   /** Gives the files known passwords, and chunks that may move back at once. */
   private void up() throws IOException {
-    Path files = set.folder().resolve("shop");
+    Path files = set.directory().resolve("shop");
     Path secrets = files.resolve("private/secrets.yaml");
 
     setkeeper.bare().ok("create", "shop", "--shards=2", "--routers=1", "-o", files.toString());
@@ -108,11 +108,11 @@ class ShardedRestoreIT {
   }
 
   private void chooseASecondOfTransfers(Bank bank) {
-    AtomicBoolean goesOn = new AtomicBoolean(true);
+    AtomicBoolean shouldContinue = new AtomicBoolean(true);
     CompletableFuture<Void> teller =
         CompletableFuture.runAsync(
             () -> {
-              while (goesOn.get()) {
+              while (shouldContinue.get()) {
                 bank.transfer(TELLER, acknowledged.get());
                 acknowledged.incrementAndGet();
               }
@@ -124,7 +124,7 @@ class ShardedRestoreIT {
       after = acknowledged.get() + 1;
       Awaitility.await().atMost(Duration.ofMinutes(1)).until(acknowledged::get, it -> it > after);
     } finally {
-      goesOn.set(false);
+      shouldContinue.set(false);
       teller.join();
     }
   }

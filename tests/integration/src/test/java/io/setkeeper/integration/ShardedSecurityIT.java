@@ -39,7 +39,7 @@ class ShardedSecurityIT {
 
   @RegisterExtension private final TestSet set = TestSet.inSandbox().stopped().build();
 
-  private final String manifests = set.folder().resolve("shop").toString();
+  private final String manifests = set.directory().resolve("shop").toString();
   private final Cli setkeeper =
       new Cli(set.cli().program(), set.cli().place(), Duration.ofMinutes(20));
 

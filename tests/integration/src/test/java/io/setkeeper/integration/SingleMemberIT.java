@@ -38,7 +38,7 @@ class SingleMemberIT {
 
   @BeforeAll
   static void up() {
-    String files = set.folder().resolve("shop").toString();
+    String files = set.directory().resolve("shop").toString();
     String former = "--mongodb=" + InstalledVersion.of(Need.FORMER_MONGOD);
     setkeeper.bare().ok("create", "shop", "-n", "default", "--replicas=1", former, "-o", files);
     setkeeper.ok(
@@ -110,7 +110,7 @@ class SingleMemberIT {
   void theMemberRestartsWithANewKeyFileAndAGivenPassword() throws IOException {
     String key = set.secret("shop-auth", "key");
     String uid = set.pod("shop-0").getMetadata().getUid();
-    Path password = Files.writeString(set.folder().resolve("password"), "battery-staple\n");
+    Path password = Files.writeString(set.directory().resolve("password"), "battery-staple\n");
 
     assertThat(setkeeper.ok("rotate", "key-file")).contains("with the new key");
     assertThat(set.pod("shop-0").getMetadata().getUid()).isNotEqualTo(uid);

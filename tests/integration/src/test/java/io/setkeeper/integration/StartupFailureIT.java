@@ -57,10 +57,10 @@ class StartupFailureIT {
   @RegisterExtension private final TestSet set = TestSet.inSandbox().stopped().build();
 
   private final Cli setkeeper = set.cli();
-  private final Path folder = set.folder();
+  private final Path directory = set.directory();
 
   private Run up(String manifests) throws IOException {
-    Path file = Files.writeString(folder.resolve("tea.yaml"), manifests);
+    Path file = Files.writeString(directory.resolve("tea.yaml"), manifests);
     return setkeeper.run("up", "--detach", "--mongod", "standin", "-f", file.toString());
   }
 
@@ -125,7 +125,7 @@ class StartupFailureIT {
 
   /** Earlier versions wrote the stack trace of any error into the default sandbox's directory. */
   @Test
-  void aStackTraceInTheStateFolderIsNoObstacleAndZeroReplicasAreNoFailure() throws IOException {
+  void aStackTraceInTheStateDirectoryIsNoObstacleAndZeroReplicasAreNoFailure() throws IOException {
     Files.createDirectories(setkeeper.state());
     Files.writeString(setkeeper.state().resolve("error.log"), "java.lang.IllegalStateException");
     Run result = up(SET.replace("replicas: 1", "replicas: 0"));
@@ -136,7 +136,7 @@ class StartupFailureIT {
 
   @Test
   void upPromisesNoDataAfterAnotherTerminalHasDeletedIt() throws IOException {
-    Path file = Files.writeString(folder.resolve("tea.yaml"), SET);
+    Path file = Files.writeString(directory.resolve("tea.yaml"), SET);
     try (Background up =
         Background.start(setkeeper.builder("up", "--mongod", "standin", "-f", file.toString()))) {
       Awaitility.await()
@@ -153,7 +153,7 @@ class StartupFailureIT {
 
   @Test
   void ctrlCAtATerminalEndsTheSandboxWithoutAnError() throws Exception {
-    Path file = Files.writeString(folder.resolve("tea.yaml"), SET);
+    Path file = Files.writeString(directory.resolve("tea.yaml"), SET);
     ProcessBuilder up = setkeeper.builder("up", "--mongod", "standin", "-f", file.toString());
     try (Terminal terminal = Terminal.run(up)) {
       terminal.awaitLine("Ctrl-C stops the sandbox");
@@ -162,6 +162,7 @@ class StartupFailureIT {
           .contains("The sandbox is stopped; its data stays in")
           .doesNotContain("bug", "Exception", "not healthy");
     }
-    assertThat(List.of(".local", ".cache")).noneMatch(name -> Files.exists(folder.resolve(name)));
+    assertThat(List.of(".local", ".cache"))
+        .noneMatch(name -> Files.exists(directory.resolve(name)));
   }
 }

@@ -38,7 +38,7 @@ class StuckRoutersIT {
   @RegisterExtension private final TestSet sandbox = TestSet.inSandbox().stopped().build();
 
   private final Cli setkeeper = sandbox.cli();
-  private final Path manifests = sandbox.folder().resolve("shop");
+  private final Path manifests = sandbox.directory().resolve("shop");
   private final List<ProcessHandle> frozen = new ArrayList<>();
 
   @AfterEach

@@ -23,13 +23,13 @@ class TwoSandboxesIT {
   @RegisterExtension private final TestSet set = TestSet.inSandbox().stopped().build();
 
   private final Cli setkeeper = set.cli();
-  private final Path folder = set.folder();
+  private final Path directory = set.directory();
 
   /** The recipe's files with one replica, in a directory of their own. */
   private Path manifests() {
     return Manifests.copy(
         Manifests.RECIPE,
-        folder.resolve("my manifests"),
+        directory.resolve("my manifests"),
         text -> text.replaceAll("(?m)^  replicas: 3$", "  replicas: 1"));
   }
 
@@ -38,7 +38,7 @@ class TwoSandboxesIT {
     Path copy =
         Manifests.copy(
             manifests(),
-            folder.resolve(namespace),
+            directory.resolve(namespace),
             text ->
                 text.contains("kind: StorageClass")
                     ? text
@@ -49,11 +49,11 @@ class TwoSandboxesIT {
     return copy.toString();
   }
 
-  /** The other's set is in another namespace. Its verbs find it there without being told. */
+  /** The other's set is in another namespace. Its commands find it there without being told. */
   @Test
   void oneWithAJvmForEachSidecarStopsWithoutDisturbingTheOther() throws IOException {
     try (TestSet other = TestSet.inSandbox().stopped().start()) {
-      Cli two = Cli.sandbox(folder, other.cli().state());
+      Cli two = Cli.sandbox(directory, other.cli().state());
       setkeeper.with(Map.of("SETKEEPER_SIDECARS", "processes")).up("-f", manifests().toString());
       long sidecar = Status.pid(Status.of(setkeeper), "mongo-0", "mongo-sidecar");
       assertThat(ProcessHandle.of(sidecar).flatMap(it -> it.info().commandLine()).orElseThrow())

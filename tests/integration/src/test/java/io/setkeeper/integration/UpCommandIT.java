@@ -21,20 +21,21 @@ import org.junit.jupiter.api.io.TempDir;
 class UpCommandIT {
   private static final String SAY = "echo $MONGODB_URI $SETKEEPER_STATE";
 
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   private ProcessBuilder up(String... command) {
     List<String> all =
         new ArrayList<>(
             List.of("up", "--mongod", Cli.MONGOD, "--timeout", "180", "--replicas", "1", "--"));
     all.addAll(List.of(command));
-    ProcessBuilder builder = Cli.sandbox(folder, folder.resolve("unused")).bare().builder(all);
-    builder.environment().put("TMPDIR", folder.toString());
-    return builder.redirectErrorStream(false).redirectError(folder.resolve("words").toFile());
+    ProcessBuilder builder =
+        Cli.sandbox(directory, directory.resolve("unused")).bare().builder(all);
+    builder.environment().put("TMPDIR", directory.toString());
+    return builder.redirectErrorStream(false).redirectError(directory.resolve("words").toFile());
   }
 
   private List<Path> sandboxes() throws IOException {
-    try (Stream<Path> files = Files.list(folder)) {
+    try (Stream<Path> files = Files.list(directory)) {
       return files.filter(path -> path.getFileName().toString().startsWith("setkeeper-")).toList();
     }
   }
@@ -42,7 +43,7 @@ class UpCommandIT {
   private List<String> processesOfSandboxes() {
     return ProcessHandle.allProcesses()
         .flatMap(process -> process.info().commandLine().stream())
-        .filter(line -> line.contains(folder.resolve("setkeeper-").toString()))
+        .filter(line -> line.contains(directory.resolve("setkeeper-").toString()))
         .toList();
   }
 
@@ -64,8 +65,8 @@ class UpCommandIT {
     String first = new String(one.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     String second = new String(two.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
-    assertThat(one.waitFor()).as(Files.readString(folder.resolve("words"))).isZero();
-    assertThat(two.waitFor()).as(Files.readString(folder.resolve("words"))).isZero();
+    assertThat(one.waitFor()).as(Files.readString(directory.resolve("words"))).isZero();
+    assertThat(two.waitFor()).as(Files.readString(directory.resolve("words"))).isZero();
     assertThat(first.split(" ", -1)).doesNotContainAnyElementsOf(List.of(second.split(" ", -1)));
   }
 
@@ -88,7 +89,7 @@ class UpCommandIT {
   @Test
   @Tag("long")
   void theCommandMayDeleteTheSandboxAndStillDecidesTheExitCode() throws IOException {
-    Path data = Files.writeString(folder.resolve("data"), "--no-such-option");
+    Path data = Files.writeString(directory.resolve("data"), "--no-such-option");
     Run result = Run.of(up("sh", "-c", "rm -r $SETKEEPER_STATE; echo $0; exit 3", "@" + data));
 
     assertThat(result.exitCode()).isEqualTo(3);

@@ -65,10 +65,10 @@ class UpOptionsIT {
               env: [{name: MONGO_SIDECAR_POD_LABELS, value: app=shop}, VARIABLES]
       """;
 
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   private Cli setkeeper() {
-    return Cli.sandbox(folder, folder.resolve("state"));
+    return Cli.sandbox(directory, directory.resolve("state"));
   }
 
   @AfterEach
@@ -77,7 +77,7 @@ class UpOptionsIT {
   }
 
   private String file(String variables) throws IOException {
-    return Files.writeString(folder.resolve("set.yaml"), SET.replace("VARIABLES", variables))
+    return Files.writeString(directory.resolve("set.yaml"), SET.replace("VARIABLES", variables))
         .toString();
   }
 
@@ -112,7 +112,7 @@ class UpOptionsIT {
 
   @Test
   void aCreatedSetRunsWithoutCertManagerAndWithoutItsBackupsAndTheCommandIsItsApplication() {
-    String shop = folder.resolve("shop").toString();
+    String shop = directory.resolve("shop").toString();
     setkeeper()
         .bare()
         .ok(
@@ -137,7 +137,7 @@ class UpOptionsIT {
   }
 
   @Test
-  void theCommandGetsLoginPortAndDatabaseInItsOwnVariable() {
+  void theCommandGetsCredentialsPortAndDatabaseInItsOwnVariable() {
     String said = setkeeper().up("--replicas=1", "--auth", "--port=26310", "--database=shop");
 
     String uri =
@@ -199,7 +199,7 @@ class UpOptionsIT {
 
   @Test
   @Tag("long")
-  void aKeyFileIsEnoughOfALogin() throws IOException {
+  void aKeyFileIsEnoughToAuthenticate() throws IOException {
     setkeeper().up("-f", file(KEY));
 
     assertThat(setkeeper().run("status").exitCode()).isZero();
@@ -208,7 +208,7 @@ class UpOptionsIT {
 
   @Test
   @Tag("long")
-  void aMissingLoginEndsUpBeforeAnythingIsCreated() throws IOException {
+  void missingCredentialsStopUpBeforeAnythingIsCreated() throws IOException {
     assertThat(refusal(setkeeper(), "-f", file("")))
         .contains("container sidecar has no credentials")
         .doesNotContain(" created");
@@ -218,7 +218,7 @@ class UpOptionsIT {
 
   @Test
   @Tag("long")
-  void aLoginThatIsMeantForAnotherSetIsNamed() throws IOException {
+  void credentialsThatAreMeantForAnotherSetAreNamed() throws IOException {
     Cli asBob = setkeeper().with(Map.of("MONGODB_USERNAME", "bob", "MONGODB_PASSWORD", "sesame"));
 
     assertThat(refusal(asBob, "-f", file(USER)))
@@ -244,10 +244,10 @@ class UpOptionsIT {
 
   @Test
   @Tag("long")
-  void aMongodThatWouldNotRunAsRootGetsALoginToo() throws IOException {
+  void aMongodThatWouldNotRunAsRootGetsAuthenticationToo() throws IOException {
     Path file =
         Files.writeString(
-            folder.resolve("open.yaml"),
+            directory.resolve("open.yaml"),
             SET.replace("VARIABLES", "").replaceFirst("command: .*", "args: [--replSet, rs0]"));
     setkeeper()
         .with(Map.of("MONGODB_USERNAME", "bob", "MONGODB_PASSWORD", "his"))

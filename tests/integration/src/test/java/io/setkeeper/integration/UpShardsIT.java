@@ -30,10 +30,10 @@ class UpShardsIT {
   @RegisterExtension private final TestSet set = TestSet.inSandbox().stopped().build();
 
   private final Cli setkeeper = set.cli();
-  private final Path folder = set.folder();
+  private final Path directory = set.directory();
 
   @Test
-  void aClusterKeepsItsDataAndItsLoginThroughARestartAndGrows() {
+  void aClusterKeepsItsDataAndItsCredentialsThroughARestartAndGrows() {
     assertThat(
             setkeeper.up(
                 "--shards=2", "--auth", "--port=26410", "--set-parameter=enableTestCommands=1"))
@@ -67,7 +67,7 @@ class UpShardsIT {
 
   @Test
   void aCreatedClusterWithTlsServesACommandAndConnectFollowsItsRouters() {
-    String files = folder.resolve("shop").toString();
+    String files = directory.resolve("shop").toString();
     setkeeper.bare().ok("create", "shop", "--shards=1", "--replicas=1", "--routers=1", "-o", files);
     setkeeper.up("-f", files);
     String direct = setkeeper.ok("uri", "--login");
@@ -79,7 +79,7 @@ class UpShardsIT {
 
     try (Connection connection =
         Connection.start(
-            outside.builder("connect", "--port=26420", "-o", "json"), folder.resolve("words"))) {
+            outside.builder("connect", "--port=26420", "-o", "json"), directory.resolve("words"))) {
       connection.awaitLine(
           "the proxy opens", line -> line.path("cluster").asString().equals("shop"));
       outside.ok("scale", "statefulset/shop-router", "--replicas=2");

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A sandbox with a login and TLS is deleted. Only the directory of its backups is left. */
+/** A sandbox with authentication and TLS is deleted. Only the directory of its backups is left. */
 @Needs({Need.MONGOD, Need.RESTIC})
 @Tag("long")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -52,7 +52,7 @@ class WorstDayIT {
   @RegisterExtension private static final TestSet restored = TestSet.inSandbox().stopped().build();
 
   private final String repository = production.backups().repository().toString();
-  private final Path manifests = production.folder().resolve("secured.yaml");
+  private final Path manifests = production.directory().resolve("secured.yaml");
   private final Cli laptop = restored.cli();
 
   @BeforeAll
@@ -96,7 +96,8 @@ class WorstDayIT {
 
   @Test
   @Order(3)
-  void theLastSecondComesBackWithANewLoginAndNothingIsWrittenToTheRepository() throws IOException {
+  void theLastSecondComesBackWithNewCredentialsAndNothingIsWrittenToTheRepository()
+      throws IOException {
     Map<Path, FileTime> before = changes();
 
     List<String> said =

@@ -1,4 +1,4 @@
-/** Stories with real processes, which run from the built distribution. */
+/** Integration tests with real processes, which run from the built distribution. */
 @NullMarked
 package io.setkeeper.integration;
 

@@ -23,7 +23,7 @@ public record ArchiveDamage(Path repository) {
    * A changed byte.
    *
    * @param file the name of the saved file that has it
-   * @param second the second of the newest copy, whose restore reads that file
+   * @param second the second of the newest base backup, whose restore reads that file
    */
   public record Change(String file, Instant second, Path pack, int offset) {
     /** Changes the byte, or changes it back. */
@@ -36,24 +36,24 @@ public record ArchiveDamage(Path repository) {
   }
 
   /**
-   * Changes a byte of the archived oplog, in the file with the newest copy's last entry. Neither a
-   * proof nor a restore from that copy reads the files before it.
+   * Changes a byte of the archived oplog, in the file with the newest base backup's last entry.
+   * Neither a restore test nor a restore from that base backup reads the files before it.
    *
    * @throws IOException if that entry is not archived yet
    */
   public Change changeOneByte() throws IOException {
     MatchResult copy = position(newest("copy="), COPY);
-    BsonDocument stretch = newest("oplog=");
-    if (!second(position(stretch, OPLOG_END)).isAfter(second(copy))) {
+    BsonDocument segment = newest("oplog=");
+    if (!second(position(segment, OPLOG_END)).isAfter(second(copy))) {
       throw new IOException("the second of the newest copy is not archived");
     }
     // A file is named after its first entry.
     String last =
         "%010d-%010d.bson".formatted(Long.valueOf(copy.group(1)), Long.valueOf(copy.group(2)));
-    return changeLast(stretch, name -> name.compareTo(last) <= 0, second(copy));
+    return changeLast(segment, name -> name.compareTo(last) <= 0, second(copy));
   }
 
-  /** Changes a byte of the newest copy, in a file that no other copy shares. */
+  /** Changes a byte of the newest base backup, in a file that no other base backup shares. */
   public Change changeOneByteOfACopy() throws IOException {
     BsonDocument copy = newest("copy=");
     return changeLast(copy, "WiredTiger.turtle"::equals, second(position(copy, COPY)));

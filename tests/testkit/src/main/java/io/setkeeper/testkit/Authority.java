@@ -91,18 +91,18 @@ public final class Authority {
   }
 
   /** Writes the authority's certificate into a directory, and returns the file. */
-  public Path ca(Path folder) {
-    return TestCertificate.write(folder.resolve(name + ".crt"), pem());
+  public Path ca(Path directory) {
+    return TestCertificate.write(directory.resolve(name + ".crt"), pem());
   }
 
   /** Writes the list that revokes one certificate into a directory, and returns the file. */
-  public Path revoke(Path folder, X509Certificate revoked) {
+  public Path revoke(Path directory, X509Certificate revoked) {
     Date now = Date.from(Instant.now());
     JcaX509v2CRLBuilder list = new JcaX509v2CRLBuilder(own.certificate(), now);
     list.setNextUpdate(Date.from(usualExpiry()));
     list.addCRLEntry(revoked.getSerialNumber(), now, CRLReason.keyCompromise);
     return TestCertificate.write(
-        folder.resolve("revoked.crl"),
+        directory.resolve("revoked.crl"),
         TestCertificate.pemOf(list.build(CertificateRequest.signer(own.key()))));
   }
 
@@ -123,8 +123,8 @@ public final class Authority {
    * Returns the options for the JVM of a client that trusts this authority and has a certificate of
    * it. They name a new file in the directory.
    */
-  public List<String> clientOptions(Path folder) throws GeneralSecurityException, IOException {
-    Path file = Files.createTempFile(folder, "client-", ".p12");
+  public List<String> clientOptions(Path directory) throws GeneralSecurityException, IOException {
+    Path file = Files.createTempFile(directory, "client-", ".p12");
     try (OutputStream out = Files.newOutputStream(file)) {
       keyStore(issue("client")).store(out, TestCertificate.password());
     }

@@ -113,7 +113,7 @@ public final class Bank {
     }
   }
 
-  /** Compares the balances with the ledger. It reads one snapshot, so writers may go on. */
+  /** Compares the balances with the ledger. It reads one snapshot, so writers may continue. */
   public Audit audit() {
     Map<Integer, Long> excess = new TreeMap<>();
     IntStream.range(0, ACCOUNTS).forEach(id -> excess.put(id, -OPENING_BALANCE));

@@ -22,7 +22,8 @@ import java.util.stream.Stream;
  * The command {@code setkeeper}, run as a process.
  *
  * @param program makes a builder for the command without arguments
- * @param place the options that follow the arguments of every call, such as {@code --state FOLDER}
+ * @param place the options that follow the arguments of every call, such as {@code --state
+ *     DIRECTORY}
  * @param timeout the longest time for a call
  */
 public record Cli(Supplier<ProcessBuilder> program, List<String> place, Duration timeout) {
@@ -72,7 +73,7 @@ public record Cli(Supplier<ProcessBuilder> program, List<String> place, Duration
     return withoutCluster(command);
   }
 
-  /** Without a sandbox, a verb that reads would take the developer's current context. */
+  /** Without a sandbox, a command that reads would take the developer's current context. */
   private static ProcessBuilder withoutCluster(List<String> command) {
     ProcessBuilder builder = new ProcessBuilder(command);
     builder

@@ -189,14 +189,14 @@ public final class FakeApi implements AutoCloseable {
   }
 
   /** A kubeconfig with the one context {@code prod}, whose namespace is {@code shop}. */
-  public Path kubeconfig(Path folder) throws IOException {
-    return kubeconfig(folder, port());
+  public Path kubeconfig(Path directory) throws IOException {
+    return kubeconfig(directory, port());
   }
 
   /** The same kubeconfig for any server on that port of 127.0.0.1. */
-  public static Path kubeconfig(Path folder, int port) throws IOException {
+  public static Path kubeconfig(Path directory, int port) throws IOException {
     return Files.writeString(
-        folder.resolve("kubeconfig"),
+        directory.resolve("kubeconfig"),
         """
         apiVersion: v1
         kind: Config

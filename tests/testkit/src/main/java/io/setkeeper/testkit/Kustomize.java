@@ -14,8 +14,8 @@ public final class Kustomize {
 
   /** The directories of the overlays, relative to deploy/. */
   public static List<String> overlays() throws IOException {
-    try (Stream<Path> folders = Files.list(DEPLOY.resolve("overlays"))) {
-      return folders.map(folder -> "overlays/" + folder.getFileName()).sorted().toList();
+    try (Stream<Path> directories = Files.list(DEPLOY.resolve("overlays"))) {
+      return directories.map(directory -> "overlays/" + directory.getFileName()).sorted().toList();
     }
   }
 
@@ -25,8 +25,8 @@ public final class Kustomize {
   }
 
   /** Returns the objects of a directory as YAML. The test must declare {@link Need#KUBECTL}. */
-  public static String render(String folder) {
+  public static String render(String directory) {
     String kubectl = Need.KUBECTL.program().toString();
-    return Run.ok(List.of(kubectl, "kustomize", DEPLOY.resolve(folder).toString()));
+    return Run.ok(List.of(kubectl, "kustomize", DEPLOY.resolve(directory).toString()));
   }
 }

@@ -13,20 +13,20 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 
-/** A real registry on loopback, which may ask for a login. */
+/** A real registry on loopback, which may ask for authentication. */
 public record LocalRegistry(String host, Background process) implements AutoCloseable {
-  public static final String LOGIN = "builder:open-sesame";
+  public static final String CREDENTIALS = "builder:open-sesame";
 
-  /** The login, with the password's bcrypt hash. */
+  /** The credentials, with the password's bcrypt hash. */
   private static final String USERS =
       "builder:$2b$04$oG1i3PZyJRqy229.zHY44uiMUqKYHxcw31jwCZcrgQl8Sse4zPqAS\n";
 
-  public static LocalRegistry start(Path folder, boolean withLogin) throws IOException {
+  public static LocalRegistry start(Path directory, boolean withAuth) throws IOException {
     String host;
     try (ClosedPort port = ClosedPort.reserve()) {
       host = "127.0.0.1:" + port.number();
     }
-    Path users = Files.writeString(folder.resolve("users"), USERS);
+    Path users = Files.writeString(directory.resolve("users"), USERS);
     String settings =
         """
         version: 0.1
@@ -36,10 +36,10 @@ public record LocalRegistry(String host, Background process) implements AutoClos
         %s
         """
             .formatted(
-                folder.resolve("registry"),
+                directory.resolve("registry"),
                 host,
-                withLogin ? "auth: {htpasswd: {realm: test, path: \"%s\"}}".formatted(users) : "");
-    Path file = Files.writeString(folder.resolve("registry.yaml"), settings);
+                withAuth ? "auth: {htpasswd: {realm: test, path: \"%s\"}}".formatted(users) : "");
+    Path file = Files.writeString(directory.resolve("registry.yaml"), settings);
     LocalRegistry registry =
         new LocalRegistry(
             host,
@@ -66,7 +66,7 @@ public record LocalRegistry(String host, Background process) implements AutoClos
     try (HttpClient client = HttpClient.newHttpClient()) {
       return client.send(
           HttpRequest.newBuilder(URI.create("http://%s/v2/%s".formatted(host, path)))
-              .header("Authorization", "Basic " + encoded(LOGIN))
+              .header("Authorization", "Basic " + encoded(CREDENTIALS))
               .header("Accept", "application/vnd.oci.image.index.v1+json")
               .header("Accept", "application/vnd.oci.image.manifest.v1+json")
               .build(),
@@ -74,8 +74,8 @@ public record LocalRegistry(String host, Background process) implements AutoClos
     }
   }
 
-  public static String encoded(String login) {
-    return Base64.getEncoder().encodeToString(login.getBytes(UTF_8));
+  public static String encoded(String credentials) {
+    return Base64.getEncoder().encodeToString(credentials.getBytes(UTF_8));
   }
 
   @Override

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /** A program or a right that not every machine has. {@code .ci/tools} installs the programs. */
 public enum Need {
-  /** A real mongod. The stand-in has no logins, no TLS, no transactions and no oplog. */
+  /** A real mongod. The stand-in has no authentication, no TLS, no transactions and no oplog. */
   MONGOD("a real mongod: -Dintegration.mongod=PATH"),
   /** A real mongod of the major release before that of {@link #MONGOD}. */
   FORMER_MONGOD("a mongod of the release before: -Dintegration.formerMongod=PATH"),
@@ -101,8 +101,11 @@ public enum Need {
     return in(Arrays.stream(path.split(File.pathSeparator, -1)), name);
   }
 
-  private static Optional<Path> in(Stream<String> folders, String name) {
-    return folders.map(folder -> Path.of(folder, name)).filter(Files::isExecutable).findFirst();
+  private static Optional<Path> in(Stream<String> directories, String name) {
+    return directories
+        .map(directory -> Path.of(directory, name))
+        .filter(Files::isExecutable)
+        .findFirst();
   }
 
   /** A program that was named must be there: a mistyped path is no reason to skip a test. */

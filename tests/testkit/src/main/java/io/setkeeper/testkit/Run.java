@@ -40,8 +40,8 @@ public record Run(List<String> command, int exitCode, String out, String err) {
   }
 
   /** Runs a program in a directory, for at most {@link #SHORT}. */
-  public static Run of(Path folder, Map<String, String> variables, List<String> command) {
-    return of(builder(folder, variables, command), SHORT);
+  public static Run of(Path directory, Map<String, String> variables, List<String> command) {
+    return of(builder(directory, variables, command), SHORT);
   }
 
   /** Returns the standard output of a program that must succeed. */
@@ -51,9 +51,11 @@ public record Run(List<String> command, int exitCode, String out, String err) {
 
   /** A builder for a program without input, with variables beside those of this process. */
   public static ProcessBuilder builder(
-      Path folder, Map<String, String> variables, List<String> command) {
+      Path directory, Map<String, String> variables, List<String> command) {
     ProcessBuilder builder =
-        new ProcessBuilder(command).directory(folder.toFile()).redirectInput(new File("/dev/null"));
+        new ProcessBuilder(command)
+            .directory(directory.toFile())
+            .redirectInput(new File("/dev/null"));
     builder.environment().putAll(variables);
     return builder;
   }

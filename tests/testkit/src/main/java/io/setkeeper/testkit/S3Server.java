@@ -36,7 +36,7 @@ public final class S3Server implements AutoCloseable {
          "actions": ["Read", "List"]}]}
       """;
 
-  private final TempDirectory folder = TempDirectory.create("s3-");
+  private final TempDirectory directory = TempDirectory.create("s3-");
   private final String secret = UUID.randomUUID().toString();
   private final Background process;
   private final Relay relay;
@@ -47,7 +47,8 @@ public final class S3Server implements AutoCloseable {
     int port = freePorts(1).getFirst();
     relay = new Relay(front, port);
     endpoint = url + ":" + relay.port();
-    process = Background.start(new ProcessBuilder(command(port)).directory(folder.path().toFile()));
+    process =
+        Background.start(new ProcessBuilder(command(port)).directory(directory.path().toFile()));
     try {
       await("SeaweedFS")
           .atMost(Duration.ofMinutes(2))
@@ -86,7 +87,7 @@ public final class S3Server implements AutoCloseable {
   }
 
   private List<String> command(int port) throws IOException {
-    Path files = folder.path();
+    Path files = directory.path();
     Path identities =
         Files.writeString(files.resolve("s3.json"), IDENTITIES.replace("SECRET", secret));
     List<String> command =
@@ -164,7 +165,7 @@ public final class S3Server implements AutoCloseable {
   /** Ends the server, and deletes its data. */
   @Override
   public void close() {
-    try (folder;
+    try (directory;
         process) {
       relay.close();
     }

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A client that writes numbers during a story. It is a process: {@link WriterMain}, or a script for
- * another driver.
+ * A client that writes numbers during a scenario. It is a process: {@link WriterMain}, or a script
+ * for another driver.
  *
  * <p>The client prints a line for each write, {@code ok NUMBER MILLIS} or {@code failed NUMBER
  * ERROR}. To support {@link #finish}, it stops at the end of its input, prints {@code missing

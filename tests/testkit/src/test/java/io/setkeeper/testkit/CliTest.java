@@ -32,9 +32,9 @@ class CliTest {
   }
 
   @Test
-  void aCallGetsItsVariablesAndItsInput(@TempDir Path folder) throws IOException {
+  void aCallGetsItsVariablesAndItsInput(@TempDir Path directory) throws IOException {
     Cli cat = script("echo $USER_NAME; cat").with(Map.of("USER_NAME", "ann"));
-    Path password = Files.writeString(folder.resolve("password"), "sesame");
+    Path password = Files.writeString(directory.resolve("password"), "sesame");
 
     assertThat(cat.ok()).isEqualTo("ann");
     assertThat(cat.reading(password).ok()).isEqualTo("ann\nsesame");
@@ -51,8 +51,8 @@ class CliTest {
   }
 
   @Test
-  void errorsGoWhereTheTestHasSentThem(@TempDir Path folder) {
-    Path errors = folder.resolve("errors");
+  void errorsGoWhereTheTestHasSentThem(@TempDir Path directory) {
+    Path errors = directory.resolve("errors");
 
     Run run = Run.of(script("echo refused >&2").builder().redirectError(errors.toFile()));
 

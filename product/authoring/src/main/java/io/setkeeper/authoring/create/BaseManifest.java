@@ -79,7 +79,7 @@ record BaseManifest(NewSet set) {
   private String forSource(String yaml) {
     String text =
         set.declaresUser() ? yaml : yaml.replaceFirst(" +#.*\\R +setkeeper.io/users: .*\\R", "");
-    if (set.loginMode() == AuthMode.OFF) {
+    if (set.authMode() == AuthMode.OFF) {
       text = text.replaceFirst(" +initContainers:\\R.*\\R.*\\R", "");
     }
     String annotations = set.join().map(it -> Yaml.map(it.allAnnotations(), 4) + "\n").orElse("");
@@ -114,10 +114,10 @@ record BaseManifest(NewSet set) {
 
   private List<Edit.Within> security(PodTemplate pod) {
     PodEditor editor = PodEditor.ofCopy(pod);
-    if (set.loginMode() != AuthMode.OFF) {
+    if (set.authMode() != AuthMode.OFF) {
       // The file only has the name of the init container, to hold its place and its comment.
       editor.initContainers().set(List.of());
-      new PodAuthentication(set.authSecret(), KeyDelivery.COPY).applyTo(editor, set.loginMode());
+      new PodAuthentication(set.authSecret(), KeyDelivery.COPY).applyTo(editor, set.authMode());
     }
     if (!set.hasTls()) {
       return editor.edits();

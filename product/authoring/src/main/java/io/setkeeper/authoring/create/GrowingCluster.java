@@ -30,7 +30,7 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param sources the objects of its namespace, as far as they can be read
  * @param certificates cert-manager's Certificates in the files
- * @param taken the names of the StatefulSets, claims and ConfigMaps in its namespace
+ * @param taken the names of the StatefulSets, PVCs and ConfigMaps in its namespace
  */
 public record GrowingCluster(
     ShardedCluster cluster,

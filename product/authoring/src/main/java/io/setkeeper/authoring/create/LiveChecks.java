@@ -78,8 +78,8 @@ public record LiveChecks(KubeContext context, Bundle files) {
   }
 
   /**
-   * Refuses sets with a pod that lacks TLS or an enforced login. Its Service would open at once,
-   * while a new template reaches the pods only one by one.
+   * Refuses sets with a pod that lacks TLS or enforced authentication. Its Service would open at
+   * once, while a new template reaches the pods only one by one.
    */
   public void requireProtectedPods() {
     with(

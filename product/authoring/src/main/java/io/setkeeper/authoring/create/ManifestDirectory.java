@@ -27,16 +27,16 @@ import java.util.stream.Stream;
 /**
  * The directory that {@code create} writes.
  *
- * <p>The Secrets are one level down, where {@code kubectl apply -f FOLDER} does not look. Applied
- * again after a rotation, they would lock the sidecars and each restarted member out.
+ * <p>The Secrets are one level down, where {@code kubectl apply -f DIRECTORY} does not look.
+ * Applied again after a rotation, they would lock the sidecars and each restarted member out.
  */
 public record ManifestDirectory(Path path) {
   /** The file with the Secrets. */
   public Path secrets() {
-    return privateFolder().resolve("secrets.yaml");
+    return privateDirectory().resolve("secrets.yaml");
   }
 
-  private Path privateFolder() {
+  private Path privateDirectory() {
     return path.resolve("private");
   }
 
@@ -73,10 +73,10 @@ public record ManifestDirectory(Path path) {
     Deque<Path> made = new ArrayDeque<>();
     try {
       Files.createDirectories(path);
-      if (!Files.isDirectory(privateFolder())) {
-        made.push(Files.createDirectory(privateFolder(), mode("rwx------")));
+      if (!Files.isDirectory(privateDirectory())) {
+        made.push(Files.createDirectory(privateDirectory(), mode("rwx------")));
       }
-      writeUnlessSame(privateFolder().resolve(".gitignore"), "*\n!.gitignore\n", made);
+      writeUnlessSame(privateDirectory().resolve(".gitignore"), "*\n!.gitignore\n", made);
       writeUnlessSame(secrets(), files.secrets(), made, mode("rw-------"));
       for (Source file : files.manifests()) {
         writeUnlessSame(path.resolve(file.name()), file.text(), made);
@@ -154,9 +154,9 @@ public record ManifestDirectory(Path path) {
    * @return the text without them
    */
   private static Source moveNewSecrets(SourceFile before, Source after, Deque<Path> made) {
-    ManifestDirectory folder =
+    ManifestDirectory directory =
         new ManifestDirectory(before.path().orElseThrow().resolveSibling(""));
-    if (!Files.exists(folder.privateFolder().resolve(".gitignore"))) {
+    if (!Files.exists(directory.privateDirectory().resolve(".gitignore"))) {
       return after;
     }
     List<String> added =
@@ -168,7 +168,7 @@ public record ManifestDirectory(Path path) {
     if (added.isEmpty()) {
       return after;
     }
-    Path file = folder.privateFolder().resolve("backup.yaml");
+    Path file = directory.privateDirectory().resolve("backup.yaml");
     try {
       write(file, String.join("", added), made, mode("rw-------"));
     } catch (IOException e) {
@@ -206,7 +206,7 @@ public record ManifestDirectory(Path path) {
       throw new CommandException(path + " is a file", "Specify a directory: -o DIR");
     }
     Stream.concat(
-            Stream.of(secrets(), privateFolder()),
+            Stream.of(secrets(), privateDirectory()),
             files.manifests().stream().map(file -> path.resolve(file.name())))
         .filter(file -> Files.exists(file, LinkOption.NOFOLLOW_LINKS))
         .findFirst()

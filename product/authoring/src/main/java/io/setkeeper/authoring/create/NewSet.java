@@ -96,7 +96,7 @@ public record NewSet(
         Map.of(WellKnownKeys.APP_NAME, "mongodb", WellKnownKeys.APP_INSTANCE, name));
   }
 
-  AuthMode loginMode() {
+  AuthMode authMode() {
     return join.map(
             it -> it.authentication().map(JoinSettings.Authentication::mode).orElse(AuthMode.OFF))
         .orElse(AuthMode.REQUIRED);

@@ -8,7 +8,7 @@ import io.setkeeper.manifests.model.ModernizeOptions;
 import io.setkeeper.manifests.model.RoutableNames;
 import io.setkeeper.manifests.rule.MaintenanceCronJob;
 import io.setkeeper.manifests.sharding.ClusterParts;
-import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.MongodSpec;
 import io.setkeeper.remote.ShellWord;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,10 +20,10 @@ import java.util.stream.Stream;
  *
  * @param cluster the options that name the cluster, with a space before each
  */
-public record NextSteps(NewSet set, ManifestDirectory folder, String cluster) {
+public record NextSteps(NewSet set, ManifestDirectory directory, String cluster) {
   public String text(SetFiles files) {
     if (set.join().isPresent()) {
-      String path = ShellWord.of(folder.path().toString());
+      String path = ShellWord.of(directory.path().toString());
       return joining(files, List.of("kubectl apply -f " + path + cluster), notes());
     }
     return String.join("\n", written(files), commands(), application()) + listed(notes().stream());
@@ -33,7 +33,7 @@ public record NextSteps(NewSet set, ManifestDirectory folder, String cluster) {
   public String text(SetFiles files, JoinValues values) {
     return joining(
         files,
-        values.commands(folder.path(), cluster),
+        values.commands(directory.path(), cluster),
         set.options().backup().isPresent()
             ? backupNotes()
             : List.of(
@@ -50,7 +50,7 @@ public record NextSteps(NewSet set, ManifestDirectory folder, String cluster) {
       commands.add("kubectl create namespace " + set.namespace() + cluster);
     }
     if (files.hasSecrets()) {
-      commands.add("kubectl create -f " + ShellWord.of(folder.secrets().toString()) + cluster);
+      commands.add("kubectl create -f " + ShellWord.of(directory.secrets().toString()) + cluster);
     }
     commands.addAll(install);
     commands.add(
@@ -74,7 +74,7 @@ public record NextSteps(NewSet set, ManifestDirectory folder, String cluster) {
                 join.setName(),
                 paths(files) + (cluster.isEmpty() ? "\n" + takenNames() : ""),
                 String.join("\n", commands).indent(2),
-                onCluster("migrate") + " -f " + ShellWord.of(folder.path().toString()))
+                onCluster("migrate") + " -f " + ShellWord.of(directory.path().toString()))
         + listed(Stream.concat(join.notes().stream(), notes.stream()));
   }
 
@@ -96,9 +96,9 @@ public record NextSteps(NewSet set, ManifestDirectory folder, String cluster) {
 
   private String paths(SetFiles files) {
     return files.manifests().stream()
-            .map(file -> "  " + folder.path().resolve(file.name()) + "\n")
+            .map(file -> "  " + directory.path().resolve(file.name()) + "\n")
             .collect(Collectors.joining())
-        + "  %s (passwords and keys; Git ignores it)\n".formatted(folder.secrets());
+        + "  %s (passwords and keys; Git ignores it)\n".formatted(directory.secrets());
   }
 
   private String pods() {
@@ -117,12 +117,12 @@ public record NextSteps(NewSet set, ManifestDirectory folder, String cluster) {
   }
 
   private String commands() {
-    String path = ShellWord.of(folder.path().toString());
+    String path = ShellWord.of(directory.path().toString());
     List<String> commands = new ArrayList<>();
     if (!set.namespace().equals("default")) {
       commands.add("kubectl create namespace " + set.namespace());
     }
-    commands.add("kubectl create -f " + ShellWord.of(folder.secrets().toString()));
+    commands.add("kubectl create -f " + ShellWord.of(directory.secrets().toString()));
     commands.add("kubectl apply -f " + path);
     set.statefulSets()
         .forEach(
@@ -159,10 +159,13 @@ public record NextSteps(NewSet set, ManifestDirectory folder, String cluster) {
   }
 
   /** A command for this set. Without a cluster's name, it would go to the sandbox. */
-  private String onCluster(String verb) {
+  private String onCluster(String subcommand) {
     return "setkeeper %s %s -n %s%s"
         .formatted(
-            verb, set.name(), set.namespace(), cluster.isEmpty() ? " --context CONTEXT" : cluster);
+            subcommand,
+            set.name(),
+            set.namespace(),
+            cluster.isEmpty() ? " --context CONTEXT" : cluster);
   }
 
   private String application() {
@@ -185,13 +188,14 @@ public record NextSteps(NewSet set, ManifestDirectory folder, String cluster) {
   private List<String> backupNotes() {
     return List.of(
         "Add the credentials of the storage to the Secret %s-backup in %s."
-            .formatted(set.name(), folder.secrets()),
+            .formatted(set.name(), directory.secrets()),
         "Keep a copy of that file outside the cluster. Nobody can read the backups without it.");
   }
 
   private List<String> notes() {
     ModernizeOptions options = set.options();
-    String modernize = "setkeeper modernize --in-place " + ShellWord.of(folder.path().toString());
+    String modernize =
+        "setkeeper modernize --in-place " + ShellWord.of(directory.path().toString());
     List<String> notes = new ArrayList<>();
     if (!options.imageGiven() && options.image().startsWith("setkeeper/")) {
       notes.add(
@@ -203,10 +207,10 @@ public record NextSteps(NewSet set, ManifestDirectory folder, String cluster) {
       notes.add(
           "For nodes with Linux 6.19 or later, mongod %s %s=%s: docs/deploy/scheduling.md#linux-kernels"
               .formatted(
-                  Platform.KERNEL_WORKAROUND.equals(platform.env().get(Mongod.TUNABLES))
+                  Platform.KERNEL_WORKAROUND.equals(platform.env().get(MongodSpec.TUNABLES))
                       ? "has"
                       : "may need --mongod-env",
-                  Mongod.TUNABLES,
+                  MongodSpec.TUNABLES,
                   Platform.KERNEL_WORKAROUND));
     }
     if (platform.isOpenShift()) {
@@ -277,7 +281,8 @@ public record NextSteps(NewSet set, ManifestDirectory folder, String cluster) {
     if (set.sharding().isPresent()) {
       notes.add(
           "A collection stays on one shard until you shard it: docs/sharding/create.md#choose-a-shard-key");
-      notes.add("To grow later: setkeeper add shard -f " + ShellWord.of(folder.path().toString()));
+      notes.add(
+          "To grow later: setkeeper add shard -f " + ShellWord.of(directory.path().toString()));
     }
     return notes;
   }

@@ -3,7 +3,7 @@ package io.setkeeper.authoring.create;
 import io.setkeeper.engine.NodeKernels;
 import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.template.ImageVersion;
-import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.MongodSpec;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.KubeContext;
 import java.util.Collections;
@@ -31,7 +31,7 @@ public record Platform(Map<String, String> env, boolean isOpenShift) {
     try (Kube kube = context.open()) {
       Map<String, String> variables = new TreeMap<>(env);
       if (dependsOnKernel(image) && NodeKernels.ofAllNodes(kube).mayBeRefused()) {
-        variables.putIfAbsent(Mongod.TUNABLES, KERNEL_WORKAROUND);
+        variables.putIfAbsent(MongodSpec.TUNABLES, KERNEL_WORKAROUND);
       }
       return new Platform(variables, isOpenShift || servesOpenShift(kube));
     }

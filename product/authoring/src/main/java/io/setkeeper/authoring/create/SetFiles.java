@@ -109,7 +109,7 @@ public record SetFiles(List<Source> manifests, String secrets, List<Diagnostic> 
   private static SetFiles ofReplicaSet(NewSet set, Instant now) {
     BaseManifest base = new BaseManifest(set);
     List<String> credentials = new ArrayList<>();
-    if (set.loginMode() != AuthMode.OFF) {
+    if (set.authMode() != AuthMode.OFF) {
       credentials.add(auth(set));
     }
     if (set.declaresUser()) {
@@ -120,21 +120,22 @@ public record SetFiles(List<Source> manifests, String secrets, List<Diagnostic> 
         .orElseGet(List::of)
         .forEach(
             it -> credentials.add("# A user or role of the source.\n" + Yaml.block(it) + "\n"));
-    Source logins = new Source("secrets.yaml", String.join(DIVIDER, credentials));
+    Source secretsFile = new Source("secrets.yaml", String.join(DIVIDER, credentials));
     ModernizeOptions options = set.options();
     Result result =
         Modernizer.modernize(
-            List.of(new Source("statefulset.yaml", base.text()), logins),
+            List.of(new Source("statefulset.yaml", base.text()), secretsFile),
             set.sharding().isEmpty()
                 ? options
                 : options.withNetwork(options.network().withoutExternal()));
     ExplanatoryComments comments =
         new ExplanatoryComments(result.changes(), ExplanatoryComments.OF_SETS);
-    Map<String, String> texts = new TreeMap<>(Map.of(logins.name(), SECRETS_HEAD + logins.text()));
+    Map<String, String> texts =
+        new TreeMap<>(Map.of(secretsFile.name(), SECRETS_HEAD + secretsFile.text()));
     BiConsumer<JsonNode, String> add =
         (object, text) ->
             texts.merge(
-                isPrivate(object) ? logins.name() : fileOf(object),
+                isPrivate(object) ? secretsFile.name() : fileOf(object),
                 text,
                 (before, next) -> before + DIVIDER + next);
     List<ObjectText> objects = base.withResources(result.files().getFirst().text()).objects();
@@ -153,7 +154,7 @@ public record SetFiles(List<Source> manifests, String secrets, List<Diagnostic> 
       add.accept(object, "# %s\n%s\n".formatted(purpose, Yaml.block(object)));
     }
     set.join().flatMap(it -> it.file(set)).ifPresent(it -> texts.put(it.name(), it.text()));
-    String secrets = Objects.requireNonNull(texts.remove(logins.name()));
+    String secrets = Objects.requireNonNull(texts.remove(secretsFile.name()));
     return new SetFiles(
         texts.entrySet().stream().map(it -> new Source(it.getKey(), it.getValue())).toList(),
         secrets,

@@ -9,7 +9,7 @@ import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
-import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.MongodSpec;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.SecretEntry;
 import io.setkeeper.manifests.users.SecretData;
@@ -44,7 +44,7 @@ public sealed interface ShardCertificate {
 
   /** Reads the certificate that the pods of a new shard mount. */
   static ShardCertificate of(GrowingCluster growing, MongoSet shard, PodTemplate pod) {
-    Mongod mongod = pod.member().orElseThrow();
+    MongodSpec mongod = pod.member().orElseThrow();
     if (mongod.tlsMode() == TlsMode.DISABLED
         || mongod.has("--tlsAllowInvalidHostnames", "--sslAllowInvalidHostnames")) {
       return new Covered();

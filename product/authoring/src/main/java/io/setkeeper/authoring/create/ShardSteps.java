@@ -6,7 +6,7 @@ import io.setkeeper.engine.certificate.SetNames;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.remote.ShellWord;
-import io.setkeeper.remote.cluster.Place;
+import io.setkeeper.remote.cluster.RuntimeTarget;
 import io.setkeeper.remote.cluster.ShardedCluster;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -20,7 +20,7 @@ import tools.jackson.databind.JsonNode;
  * @param running the place of the cluster; empty if only its files were read
  */
 public record ShardSteps(
-    ShardedCluster cluster, NewShardManifest shard, Path file, Optional<Place> running) {
+    ShardedCluster cluster, NewShardManifest shard, Path file, Optional<RuntimeTarget> running) {
   public String text() {
     return Stream.of(
             "Wrote %s: the shard %s with %s, set up like %s."
@@ -105,13 +105,13 @@ public record ShardSteps(
   }
 
   private String kubectl(String words) {
-    return "kubectl " + words + running.map(Place::kubectlOptions).orElse("");
+    return "kubectl " + words + running.map(RuntimeTarget::kubectlOptions).orElse("");
   }
 
-  private String setkeeper(String verb) {
+  private String setkeeper(String subcommand) {
     return "setkeeper %s %s%s"
         .formatted(
-            verb,
+            subcommand,
             cluster.name(),
             running
                 .map(it -> it.options(cluster.namespace()))

@@ -63,18 +63,19 @@ public final class Kustomization {
    *
    * @throws CommandException if this fails, or if no program for it is installed
    */
-  public static SourceFile render(String folder, Environment environment)
+  public static SourceFile render(String directory, Environment environment)
       throws InterruptedException {
-    Path path = SourceReader.path(folder);
+    Path path = SourceReader.path(directory);
     if (!Files.isDirectory(path) || file(path).isEmpty()) {
       throw new CommandException(
-          "There is no kustomization.yaml in the directory " + folder,
+          "There is no kustomization.yaml in the directory " + directory,
           "Specify a directory with one, or files with -f");
     }
     Path program = renderer(environment);
-    String verb = program.endsWith("kubectl") ? "kustomize" : "build";
-    String words = "%s %s %s".formatted(program.getFileName(), verb, folder);
-    List<String> command = List.of(program.toString(), verb, path.toAbsolutePath().toString());
+    String subcommand = program.endsWith("kubectl") ? "kustomize" : "build";
+    String words = "%s %s %s".formatted(program.getFileName(), subcommand, directory);
+    List<String> command =
+        List.of(program.toString(), subcommand, path.toAbsolutePath().toString());
     try {
       // What it has to say goes to the user's terminal.
       Process process =

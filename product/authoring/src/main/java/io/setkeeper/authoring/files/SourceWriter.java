@@ -21,10 +21,10 @@ public final class SourceWriter {
    *
    * @throws CommandException if a file exists already or can't be written; then none is written
    */
-  public static void write(Path folder, List<SourceFile> sources, List<Source> texts) {
+  public static void write(Path directory, List<SourceFile> sources, List<Source> texts) {
     Map<Path, byte[]> wanted = new LinkedHashMap<>();
     for (int i = 0; i < texts.size(); i++) {
-      Path target = folder.resolve(sources.get(i).path().orElseThrow().getFileName());
+      Path target = directory.resolve(sources.get(i).path().orElseThrow().getFileName());
       if (texts.get(i).text().isEmpty()) {
         continue;
       }
@@ -39,9 +39,9 @@ public final class SourceWriter {
       }
     }
     try {
-      Files.createDirectories(folder);
+      Files.createDirectories(directory);
     } catch (IOException e) {
-      throw unwritable(folder, e);
+      throw unwritable(directory, e);
     }
     commit(wanted);
   }

@@ -190,7 +190,7 @@ final class JoinChecks {
           JoinCode.AUTHENTICATION.error(
               "Its members authenticate with X.509, and the new members use a key file",
               "Give them a key file in two rolling restarts: first with clusterAuthMode sendX509, then with sendKeyFile."));
-    } else if (options.loginMode() != AuthMode.OFF && server.keys().isEmpty()) {
+    } else if (options.authMode() != AuthMode.OFF && server.keys().isEmpty()) {
       found.add(
           JoinCode.AUTHENTICATION.error(
               request.key().isPresent()

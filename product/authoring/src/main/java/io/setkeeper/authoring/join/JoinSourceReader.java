@@ -269,15 +269,15 @@ final class JoinSourceReader {
     }
     try {
       Optional<MemberKeys> keys = acceptedKeys(contact, key);
-      Optional<Credentials> login = keys.map(it -> Credentials.ofMembers(it.newest()));
-      if (login.isEmpty() && requiresCredentials(contact)) {
-        login = user();
-        if (login.isEmpty() || !accepts(contact, login.get())) {
-          obstacles.add(JoinChecks.noAccess(contact.role(), key.isPresent(), login));
+      Optional<Credentials> credentials = keys.map(it -> Credentials.ofMembers(it.newest()));
+      if (credentials.isEmpty() && requiresCredentials(contact)) {
+        credentials = user();
+        if (credentials.isEmpty() || !accepts(contact, credentials.get())) {
+          obstacles.add(JoinChecks.noAccess(contact.role(), key.isPresent(), credentials));
           return Optional.empty();
         }
       }
-      try (Mongods mongods = open(login, contact.settings())) {
+      try (Mongods mongods = open(credentials, contact.settings())) {
         ServerSurvey survey = mongods.survey(contact.address()).read(contact.role());
         if (key.isEmpty()) {
           // A script may have hidden the path, which mongod has now reported.
@@ -311,8 +311,8 @@ final class JoinSourceReader {
     return accepted.isEmpty() ? Optional.empty() : Optional.of(new MemberKeys(accepted));
   }
 
-  private static boolean accepts(Contact contact, Credentials login) throws IOException {
-    try (Mongods mongods = open(Optional.of(login), contact.settings())) {
+  private static boolean accepts(Contact contact, Credentials credentials) throws IOException {
+    try (Mongods mongods = open(Optional.of(credentials), contact.settings())) {
       return mongods.survey(contact.address()).isAuthenticated();
     }
   }
@@ -342,7 +342,7 @@ final class JoinSourceReader {
         .map(it -> new Credentials(name, it, database, Optional.empty()));
   }
 
-  private static Mongods open(Optional<Credentials> login, Optional<TlsSettings> tls) {
-    return new Mongods(new MongodAccess(login, tls), Timeouts.FAR, HostPort::host, () -> {});
+  private static Mongods open(Optional<Credentials> credentials, Optional<TlsSettings> tls) {
+    return new Mongods(new MongodAccess(credentials, tls), Timeouts.FAR, HostPort::host, () -> {});
   }
 }

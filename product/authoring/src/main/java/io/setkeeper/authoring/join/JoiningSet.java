@@ -114,7 +114,7 @@ public final class JoiningSet {
                 .map(
                     it ->
                         new JoinSettings.Authentication(
-                            survey.options().loginMode(), it, sidecarUser(), declaresUser())),
+                            survey.options().authMode(), it, sidecarUser(), declaresUser())),
             survey.options().tlsMode(),
             !survey.options().requiresClientCertificates(),
             network.peers(request.networks()),

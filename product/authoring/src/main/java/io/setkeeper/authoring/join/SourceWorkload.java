@@ -14,7 +14,7 @@ import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.pod.PodReferences;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.KnownImages;
-import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.MongodSpec;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.SecretEntry;
 import io.setkeeper.manifests.users.KeyText;
@@ -72,7 +72,7 @@ record SourceWorkload(
   Container container() {
     List<Container> all = template().containers();
     return server()
-        .map(Mongod::container)
+        .map(MongodSpec::container)
         .or(
             () ->
                 all.stream()
@@ -82,7 +82,7 @@ record SourceWorkload(
         .orElseGet(all::getFirst);
   }
 
-  private Optional<Mongod> server() {
+  private Optional<MongodSpec> server() {
     return template().server().or(template()::mongod);
   }
 
@@ -186,7 +186,7 @@ record SourceWorkload(
   /** The size of the largest PVC of its pods, which may have grown beyond its template. */
   Optional<Quantity> volumeSize() {
     List<String> used =
-        runningPods().stream().flatMap(it -> new PodObject(it).claims().stream()).toList();
+        runningPods().stream().flatMap(it -> new PodObject(it).pvcs().stream()).toList();
     return Stream.concat(
             all(Kind.PERSISTENT_VOLUME_CLAIM).stream().filter(it -> used.contains(Json.name(it))),
             new StatefulSetObject(object).claimTemplates().stream())

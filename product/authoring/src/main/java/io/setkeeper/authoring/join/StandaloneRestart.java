@@ -66,7 +66,7 @@ record StandaloneRestart(
   }
 
   private boolean needsKey() {
-    return options().loginMode() != AuthMode.OFF && options().keyFile().isEmpty();
+    return options().authMode() != AuthMode.OFF && options().keyFile().isEmpty();
   }
 
   /** The official image declares a volume at its data directory, which hides a mount above it. */
@@ -205,7 +205,7 @@ record StandaloneRestart(
           .certificateFile()
           .ifPresent(it -> shell.append(" --tlsCertificateKeyFile ").append(ShellWord.of(it)));
     }
-    if (options().loginMode() != AuthMode.OFF) {
+    if (options().authMode() != AuthMode.OFF) {
       String file =
           options()
               .keyFile()

@@ -16,14 +16,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A directory with a kustomization, and programs that print how they are called. */
 class KustomizationTest {
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
   private Path shop = Path.of("");
   private Path bin = Path.of("");
 
   @BeforeEach
   void lay() throws IOException {
-    shop = Files.createDirectories(folder.resolve("shop"));
-    bin = Files.createDirectories(folder.resolve("bin"));
+    shop = Files.createDirectories(directory.resolve("shop"));
+    bin = Files.createDirectories(directory.resolve("bin"));
     Files.writeString(shop.resolve("kustomization.yaml"), "resources: [mongo.yaml]\n");
   }
 
@@ -54,7 +54,7 @@ class KustomizationTest {
   }
 
   @Test
-  void aFolderWithoutOneAndAFaultInItAreNamed() throws IOException {
+  void aDirectoryWithoutOneAndAFaultInItAreNamed() throws IOException {
     install("kubectl", "exit 1");
     assertThatThrownBy(() -> render(bin)).hasMessageContaining("no kustomization.yaml in");
     assertThatThrownBy(() -> render(shop))
@@ -62,7 +62,7 @@ class KustomizationTest {
   }
 
   @Test
-  void asAFolderOrFileOfManifestsItIsRefusedWithTheRightOption() {
+  void asADirectoryOrFileOfManifestsItIsRefusedWithTheRightOption() {
     for (Path path : new Path[] {shop, shop.resolve("kustomization.yaml")}) {
       assertThatThrownBy(() -> Kustomization.refuse(List.of("-", path.toString())))
           .hasMessageContaining("Render it with -k " + shop);

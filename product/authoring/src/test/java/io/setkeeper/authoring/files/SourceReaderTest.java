@@ -17,9 +17,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The files that every verb takes. */
+/** The files that every command takes. */
 class SourceReaderTest {
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   private static List<SourceFile> read(Path... paths) {
     return SourceReader.read(List.of(paths).stream().map(Path::toString).toList());
@@ -30,17 +30,17 @@ class SourceReaderTest {
   }
 
   @Test
-  void ofAFolderTheYamlAndJsonFilesAreReadOnce() throws IOException {
+  void ofADirectoryTheYamlAndJsonFilesAreReadOnce() throws IOException {
     for (String name : new String[] {"b.yml", "a.YAML", "c.json", "notes.txt", "._a.yaml"}) {
-      Files.writeString(folder.resolve(name), name);
+      Files.writeString(directory.resolve(name), name);
     }
-    assertThat(texts(read(folder, folder.resolve("b.yml"))))
+    assertThat(texts(read(directory, directory.resolve("b.yml"))))
         .containsExactly("a.YAML", "b.yml", "c.json");
   }
 
   @Test
   void eachFileKeepsItsEncoding() throws IOException {
-    Path file = folder.resolve("f.yaml");
+    Path file = directory.resolve("f.yaml");
     for (String charset : new String[] {"UTF-8", "UTF-16LE", "windows-1252"}) {
       byte[] bytes = "a: für\r\n".getBytes(Charset.forName(charset));
       SourceFile read = read(Files.write(file, bytes)).getFirst();
@@ -52,25 +52,25 @@ class SourceReaderTest {
   @Test
   void aFileThatIsNotUtf8IsRemarkedWithItsLine() throws IOException {
     byte[] bytes = "a: 1\nb: für\n".getBytes(StandardCharsets.ISO_8859_1);
-    assertThat(read(Files.write(folder.resolve("f.yaml"), bytes)).getFirst().remark())
+    assertThat(read(Files.write(directory.resolve("f.yaml"), bytes)).getFirst().remark())
         .contains(
             new Remark(2, "it is not UTF-8, so its non-ASCII characters are read as Windows-1252"));
   }
 
   @Test
-  void aMissingFileAnEmptyFolderAndAPictureAreNamed() throws IOException {
+  void aMissingFileAnEmptyDirectoryAndAPictureAreNamed() throws IOException {
     assertThatThrownBy(() -> read(Path.of("nowhere.yaml")))
         .isInstanceOf(CommandException.class)
         .hasMessageContaining("nowhere.yaml");
-    assertThatThrownBy(() -> read(folder)).hasMessageContaining("no .yaml");
-    Path picture = Files.write(folder.resolve("picture.yaml"), new byte[] {(byte) 0xff, 0, 1});
+    assertThatThrownBy(() -> read(directory)).hasMessageContaining("no .yaml");
+    Path picture = Files.write(directory.resolve("picture.yaml"), new byte[] {(byte) 0xff, 0, 1});
     assertThatThrownBy(() -> read(picture)).hasMessageContaining("picture.yaml is not text");
   }
 
   @Test
   void filesBeyondTheLimitAreRefusedWithIt() throws IOException {
-    Path small = Files.writeString(folder.resolve("a.yaml"), "a: 1\n");
-    Path large = folder.resolve("b.yaml");
+    Path small = Files.writeString(directory.resolve("a.yaml"), "a: 1\n");
+    Path large = directory.resolve("b.yaml");
     try (RandomAccessFile file = new RandomAccessFile(large.toFile(), "rw")) {
       file.setLength(32L << 20);
     }

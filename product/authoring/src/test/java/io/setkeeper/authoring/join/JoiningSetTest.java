@@ -22,7 +22,7 @@ import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.BackupOptions;
 import io.setkeeper.manifests.modernize.Source;
 import io.setkeeper.manifests.pod.PodTls;
-import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.MongodSpec;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.text.ParsedFile;
 import io.setkeeper.manifests.users.KeyText;
@@ -78,7 +78,7 @@ class JoiningSetTest {
   @Test
   void theMembersGetTheNameVersionKeyAndVolumeSizeOfTheSource() {
     JsonNode set = object("StatefulSet shop");
-    Mongod mongod = PodTemplate.of(set).member().orElseThrow();
+    MongodSpec mongod = PodTemplate.of(set).member().orElseThrow();
 
     assertThat(mongod.setName()).contains("rs0");
     assertThat(mongod.container().image()).endsWith("/mongo:7.0.14");
@@ -244,7 +244,7 @@ class JoiningSetTest {
   void anUnusualSetNameGetsManifestsButNoValues(String name) {
     source.setName = name;
 
-    assertThat(PodTemplate.of(object("StatefulSet shop")).member().flatMap(Mongod::setName))
+    assertThat(PodTemplate.of(object("StatefulSet shop")).member().flatMap(MongodSpec::setName))
         .contains(name);
     assertThatThrownBy(this::chartFiles)
         .isInstanceOf(CommandException.class)

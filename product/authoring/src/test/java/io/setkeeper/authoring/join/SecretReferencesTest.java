@@ -20,8 +20,9 @@ class SecretReferencesTest {
       new SecretReferences(new Environment(Map.of("PASSWORD", " a ")), Optional.empty(), "shop");
 
   @Test
-  void aValueLosesOnlyItsByteOrderMarkAndLineBreak(@TempDir Path folder) throws IOException {
-    Path file = Files.writeString(folder.resolve("password"), " a \r\n", StandardCharsets.UTF_16);
+  void aValueLosesOnlyItsByteOrderMarkAndLineBreak(@TempDir Path directory) throws IOException {
+    Path file =
+        Files.writeString(directory.resolve("password"), " a \r\n", StandardCharsets.UTF_16);
 
     assertThat(references.read("--option", file.toString())).isEqualTo(" a ");
     assertThat(references.read("--option", "env:PASSWORD")).isEqualTo(" a ");

@@ -21,9 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The archiver of the oplog, which follows this process's duty. While the repository is away, the
- * entries stay in files here, as long as the disk has room. After that, only the mongod has them.
- * The files outlast a restart of the mongod, and the end of the duty.
+ * The archiver of the oplog, which follows this process's duty. While the repository is
+ * unavailable, the entries stay in files here, as long as the disk has room. After that, only the
+ * mongod has them. The files outlast a restart of the mongod, and the end of the duty.
  */
 final class Archiver {
   private static final Logger LOG = LoggerFactory.getLogger(Archiver.class);
@@ -43,7 +43,7 @@ final class Archiver {
   private final Role role;
   private final Repository repository;
   private final BackupCatalog catalog;
-  private final Path folder;
+  private final Path directory;
   private final ArchiveTrouble trouble;
   private volatile Optional<SetArchive> archive = Optional.empty();
 
@@ -59,15 +59,15 @@ final class Archiver {
   /**
    * An archiver that has not begun.
    *
-   * @param folder a directory for the entries on their way to the repository
+   * @param directory a directory for the entries on their way to the repository
    */
   Archiver(
-      OplogSource source, Role role, Repository repository, BackupCatalog catalog, Path folder) {
+      OplogSource source, Role role, Repository repository, BackupCatalog catalog, Path directory) {
     this.source = source;
     this.role = role;
     this.repository = repository;
     this.catalog = catalog;
-    this.folder = folder;
+    this.directory = directory;
     this.trouble = new ArchiveTrouble(catalog);
   }
 
@@ -138,8 +138,8 @@ final class Archiver {
                     .delay()
                     .andThen(cause -> catalog.cantBegin("the repository is delayed: " + cause))));
     try {
-      // A repository that had backups a moment ago is away, and must not be replaced by an empty
-      // one.
+      // A repository that had backups a moment ago is unavailable, and must not be replaced by an
+      // empty one.
       Optional<Backups> read =
           catalog.backups().equals(Backups.NONE)
               ? open(telling, () -> role.duty().equals(set), BEFORE_CREATION)
@@ -169,14 +169,14 @@ final class Archiver {
   }
 
   private SetArchive begin(String set) {
-    Spool spool = new Spool(DataFiles.empty(folder), SetArchive.STRETCH_SIZE);
+    Spool spool = new Spool(DataFiles.empty(directory), SetArchive.SEGMENT_SIZE);
     OplogReader reader =
         new OplogReader(
             source,
             spool,
             catalog.backups().archived(set),
             () -> role.duty().equals(Optional.of(set)),
-            () -> DiskSpace.ofProcess().room(folder),
+            () -> DiskSpace.ofProcess().room(directory),
             trouble);
     return new SetArchive(set, spool, reader, repository, catalog, trouble);
   }

@@ -92,8 +92,8 @@ final class BackupCatalog {
     return backups;
   }
 
-  synchronized void add(OplogSegment stretch) {
-    backups = backups.plus(stretch);
+  synchronized void add(OplogSegment segment) {
+    backups = backups.plus(segment);
     report();
   }
 
@@ -103,8 +103,8 @@ final class BackupCatalog {
     report();
   }
 
-  synchronized void add(Verification proof) {
-    backups = backups.plus(proof);
+  synchronized void add(Verification restoreTest) {
+    backups = backups.plus(restoreTest);
     report();
   }
 
@@ -138,13 +138,13 @@ final class BackupCatalog {
     }
   }
 
-  /** Notes what keeps the next copy from being made; empty if nothing does any more. */
+  /** Notes what keeps the next base backup from being made; empty if nothing does any more. */
   synchronized void hasTrouble(String now) {
     trouble = now;
     report();
   }
 
-  /** Notes why the last copy was not taken from a VolumeSnapshot; empty if it was. */
+  /** Notes why the last base backup was not taken from a VolumeSnapshot; empty if it was. */
   synchronized void hasSnapshotFault(String now) {
     snapshotFault = now;
     report();
@@ -173,13 +173,13 @@ final class BackupCatalog {
     report();
   }
 
-  /** Notes how far the present copy has come. */
+  /** Notes how far the present base backup has come. */
   synchronized void hasProgress(UnaryOperator<BaseBackupProgress> change) {
     progress = change.apply(progress);
     report();
   }
 
-  /** Notes what this process is doing for the present copy; empty if there is none. */
+  /** Notes what this process is doing for the present base backup; empty if there is none. */
   void hasStep(String step) {
     hasProgress(it -> it.withStep(step));
   }
@@ -201,7 +201,7 @@ final class BackupCatalog {
         backups.copies().stream()
             .reduce((_, later) -> later)
             .map(copy -> Instant.ofEpochSecond(copy.at().seconds())),
-        backups.lastProof(),
+        backups.lastRestoreTest(),
         trouble,
         current.map(backups::earlier).orElse(List.of()),
         snapshotFault,

@@ -46,10 +46,10 @@ record BaseBackupAttempt(
     /**
      * Does it.
      *
-     * @param goesOn false as soon as the lock has ended
+     * @param shouldContinue false as soon as the lock has ended
      * @return whether it is complete
      */
-    boolean run(BooleanSupplier goesOn) throws InterruptedException;
+    boolean run(BooleanSupplier shouldContinue) throws InterruptedException;
   }
 
   /**
@@ -175,7 +175,9 @@ record BaseBackupAttempt(
     archiver.hurry(new OpTime(at.term(), at.seconds() + 1, 1));
   }
 
-  /** Deletes a saved copy that mongod can't open, and returns the failure of this attempt. */
+  /**
+   * Deletes a saved base backup that mongod can't open, and returns the failure of this attempt.
+   */
   BackupFailure discard(BaseBackup copy, RuntimeException why) throws InterruptedException {
     catalog.discard(copy);
     repository.delete(List.of(copy.id()));

@@ -54,8 +54,8 @@ final class BaseBackupScheduler {
   private String reported = "";
 
   /**
-   * The last order that was tried. A later one ends the pause after a failure. An order from before
-   * this process began does not, because its copy may have ended the former process.
+   * The last order that was tried. A later one ends the pause after a failure. A request from
+   * before this process began does not, because its base backup may have ended the former process.
    */
   private Instant tried = Instant.now();
 
@@ -102,7 +102,8 @@ final class BaseBackupScheduler {
   }
 
   /**
-   * Copies whenever a base backup is due and that is this process's duty, until it is interrupted.
+   * Takes a base backup whenever one is due and that is this process's duty, until it is
+   * interrupted.
    */
   void run() throws InterruptedException {
     Instant pausedUntil =
@@ -239,7 +240,7 @@ final class BaseBackupScheduler {
     }
 
     /**
-     * The ordered time; empty without an order. While the sidecar is silent, the last one holds.
+     * The requested time; empty without a request. While the sidecar is silent, the last one holds.
      */
     Optional<Instant> get() {
       String now = sidecar.flatMap(BackupRequests::ask).orElse(text);

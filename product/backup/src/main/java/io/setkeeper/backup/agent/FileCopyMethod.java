@@ -13,14 +13,14 @@ import java.nio.file.Path;
  * volume.
  *
  * @param data the directory of the member's files
- * @param folder a directory for the copied files
+ * @param directory a directory for the copied files
  */
-record FileCopyMethod(Path data, RestoreVerifier verifier, Path folder)
+record FileCopyMethod(Path data, RestoreVerifier verifier, Path directory)
     implements BaseBackupMethod {
   @Override
   public boolean copy(BaseBackupAttempt attempt) throws InterruptedException {
     try {
-      Path files = DataFiles.empty(folder);
+      Path files = DataFiles.empty(directory);
       BaseBackupAttempt.Moment moment = mirror(attempt, files);
       attempt.catalog().hasStep("Removing the archived oplog from the base backup");
       new BaseBackupTrim(verifier.program(), files).trim();
@@ -30,13 +30,13 @@ record FileCopyMethod(Path data, RestoreVerifier verifier, Path folder)
       attempt.saved(copy);
       attempt.catalog().hasStep("Running the restore test");
       try {
-        verifier.prove(copy, files);
+        verifier.verify(copy, files);
       } catch (UnusableBackupException e) {
         throw attempt.discard(copy, e);
       }
       return true;
     } finally {
-      var _ = DataFiles.empty(folder);
+      var _ = DataFiles.empty(directory);
     }
   }
 
@@ -56,12 +56,12 @@ record FileCopyMethod(Path data, RestoreVerifier verifier, Path folder)
     attempt.checkpoint();
     BaseBackupTrim.checkSpace(DiskSpace.ofProcess(), files, mirror.missingBytes());
     return attempt.whileLocked(
-        goesOn ->
+        shouldContinue ->
             mirror.copyChangedFiles(
                 new MirrorProgress(
                     "Copying the files that have changed",
                     attempt.catalog()::hasStep,
                     files,
-                    goesOn)));
+                    shouldContinue)));
   }
 }

@@ -33,14 +33,14 @@ import org.slf4j.LoggerFactory;
  *
  * @param others each opens a client of the mongod in another pod
  * @param set the {@code replicaSetId}
- * @param folder a directory for the entries on their way to the repository
+ * @param directory a directory for the entries on their way to the repository
  */
 record FinalArchive(
     MongoClient mongod,
     List<Supplier<MongoClient>> others,
     Repository repository,
     String set,
-    Path folder) {
+    Path directory) {
   private static final Logger LOG = LoggerFactory.getLogger(FinalArchive.class);
 
   /**
@@ -149,7 +149,7 @@ record FinalArchive(
       OpTime to,
       OptionalLong completeThrough)
       throws InterruptedException {
-    try (Spool spool = new Spool(DataFiles.empty(folder), SetArchive.STRETCH_SIZE);
+    try (Spool spool = new Spool(DataFiles.empty(directory), SetArchive.SEGMENT_SIZE);
         OplogTail tail = OplogTail.openLocal(member, from)) {
       if (!tail.begin().equals(from)) {
         throw new BackupFailure("no member that answers has the last archived entry");
@@ -168,8 +168,8 @@ record FinalArchive(
                 .plus(
                     completeThrough.isPresent() && ready.to().equals(to)
                         ? repository.saveFinal(
-                            ready.folder(), set, ready.from(), to, completeThrough.getAsLong())
-                        : repository.save(ready.folder(), set, ready.from(), ready.to())));
+                            ready.directory(), set, ready.from(), to, completeThrough.getAsLong())
+                        : repository.save(ready.directory(), set, ready.from(), ready.to())));
         var _ = spool.saved(true);
       } while (spool.last().orElseThrow().compareTo(to) < 0);
     }

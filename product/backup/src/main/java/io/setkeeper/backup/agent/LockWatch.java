@@ -70,7 +70,7 @@ final class LockWatch {
     report(true);
   }
 
-  /** Why the lock must end; empty if it may go on. One thread calls this, again and again. */
+  /** Why the lock must end; empty if it may continue. One thread calls this, again and again. */
   Optional<String> objection() {
     Instant now = clock.instant();
     if (!now.isBefore(looked.plus(LOOK))) {

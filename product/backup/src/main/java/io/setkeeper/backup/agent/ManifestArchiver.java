@@ -55,7 +55,7 @@ final class ManifestArchiver {
   private final Repository repository;
   private final Supplier<Optional<String>> duty;
   private final Supplier<Backups> backups;
-  private final Path folder;
+  private final Path directory;
   private Optional<Descriptions> known = Optional.empty();
   private Optional<MongoVersion> release = Optional.empty();
   private Instant tidied = Instant.now();
@@ -66,7 +66,7 @@ final class ManifestArchiver {
    *
    * @param duty the {@code replicaSetId} while this process writes to the repository
    * @param backups what the repository has
-   * @param folder a directory for one small file
+   * @param directory a directory for one small file
    */
   ManifestArchiver(
       BackupSettings settings,
@@ -74,13 +74,13 @@ final class ManifestArchiver {
       Repository repository,
       Supplier<Optional<String>> duty,
       Supplier<Backups> backups,
-      Path folder) {
+      Path directory) {
     this.settings = settings;
     this.mongod = mongod;
     this.repository = repository;
     this.duty = duty;
     this.backups = backups;
-    this.folder = folder;
+    this.directory = directory;
   }
 
   /** Saves each change while that is this process's duty, until it is interrupted. */
@@ -132,7 +132,7 @@ final class ManifestArchiver {
     Optional<Long> since = all.due(digest, copied, now);
     if (since.isPresent()) {
       Description unsaved = new Description("", set, since.get(), now, digest, release);
-      all = all.plus(inventory.save(DataFiles.empty(folder), unsaved, content));
+      all = all.plus(inventory.save(DataFiles.empty(directory), unsaved, content));
       LOG.info("Saved the description of the StatefulSet");
     }
     known = Optional.of(all);
@@ -198,7 +198,7 @@ final class ManifestArchiver {
    * ones.
    */
   static final class DescriptionText {
-    /** The variables for login and TLS that may come from a Secret, and are no secrets. */
+    /** The variables for authentication and TLS that may come from a Secret, and are no secrets. */
     private static final Pattern KEPT =
         Pattern.compile(
             "MONGO(DB)?_USERNAME|MONGODB_DATABASE|MONGO_AUTH_(SOURCE|MECHANISM)|SETKEEPER_KEY_FILE"

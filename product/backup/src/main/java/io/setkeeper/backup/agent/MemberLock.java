@@ -19,7 +19,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A locked member can't vote (measured: no primary for 40 s after the primary was killed, until
  * the unlock). So the lock ends at once when the primary dies or steps down, and when the set can't
- * do without this member any more. It also has a limit ({@link LockWatch}). The copy is then void.
+ * do without this member any more. It also has a limit ({@link LockWatch}). The base backup is then
+ * invalid.
  */
 final class MemberLock implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(MemberLock.class);
@@ -28,7 +29,7 @@ final class MemberLock implements AutoCloseable {
   /**
    * The cause of an early end.
    *
-   * @param isNeeded whether the set needs this member, which says nothing against the copy
+   * @param isNeeded whether the set needs this member, which is no fault of the base backup
    */
   record Cause(String words, boolean isNeeded) {}
 
@@ -50,9 +51,9 @@ final class MemberLock implements AutoCloseable {
   /**
    * Locks the mongod.
    *
-   * @param access login and TLS for the set's mongods
+   * @param access authentication and TLS for the set's mongods
    * @param primary the set's primary
-   * @param objection why the lock must end now; empty if it may go on
+   * @param objection why the lock must end now; empty if it may continue
    * @throws MongoException if the mongod can't be locked
    */
   MemberLock(

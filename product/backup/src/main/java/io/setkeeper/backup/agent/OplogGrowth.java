@@ -53,7 +53,7 @@ final class OplogGrowth {
             .newest(set)
             .flatMap(base -> backups.plan(base, Limit.at(backups.reach(base))))
             .stream()
-            .flatMap(plan -> plan.stretches().reversed().stream().skip(1))
+            .flatMap(plan -> plan.segments().reversed().stream().skip(1))
             .map(OplogSegment::id)
             .collect(Collectors.toSet());
     if (!measured.containsAll(finished) && listed.plus(BETWEEN_LISTINGS).isBefore(now)) {

@@ -44,30 +44,34 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The proof that backups can be restored: the copy before the new one, brought to the same time
- * with the archived oplog, must have the same data.
+ * The restore test: the base backup before the new one, brought to the same time with the archived
+ * oplog, must have the same data.
  *
  * @param program the mongod
- * @param folder a directory for the restored files
+ * @param directory a directory for the restored files
  * @param volume the size of a member's volume in bytes. It can grow.
  */
 record RestoreVerifier(
-    Path program, Repository repository, BackupCatalog catalog, Path folder, LongSupplier volume) {
+    Path program,
+    Repository repository,
+    BackupCatalog catalog,
+    Path directory,
+    LongSupplier volume) {
   private static final Logger LOG = LoggerFactory.getLogger(RestoreVerifier.class);
   private static final Duration ARCHIVED = Duration.ofMinutes(5);
   private static final int MOST_NAMES = 5;
 
-  /** The longest wait for index builds, because no copy is made during a proof. */
+  /** The longest wait for index builds, because no base backup is made during a restore test. */
   private static final Duration INDEXED = Duration.ofHours(12);
 
   /**
-   * Opens a new copy, and compares it with the one before it. The catalog gets the result.
+   * Opens a new base backup, and compares it with the one before it. The catalog gets the result.
    *
-   * @param files the copied files. They are deleted before the earlier copy is fetched, so the disk
-   *     never has both.
+   * @param files the copied files. They are deleted before the earlier base backup is fetched, so
+   *     the disk never has both.
    * @throws UnusableBackupException if mongod can't open them
    */
-  void prove(BaseBackup copy, Path files) throws InterruptedException {
+  void verify(BaseBackup copy, Path files) throws InterruptedException {
     Instant begun = Instant.now();
     long bytes = DiskSpace.used(files);
     Fingerprint expected;
@@ -77,7 +81,7 @@ record RestoreVerifier(
       Interruption.check();
       throw new UnusableBackupException(e);
     } catch (AbortedException e) {
-      // That says nothing against the copy, so it stays.
+      // That is no fault of the base backup, so it stays.
       conclude(copy, begun, FailureReason.of(e));
       return;
     } finally {
@@ -88,7 +92,8 @@ record RestoreVerifier(
     }
     Optional<RecoveryPlan> plan = awaitPlan(copy);
     if (plan.isEmpty()) {
-      // That says nothing of the backups that are there. The next copy is compared with this one.
+      // That says nothing of the backups that are there. The next base backup is compared with this
+      // one.
       LOG.warn(
           "Restore test skipped: the oplog archive has a gap between the previous base backup and this one");
       return;
@@ -134,17 +139,17 @@ record RestoreVerifier(
    * Returns what is wrong; empty if the data is identical, no earlier damage is left, and every
    * second fits on a volume.
    *
-   * @param bytes the size of the new copy, to which the earlier one grows
+   * @param bytes the size of the new base backup, to which the earlier one grows
    */
   private String compare(RecoveryPlan plan, Fingerprint expected, long bytes)
       throws InterruptedException {
     try {
-      Path restored = DataFiles.empty(folder).resolve("files");
-      FetchedBackup parts = new FetchedBackup(repository, plan, folder.resolve("oplog"));
+      Path restored = DataFiles.empty(directory).resolve("files");
+      FetchedBackup parts = new FetchedBackup(repository, plan, directory.resolve("oplog"));
       long files = Math.max(bytes, parts.copyBytes()) + FetchedBackup.JOURNAL;
       DiskSpace.ofProcess()
-          .check(folder, files + parts.oplogBytes() + parts.partBytes(), "the restore test");
-      SpaceWatch.of("the restore test", folder).during(() -> parts.fetchCopy(restored));
+          .check(directory, files + parts.oplogBytes() + parts.partBytes(), "the restore test");
+      SpaceWatch.of("the restore test", directory).during(() -> parts.fetchCopy(restored));
       LongAccumulator peak = new LongAccumulator(Math::max, 0);
       Runnable measure = () -> peak.accumulate(DiskSpace.used(restored));
       SortedSet<String> different =
@@ -152,10 +157,10 @@ record RestoreVerifier(
       if (!different.isEmpty()) {
         return words(different) + " differ";
       }
-      // The catalog of a snapshot's pod is as old as the proof.
+      // The catalog of a snapshot's pod is as old as the restore test.
       Backups own = repository.list().only(plan.copy().set());
       Optional<String> earlier =
-          new UnverifiedBackups(repository, own, folder, this::opens).fault(plan.copy());
+          new UnverifiedBackups(repository, own, directory, this::opens).fault(plan.copy());
       if (earlier.isPresent()) {
         return earlier.get();
       }
@@ -163,7 +168,7 @@ record RestoreVerifier(
           expected.hasClusterMetadata()
               ? new ClusterVerification(repository).fault(plan.limit().second())
               : Optional.empty();
-      return RestoreSpace.obstacle(repository, own, volume.getAsLong(), folder)
+      return RestoreSpace.obstacle(repository, own, volume.getAsLong(), directory)
           .or(() -> RestoreSpace.obstacle(plan.limit().second(), peak.get(), volume.getAsLong()))
           .or(() -> ofCluster)
           .map(why -> Verification.ONLY_SPACE + why)
@@ -172,7 +177,7 @@ record RestoreVerifier(
       Interruption.check();
       return FailureReason.of(e);
     } finally {
-      var _ = DataFiles.empty(folder);
+      var _ = DataFiles.empty(directory);
     }
   }
 
@@ -183,12 +188,12 @@ record RestoreVerifier(
     return more > 0 ? "%s and %d other collections".formatted(first, more) : first;
   }
 
-  /** Waits until the archive has everything up to the new copy. */
+  /** Waits until the archive has everything up to the new base backup. */
   private Optional<RecoveryPlan> awaitPlan(BaseBackup copy) throws InterruptedException {
     var _ =
         Poll.of(Duration.ofMillis(500), ARCHIVED)
-            .until(() -> catalog.backups().proofOf(copy).isPresent() || !isBehind(copy));
-    return catalog.backups().proofOf(copy);
+            .until(() -> catalog.backups().restoreTestOf(copy).isPresent() || !isBehind(copy));
+    return catalog.backups().restoreTestOf(copy);
   }
 
   private boolean isBehind(BaseBackup copy) {
@@ -232,11 +237,11 @@ record RestoreVerifier(
   }
 
   /**
-   * The last part of the config servers' proof: their repository has a running archive of every
-   * shard. Each shard proves its own data.
+   * The last part of the config servers' restore test: their repository has a running archive of
+   * every shard. Each shard verifies its own data.
    */
   record ClusterVerification(Repository repository) {
-    /** The time that a new shard has for its first copy. */
+    /** The time that a new shard has for its first base backup. */
     private static final Duration FIRST_COPY = Duration.ofHours(1);
 
     /** Why the cluster as a whole can't be restored to about a second; empty if it can. */
@@ -269,22 +274,24 @@ record RestoreVerifier(
   }
 
   /**
-   * The check of the backups whose proofs have failed or were left out. A proof replays only the
-   * oplog between the last two copies. Without this check, the next one would succeed although a
-   * damaged file still blocks seconds that are offered.
+   * The check of the backups whose restore tests have failed or were left out. A restore test
+   * replays only the oplog between the last two base backups. Without this check, the next one
+   * would succeed although a damaged file still blocks seconds that are offered.
    *
    * @param own the backups of one replica set
-   * @param folder a directory for the fetched files, which is emptied
-   * @param opens whether the mongod of a restore can open a copy
+   * @param directory a directory for the fetched files, which is emptied
+   * @param opens whether the mongod of a restore can open a base backup
    */
   private record UnverifiedBackups(
-      Repository repository, Backups own, Path folder, Predicate<BaseBackup> opens) {
-    /** Why a second before this copy can't be restored; empty if all their files can be read. */
+      Repository repository, Backups own, Path directory, Predicate<BaseBackup> opens) {
+    /**
+     * Why a second before this base backup can't be restored; empty if all their files can be read.
+     */
     Optional<String> fault(BaseBackup upTo) throws InterruptedException {
       List<String> damage = new ArrayList<>();
-      for (RecoveryPlan plan : own.unproved(upTo)) {
+      for (RecoveryPlan plan : own.unverified(upTo)) {
         try {
-          SpaceWatch.of("the restore test", DataFiles.empty(folder))
+          SpaceWatch.of("the restore test", DataFiles.empty(directory))
               .during(() -> damage(plan).ifPresent(damage::add));
         } catch (AbortedException noSpace) {
           return Optional.of(
@@ -314,11 +321,11 @@ record RestoreVerifier(
     }
 
     private void read(RecoveryPlan plan) throws InterruptedException {
-      FetchedBackup parts = new FetchedBackup(repository, plan, folder.resolve("oplog"));
+      FetchedBackup parts = new FetchedBackup(repository, plan, directory.resolve("oplog"));
       var _ = parts.read(plan.copy().at(), _ -> {});
-      // A restore takes an older copy instead of a damaged one, if one leads here.
-      if (own.proofOf(plan.copy()).map(RecoveryPlan::copy).filter(opens).isEmpty()) {
-        parts.fetchCopy(folder.resolve("files"));
+      // A restore takes an older base backup instead of a damaged one, if one leads here.
+      if (own.restoreTestOf(plan.copy()).map(RecoveryPlan::copy).filter(opens).isEmpty()) {
+        parts.fetchCopy(directory.resolve("files"));
       }
     }
   }

@@ -56,7 +56,7 @@ final class RetentionTask {
    * A task that is due.
    *
    * @param zone decides where a day ends
-   * @param isUnfinished whether the last copy or its proof was not completed
+   * @param isUnfinished whether the last base backup or its restore test was not completed
    * @param isSharded whether the set belongs to a sharded cluster
    */
   RetentionTask(

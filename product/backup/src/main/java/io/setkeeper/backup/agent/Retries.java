@@ -7,16 +7,19 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * The pauses after copies that failed. Each copy locks the member, and one that always fails must
- * not lock it again and again. An attempt counts as failed from its lock until its success, in a
- * file, because the failure may be the end of this process. Used by one thread.
+ * The pauses after base backups that failed. Each base backup locks the member, and one that always
+ * fails must not lock it again and again. An attempt counts as failed from its lock until its
+ * success, in a file, because the failure may be the end of this process. Used by one thread.
  */
 final class Retries {
   private static final Duration WITHOUT_LOCK = Duration.ofSeconds(30);
   private static final Duration FIRST = Duration.ofMinutes(10);
   private static final Duration LATER = Duration.ofHours(1);
 
-  /** A rollout ends a lock with each pod. More interruptions may be caused by the copy itself. */
+  /**
+   * A rollout ends a lock with each pod. More interruptions may be caused by the base backup
+   * itself.
+   */
   private static final int FREE_INTERRUPTIONS = 4;
 
   private final Duration every;
@@ -28,7 +31,7 @@ final class Retries {
   /**
    * The pauses after the failures that a file has counted.
    *
-   * @param every the period of the copies: no pause after a lock is longer
+   * @param every the period of the base backups: no pause after a lock is longer
    */
   Retries(Duration every, Path file) {
     this.file = file;

@@ -99,8 +99,8 @@ final class Role {
   }
 
   /**
-   * Whether the copy is still this process's duty, and the set can do without this pod's mongod.
-   * Otherwise two members could be locked at once.
+   * Whether the base backup is still this process's duty, and the set can do without this pod's
+   * mongod. Otherwise two members could be locked at once.
    */
   boolean mayBeLocked() {
     refresh();

@@ -13,15 +13,15 @@ import java.time.Duration;
  * The archive of one replica set while this process adds to it: a thread reads the oplog into a
  * spool, and the caller saves that every minute.
  *
- * <p>A save has all entries of its stretch, so the repository can drop the saves before it. A
- * stretch ends after an hour, or when it is full. Then its files are deleted here.
+ * <p>A save has all entries of its segment, so the repository can drop the saves before it. A
+ * segment ends after an hour, or when it is full. Then its files are deleted here.
  */
 final class SetArchive {
-  /** Larger stretches need more disk. Smaller ones make more snapshots, which slow restic down. */
-  static final long STRETCH_SIZE = 256L * 1024 * 1024;
+  /** Larger segments need more disk. Smaller ones make more snapshots, which slow restic down. */
+  static final long SEGMENT_SIZE = 256L * 1024 * 1024;
 
   private static final Duration SAVE = Duration.ofMinutes(1);
-  private static final Duration STRETCH = Duration.ofHours(1);
+  private static final Duration SEGMENT = Duration.ofHours(1);
   private static final String EFFECT =
       "The oplog can't be uploaded, and is buffered on this pod's disk";
 
@@ -33,7 +33,7 @@ final class SetArchive {
   private final ArchiveTrouble trouble;
   private final Thread thread;
   private Poll minute = timer(SAVE);
-  private Poll hour = timer(STRETCH);
+  private Poll hour = timer(SEGMENT);
   private OpTime savedTo = OpTime.NONE;
   private boolean hasFailed;
   private boolean isBehind;
@@ -101,7 +101,7 @@ final class SetArchive {
   }
 
   /**
-   * Saves the entries so far, or a stretch's worth of them.
+   * Saves the entries so far, or a segment's worth of them.
    *
    * @return whether the repository has taken them
    * @throws BackupFailure if the spool can't be used any more
@@ -111,7 +111,7 @@ final class SetArchive {
     OpTime read = spool.last().orElse(OpTime.NONE);
     Spool.Ready ready = spool.take();
     try {
-      catalog.add(repository.save(ready.folder(), set, ready.from(), ready.to()));
+      catalog.add(repository.save(ready.directory(), set, ready.from(), ready.to()));
     } catch (BackupFailure e) {
       hasFailed = true;
       trouble.has(Step.SAVING, EFFECT, String.valueOf(e.getMessage()));
@@ -122,7 +122,7 @@ final class SetArchive {
     isBehind = savedTo.compareTo(read) < 0;
     trouble.isOver(Step.SAVING);
     if (spool.saved(hour.isOver() || (reader.isTight() && spool.holdsMoreThanAFile()))) {
-      hour = timer(STRETCH);
+      hour = timer(SEGMENT);
     }
     return true;
   }

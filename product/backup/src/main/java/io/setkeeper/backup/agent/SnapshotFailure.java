@@ -1,6 +1,8 @@
 package io.setkeeper.backup.agent;
 
-/** Thrown if there can be no copy from a VolumeSnapshot. A copy of the files may still work. */
+/**
+ * Thrown if there can be no base backup from a VolumeSnapshot. A copy of the files may still work.
+ */
 final class SnapshotFailure extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The job of the pod that has a volume from a VolumeSnapshot in the place of the member's: it saves
- * the files as a copy, and proves it on that volume. Its results are in the repository.
+ * the files as a base backup, and verifies it on that volume. Its results are in the repository.
  *
  * @param set the {@code replicaSetId}
  * @param at the newest entry of the files' oplog, which a majority has
@@ -29,14 +29,14 @@ import org.slf4j.LoggerFactory;
  */
 public record SnapshotJob(String set, OpTime at, Optional<MongoVersion> features, long volume) {
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotJob.class);
-  private static final String VERB = "snapshot";
+  private static final String COMMAND = "snapshot";
   private static final String UNKNOWN = "unknown";
   private static final int ARGUMENTS = 7;
   private static final Duration ARCHIVED = Duration.ofMinutes(5);
 
   /** The job that a program's arguments name; empty if they name none. */
   public static Optional<SnapshotJob> of(List<String> arguments) {
-    if (arguments.size() != ARGUMENTS || !arguments.getFirst().equals(VERB)) {
+    if (arguments.size() != ARGUMENTS || !arguments.getFirst().equals(COMMAND)) {
       return Optional.empty();
     }
     OpTime at =
@@ -54,7 +54,7 @@ public record SnapshotJob(String set, OpTime at, Optional<MongoVersion> features
 
   List<String> arguments() {
     return Stream.of(
-            VERB,
+            COMMAND,
             set,
             at.term(),
             at.seconds(),
@@ -66,10 +66,12 @@ public record SnapshotJob(String set, OpTime at, Optional<MongoVersion> features
   }
 
   /**
-   * Saves and proves the copy. A proof that finds other data is a result, not a failure.
+   * Saves and verifies the base backup. A restore test that finds other data is a result, not a
+   * failure.
    *
    * @param work a directory for restic's cache
-   * @throws BackupFailure if the copy or the result of its proof is not in the repository
+   * @throws BackupFailure if the base backup or the result of its restore test is not in the
+   *     repository
    */
   public void run(BackupSettings settings, Path work) throws InterruptedException {
     Repository repository =
@@ -83,17 +85,20 @@ public record SnapshotJob(String set, OpTime at, Optional<MongoVersion> features
     try {
       new RestoreVerifier(
               settings.program(), repository, catalog, files.resolveSibling("proof"), () -> volume)
-          .prove(copy, files);
+          .verify(copy, files);
     } catch (UnusableBackupException e) {
       repository.delete(List.of(copy.id()));
       throw new BackupFailure("the base backup is unusable: " + e.getMessage(), e);
     }
-    if (catalog.backups().proofs().stream().anyMatch(proof -> proof.id().isEmpty())) {
+    if (catalog.backups().restoreTests().stream()
+        .anyMatch(restoreTest -> restoreTest.id().isEmpty())) {
       throw new BackupFailure("the result of the restore test can't be saved");
     }
   }
 
-  /** What the repository has when the member's backup process has archived up to the copy. */
+  /**
+   * What the repository has when the member's backup process has archived up to the base backup.
+   */
   private Backups onceArchived(Repository repository) throws InterruptedException {
     Poll poll = Poll.of(Duration.ofSeconds(2), ARCHIVED);
     Backups backups = repository.list();

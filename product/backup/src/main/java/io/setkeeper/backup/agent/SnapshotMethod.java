@@ -56,7 +56,8 @@ final class SnapshotMethod implements BaseBackupMethod {
   }
 
   /**
-   * Deletes objects that could not be deleted at the end of their copy, until it is interrupted.
+   * Deletes objects that could not be deleted at the end of their base backup, until it is
+   * interrupted.
    */
   void sweep() throws InterruptedException {
     while (true) {
@@ -131,7 +132,8 @@ final class SnapshotMethod implements BaseBackupMethod {
     long leastBytes = 2 * DiskSpace.used(attempt.settings().data());
     long volume = attempt.settings().data().toFile().getTotalSpace();
     BaseBackupAttempt.Moment moment =
-        attempt.whileLocked(goesOn -> steps.await(Step.CUT, snapshotClass, goesOn::getAsBoolean));
+        attempt.whileLocked(
+            shouldContinue -> steps.await(Step.CUT, snapshotClass, shouldContinue::getAsBoolean));
     OpTime at = moment.at();
     attempt.archiver().hurry(new OpTime(at.term(), at.seconds() + 1, 1));
     attempt.catalog().hasStep("Waiting for a volume to be provisioned from the VolumeSnapshot");
@@ -193,7 +195,7 @@ final class SnapshotMethod implements BaseBackupMethod {
       return true;
     }
 
-    /** Reads the repository. The job deletes its copy again if mongod can't open it. */
+    /** Reads the repository. The job deletes its base backup again if mongod can't open it. */
     void read() throws InterruptedException {
       Backups saved = attempt.repository().list();
       Backups known = attempt.catalog().backups();
@@ -205,8 +207,10 @@ final class SnapshotMethod implements BaseBackupMethod {
                   .map(BaseBackup::id)
                   .toList());
       own(saved).stream().filter(it -> !own(known).contains(it)).forEach(attempt::saved);
-      saved.proofs().stream()
-          .filter(proof -> known.proofs().stream().noneMatch(it -> it.id().equals(proof.id())))
+      saved.restoreTests().stream()
+          .filter(
+              restoreTest ->
+                  known.restoreTests().stream().noneMatch(it -> it.id().equals(restoreTest.id())))
           .forEach(attempt.catalog()::add);
     }
 

@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The steps of one attempt at a copy from a VolumeSnapshot, as the sidecar takes them.
+ * The steps of one attempt to take a base backup from a VolumeSnapshot, as the sidecar takes them.
  *
  * @param attempt a word that no other attempt has
  */
@@ -26,8 +26,8 @@ record SnapshotSteps(Function<SnapshotRequest, SnapshotAnswer> sidecar, String a
 
   /** What is done between two requests. */
   interface Meanwhile {
-    /** Returns whether the wait goes on. */
-    boolean goesOn() throws InterruptedException;
+    /** Returns whether the wait continues. */
+    boolean shouldContinue() throws InterruptedException;
   }
 
   /** Waits until a step is done. */
@@ -47,7 +47,7 @@ record SnapshotSteps(Function<SnapshotRequest, SnapshotAnswer> sidecar, String a
     long begun = System.nanoTime();
     long untroubled = begun;
     long logged = begun;
-    while (meanwhile.goesOn()) {
+    while (meanwhile.shouldContinue()) {
       SnapshotAnswer answer = ask(step, arguments);
       Interruption.check();
       if (answer.state() == State.DONE) {
@@ -117,7 +117,7 @@ record SnapshotSteps(Function<SnapshotRequest, SnapshotAnswer> sidecar, String a
   }
 
   /**
-   * The wait for one step of a copy from a VolumeSnapshot. Pure.
+   * The wait for one step of a base backup from a VolumeSnapshot. Pure.
    *
    * @param limit how long the step may take
    * @param troubleLimit how long an error may last
@@ -142,7 +142,7 @@ record SnapshotSteps(Function<SnapshotRequest, SnapshotAnswer> sidecar, String a
     }
 
     /**
-     * Why the step is given up; empty if it is done, or the wait goes on.
+     * Why the step is given up; empty if it is done, or the wait continues.
      *
      * @param waited the time since the first request
      * @param troubled the time since the last answer without an error

@@ -51,7 +51,7 @@ final class TopologyWriter {
   private final MongoClient mongod;
   private final Inventory inventory;
   private final BackupCatalog catalog;
-  private final Path folder;
+  private final Path directory;
   private Optional<Topology> known = Optional.empty();
   private Optional<Topology> saved = Optional.empty();
   private Instant due = Instant.MIN;
@@ -63,12 +63,12 @@ final class TopologyWriter {
       MongoClient mongod,
       Repository repository,
       BackupCatalog catalog,
-      Path folder) {
+      Path directory) {
     this.settings = settings;
     this.mongod = mongod;
     this.inventory = new Inventory(repository.withStrictListings());
     this.catalog = catalog;
-    this.folder = folder;
+    this.directory = directory;
   }
 
   /**
@@ -143,7 +143,7 @@ final class TopologyWriter {
     Topology next = new TopologyUpdate(seen).saved(ClusterBackups.of(own(all), seen, all).sets());
     note(next);
     if (!saved.equals(Optional.of(next))) {
-      inventory.saveTopology(DataFiles.empty(folder), set, next);
+      inventory.saveTopology(DataFiles.empty(directory), set, next);
       saved = Optional.of(next);
       return;
     }

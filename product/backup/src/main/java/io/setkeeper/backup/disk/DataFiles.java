@@ -16,25 +16,27 @@ import java.util.regex.Pattern;
 /** The files in the data directory of a mongod. */
 public final class DataFiles {
   /**
-   * What a copy of a locked mongod does not need. The lock comes after a checkpoint, so the journal
-   * has nothing that the other files lack (measured).
+   * What a base backup of a locked mongod does not need. The lock comes after a checkpoint, so the
+   * journal has nothing that the other files lack (measured).
    */
   private static final Set<String> LEFT_OUT =
       Set.of("journal", "diagnostic.data", "mongod.lock", "lost+found");
 
-  /** What a copy can't do without. Anything else is left out if this process may not read it. */
+  /**
+   * What a base backup can't do without. Anything else is left out if this process may not read it.
+   */
   private static final Pattern OF_MONGOD = Pattern.compile(".*\\.wt|WiredTiger.*|storage\\.bson");
 
   private DataFiles() {}
 
-  /** Visits the files that a copy has. The mongod may be using them, and deleting some. */
+  /** Visits the files that a base backup has. The mongod may be using them, and deleting some. */
   static void forEach(Path from, BiConsumer<Path, BasicFileAttributes> visit) throws IOException {
     Files.walkFileTree(
         from,
         new SimpleFileVisitor<>() {
           @Override
-          public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
-            return isLeftOut(from, folder)
+          public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
+            return isLeftOut(from, directory)
                 ? FileVisitResult.SKIP_SUBTREE
                 : FileVisitResult.CONTINUE;
           }
@@ -57,7 +59,7 @@ public final class DataFiles {
         });
   }
 
-  /** Whether a copy of a data directory does not have a file. */
+  /** Whether a base backup of a data directory does not have a file. */
   static boolean isLeftOut(Path from, Path file) {
     String name = String.valueOf(file.getFileName());
     return from.equals(file.getParent())
@@ -66,12 +68,12 @@ public final class DataFiles {
   }
 
   /** Makes an empty directory, whatever was there. */
-  public static Path empty(Path folder) {
+  public static Path empty(Path directory) {
     try {
-      FileTree.delete(folder);
-      return Files.createDirectories(folder);
+      FileTree.delete(directory);
+      return Files.createDirectories(directory);
     } catch (IOException e) {
-      throw new BackupFailure("the directory %s can't be used: %s".formatted(folder, e), e);
+      throw new BackupFailure("the directory %s can't be used: %s".formatted(directory, e), e);
     }
   }
 }

@@ -76,32 +76,32 @@ public record DiskSpace(Path work, OptionalLong limit, boolean isInContainer) {
   }
 
   /** The bytes that may still be written into a directory; negative if it has too many already. */
-  public long room(Path folder) {
-    return Math.min(roomOnDisk(folder), roomInLimit(folder));
+  public long room(Path directory) {
+    return Math.min(roomOnDisk(directory), roomInLimit(directory));
   }
 
   /**
    * Checks that more bytes may be written into a directory.
    *
-   * @param what the subject of the message, such as "the proof"
+   * @param what the subject of the message, such as "the restore test"
    * @throws BackupFailure if not
    */
-  public void check(Path folder, long bytes, String what) {
-    long inLimit = roomInLimit(folder);
-    long onDisk = roomOnDisk(folder);
+  public void check(Path directory, long bytes, String what) {
+    long inLimit = roomInLimit(directory);
+    long onDisk = roomOnDisk(directory);
     if (bytes <= Math.min(inLimit, onDisk)) {
       return;
     }
     String needs =
         "%s needs %d MB of free disk space in %s"
-            .formatted(what, Math.ceilDiv(bytes, MEGABYTE), folder);
+            .formatted(what, Math.ceilDiv(bytes, MEGABYTE), directory);
     if (inLimit < onDisk) {
       throw new BackupFailure(
           "%s, and the pod's ephemeral-storage limit or sizeLimit of %d MB leaves %d MB. %s"
               .formatted(needs, megabytes(limit.orElseThrow()), megabytes(inLimit), REMEDY));
     }
     throw new BackupFailure(
-        hasReserve(folder)
+        hasReserve(directory)
             ? "%s, and %d MB are free beside the reserve that keeps pods from being evicted. %s"
                 .formatted(needs, megabytes(onDisk), REMEDY)
             : "%s, and %d MB are free".formatted(needs, megabytes(onDisk)));
@@ -111,24 +111,24 @@ public record DiskSpace(Path work, OptionalLong limit, boolean isInContainer) {
     return Math.max(0, bytes) / MEGABYTE;
   }
 
-  private boolean isWork(Path folder) {
-    return folder.toAbsolutePath().startsWith(work);
+  private boolean isWork(Path directory) {
+    return directory.toAbsolutePath().startsWith(work);
   }
 
-  private boolean hasReserve(Path folder) {
-    return isInContainer && isWork(folder);
+  private boolean hasReserve(Path directory) {
+    return isInContainer && isWork(directory);
   }
 
-  private long roomOnDisk(Path folder) {
-    Path existing = folder.toAbsolutePath();
+  private long roomOnDisk(Path directory) {
+    Path existing = directory.toAbsolutePath();
     while (!Files.exists(existing)) {
       existing = Objects.requireNonNull(existing.getParent());
     }
     try {
       FileStore disk = Files.getFileStore(existing);
-      return disk.getUsableSpace() - (hasReserve(folder) ? reserve(disk.getTotalSpace()) : 0);
+      return disk.getUsableSpace() - (hasReserve(directory) ? reserve(disk.getTotalSpace()) : 0);
     } catch (IOException e) {
-      throw new BackupFailure("the directory %s can't be used: %s".formatted(folder, e), e);
+      throw new BackupFailure("the directory %s can't be used: %s".formatted(directory, e), e);
     }
   }
 
@@ -137,18 +137,18 @@ public record DiskSpace(Path work, OptionalLong limit, boolean isInContainer) {
     return total / 100 * EVICTION_PERCENT + Math.min(total / 100 * MARGIN_PERCENT, MOST_MARGIN);
   }
 
-  private long roomInLimit(Path folder) {
-    return limit.isPresent() && isWork(folder)
+  private long roomInLimit(Path directory) {
+    return limit.isPresent() && isWork(directory)
         ? limit.getAsLong() - BESIDE - used(work)
         : Long.MAX_VALUE;
   }
 
   /** The bytes of all files in a directory. They may be changing. */
-  public static long used(Path folder) {
+  public static long used(Path directory) {
     AtomicLong size = new AtomicLong();
     try {
       Files.walkFileTree(
-          folder,
+          directory,
           new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
@@ -162,7 +162,7 @@ public record DiskSpace(Path work, OptionalLong limit, boolean isInContainer) {
             }
           });
     } catch (IOException e) {
-      throw new BackupFailure("the directory %s can't be read: %s".formatted(folder, e), e);
+      throw new BackupFailure("the directory %s can't be read: %s".formatted(directory, e), e);
     }
     return size.get();
   }

@@ -39,9 +39,9 @@ public final class FileMirror {
   private final Path to;
   private final Map<Path, Version> copied = new HashMap<>();
 
-  /** Is asked before each part of a file whether the copy goes on. */
+  /** Is asked before each part of a file whether the copy continues. */
   interface Progress {
-    boolean goesOn(long doneBytes, long allBytes);
+    boolean shouldContinue(long doneBytes, long allBytes);
   }
 
   private record Version(long size, FileTime modified, Optional<Object> inode) {
@@ -116,7 +116,7 @@ public final class FileMirror {
     for (Map.Entry<Path, Version> file : files.entrySet()) {
       long before = done;
       try {
-        if (!copy(file.getKey(), (bytes, _) -> progress.goesOn(before + bytes, all))) {
+        if (!copy(file.getKey(), (bytes, _) -> progress.shouldContinue(before + bytes, all))) {
           return false;
         }
         copied.put(file.getKey(), file.getValue());
@@ -128,7 +128,7 @@ public final class FileMirror {
       }
       done += file.getValue().size();
     }
-    return progress.goesOn(all, all);
+    return progress.shouldContinue(all, all);
   }
 
   private boolean copy(Path name, Progress progress) throws IOException {
@@ -143,7 +143,7 @@ public final class FileMirror {
                     PosixFilePermissions.fromString("rw-------")))) {
       long size = in.size();
       long done = 0;
-      while (done < size && progress.goesOn(done, size)) {
+      while (done < size && progress.shouldContinue(done, size)) {
         long part = in.transferTo(done, Math.min(PART, size - done), out);
         if (part == 0) {
           throw new Shortened(name);

@@ -17,35 +17,36 @@ public final class MirrorProgress implements FileMirror.Progress {
 
   private final String step;
   private final Consumer<String> out;
-  private final Path folder;
-  private final BooleanSupplier goesOn;
+  private final Path directory;
+  private final BooleanSupplier shouldContinue;
   private Poll report = Poll.of(REPORT, REPORT);
   private Poll space = Poll.of(SPACE, SPACE);
 
   /**
    * Reports that the pass begins.
    *
-   * @param folder the directory of the copy
+   * @param directory the directory of the copy
    */
-  public MirrorProgress(String step, Consumer<String> out, Path folder, BooleanSupplier goesOn) {
+  public MirrorProgress(
+      String step, Consumer<String> out, Path directory, BooleanSupplier shouldContinue) {
     this.step = step;
     this.out = out;
-    this.folder = folder;
-    this.goesOn = goesOn;
+    this.directory = directory;
+    this.shouldContinue = shouldContinue;
     out.accept(step);
   }
 
   @Override
-  public boolean goesOn(long doneBytes, long allBytes) {
+  public boolean shouldContinue(long doneBytes, long allBytes) {
     if (space.isOver()) {
       DiskSpace.ofProcess()
-          .check(folder, Math.max(0, allBytes - doneBytes), "the rest of the base backup");
+          .check(directory, Math.max(0, allBytes - doneBytes), "the rest of the base backup");
       space = Poll.of(SPACE, SPACE);
     }
     if (report.isOver()) {
       out.accept("%s: %d of %d MB".formatted(step, doneBytes / MEGABYTE, allBytes / MEGABYTE));
       report = Poll.of(REPORT, REPORT);
     }
-    return goesOn.getAsBoolean();
+    return shouldContinue.getAsBoolean();
   }
 }

@@ -14,8 +14,8 @@ public final class SnapshotFiles {
   private SnapshotFiles() {}
 
   /**
-   * Moves the files that a copy has into a new directory, and deletes the member's journal. Then
-   * there is room for the proof's directory beside that one.
+   * Moves the files that a base backup has into a new directory, and deletes the member's journal.
+   * Then there is room for the restore test's directory beside that one.
    *
    * @param data the member's data directory on that volume
    * @return the new directory

@@ -28,8 +28,8 @@ import org.bson.BsonDocument;
 import org.bson.BsonInt32;
 
 /**
- * A mongod on a copy of a member's files. Only this machine reaches it, and it requires no login.
- * It deletes no expired documents, which a comparison would miss.
+ * A mongod on a copy of a member's files. Only this machine reaches it, and it requires no
+ * authentication. It deletes no expired documents, which a comparison would miss.
  *
  * <p>It never gets the member's options. Without a role, it does not contact the cluster that the
  * files of a shard or of a config server name.

@@ -122,7 +122,8 @@ public record ClusterRewrite(ClusterAddresses to, boolean isFrozen, Consumer<Str
     for (BsonDocument shard : shards.find().into(new ArrayList<>())) {
       shard.put(
           "host", new BsonString(to.insteadOf(shard.getString("host").getValue()).orElseThrow()));
-      // A shard reports its members only with a higher version, and has that of its copy again.
+      // A shard reports its members only with a higher version, and has that of its base backup
+      // again.
       shard.replace(CONFIG_VERSION, new BsonInt64(-1));
       if (BsonBoolean.TRUE.equals(shard.remove("draining"))) {
         out.accept(

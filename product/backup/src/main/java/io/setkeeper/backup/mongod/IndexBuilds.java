@@ -14,8 +14,8 @@ import org.bson.BsonString;
 import org.bson.BsonValue;
 
 /**
- * The index builds that were in progress at the restored moment. The recovered mongod goes on with
- * them, and until they have ended, nobody knows which indexes the data has.
+ * The index builds that were in progress at the restored moment. The recovered mongod resumes them,
+ * and until they have ended, nobody knows which indexes the data has.
  */
 public final class IndexBuilds {
   private static final Duration PAUSE = Duration.ofMillis(200);

@@ -23,8 +23,8 @@ import org.bson.RawBsonDocument;
 import org.bson.types.ObjectId;
 
 /**
- * The oplog in a copy's files, while a mongod that is in no set has them open. It applies the
- * entries at its next start as a member of a set. Used by one thread.
+ * The oplog in a base backup's files, while a mongod that is in no set has them open. It applies
+ * the entries at its next start as a member of a set. Used by one thread.
  */
 final class LocalOplog {
   /** The size up to which an insert takes an entry, to which mongod adds an {@code _id}. */

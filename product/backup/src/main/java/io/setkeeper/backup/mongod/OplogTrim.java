@@ -22,14 +22,14 @@ import org.bson.BsonTimestamp;
 import org.bson.RawBsonDocument;
 
 /**
- * The removal of the entries that no recovery needs from the oplog in a copy's files, while a
- * mongod that is in no set has them open. No other collection changes.
+ * The removal of the entries that no recovery needs from the oplog in a base backup's files, while
+ * a mongod that is in no set has them open. No other collection changes.
  *
  * <p>Why this is safe: the files have all writes up to their checkpoint, and a recovery applies the
  * entries after it. It reads earlier ones only for a transaction that was open at the checkpoint.
  * {@code config.transactions} names the first entry of each, and the parts of a large write without
  * a session directly follow each other. All of these stay, and so does the last entry. An index
- * build goes on from the catalog. A write that is retried after its entry is gone fails, as it does
+ * build resumes from the catalog. A write that is retried after its entry is gone fails, as it does
  * when an oplog rolls over, and is never applied twice.
  */
 final class OplogTrim {
@@ -180,7 +180,7 @@ final class OplogTrim {
                 .append("dropTarget", BsonBoolean.TRUE));
     String table = stats.getDocument("wiredTiger").getString("uri").getValue();
     Path old = files.resolve(table.substring(table.lastIndexOf(':') + 1) + ".wt");
-    // mongod deletes the file a moment after a checkpoint. If not, the copy is only larger.
+    // mongod deletes the file a moment after a checkpoint. If not, the base backup is only larger.
     Poll poll = Poll.of(Duration.ofMillis(200), DROPPED);
     do {
       checkpoint();

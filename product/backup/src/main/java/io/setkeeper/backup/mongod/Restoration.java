@@ -18,9 +18,9 @@ import org.bson.BsonString;
 import org.bson.RawBsonDocument;
 
 /**
- * The recovery of a copy's files to a later time. mongod does it itself: the archived entries are
- * inserted into the files' oplog, and mongod applies them when it starts as a member of a set. Its
- * other ways to replay an oplog fail on index builds (measured).
+ * The recovery of a base backup's files to a later time. mongod does it itself: the archived
+ * entries are inserted into the files' oplog, and mongod applies them when it starts as a member of
+ * a set. Its other ways to replay an oplog fail on index builds (measured).
  *
  * <p>Each step can be repeated. After a crash, begin with new files.
  *
@@ -38,7 +38,7 @@ public record Restoration(Path program, Path files, Supervision supervision) {
   /**
    * Recovers the files.
    *
-   * @param copied the newest entry of the copy's oplog
+   * @param copied the newest entry of the base backup's oplog
    * @param later the entries to apply
    * @return the mongod that has them open, as the primary of a new replica set. It may still run
    *     {@link IndexBuilds}.
@@ -113,8 +113,8 @@ public record Restoration(Path program, Path files, Supervision supervision) {
   }
 
   /**
-   * Checks every collection. That also corrects its count, which is that of the copy until then
-   * (measured).
+   * Checks every collection. That also corrects its count, which is that of the base backup until
+   * then (measured).
    *
    * @throws BackupFailure if one is damaged
    */

@@ -19,13 +19,13 @@ import org.bson.BsonValue;
 
 /**
  * The sidecars' user in restored data. The data has the users of its second, and the restored pods
- * have the present login. Without that login the sidecars could add no member. No other user is
- * changed.
+ * have the current credentials. Without these credentials the sidecars could add no member. No
+ * other user is changed.
  *
  * <p>The key file and the members' certificates are not in the data. Neither are the keys in {@code
  * admin.system.keys} derived from them: they sign the cluster time, and a primary makes new ones.
  *
- * @param recovered a primary that requires no login
+ * @param recovered a primary that requires no authentication
  */
 public record RestoredSidecarUser(CloneMongod recovered) {
   private static final String EXTERNAL = "$external";
@@ -34,18 +34,18 @@ public record RestoredSidecarUser(CloneMongod recovered) {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   /**
-   * Lets a login in.
+   * Makes the mongod accept these credentials.
    *
-   * @return what the user must know about logins; empty if the set has none
+   * @return what the user must know about credentials; empty if the set has none
    */
-  public Optional<String> admit(Optional<Credentials> login) {
+  public Optional<String> admit(Optional<Credentials> credentials) {
     boolean hasUsers =
         recovered.client().getDatabase("admin").getCollection("system.users").find().first()
             != null;
-    if (login.isEmpty()) {
+    if (credentials.isEmpty()) {
       return hasUsers ? Optional.of(AS_THEN) : Optional.empty();
     }
-    Credentials user = login.get();
+    Credentials user = credentials.get();
     String database = user.isCertificate() ? EXTERNAL : user.authSource();
     List<BsonValue> found =
         recovered

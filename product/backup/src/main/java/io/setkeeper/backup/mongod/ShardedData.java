@@ -12,8 +12,8 @@ import org.bson.conversions.Bson;
  *
  * <p>Such files have the addresses of their cluster. A mongod that opens them with its role joins
  * it: a restored shard writes its own address into the original's {@code config.shards}, and the
- * routers then write into the copy. A restored config server sends its routers' writes to the
- * original shards (both measured). The manifests may not show the role, so the data decides.
+ * routers then write into the restored shard. A restored config server sends its routers' writes to
+ * the original shards (both measured). The manifests may not show the role, so the data decides.
  */
 public final class ShardedData {
   private ShardedData() {}

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The versions that decide which mongod can open a copy. */
+/** The versions that decide which mongod can open a base backup. */
 public final class Versions {
   private static final Pattern RELEASE = Pattern.compile("db version v(\\S+)");
 

@@ -19,19 +19,19 @@ import java.util.stream.Stream;
 import org.bson.RawBsonDocument;
 
 /**
- * Stretches of the archived oplog that follow each other.
+ * Segments of the archived oplog that follow each other.
  *
- * @param folders a directory for each, in order
+ * @param directories a directory for each, in order
  * @param limit the last entry that counts
  */
-public record ArchivedOplog(List<Path> folders, Limit limit) implements LaterEntries {
+public record ArchivedOplog(List<Path> directories, Limit limit) implements LaterEntries {
   private static final int LENGTH = 4;
 
   /** An entry can be a little larger than the largest document, 16 MiB. */
   private static final int LONGEST = 32 * 1024 * 1024;
 
   public ArchivedOplog {
-    folders = List.copyOf(folders);
+    directories = List.copyOf(directories);
   }
 
   /**
@@ -43,14 +43,14 @@ public record ArchivedOplog(List<Path> folders, Limit limit) implements LaterEnt
   @Override
   public OpTime read(OpTime after, Consumer<RawBsonDocument> to) {
     Reader reader = new Reader(after, limit, to);
-    for (Path folder : folders) {
-      reader.beginStretch();
-      reader.read(folder);
+    for (Path directory : directories) {
+      reader.beginSegment();
+      reader.read(directory);
     }
     return reader.finish();
   }
 
-  /** The reader of stretches whose files may come in several directories. */
+  /** The reader of segments whose files may come in several directories. */
   public static final class Reader {
     private final Limit limit;
     private final Consumer<RawBsonDocument> to;
@@ -90,14 +90,14 @@ public record ArchivedOplog(List<Path> folders, Limit limit) implements LaterEnt
       return last;
     }
 
-    /** Each stretch must have the last entry so far. Otherwise, some may be missing between. */
-    public void beginStretch() {
+    /** Each segment must have the last entry so far. Otherwise, some may be missing between. */
+    public void beginSegment() {
       connected = false;
     }
 
-    /** Reads the next files of the stretch. */
-    public void read(Path folder) {
-      for (Path file : files(folder)) {
+    /** Reads the next files of the segment. */
+    public void read(Path directory) {
+      for (Path file : files(directory)) {
         try (DataInputStream in =
             new DataInputStream(new BufferedInputStream(Files.newInputStream(file), 1 << 16))) {
           for (int first = in.read(); first >= 0; first = in.read()) {
@@ -139,8 +139,8 @@ public record ArchivedOplog(List<Path> folders, Limit limit) implements LaterEnt
     }
   }
 
-  private static List<Path> files(Path folder) {
-    try (Stream<Path> files = Files.list(folder)) {
+  private static List<Path> files(Path directory) {
+    try (Stream<Path> files = Files.list(directory)) {
       return files.sorted().toList();
     } catch (IOException e) {
       throw new BackupFailure("the archived oplog can't be read: " + e, e);

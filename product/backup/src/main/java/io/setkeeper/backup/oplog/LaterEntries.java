@@ -4,7 +4,7 @@ import io.setkeeper.core.state.OpTime;
 import java.util.function.Consumer;
 import org.bson.RawBsonDocument;
 
-/** The entries that a restore applies to a copy. */
+/** The entries that a restore applies to a base backup. */
 public interface LaterEntries {
   /**
    * Reads the entries after a position, each one once and in order.

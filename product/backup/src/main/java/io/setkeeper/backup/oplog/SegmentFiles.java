@@ -13,23 +13,23 @@ import java.util.Optional;
 import org.bson.RawBsonDocument;
 
 /**
- * The files of a stretch of the oplog that is being archived. Each one has entries in BSON, one
+ * The files of a segment of the oplog that is being archived. Each one has entries in BSON, one
  * after the other, as in the files of mongodump, and is named after its first entry. A file that
  * was ended does not change any more. Used by one thread.
  */
 public final class SegmentFiles implements AutoCloseable {
-  private final Path folder;
+  private final Path directory;
   private Optional<OutputStream> open = Optional.empty();
   private OpTime from = OpTime.NONE;
   private OpTime to = OpTime.NONE;
 
   /**
-   * Begins a stretch.
+   * Begins a segment.
    *
-   * @param folder an empty directory
+   * @param directory an empty directory
    */
-  public SegmentFiles(Path folder) {
-    this.folder = folder;
+  public SegmentFiles(Path directory) {
+    this.directory = directory;
   }
 
   /** Adds an entry. */
@@ -37,21 +37,21 @@ public final class SegmentFiles implements AutoCloseable {
     OpTime at = Entries.position(entry);
     try {
       if (open.isEmpty()) {
-        Path file = file(folder, at);
+        Path file = file(directory, at);
         open = Optional.of(new BufferedOutputStream(Files.newOutputStream(file), 1 << 16));
       }
       ByteBuffer bytes = entry.getByteBuffer().asNIO();
       Channels.newChannel(open.get()).write(bytes);
     } catch (IOException e) {
-      throw new BackupFailure("the oplog can't be written to %s: %s".formatted(folder, e), e);
+      throw new BackupFailure("the oplog can't be written to %s: %s".formatted(directory, e), e);
     }
     from = from.isNone() ? at : from;
     to = at;
   }
 
   /** The file that begins with an entry. */
-  static Path file(Path folder, OpTime first) {
-    return folder.resolve("%010d-%010d.bson".formatted(first.seconds(), first.increment()));
+  static Path file(Path directory, OpTime first) {
+    return directory.resolve("%010d-%010d.bson".formatted(first.seconds(), first.increment()));
   }
 
   /** Ends the current file. The next entry begins another one. */
@@ -61,7 +61,7 @@ public final class SegmentFiles implements AutoCloseable {
         open.get().close();
       }
     } catch (IOException e) {
-      throw new BackupFailure("the oplog can't be written to %s: %s".formatted(folder, e), e);
+      throw new BackupFailure("the oplog can't be written to %s: %s".formatted(directory, e), e);
     } finally {
       open = Optional.empty();
     }
@@ -78,8 +78,8 @@ public final class SegmentFiles implements AutoCloseable {
   }
 
   /** The directory. */
-  public Path folder() {
-    return folder;
+  public Path directory() {
+    return directory;
   }
 
   @Override

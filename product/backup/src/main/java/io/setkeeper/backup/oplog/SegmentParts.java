@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The choice of the files of a stretch that a restore needs, in parts that it fetches. Pure. */
+/** The choice of the files of a segment that a restore needs, in parts that it fetches. Pure. */
 public final class SegmentParts {
   /** The size of a part, unless one file is larger. */
   static final long LARGEST = 256L * 1024 * 1024;
@@ -24,7 +24,7 @@ public final class SegmentParts {
   /**
    * The files from the one that has an entry, up to the one that has the limit.
    *
-   * @param files all files of the stretch, in order. Each is named after its first entry.
+   * @param files all files of the segment, in order. Each is named after its first entry.
    */
   public static List<List<Contents.Item>> of(List<Contents.Item> files, OpTime after, Limit limit) {
     List<List<Contents.Item>> parts = new ArrayList<>();

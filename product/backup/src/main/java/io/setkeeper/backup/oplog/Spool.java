@@ -14,14 +14,14 @@ import org.bson.RawBsonDocument;
 
 /**
  * The entries of the oplog on their way to the repository. One thread adds them to files that wait.
- * Another one moves these files into the directory of the current stretch, and saves it. So the
+ * Another one moves these files into the directory of the current segment, and saves it. So the
  * directory does not change during a save, however long that takes.
  *
- * <p>A stretch must have no gap, and must begin with the last entry of the one before it. So a file
- * after a gap begins a stretch, and the last entry of a stretch stays for the next one.
+ * <p>A segment must have no gap, and must begin with the last entry of the one before it. So a file
+ * after a gap begins a segment, and the last entry of a segment stays for the next one.
  */
 public final class Spool implements AutoCloseable {
-  private static final int FILES_IN_A_STRETCH = 8;
+  private static final int FILES_IN_A_SEGMENT = 8;
 
   /**
    * A file.
@@ -30,19 +30,19 @@ public final class Spool implements AutoCloseable {
    */
   private record Part(OpTime from, OpTime to, long size, int lastSize, boolean isAfterGap) {}
 
-  /** A stretch that can be saved. */
-  public record Ready(Path folder, OpTime from, OpTime to) {}
+  /** A segment that can be saved. */
+  public record Ready(Path directory, OpTime from, OpTime to) {}
 
-  private final Path folder;
-  private final Path stretch;
-  private final long stretchSize;
+  private final Path directory;
+  private final Path segment;
+  private final long segmentSize;
   private final SegmentFiles writer;
   private final Deque<Part> waiting = new ArrayDeque<>();
   private Optional<Part> open = Optional.empty();
   private long waitingSize;
   private boolean isAfterGap;
 
-  /** The first entry in the directory of the stretch, its last file, and the bytes that it took. */
+  /** The first entry in the directory of the segment, its last file, and the bytes that it took. */
   private OpTime from = OpTime.NONE;
 
   private Optional<Part> taken = Optional.empty();
@@ -52,19 +52,19 @@ public final class Spool implements AutoCloseable {
   /**
    * An empty spool.
    *
-   * @param folder an empty directory, which is deleted in the end
-   * @param stretchSize the bytes after which a stretch ends
+   * @param directory an empty directory, which is deleted in the end
+   * @param segmentSize the bytes after which a segment ends
    */
-  public Spool(Path folder, long stretchSize) {
-    this.folder = folder;
-    this.stretch = folder.resolve("stretch");
-    this.stretchSize = stretchSize;
-    this.writer = new SegmentFiles(folder);
+  public Spool(Path directory, long segmentSize) {
+    this.directory = directory;
+    this.segment = directory.resolve("stretch");
+    this.segmentSize = segmentSize;
+    this.writer = new SegmentFiles(directory);
   }
 
   /** The bytes after which a file ends. */
   public long fileSize() {
-    return stretchSize / FILES_IN_A_STRETCH;
+    return segmentSize / FILES_IN_A_SEGMENT;
   }
 
   /** Adds the entry after {@link #last}. */
@@ -103,12 +103,12 @@ public final class Spool implements AutoCloseable {
     return waitingSize + unsavedSize;
   }
 
-  /** Whether the next save will end the stretch. */
+  /** Whether the next save will end the segment. */
   public synchronized boolean isFull() {
-    return waitingSize > 0 && takenSize + waitingSize >= stretchSize;
+    return waitingSize > 0 && takenSize + waitingSize >= segmentSize;
   }
 
-  /** Whether the end of the stretch would free a noticeable part of the disk. */
+  /** Whether the end of the segment would free a noticeable part of the disk. */
   public synchronized boolean holdsMoreThanAFile() {
     return takenSize >= fileSize();
   }
@@ -122,11 +122,11 @@ public final class Spool implements AutoCloseable {
     }
   }
 
-  /** Moves files that wait into the stretch, as long as it has room. Needs unsaved entries. */
+  /** Moves files that wait into the segment, as long as it has room. Needs unsaved entries. */
   public synchronized Ready take() {
     try {
-      Files.createDirectories(stretch);
-      while (takenSize < stretchSize) {
+      Files.createDirectories(segment);
+      while (takenSize < segmentSize) {
         if (waiting.isEmpty()) {
           cut();
         }
@@ -137,13 +137,13 @@ public final class Spool implements AutoCloseable {
         if (next.isAfterGap || from.isNone()) {
           begin(next.from);
         }
-        Files.move(SegmentFiles.file(folder, next.from), SegmentFiles.file(stretch, next.from));
+        Files.move(SegmentFiles.file(directory, next.from), SegmentFiles.file(segment, next.from));
         taken = Optional.of(waiting.removeFirst());
         waitingSize -= next.size;
         takenSize += next.size;
         unsavedSize += next.size;
       }
-      return new Ready(stretch, from, taken.orElseThrow().to);
+      return new Ready(segment, from, taken.orElseThrow().to);
     } catch (IOException e) {
       throw unusable(e);
     }
@@ -152,21 +152,21 @@ public final class Spool implements AutoCloseable {
   /**
    * Takes note that the repository has what was taken.
    *
-   * @param ends whether the stretch ends although it has room
+   * @param ends whether the segment ends although it has room
    * @return whether it has ended, so that its files are deleted
    */
   public synchronized boolean saved(boolean ends) {
     unsavedSize = 0;
-    if (!ends && takenSize < stretchSize) {
+    if (!ends && takenSize < segmentSize) {
       return false;
     }
     Part last = taken.orElseThrow();
-    Path entry = folder.resolve("last");
-    try (InputStream in = Files.newInputStream(SegmentFiles.file(stretch, last.from))) {
+    Path entry = directory.resolve("last");
+    try (InputStream in = Files.newInputStream(SegmentFiles.file(segment, last.from))) {
       in.skipNBytes(last.size - last.lastSize);
       Files.copy(in, entry);
       begin(last.to);
-      Files.move(entry, SegmentFiles.file(stretch, last.to));
+      Files.move(entry, SegmentFiles.file(segment, last.to));
       taken = Optional.of(new Part(last.to, last.to, last.lastSize, last.lastSize, false));
       return true;
     } catch (IOException e) {
@@ -175,8 +175,8 @@ public final class Spool implements AutoCloseable {
   }
 
   private void begin(OpTime first) throws IOException {
-    FileTree.delete(stretch);
-    Files.createDirectories(stretch);
+    FileTree.delete(segment);
+    Files.createDirectories(segment);
     from = first;
     takenSize = 0;
   }
@@ -208,21 +208,21 @@ public final class Spool implements AutoCloseable {
     waitingSize -= part.size;
     isAfterGap = false;
     try {
-      Files.deleteIfExists(SegmentFiles.file(folder, part.from));
+      Files.deleteIfExists(SegmentFiles.file(directory, part.from));
     } catch (IOException e) {
       throw unusable(e);
     }
   }
 
   private BackupFailure unusable(IOException e) {
-    return new BackupFailure("the oplog can't be written to %s: %s".formatted(folder, e), e);
+    return new BackupFailure("the oplog can't be written to %s: %s".formatted(directory, e), e);
   }
 
   @Override
   public synchronized void close() {
     dropOpen();
     try {
-      FileTree.delete(folder);
+      FileTree.delete(directory);
     } catch (IOException e) {
       throw unusable(e);
     }

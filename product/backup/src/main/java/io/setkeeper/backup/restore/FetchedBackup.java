@@ -34,34 +34,34 @@ public final class FetchedBackup implements LaterEntries {
   private static final int MOST_REPLACED = 3;
 
   private interface Use<T> {
-    T of(OplogSegment stretch) throws InterruptedException;
+    T of(OplogSegment segment) throws InterruptedException;
   }
 
   private record Parts(
-      OplogSegment stretch, List<List<Contents.Item>> files, boolean continuesAfterLimit) {}
+      OplogSegment segment, List<List<Contents.Item>> files, boolean continuesAfterLimit) {}
 
   private final Repository repository;
   private final RecoveryPlan plan;
-  private final Path folder;
+  private final Path directory;
   private final List<Parts> oplog = new ArrayList<>();
   private OptionalLong copyBytes = OptionalLong.empty();
 
   /**
    * Asks the repository for the files of the oplog.
    *
-   * @param folder a directory for a part of the oplog
+   * @param directory a directory for a part of the oplog
    * @throws AbortedException if it can't say
    */
-  public FetchedBackup(Repository repository, RecoveryPlan plan, Path folder)
+  public FetchedBackup(Repository repository, RecoveryPlan plan, Path directory)
       throws InterruptedException {
     this.repository = repository;
     this.plan = plan;
-    this.folder = folder;
+    this.directory = directory;
     OpTime after = plan.copy().at();
-    for (OplogSegment stretch : plan.stretches()) {
+    for (OplogSegment segment : plan.segments()) {
       OpTime from = after;
-      oplog.add(withCurrent(stretch, current -> parts(current, from)));
-      after = stretch.to();
+      oplog.add(withCurrent(segment, current -> parts(current, from)));
+      after = segment.to();
     }
   }
 
@@ -69,7 +69,7 @@ public final class FetchedBackup implements LaterEntries {
     return plan;
   }
 
-  /** The size of the copy's files. */
+  /** The size of the base backup's files. */
   public long copyBytes() throws InterruptedException {
     try {
       if (copyBytes.isEmpty()) {
@@ -96,7 +96,7 @@ public final class FetchedBackup implements LaterEntries {
     return oplog.stream().flatMap(it -> it.files().stream()).mapToLong(SegmentParts::bytes);
   }
 
-  /** Fetches the copy. */
+  /** Fetches the base backup. */
   public void fetchCopy(Path files) throws InterruptedException {
     try {
       repository.restore(plan.copy().id(), files);
@@ -105,17 +105,20 @@ public final class FetchedBackup implements LaterEntries {
     }
   }
 
-  /** An older copy needs the same oplog and more, so a failure here is {@link AbortedException}. */
+  /**
+   * An older base backup needs the same oplog and more, so a failure here is {@link
+   * AbortedException}.
+   */
   @Override
   public OpTime read(OpTime after, Consumer<RawBsonDocument> to) throws InterruptedException {
     ArchivedOplog.Reader reader = new ArchivedOplog.Reader(after, plan.limit(), to);
     for (Parts planned : oplog) {
       var _ =
           withCurrent(
-              planned.stretch(),
+              planned.segment(),
               current ->
                   read(
-                      current.equals(planned.stretch()) ? planned : parts(current, reader.last()),
+                      current.equals(planned.segment()) ? planned : parts(current, reader.last()),
                       reader));
     }
     try {
@@ -126,14 +129,14 @@ public final class FetchedBackup implements LaterEntries {
   }
 
   private OpTime read(Parts parts, ArchivedOplog.Reader reader) throws InterruptedException {
-    reader.beginStretch();
+    reader.beginSegment();
     for (List<Contents.Item> part : parts.files()) {
       try {
-        repository.contents().restore(parts.stretch().id(), part, DataFiles.empty(folder));
+        repository.contents().restore(parts.segment().id(), part, DataFiles.empty(directory));
         checkComplete(part);
-        reader.read(folder);
+        reader.read(directory);
       } finally {
-        var _ = DataFiles.empty(folder);
+        var _ = DataFiles.empty(directory);
       }
     }
     if (parts.continuesAfterLimit()) {
@@ -142,38 +145,39 @@ public final class FetchedBackup implements LaterEntries {
     return reader.last();
   }
 
-  private Parts parts(OplogSegment stretch, OpTime after) throws InterruptedException {
-    List<Contents.Item> files = repository.contents().files(stretch.id());
+  private Parts parts(OplogSegment segment, OpTime after) throws InterruptedException {
+    List<Contents.Item> files = repository.contents().files(segment.id());
     return new Parts(
-        stretch,
+        segment,
         SegmentParts.of(files, after, plan.limit()),
         SegmentParts.continuesAfter(files, plan.limit()));
   }
 
   /**
-   * Uses a stretch, or the one that has replaced it. A running set saves its newest stretch again
-   * each minute, and deletes the earlier saves each hour. A large copy takes longer to fetch.
+   * Uses a segment, or the one that has replaced it. A running set saves its newest segment again
+   * each minute, and deletes the earlier saves each hour. A large base backup takes longer to
+   * fetch.
    */
   private <T> T withCurrent(OplogSegment planned, Use<T> use) throws InterruptedException {
-    OplogSegment stretch = planned;
+    OplogSegment segment = planned;
     for (int replaced = 0; ; replaced++) {
       try {
-        return use.of(stretch);
+        return use.of(segment);
       } catch (BackupFailure e) {
         Optional<OplogSegment> next =
-            replaced < MOST_REPLACED ? replacement(stretch) : Optional.empty();
+            replaced < MOST_REPLACED ? replacement(segment) : Optional.empty();
         if (next.isEmpty()) {
-          throw new AbortedException(failure(stretch, e));
+          throw new AbortedException(failure(segment, e));
         }
-        stretch = next.get();
+        segment = next.get();
       }
     }
   }
 
-  /** A longer stretch with the same entries; empty if there is none, or nobody can say. */
+  /** A longer segment with the same entries; empty if there is none, or nobody can say. */
   private Optional<OplogSegment> replacement(OplogSegment old) throws InterruptedException {
     try {
-      return repository.list().only(old.set()).stretches().stream()
+      return repository.list().only(old.set()).segments().stream()
           .filter(it -> it.from().compareTo(old.from()) <= 0 && it.to().compareTo(old.to()) > 0)
           .max(Comparator.comparing(OplogSegment::to));
     } catch (BackupFailure e) {
@@ -184,7 +188,7 @@ public final class FetchedBackup implements LaterEntries {
   /** restic succeeds if a name matches nothing, and the entries would not show the gap. */
   private void checkComplete(List<Contents.Item> part) {
     for (Contents.Item file : part) {
-      if (folder.resolve(file.name()).toFile().length() != file.bytes()) {
+      if (directory.resolve(file.name()).toFile().length() != file.bytes()) {
         throw new BackupFailure("the file %s was not fetched".formatted(file.name()));
       }
     }
@@ -194,8 +198,8 @@ public final class FetchedBackup implements LaterEntries {
     return failure("the base backup of " + copy.at().words(), copy.id(), e);
   }
 
-  private static BackupFailure failure(OplogSegment stretch, BackupFailure e) {
-    return failure("the archived oplog since " + stretch.from().words(), stretch.id(), e);
+  private static BackupFailure failure(OplogSegment segment, BackupFailure e) {
+    return failure("the archived oplog since " + segment.from().words(), segment.id(), e);
   }
 
   private static BackupFailure failure(String what, String id, BackupFailure e) {

@@ -16,20 +16,20 @@ final class RestoreProgress implements AutoCloseable {
   /**
    * Begins to print.
    *
-   * @param proof the last proof, which has restored about the same data
+   * @param restoreTest the last restore test, which has restored about the same data
    */
-  RestoreProgress(Optional<RestoreTestResult> proof, Consumer<String> out) {
+  RestoreProgress(Optional<RestoreTestResult> restoreTest, Consumer<String> out) {
     Instant begun = Instant.now();
-    out.accept(ReportText.estimate(proof, Duration.ZERO));
-    thread = Thread.ofVirtual().name("progress").start(() -> print(proof, begun, out));
+    out.accept(ReportText.estimate(restoreTest, Duration.ZERO));
+    thread = Thread.ofVirtual().name("progress").start(() -> print(restoreTest, begun, out));
   }
 
   private static void print(
-      Optional<RestoreTestResult> proof, Instant begun, Consumer<String> out) {
+      Optional<RestoreTestResult> restoreTest, Instant begun, Consumer<String> out) {
     try {
       while (true) {
         Thread.sleep(EVERY);
-        out.accept(ReportText.estimate(proof, Duration.between(begun, Instant.now())));
+        out.accept(ReportText.estimate(restoreTest, Duration.between(begun, Instant.now())));
       }
     } catch (InterruptedException closed) {
       Thread.currentThread().interrupt();

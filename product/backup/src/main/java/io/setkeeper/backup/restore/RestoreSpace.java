@@ -24,8 +24,9 @@ import java.util.OptionalLong;
 import java.util.Set;
 
 /**
- * The check that a restore fits on a member's volume: the copy, the oplog that is inserted into it,
- * and a journal. The oplog counts without compression, which leaves room for the data that it adds.
+ * The check that a restore fits on a member's volume: the base backup, the oplog that is inserted
+ * into it, and a journal. The oplog counts without compression, which leaves room for the data that
+ * it adds.
  */
 public final class RestoreSpace {
   /** The remedy for a refusal that rests on an estimate or on the reserve. */
@@ -77,8 +78,8 @@ public final class RestoreSpace {
   }
 
   /**
-   * Why a restore that a proof has made does not fit on a volume; empty if it does. A replay can
-   * need more than the estimate: {@code $out} has the old collection and the new one at once.
+   * Why a restore that a restore test has made does not fit on a volume; empty if it does. A replay
+   * can need more than the estimate: {@code $out} has the old collection and the new one at once.
    *
    * @param peak the most bytes that its files had
    */
@@ -94,16 +95,16 @@ public final class RestoreSpace {
 
   /**
    * Why a second that is offered does not fit on an empty volume; empty if all do. The largest
-   * restore from a copy is that of the last second before the next one.
+   * restore from a base backup is that of the last second before the next one.
    *
    * @param own the backups of one replica set
    * @param volume the size of the volume in bytes
    */
   public static Optional<String> obstacle(
-      Repository repository, Backups own, long volume, Path folder) throws InterruptedException {
+      Repository repository, Backups own, long volume, Path directory) throws InterruptedException {
     Set<String> ids = new HashSet<>();
     own.copies().forEach(copy -> ids.add(copy.id()));
-    own.stretches().forEach(stretch -> ids.add(stretch.id()));
+    own.segments().forEach(segment -> ids.add(segment.id()));
     Map<String, Long> sizes = new HashMap<>(repository.contents().recordedSizes(ids));
     List<BaseBackup> copies = own.copies();
     for (int i = copies.size() - 1; i >= 0; i--) {
@@ -118,12 +119,12 @@ public final class RestoreSpace {
         files = Math.max(files, size(repository, sizes, copies.get(i + 1).id()));
       }
       long oplog = 0;
-      for (OplogSegment stretch : plan.stretches()) {
-        oplog += size(repository, sizes, stretch.id());
+      for (OplogSegment segment : plan.segments()) {
+        oplog += size(repository, sizes, segment.id());
       }
       if (files + oplog + FetchedBackup.JOURNAL > volume) {
-        // The first and the last stretch count only in part.
-        oplog = new FetchedBackup(repository, plan, folder).oplogBytes();
+        // The first and the last segment count only in part.
+        oplog = new FetchedBackup(repository, plan, directory).oplogBytes();
       }
       if (files + oplog + FetchedBackup.JOURNAL > volume) {
         return Optional.of(

@@ -14,11 +14,12 @@ import java.util.concurrent.FutureTask;
  * The guard of the disk's reserve during work that writes much. The sizes that were checked before
  * it are estimates, and others write to the disk, too.
  *
- * @param what the subject of the message, such as "the proof"
- * @param folders the directories that the work fills
+ * @param what the subject of the message, such as "the restore test"
+ * @param directories the directories that the work fills
  * @param canOverride whether the user can waive the reserve and the limit
  */
-public record SpaceWatch(DiskSpace space, String what, List<Path> folders, boolean canOverride) {
+public record SpaceWatch(
+    DiskSpace space, String what, List<Path> directories, boolean canOverride) {
   /** What must stay free even without a reserve, because mongod aborts on a full disk. */
   static final long MARGIN = 32L * 1024 * 1024;
 
@@ -30,8 +31,8 @@ public record SpaceWatch(DiskSpace space, String what, List<Path> folders, boole
   }
 
   /** A guard of this process's disk. */
-  public static SpaceWatch of(String what, Path... folders) {
-    return new SpaceWatch(DiskSpace.ofProcess(), what, List.of(folders), false);
+  public static SpaceWatch of(String what, Path... directories) {
+    return new SpaceWatch(DiskSpace.ofProcess(), what, List.of(directories), false);
   }
 
   /** A guard of a restore. */
@@ -63,7 +64,7 @@ public record SpaceWatch(DiskSpace space, String what, List<Path> folders, boole
     Thread thread = Thread.ofVirtual().name(Thread.currentThread().getName()).start(task);
     try {
       while (!thread.join(PAUSE)) {
-        folders.forEach(this::check);
+        directories.forEach(this::check);
         step.run();
       }
       var _ = task.get();
@@ -80,11 +81,11 @@ public record SpaceWatch(DiskSpace space, String what, List<Path> folders, boole
     }
   }
 
-  private void check(Path folder) {
+  private void check(Path directory) {
     try {
-      space.check(folder, MARGIN, what + " was stopped because it still");
+      space.check(directory, MARGIN, what + " was stopped because it still");
     } catch (BackupFailure e) {
-      throw canOverride && space.whole().room(folder) >= MARGIN
+      throw canOverride && space.whole().room(directory) >= MARGIN
           ? new AbortedException(e.getMessage() + ". " + RestoreSpace.TRY_ANYWAY)
           : new AbortedException(e);
     }

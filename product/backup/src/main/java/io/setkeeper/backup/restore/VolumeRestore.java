@@ -64,15 +64,16 @@ record VolumeRestore(
     }
     checkSize(repository, plans.getFirst().copy());
     Backups own = backups.only(plans.getFirst().copy().set());
-    try (RestoreProgress _ = new RestoreProgress(own.lastProof(), out)) {
+    try (RestoreProgress _ = new RestoreProgress(own.lastRestoreTest(), out)) {
       FetchedBackup fetched = fetch(repository, plans, text);
       RecoveryPlan plan = fetched.plan();
       try {
         apply(fetched, text);
       } catch (BackupFailure e) {
-        // A copy that mongod can't open is deleted by its proof. A set can end before that.
-        boolean mayBeUnproved = plan.copy().equals(own.copies().getLast());
-        if (!mayBeUnproved || plan.equals(plans.getLast()) || !mayOlderCopyHelp(e)) {
+        // A base backup that mongod can't open is deleted by its restore test. A set can end before
+        // that.
+        boolean mayBeUnverified = plan.copy().equals(own.copies().getLast());
+        if (!mayBeUnverified || plan.equals(plans.getLast()) || !mayOlderCopyHelp(e)) {
           throw e;
         }
         out.accept("Falling back to an older base backup, because " + e.getMessage());
@@ -134,7 +135,7 @@ record VolumeRestore(
         .isPresent();
   }
 
-  /** Fetches the copy of the first plan whose copy is sound, if the disk has room for the plan. */
+  /** Fetches the first undamaged base backup among the plans, if the disk has room for its plan. */
   private FetchedBackup fetch(Repository repository, List<RecoveryPlan> plans, ReportText text)
       throws IOException, InterruptedException {
     RecoveryPlan plan = plans.getFirst();

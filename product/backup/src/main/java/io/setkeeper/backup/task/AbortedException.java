@@ -3,8 +3,9 @@ package io.setkeeper.backup.task;
 import io.setkeeper.repository.BackupFailure;
 
 /**
- * A failure that says nothing against the files of a copy: memory, disk space or the archived oplog
- * are missing, or mongod makes no progress. The copy stays, and another one would not help.
+ * A failure that is not caused by the files of a base backup: memory, disk space or the archived
+ * oplog are missing, or mongod makes no progress. The base backup stays, and another one would not
+ * help.
  */
 public final class AbortedException extends RuntimeException {
   private static final long serialVersionUID = 1L;

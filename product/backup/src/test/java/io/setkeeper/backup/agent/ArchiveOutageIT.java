@@ -51,12 +51,12 @@ class ArchiveOutageIT {
   private volatile String said = "";
   private final BackupCatalog catalog =
       new BackupCatalog(report -> said = report.map(BackupReport::trouble).orElse(""));
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   @Test
   void theOplogCollectsOnTheDiskWithinItsRoomAndIsSavedWholeAfterwards() throws Exception {
     int port = ClosedPort.free();
-    Path files = Files.createDirectories(folder.resolve("oplog"));
+    Path files = Files.createDirectories(directory.resolve("oplog"));
     try (Background _ = mongod(port);
         S3Server s3 = S3Server.start();
         MongoClient mongod =
@@ -65,7 +65,8 @@ class ArchiveOutageIT {
       BareMongod.awaitPrimary(mongod, TIMEOUT);
       Map<String, String> environment = new HashMap<>(s3.variables("shop"));
       environment.put("RESTIC_PASSWORD", "secret");
-      Repository repository = new Repository(environment, "shop/mongo", folder.resolve("restic"));
+      Repository repository =
+          new Repository(environment, "shop/mongo", directory.resolve("restic"));
       repository.create();
       catalog.begin(Backups.NONE, Optional.of(SET));
       OpTime first = write(mongod, 0, 1);
@@ -113,7 +114,11 @@ class ArchiveOutageIT {
 
   private Background mongod(int port) throws Exception {
     return BareMongod.start(
-        folder.resolve("member"), port, "--replSet=rs0", "--bind_ip=127.0.0.1", "--oplogSize=100");
+        directory.resolve("member"),
+        port,
+        "--replSet=rs0",
+        "--bind_ip=127.0.0.1",
+        "--oplogSize=100");
   }
 
   /** Writes orders of 100 kB, and returns the newest entry of the oplog. */
@@ -130,10 +135,10 @@ class ArchiveOutageIT {
   private List<Integer> orders(Repository repository, OpTime first, OpTime last) throws Exception {
     List<Path> fetched = new ArrayList<>();
     Limit limit = Limit.at(last);
-    for (OplogSegment stretch :
-        repository.list().plan(new BaseBackup("", SET, first), limit).orElseThrow().stretches()) {
-      fetched.add(folder.resolve(stretch.id()));
-      repository.restore(stretch.id(), fetched.getLast());
+    for (OplogSegment segment :
+        repository.list().plan(new BaseBackup("", SET, first), limit).orElseThrow().segments()) {
+      fetched.add(directory.resolve(segment.id()));
+      repository.restore(segment.id(), fetched.getLast());
     }
     List<Integer> orders = new ArrayList<>();
     var _ =

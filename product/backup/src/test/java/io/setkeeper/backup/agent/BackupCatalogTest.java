@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The report of a backup process. */
 class BackupCatalogTest {
   private static final String SET = "6b06ee4c1e690628ad44c896";
-  private static final RestoreTestResult PROOF =
+  private static final RestoreTestResult RESTORE_TEST =
       new RestoreTestResult(Instant.ofEpochSecond(1_797_000_100L), Duration.ofSeconds(7), "");
   private Optional<BackupReport> reported = Optional.empty();
   private final BackupCatalog catalog = new BackupCatalog(report -> reported = report);
@@ -40,11 +40,11 @@ class BackupCatalogTest {
     return new Backups(
         List.of(new BaseBackup("copy", SET, at(0))),
         List.of(new OplogSegment("oplog", SET, at(0), at(second))),
-        List.of(new Verification("proof", SET, PROOF)));
+        List.of(new Verification("proof", SET, RESTORE_TEST)));
   }
 
   @Test
-  void aProcessThatTakesOverReportsTheProofOfTheOneBefore() {
+  void aProcessThatTakesOverReportsTheRestoreTestOfTheOneBefore() {
     catalog.begin(archivedTo(60), Optional.of(SET));
 
     assertThat(reported)
@@ -53,7 +53,7 @@ class BackupCatalogTest {
                 Instant.EPOCH,
                 List.of(new Window(at(0).seconds(), at(59).seconds())),
                 Optional.of(Instant.ofEpochSecond(at(0).seconds())),
-                Optional.of(PROOF),
+                Optional.of(RESTORE_TEST),
                 ""));
   }
 
@@ -117,15 +117,16 @@ class BackupCatalogTest {
   }
 
   @Test
-  void retentionThatKeepsFailingIsReportedUntilItSucceeds(@TempDir Path folder) throws Exception {
+  void retentionThatKeepsFailingIsReportedUntilItSucceeds(@TempDir Path directory)
+      throws Exception {
     Repository unusable =
-        new Repository(Map.of(), "shop/mongo", Files.createFile(folder.resolve("file")));
+        new Repository(Map.of(), "shop/mongo", Files.createFile(directory.resolve("file")));
     RetentionTask retention =
         new RetentionTask(
             Retention.parse("1d"), ZoneOffset.UTC, unusable, catalog, () -> false, () -> false);
     catalog.begin(archivedTo(60), Optional.of(SET));
     catalog.add(new OplogSegment("superseded", SET, at(0), at(30)));
-    Instant later = PROOF.ended().plus(Duration.ofHours(12));
+    Instant later = RESTORE_TEST.ended().plus(Duration.ofHours(12));
 
     retention.afterCopy(SET, later);
     assertThat(faultsOnThePod()).isEmpty();
@@ -155,7 +156,7 @@ class BackupCatalogTest {
   }
 
   private List<String> faultsOnThePod() {
-    return BackupReport.parse(reported.orElseThrow().withAt(PROOF.ended()).json())
+    return BackupReport.parse(reported.orElseThrow().withAt(RESTORE_TEST.ended()).json())
         .orElseThrow()
         .maintenanceFaults();
   }

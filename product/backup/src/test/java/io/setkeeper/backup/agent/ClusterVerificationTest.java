@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class ClusterVerificationTest {
   @Test
-  void aShardThatIsNotArchivedFailsTheProofUnlessItIsNew() {
+  void aShardThatIsNotArchivedFailsTheRestoreTestUnlessItIsNew() {
     Topology topology =
         new Topology(
             "shop",

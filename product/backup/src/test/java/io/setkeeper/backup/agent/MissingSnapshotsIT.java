@@ -41,23 +41,23 @@ class MissingSnapshotsIT {
   private static final int DAY = 86_400;
   private static final BaseBackup BASE = new BaseBackup("base", "rs", at(1));
 
-  private final Path folder;
+  private final Path directory;
   private final Path snapshots;
   private final Repository repository;
   private final BackupCatalog catalog = new BackupCatalog(_ -> {});
 
-  MissingSnapshotsIT(@TempDir Path folder) throws InterruptedException {
-    this.folder = folder;
-    snapshots = folder.resolve("repository/snapshots");
+  MissingSnapshotsIT(@TempDir Path directory) throws InterruptedException {
+    this.directory = directory;
+    snapshots = directory.resolve("repository/snapshots");
     repository =
         new Repository(
             Map.of(
                 "RESTIC_REPOSITORY",
-                folder.resolve("repository").toString(),
+                directory.resolve("repository").toString(),
                 "RESTIC_PASSWORD",
                 "secret"),
             "shop/mongo",
-            folder.resolve("work"));
+            directory.resolve("work"));
     repository.create();
   }
 
@@ -89,7 +89,7 @@ class MissingSnapshotsIT {
     Path original = file(segment.id());
     Files.copy(original, snapshots.resolve(segment.id().substring(0, 8) + "0".repeat(56)));
 
-    assertThat(repository.list().stretches()).containsExactly(segment);
+    assertThat(repository.list().segments()).containsExactly(segment);
     assertThat(readUpTo(3, segment)).isEqualTo(at(3));
     repository.delete(List.of(segment.id()));
     assertThat(original).doesNotExist();
@@ -104,18 +104,18 @@ class MissingSnapshotsIT {
     }
     Backups all = repository.list();
     Path monthly = file(all.copies().getFirst().id());
-    Path aside = folder.resolve("aside");
+    Path aside = directory.resolve("aside");
 
     // The snapshot is unreadable from the start of the process on.
     Files.move(monthly, aside);
     Files.writeString(monthly, "unreadable".repeat(10));
-    var _ = DataFiles.empty(folder.resolve("work"));
+    var _ = DataFiles.empty(directory.resolve("work"));
     catalog.begin(repository.list(), Optional.of("rs"));
     tidy();
     Files.delete(monthly);
     Files.move(aside, monthly);
     // restic 0.14 has cached the damaged file.
-    var _ = DataFiles.empty(folder.resolve("work"));
+    var _ = DataFiles.empty(directory.resolve("work"));
     assertThat(repository.list()).isEqualTo(all);
 
     // Without a warning, the storage first lists nothing, and then omits one snapshot.
@@ -149,7 +149,7 @@ class MissingSnapshotsIT {
 
   private OpTime readUpTo(int second, OplogSegment segment) throws InterruptedException {
     RecoveryPlan plan = new RecoveryPlan(BASE, List.of(segment), Limit.endOf(at(second).seconds()));
-    return new FetchedBackup(repository, plan, folder.resolve("oplog")).read(BASE.at(), _ -> {});
+    return new FetchedBackup(repository, plan, directory.resolve("oplog")).read(BASE.at(), _ -> {});
   }
 
   private Path file(String id) throws IOException {
@@ -164,14 +164,14 @@ class MissingSnapshotsIT {
 
   /** One entry for each second, each in a file of its own. */
   private Path entries(int from, int to) {
-    try (SegmentFiles files = new SegmentFiles(DataFiles.empty(folder.resolve("entries")))) {
+    try (SegmentFiles files = new SegmentFiles(DataFiles.empty(directory.resolve("entries")))) {
       for (int second = from; second <= to; second++) {
         BsonDocument entry =
             new BsonDocument("ts", Entries.timestamp(at(second))).append("t", new BsonInt64(1));
         files.add(new RawBsonDocument(entry, new BsonDocumentCodec()));
         files.cut();
       }
-      return files.folder();
+      return files.directory();
     }
   }
 

@@ -57,11 +57,11 @@ class OplogSourceIT {
   private final List<Integer> ports = new ArrayList<>();
   private final AtomicReference<BackupReport> report = new AtomicReference<>(BackupReport.NONE);
   private final BackupCatalog catalog = new BackupCatalog(next -> next.ifPresent(report::set));
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   @Test
   @Tag("long")
-  void theArchiveGoesOnAndIndexBuildsAreNamedUntilHalfOfTheOplogIsWritten() throws Exception {
+  void theArchiveContinuesAndIndexBuildsAreNamedUntilHalfOfTheOplogIsWritten() throws Exception {
     try (Background _ = mongod();
         Background _ = mongod();
         Background _ = mongod();
@@ -86,7 +86,7 @@ class OplogSourceIT {
                 repository,
                 catalog,
                 archiver,
-                new Retries(Duration.ofDays(1), folder.resolve("failed")));
+                new Retries(Duration.ofDays(1), directory.resolve("failed")));
 
         lockForLong(attempt, primary);
 
@@ -94,7 +94,7 @@ class OplogSourceIT {
         SOON.until(() -> refreshed(role).ahead().isEmpty());
         awaitArchived(archiver, attempt.set(), write(primary, 1));
         assertThat(lock().held()).isFalse();
-        assertThat(catalog.backups().stretches())
+        assertThat(catalog.backups().segments())
             .as("the archive has no gap")
             .allSatisfy(it -> assertThat(it.from()).isEqualTo(first()));
       } finally {
@@ -117,7 +117,7 @@ class OplogSourceIT {
       initiate(primary, first, 2);
       Repository repository = repository();
       archiveAWrite(archiver(former, first, repository), primary);
-      OpTime end = catalog.backups().stretches().getLast().to();
+      OpTime end = catalog.backups().segments().getLast().to();
       var _ = write(primary, 1);
 
       primary.getDatabase("admin").runCommand(withTheThirdMember(primary));
@@ -128,7 +128,7 @@ class OplogSourceIT {
       assertAsksThePrimaryAgain(added, end);
       archiveAWrite(archiver(added, next, repository), primary);
 
-      assertThat(catalog.backups().stretches().getLast().from())
+      assertThat(catalog.backups().segments().getLast().from())
           .as("the start of the new member's part of the archive")
           .isEqualTo(end);
       assertCompletesAnArchiveAtShutdown(repository, added, end, write(primary, 1));
@@ -139,13 +139,13 @@ class OplogSourceIT {
   private void assertCompletesAnArchiveAtShutdown(
       Repository repository, MongoClient member, OpTime end, OpTime last) throws Exception {
     String set = "6b06ee4c1e690628ad44c896";
-    Path files = Files.createDirectory(folder.resolve("base"));
+    Path files = Files.createDirectory(directory.resolve("base"));
     Files.writeString(files.resolve("data"), "data");
     BaseBackup base = repository.save(files, set, end, Optional.empty());
     SOON.until(() -> OplogTail.hasHere(member, last));
 
     WriteStop.Result stop = new WriteStop.Result(last, Optional.of(Instant.now()));
-    Path spool = folder.resolve("final");
+    Path spool = directory.resolve("final");
     Supplier<MongoClient> silent =
         () -> {
           throw new MongoException("no answer");
@@ -232,11 +232,11 @@ class OplogSourceIT {
     Repository repository =
         new Repository(
             Map.of(
-                "RESTIC_REPOSITORY", folder.resolve("repository").toString(),
+                "RESTIC_REPOSITORY", directory.resolve("repository").toString(),
                 "RESTIC_PASSWORD", "secret",
                 "PATH", System.getenv("PATH")),
             "shop/mongo",
-            folder.resolve("restic"));
+            directory.resolve("restic"));
     repository.create();
     return repository;
   }
@@ -251,12 +251,12 @@ class OplogSourceIT {
         role,
         repository,
         catalog,
-        folder.resolve("oplog"));
+        directory.resolve("oplog"));
   }
 
   private void lockForLong(BaseBackupAttempt attempt, MongoClient primary) {
     BaseBackupAttempt.LockedWork slowCopy =
-        goesOn -> {
+        shouldContinue -> {
           OpTime during = write(primary, 1);
           awaitArchived(attempt.archiver(), attempt.set(), during);
           assertThat(OplogTail.newestHere(attempt.mongod())).isLessThan(during);
@@ -269,8 +269,8 @@ class OplogSourceIT {
           assertThatThrownBy(attempt::begin).hasMessageContaining("too far behind");
 
           var _ = write(primary, 20 * MEGABYTE);
-          assertThat(goesOn.getAsBoolean()).isTrue();
-          SOON.until(() -> write(primary, MEGABYTE), _ -> !goesOn.getAsBoolean());
+          assertThat(shouldContinue.getAsBoolean()).isTrue();
+          SOON.until(() -> write(primary, MEGABYTE), _ -> !shouldContinue.getAsBoolean());
           return true;
         };
 
@@ -280,7 +280,7 @@ class OplogSourceIT {
   }
 
   private OpTime first() {
-    return catalog.backups().stretches().getFirst().from();
+    return catalog.backups().segments().getFirst().from();
   }
 
   private BaseBackupProgress.Lock lock() {
@@ -342,7 +342,7 @@ class OplogSourceIT {
 
   private Background mongod() throws IOException {
     ports.add(ClosedPort.free());
-    Path data = folder.resolve("member-" + ports.size());
+    Path data = directory.resolve("member-" + ports.size());
     return BareMongod.start(
         data, ports.getLast(), "--replSet=rs0", "--bind_ip=127.0.0.1", "--oplogSize=60");
   }

@@ -28,14 +28,14 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 @Needs(Need.RESTIC)
 class RetentionTaskIT {
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   private static OpTime night(String day, int later) {
     return new OpTime(1, Instant.parse(day + "T03:00:00Z").getEpochSecond() + later, 1);
   }
 
   private Path files(String content) throws Exception {
-    Path files = Files.createDirectories(folder.resolve("files"));
+    Path files = Files.createDirectories(directory.resolve("files"));
     Files.writeString(files.resolve("data"), content);
     return files;
   }
@@ -49,10 +49,10 @@ class RetentionTaskIT {
   void aMonthlyCopyAnEarlierSetAndADescriptionCanBeFetchedAfterThePrune() throws Exception {
     Map<String, String> environment =
         Map.of(
-            "RESTIC_REPOSITORY", folder.resolve("repository").toString(),
+            "RESTIC_REPOSITORY", directory.resolve("repository").toString(),
             "RESTIC_PASSWORD", "secret",
             "SETKEEPER_BACKUP_KEEP", "1d,monthly=2");
-    Repository repository = new Repository(environment, "shop/mongo", folder.resolve("work"));
+    Repository repository = new Repository(environment, "shop/mongo", directory.resolve("work"));
     repository.create();
     backUp(repository, "lost", "2025-06-01");
     for (String day : List.of("2026-01-30", "2026-01-31", "2026-02-09", "2026-02-10")) {
@@ -61,7 +61,7 @@ class RetentionTaskIT {
     Inventory inventory = new Inventory(repository);
     Description described =
         inventory.save(
-            DataFiles.empty(folder.resolve("description")),
+            DataFiles.empty(directory.resolve("description")),
             new Description("", "rs", 1, 1, "digest", Optional.empty()),
             "{}");
     BackupCatalog catalog = new BackupCatalog(_ -> {});
@@ -84,14 +84,14 @@ class RetentionTaskIT {
     for (String day : List.of("2025-06-01", "2026-01-31")) {
       RecoveryPlan plan = catalog.backups().plans(night(day, 0).seconds()).getFirst();
       assertThat(fetched(repository, plan.copy().id())).hasContent("copy of " + day);
-      assertThat(fetched(repository, plan.stretches().getFirst().id()))
+      assertThat(fetched(repository, plan.segments().getFirst().id()))
           .hasContent("oplog of " + day);
     }
     assertThat(inventory.read(described)).isEqualTo("{}");
   }
 
   private Path fetched(Repository repository, String id) throws Exception {
-    repository.restore(id, folder.resolve(id));
-    return folder.resolve(id).resolve("data");
+    repository.restore(id, directory.resolve(id));
+    return directory.resolve(id).resolve("data");
   }
 }

@@ -11,8 +11,8 @@ class RetriesTest {
   private final Path file;
   private final Retries retries;
 
-  RetriesTest(@TempDir Path folder) {
-    file = folder.resolve("failures");
+  RetriesTest(@TempDir Path directory) {
+    file = directory.resolve("failures");
     retries = new Retries(Duration.ofDays(1), file);
   }
 

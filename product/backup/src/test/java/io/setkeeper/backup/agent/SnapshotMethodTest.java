@@ -103,7 +103,7 @@ class SnapshotMethodTest {
   }
 
   @Test
-  void theMembersJournalTakesNoRoomFromTheProof(@TempDir Path data) throws IOException {
+  void theMembersJournalTakesNoRoomFromTheRestoreTest(@TempDir Path data) throws IOException {
     Files.createFile(Files.createDirectories(data.resolve("journal")).resolve("WiredTigerLog.1"));
 
     var _ = SnapshotFiles.gather(data);

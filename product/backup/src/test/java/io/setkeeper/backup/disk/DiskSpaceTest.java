@@ -14,15 +14,15 @@ import org.junit.jupiter.api.io.TempDir;
 class DiskSpaceTest {
   private static final long MB = 1 << 20;
 
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   @Test
-  void whatTheWorkFolderHoldsCountsAgainstTheLimit() throws IOException {
-    DiskSpace space = new DiskSpace(folder, OptionalLong.of(330 * MB), false);
-    Path copy = folder.resolve("copy");
+  void whatTheWorkDirectoryHoldsCountsAgainstTheLimit() throws IOException {
+    DiskSpace space = new DiskSpace(directory, OptionalLong.of(330 * MB), false);
+    Path copy = directory.resolve("copy");
     space.check(copy, 8 * MB, "the copy");
 
-    Files.write(Files.createDirectory(folder.resolve("oplog")).resolve("1"), new byte[3 << 20]);
+    Files.write(Files.createDirectory(directory.resolve("oplog")).resolve("1"), new byte[3 << 20]);
 
     assertThatThrownBy(() -> space.check(copy, 8 * MB, "the copy"))
         .hasMessageContainingAll(
@@ -31,19 +31,19 @@ class DiskSpaceTest {
 
   @Test
   void theMembersOwnVolumeHasNoLimit() {
-    DiskSpace space = new DiskSpace(folder.resolve("work"), OptionalLong.of(MB), true);
+    DiskSpace space = new DiskSpace(directory.resolve("work"), OptionalLong.of(MB), true);
 
-    assertThat(space.room(folder.resolve("work"))).isNegative();
-    assertThat(space.room(folder.resolve("data"))).isPositive();
+    assertThat(space.room(directory.resolve("work"))).isNegative();
+    assertThat(space.room(directory.resolve("data"))).isPositive();
   }
 
   @Test
   void onANodeTheBackupsLeaveMoreFreeThanTheKubeletDemands() throws IOException {
     long reserve =
-        new DiskSpace(folder, OptionalLong.empty(), false).room(folder)
-            - new DiskSpace(folder, OptionalLong.empty(), true).room(folder);
+        new DiskSpace(directory, OptionalLong.empty(), false).room(directory)
+            - new DiskSpace(directory, OptionalLong.empty(), true).room(directory);
 
-    assertThat(reserve).isGreaterThan(Files.getFileStore(folder).getTotalSpace() / 100 * 15);
+    assertThat(reserve).isGreaterThan(Files.getFileStore(directory).getTotalSpace() / 100 * 15);
     assertThat(DiskSpace.reserve(20_000 * MB)).isEqualTo(4000 * MB);
     assertThat(DiskSpace.reserve(1_000_000 * MB)).isEqualTo(154_096 * MB);
   }

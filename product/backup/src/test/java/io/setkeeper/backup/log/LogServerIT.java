@@ -73,9 +73,9 @@ class LogServerIT {
   }
 
   @Test
-  void archivedAndRecentAccidentsAreFoundAndARestoreStopsDirectlyBeforeOne(@TempDir Path folder)
+  void archivedAndRecentAccidentsAreFoundAndARestoreStopsDirectlyBeforeOne(@TempDir Path directory)
       throws Exception {
-    try (BackedUpMongod set = new BackedUpMongod(folder);
+    try (BackedUpMongod set = new BackedUpMongod(directory);
         ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       BaseBackup copy = set.saveCopy();
       MongoDatabase shop = set.client().getDatabase("shop");
@@ -91,8 +91,8 @@ class LogServerIT {
       var _ = set.insert("shop", "ticks", "{}");
       LogServer server =
           new LogServer(
-              set.settings(folder),
-              folder.resolve("restic"),
+              set.settings(directory),
+              directory.resolve("restic"),
               new RecentOplog(set.client(), () -> Optional.of(BackedUpMongod.SET), _ -> {}));
       Thread.startVirtualThread(
           new FutureTask<>(
@@ -123,9 +123,9 @@ class LogServerIT {
       Limit target = Limit.before(deleted.last().getTime(), deleted.last().getInc());
       set.restore(
           OpTime.NONE,
-          folder.resolve("volume"),
+          directory.resolve("volume"),
           Map.of(BackupSettings.RESTORE_BEFORE, target.argument()));
-      assertThat(BackedUpMongod.orders(folder.resolve("volume")))
+      assertThat(BackedUpMongod.orders(directory.resolve("volume")))
           .hasSize(21)
           .contains("just before");
     }

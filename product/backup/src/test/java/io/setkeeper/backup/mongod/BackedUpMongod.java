@@ -33,22 +33,24 @@ import org.bson.BsonDocument;
 import org.bson.BsonTimestamp;
 import org.bson.Document;
 
-/** A real replica set of one member, whose copies and oplog a test saves in a real repository. */
+/**
+ * A real replica set of one member, whose base backups and oplog a test saves in a real repository.
+ */
 public final class BackedUpMongod implements AutoCloseable {
   public static final String SET = "6b06ee4c1e690628ad44c896";
   static final String OF = "shop/mongo";
 
-  private final Path folder;
+  private final Path directory;
   private final CloneMongod mongod;
   private final Repository repository;
   private final List<String> said = new ArrayList<>();
 
-  public BackedUpMongod(Path folder) throws IOException, InterruptedException {
-    this.folder = folder;
-    repository = new Repository(environment(), OF, folder.resolve("restic"));
+  public BackedUpMongod(Path directory) throws IOException, InterruptedException {
+    this.directory = directory;
+    repository = new Repository(environment(), OF, directory.resolve("restic"));
     repository.create();
     int port = ClosedPort.free();
-    Path files = Files.createDirectories(folder.resolve("member"));
+    Path files = Files.createDirectories(directory.resolve("member"));
     List<String> options =
         List.of(
             "--replSet=rs0",
@@ -81,9 +83,9 @@ public final class BackedUpMongod implements AutoCloseable {
   Map<String, String> environment() {
     return Map.of(
         "PATH", System.getenv().getOrDefault("PATH", ""),
-        "RESTIC_REPOSITORY", folder.resolve("repository").toString(),
+        "RESTIC_REPOSITORY", directory.resolve("repository").toString(),
         "RESTIC_PASSWORD", "secret",
-        "RESTIC_CACHE_DIR", folder.resolve("cache").toString());
+        "RESTIC_CACHE_DIR", directory.resolve("cache").toString());
   }
 
   public Repository repository() {
@@ -167,7 +169,7 @@ public final class BackedUpMongod implements AutoCloseable {
     run("{replSetStepDown: 600, force: true}");
     run("{fsync: 1}");
     run("{fsync: 1, lock: true}");
-    try (Stream<Path> files = Files.list(folder.resolve("member"))) {
+    try (Stream<Path> files = Files.list(directory.resolve("member"))) {
       for (Path file :
           files.filter(it -> Files.isRegularFile(it) && !it.endsWith("mongod.lock")).toList()) {
         Files.copy(file, to.resolve(file.getFileName()));
@@ -181,7 +183,7 @@ public final class BackedUpMongod implements AutoCloseable {
   }
 
   public BaseBackup saveCopy() throws IOException, InterruptedException {
-    Path files = Files.createTempDirectory(folder, "copy");
+    Path files = Files.createTempDirectory(directory, "copy");
     return repository.save(files, SET, copyTo(files), Optional.empty());
   }
 
@@ -189,12 +191,12 @@ public final class BackedUpMongod implements AutoCloseable {
   public void archive(OpTime from, OpTime last) throws IOException, InterruptedException {
     Awaitility.await().until(() -> insert("shop", "ticks", "{}").seconds() > last.seconds());
     try (OplogTail tail = OplogTail.open(mongod.client(), from);
-        SegmentFiles files = new SegmentFiles(Files.createTempDirectory(folder, "oplog"))) {
+        SegmentFiles files = new SegmentFiles(Files.createTempDirectory(directory, "oplog"))) {
       while (files.to().seconds() <= last.seconds()) {
         tail.next().ifPresent(files::add);
       }
       files.cut();
-      var _ = repository.save(files.folder(), SET, files.from(), files.to());
+      var _ = repository.save(files.directory(), SET, files.from(), files.to());
     }
   }
 
@@ -212,7 +214,7 @@ public final class BackedUpMongod implements AutoCloseable {
     variables.put(BackupSettings.RESTORE_TO, Long.toString(to.seconds()));
     variables.putAll(more);
     new RestoreJob(
-            new BackupSettings(variables), Files.createTempDirectory(folder, "work"), said::add)
+            new BackupSettings(variables), Files.createTempDirectory(directory, "work"), said::add)
         .run();
   }
 

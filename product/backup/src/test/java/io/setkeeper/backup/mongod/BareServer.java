@@ -30,7 +30,7 @@ final class BareServer implements AutoCloseable {
   private final Process process;
   private final MongoClient client;
 
-  private BareServer(Path program, Path files, int port, String login, List<String> options)
+  private BareServer(Path program, Path files, int port, String credentials, List<String> options)
       throws IOException {
     Path key =
         Files.writeString(
@@ -50,7 +50,7 @@ final class BareServer implements AutoCloseable {
     this.client =
         MongoClients.create(
             "mongodb://%s?directConnection=true&serverSelectionTimeoutMS=90000&heartbeatFrequencyMS=500"
-                .formatted(login.replace("HOST", "127.0.0.1:" + port)));
+                .formatted(credentials.replace("HOST", "127.0.0.1:" + port)));
   }
 
   /** Starts the only member of the set that is named like its directory. */
@@ -174,13 +174,13 @@ final class BareServer implements AutoCloseable {
   void archive(Repository repository, OpTime from, long second)
       throws IOException, InterruptedException {
     try (OplogTail tail = OplogTail.open(client, from);
-        SegmentFiles stretch =
+        SegmentFiles segment =
             new SegmentFiles(Files.createDirectories(Path.of(files + "-oplog")))) {
-      while (stretch.to().seconds() <= second) {
-        tail.next().ifPresent(stretch::add);
+      while (segment.to().seconds() <= second) {
+        tail.next().ifPresent(segment::add);
       }
-      stretch.cut();
-      var _ = repository.save(stretch.folder(), name(), stretch.from(), stretch.to());
+      segment.cut();
+      var _ = repository.save(segment.directory(), name(), segment.from(), segment.to());
     }
   }
 

@@ -48,9 +48,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The restore of a cluster with a login, by the next release of mongod. The copy of shard a is from
- * before it was a shard. In the restored second, a has committed a transfer that b has only
- * prepared, a migration is half done, and b is draining.
+ * The restore of a cluster with authentication, by the next release of mongod. The base backup of
+ * shard a is from before it was a shard. In the restored second, a has committed a transfer that b
+ * has only prepared, a migration is half done, and b is draining.
  */
 @Needs({Need.MONGOD, Need.FORMER_MONGOD, Need.RESTIC})
 @Tag("long")
@@ -61,7 +61,7 @@ class ClusterRestoreIT {
   private final Map<String, OpTime> copies = new HashMap<>();
   private final Map<String, Integer> ports = new HashMap<>();
   private final List<String> said = new ArrayList<>();
-  private Path folder;
+  private Path directory;
   private BareServer config;
   private BareServer a;
   private BareServer b;
@@ -71,7 +71,7 @@ class ClusterRestoreIT {
 
   @BeforeAll
   void aClusterWorks(@TempDir Path temporary) throws Exception {
-    folder = temporary;
+    directory = temporary;
     form();
     Bank bank = new Bank(router.client());
     bank.moveHalfTo("b");
@@ -139,7 +139,7 @@ class ClusterRestoreIT {
   }
 
   @Test
-  void theRestoredClusterFinishesWhatWasUnderWayAndLeavesTheOriginalAlone() throws Exception {
+  void theRestoredClusterFinishesWhatWasInProgressAndLeavesTheOriginalAlone() throws Exception {
     BareServer newConfig = restored("settings", "--configsvr");
     BareServer newA = restored("a", "--shardsvr");
     BareServer newB = restored("b", "--shardsvr");
@@ -181,7 +181,7 @@ class ClusterRestoreIT {
     for (var set : members.entrySet()) {
       List<Integer> own = set.getValue();
       for (int i = 0; i < own.size(); i++) {
-        Path volume = folder.resolve("member-" + i).resolve(set.getKey());
+        Path volume = directory.resolve("member-" + i).resolve(set.getKey());
         restore(
             volume,
             inFlight,
@@ -232,7 +232,7 @@ class ClusterRestoreIT {
             BackupSettings.PROGRAM,
             Need.MONGOD.program().toString(),
             BackupSettings.DATA,
-            folder.resolve("worker").toString(),
+            directory.resolve("worker").toString(),
             BackupSettings.RESTORE_TO,
             Long.toString(inFlight),
             WorkerProtocol.PARTS,
@@ -247,7 +247,8 @@ class ClusterRestoreIT {
             "secret"));
     List<String> log = new ArrayList<>();
 
-    new CollectionRestoreJob(new BackupSettings(variables), folder.resolve("work"), log::add).run();
+    new CollectionRestoreJob(new BackupSettings(variables), directory.resolve("work"), log::add)
+        .run();
 
     assertThat(log).endsWith("Finished: restored 112 documents");
     assertThat(log)
@@ -271,7 +272,7 @@ class ClusterRestoreIT {
 
   @Test
   void aSecondOfReshardingIsRefusedAndLeavesNoFiles() {
-    Path volume = folder.resolve("resharding/settings");
+    Path volume = directory.resolve("resharding/settings");
 
     assertThatThrownBy(() -> restore(volume, resharding, "a", "b"))
         .hasMessage(RestoreProtocol.UNSAFE + "a collection was being moved or resharded");
@@ -280,44 +281,44 @@ class ClusterRestoreIT {
 
   @Test
   void aRestoreThatLeavesOutAShardIsRefused() {
-    assertThatThrownBy(() -> restore(folder.resolve("partial/settings"), inFlight, "a"))
+    assertThatThrownBy(() -> restore(directory.resolve("partial/settings"), inFlight, "a"))
         .hasMessageEndingWith("its shards were [a, b], and not [a]");
   }
 
   @Test
-  void aProofReadsAShardWithAPreparedTransaction() throws Exception {
-    try (CloneMongod proof = recovered(b)) {
-      assertThat(Fingerprint.of(proof.client()).collections()).containsKey("bank.accounts");
+  void aRestoreTestReadsAShardWithAPreparedTransaction() throws Exception {
+    try (CloneMongod restoreTest = recovered(b)) {
+      assertThat(Fingerprint.of(restoreTest.client()).collections()).containsKey("bank.accounts");
     }
   }
 
   @Test
-  void aProofReadsTheMetadataWhoseAddressesNoMemberMayStartWith() throws Exception {
-    try (CloneMongod proof = recovered(config)) {
-      assertThat(Fingerprint.of(proof.client()).collections().get("config.chunks"))
+  void aRestoreTestReadsTheMetadataWhoseAddressesNoMemberMayStartWith() throws Exception {
+    try (CloneMongod restoreTest = recovered(config)) {
+      assertThat(Fingerprint.of(restoreTest.client()).collections().get("config.chunks"))
           .startsWith("BsonString");
       assertThatThrownBy(
-              () -> new ClusterRewrite(addresses("a", "b"), false, said::add).check(proof))
+              () -> new ClusterRewrite(addresses("a", "b"), false, said::add).check(restoreTest))
           .hasMessageContaining("still has the address");
     }
   }
 
   private CloneMongod recovered(BareServer set) throws InterruptedException {
-    return new Restoration(Need.MONGOD.program(), folder.resolve("copy-" + set.name()))
+    return new Restoration(Need.MONGOD.program(), directory.resolve("copy-" + set.name()))
         .recover(
             copyOf(set),
             new ArchivedOplog(
-                List.of(folder.resolve(set.name() + "-oplog")), Limit.endOf(inFlight)));
+                List.of(directory.resolve(set.name() + "-oplog")), Limit.endOf(inFlight)));
   }
 
   private BareServer original(String set, String role) throws IOException {
     return kept(
         BareServer.mongod(
-            Need.FORMER_MONGOD.program(), folder.resolve(set), ClosedPort.free(), role));
+            Need.FORMER_MONGOD.program(), directory.resolve(set), ClosedPort.free(), role));
   }
 
   private BareServer restored(String set, String role) throws Exception {
-    Path volume = folder.resolve("restored").resolve(set);
+    Path volume = directory.resolve("restored").resolve(set);
     restore(volume, inFlight, "a", "b");
     return kept(
         BareServer.mongod(
@@ -330,7 +331,7 @@ class ClusterRestoreIT {
   }
 
   private void copy(BareServer set) throws Exception {
-    Path files = folder.resolve("copy-" + set.name());
+    Path files = directory.resolve("copy-" + set.name());
     copies.put(
         set.name(),
         repository(set.name()).save(files, set.name(), set.copyTo(files), Optional.empty()).at());
@@ -370,7 +371,7 @@ class ClusterRestoreIT {
             "new"));
     variables.putAll(more);
     new RestoreJob(
-            new BackupSettings(variables), Files.createTempDirectory(folder, "work"), said::add)
+            new BackupSettings(variables), Files.createTempDirectory(directory, "work"), said::add)
         .run();
   }
 
@@ -384,13 +385,13 @@ class ClusterRestoreIT {
         "PATH",
         System.getenv().getOrDefault("PATH", ""),
         "RESTIC_REPOSITORY",
-        folder.resolve("repository").toString(),
+        directory.resolve("repository").toString(),
         "RESTIC_PASSWORD",
         "secret");
   }
 
   private Repository repository(String set) {
-    return new Repository(environment(), "shop/" + set, folder.resolve("restic"));
+    return new Repository(environment(), "shop/" + set, directory.resolve("restic"));
   }
 
   /** Begins work that a fail point holds up. */

@@ -24,18 +24,18 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 class EarlierSetIT {
   private static final String NEW = "6c11ee4c1e690628ad44c000";
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   @Test
   void theLastSecondIsRestoredAMonthLaterThoughTheNewestCopyIsUnusableUntilAPersonDeletesIt()
       throws Exception {
-    try (BackedUpMongod lost = new BackedUpMongod(folder)) {
+    try (BackedUpMongod lost = new BackedUpMongod(directory)) {
       Repository repository = lost.repository();
       var _ = lost.insert("shop", "orders", "{_id: 'copied'}");
       BaseBackup sound = lost.saveCopy();
       OpTime last = lost.insert("shop", "orders", "{_id: 'archived'}");
       // restic has these files intact, but they are no member's.
-      Path other = Files.createDirectories(folder.resolve("other"));
+      Path other = Files.createDirectories(directory.resolve("other"));
       Files.writeString(other.resolve("WiredTiger.wt"), "torn");
       var _ = repository.save(other, BackedUpMongod.SET, last, Optional.empty());
       lost.archive(sound.at(), last);
@@ -49,10 +49,10 @@ class EarlierSetIT {
           .extracting(EarlierSet::id)
           .containsExactly(BackedUpMongod.SET);
 
-      lost.restore(last, folder.resolve("volume"));
+      lost.restore(last, directory.resolve("volume"));
       assertThat(lost.said())
           .anyMatch(line -> line.startsWith("Falling back to an older base backup"));
-      assertThat(BackedUpMongod.orders(folder.resolve("volume")))
+      assertThat(BackedUpMongod.orders(directory.resolve("volume")))
           .containsExactly("copied", "archived");
 
       deleteAsDocumented(lost);

@@ -38,7 +38,7 @@ class MemberRecoveryIT {
   private static final String SECOND = "localhost";
   private static final Map<String, String> SET_RUNS = Map.of(BackupSettings.RECORDED, "initiated");
 
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
   private final int firstPort;
   private final int secondPort;
 
@@ -49,7 +49,7 @@ class MemberRecoveryIT {
 
   @Test
   void aFurtherMemberJoinsWithoutAnInitialSyncAlthoughTheOplogsWereTrimmed() throws Exception {
-    try (BackedUpMongod set = new BackedUpMongod(folder)) {
+    try (BackedUpMongod set = new BackedUpMongod(directory)) {
       defineDefaultMode(set);
       BaseBackup copy = set.saveCopy();
       exceedOplogCap(set);
@@ -91,7 +91,7 @@ class MemberRecoveryIT {
   @Tag("long")
   void aDefaultModeThatTheBaseBackupLacksIsReplacedAndAnotherTargetMeansAnInitialSync()
       throws Exception {
-    try (BackedUpMongod set = new BackedUpMongod(folder)) {
+    try (BackedUpMongod set = new BackedUpMongod(directory)) {
       BaseBackup copy = set.saveCopy();
       defineDefaultMode(set);
       OpTime target = set.insert("shop", "orders", "{_id: 'one'}");
@@ -114,7 +114,7 @@ class MemberRecoveryIT {
   @Test
   @Tag("long")
   void anIndexBuildAtTheTargetMeansAnInitialSync() throws Exception {
-    try (BackedUpMongod set = new BackedUpMongod(folder)) {
+    try (BackedUpMongod set = new BackedUpMongod(directory)) {
       BaseBackup copy = set.saveCopy();
       var _ = set.insert("shop", "orders", "{_id: 'one'}");
       var _ =
@@ -210,6 +210,6 @@ class MemberRecoveryIT {
   }
 
   private Path volume(String pod) {
-    return folder.resolve(pod).resolve("rs0");
+    return directory.resolve(pod).resolve("rs0");
   }
 }

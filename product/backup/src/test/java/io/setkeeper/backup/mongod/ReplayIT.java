@@ -19,12 +19,12 @@ import org.junit.jupiter.api.io.TempDir;
 @Needs({Need.MONGOD, Need.RESTIC})
 @Timeout(300)
 class ReplayIT {
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   @Test
   @Tag("long")
   void aWriteThatIsTooLargeForTheFirstCacheIsRestoredWithALargerOne() throws Exception {
-    try (BackedUpMongod set = new BackedUpMongod(folder)) {
+    try (BackedUpMongod set = new BackedUpMongod(directory)) {
       var _ =
           set.client()
               .getDatabase("shop")
@@ -35,10 +35,10 @@ class ReplayIT {
       OpTime written = set.insert("shop", "orders", "{_id: 'large', a: %s}".formatted(elements));
       set.archive(copy.at(), written);
 
-      set.restore(written, folder.resolve("volume"));
+      set.restore(written, directory.resolve("volume"));
 
       assertThat(set.said()).anyMatch(line -> line.endsWith("Starting again with 1024 MB"));
-      assertThat(BackedUpMongod.orders(folder.resolve("volume"))).containsExactly("large");
+      assertThat(BackedUpMongod.orders(directory.resolve("volume"))).containsExactly("large");
     }
   }
 }

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Needs({Need.MONGOD, Need.RESTIC})
 @Timeout(300)
 class ShardIT {
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   private static ServerSocketChannel configServers() throws IOException {
     ServerSocketChannel channel = ServerSocketChannel.open();
@@ -60,7 +60,7 @@ class ShardIT {
   @Test
   void aShardIsRefusedWhetherItsCopyOrOnlyTheOplogSaysSo() throws Exception {
     try (ServerSocketChannel cluster = configServers();
-        BackedUpMongod set = new BackedUpMongod(folder)) {
+        BackedUpMongod set = new BackedUpMongod(directory)) {
       BaseBackup before = set.saveCopy();
       OpTime added = addShard(set, cluster);
       set.archive(before.at(), added);
@@ -68,7 +68,7 @@ class ShardIT {
       set.archive(added, after.at());
 
       for (OpTime second : List.of(added, after.at())) {
-        Path volume = folder.resolve("volume-" + second.seconds());
+        Path volume = directory.resolve("volume-" + second.seconds());
         assertThatThrownBy(() -> set.restore(second, volume))
             .hasMessage(RestoreProtocol.SHARDED_DATA);
         assertThat(volume.toFile().list()).containsExactly("setkeeper-restore");
@@ -80,19 +80,19 @@ class ShardIT {
   }
 
   @Test
-  void aProofDoesNotContactTheClusterThatTheSameFilesJoinWithTheirRole() throws Exception {
-    Path files = folder.resolve("copy");
+  void aRestoreTestDoesNotContactTheClusterThatTheSameFilesJoinWithTheirRole() throws Exception {
+    Path files = directory.resolve("copy");
     try (ServerSocketChannel cluster = configServers();
-        BackedUpMongod set = new BackedUpMongod(folder)) {
+        BackedUpMongod set = new BackedUpMongod(directory)) {
       var _ = set.insert("shop", "orders", "{_id: 'one'}");
       var _ = addShard(set, cluster);
       OpTime at = set.copyTo(files);
 
-      try (CloneMongod proof =
+      try (CloneMongod restoreTest =
           new Restoration(Need.MONGOD.program(), files)
               .recover(at, new ArchivedOplog(List.of(), Limit.at(at)))) {
-        assertThat(Fingerprint.of(proof.client()).collections()).containsKey("shop.orders");
-        proof.stop();
+        assertThat(Fingerprint.of(restoreTest.client()).collections()).containsKey("shop.orders");
+        restoreTest.stop();
       }
       assertThat(wasContacted(cluster)).isFalse();
 
@@ -106,9 +106,9 @@ class ShardIT {
 
   @Test
   void theCopyOfAShardCanBeReadWithoutTheRole() throws Exception {
-    Path files = folder.resolve("copy");
+    Path files = directory.resolve("copy");
     try (ServerSocketChannel cluster = configServers();
-        BackedUpMongod set = new BackedUpMongod(folder)) {
+        BackedUpMongod set = new BackedUpMongod(directory)) {
       var _ = addShard(set, cluster);
       var _ = set.insert("shop", "orders", "{_id: 'one'}");
       var _ = set.copyTo(files);

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The present login of the sidecars, in data with the users of an earlier second. */
+/** The current credentials of the sidecars, in data with the users of an earlier second. */
 @Needs(Need.MONGOD)
 @Timeout(120)
 class SidecarUserIT {
@@ -50,8 +50,8 @@ class SidecarUserIT {
     }
   }
 
-  private static String admit(RestoredSidecarUser user, Credentials login) {
-    return user.admit(Optional.of(login)).orElseThrow();
+  private static String admit(RestoredSidecarUser user, Credentials credentials) {
+    return user.admit(Optional.of(credentials)).orElseThrow();
   }
 
   private static void run(CloneMongod mongod, String command) {

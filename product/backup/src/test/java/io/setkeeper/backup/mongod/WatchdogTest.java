@@ -13,13 +13,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(60)
 class WatchdogTest {
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   private void start(String script) throws Exception {
-    Path program = Files.writeString(folder.resolve("mongod"), "#!/bin/sh\n" + script);
+    Path program = Files.writeString(directory.resolve("mongod"), "#!/bin/sh\n" + script);
     assertThat(program.toFile().setExecutable(true)).isTrue();
     Supervision limits = new Supervision(_ -> {}, Duration.ofSeconds(2), Duration.ZERO);
-    CloneMongod.alone(program, folder, limits).close();
+    CloneMongod.alone(program, directory, limits).close();
   }
 
   @Test

@@ -21,21 +21,21 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ArchivedOplogTest {
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   @Test
   void theEntriesAfterACopyAreReadOnceAndInOrder() throws IOException {
     ArchivedOplog oplog =
-        new ArchivedOplog(List.of(stretch("a", 1, 5), stretch("b", 4, 9)), Limit.at(at(8)));
+        new ArchivedOplog(List.of(segment("a", 1, 5), segment("b", 4, 9)), Limit.at(at(8)));
 
     assertThat(read(oplog, 3)).containsExactly(4, 5, 6, 7, 8);
     assertThat(oplog.read(at(3), _ -> {})).isEqualTo(at(8));
   }
 
   @Test
-  void aGapBetweenTwoStretchesIsAnError() throws IOException {
+  void aGapBetweenTwoSegmentsIsAnError() throws IOException {
     ArchivedOplog oplog =
-        new ArchivedOplog(List.of(stretch("a", 1, 5), stretch("b", 6, 9)), Limit.at(at(8)));
+        new ArchivedOplog(List.of(segment("a", 1, 5), segment("b", 6, 9)), Limit.at(at(8)));
 
     assertThatThrownBy(() -> read(oplog, 3))
         .isInstanceOf(BackupFailure.class)
@@ -44,7 +44,7 @@ class ArchivedOplogTest {
 
   @Test
   void anOplogThatEndsBeforeTheTargetTimeIsAnError() throws IOException {
-    List<Path> segments = List.of(stretch("a", 1, 5));
+    List<Path> segments = List.of(segment("a", 1, 5));
 
     for (Limit limit : List.of(Limit.at(at(6)), Limit.endOf(at(5).seconds()))) {
       assertThatThrownBy(() -> read(new ArchivedOplog(segments, limit), 3))
@@ -54,14 +54,14 @@ class ArchivedOplogTest {
 
   @Test
   void aFileThatWasCutOffIsAnError() throws IOException {
-    Path stretch = stretch("a", 1, 5);
-    try (var files = Files.list(stretch)) {
+    Path segment = segment("a", 1, 5);
+    try (var files = Files.list(segment)) {
       Path last = files.sorted().toList().getLast();
       byte[] bytes = Files.readAllBytes(last);
       Files.write(last, Arrays.copyOf(bytes, bytes.length - 1));
     }
 
-    assertThatThrownBy(() -> read(new ArchivedOplog(List.of(stretch), Limit.at(at(5))), 3))
+    assertThatThrownBy(() -> read(new ArchivedOplog(List.of(segment), Limit.at(at(5))), 3))
         .isInstanceOf(BackupFailure.class)
         .hasMessageContaining("is damaged");
   }
@@ -72,10 +72,10 @@ class ArchivedOplogTest {
     return read;
   }
 
-  /** A stretch with two entries in each file. */
-  private Path stretch(String name, int from, int to) throws IOException {
-    Path stretch = Files.createDirectory(folder.resolve(name));
-    try (SegmentFiles files = new SegmentFiles(stretch)) {
+  /** A segment with two entries in each file. */
+  private Path segment(String name, int from, int to) throws IOException {
+    Path segment = Files.createDirectory(directory.resolve(name));
+    try (SegmentFiles files = new SegmentFiles(segment)) {
       for (int i = from; i <= to; i++) {
         files.add(entry(i));
         if (i % 2 == 0) {
@@ -85,7 +85,7 @@ class ArchivedOplogTest {
       assertThat(files.from()).isEqualTo(at(from));
       assertThat(files.to()).isEqualTo(at(to));
     }
-    return stretch;
+    return segment;
   }
 
   private static RawBsonDocument entry(int number) {

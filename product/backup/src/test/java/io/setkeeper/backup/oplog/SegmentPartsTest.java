@@ -24,7 +24,7 @@ class SegmentPartsTest {
   }
 
   @Test
-  void aLargeStretchIsFetchedInParts() {
+  void aLargeSegmentIsFetchedInParts() {
     long half = SegmentParts.LARGEST / 2;
     List<Contents.Item> files =
         List.of(file(10, half), file(20, half), file(30, 3 * half), file(40, 1));

@@ -17,17 +17,17 @@ import org.bson.RawBsonDocument;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The entries are numbered by their second. A file has two of them, and a stretch 16. */
+/** The entries are numbered by their second. A file has two of them, and a segment 16. */
 class SpoolTest {
   private static final int SIZE = Entries.size(entry(1));
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   private static RawBsonDocument entry(int second) {
     return RawBsonDocument.parse("{ts: {$timestamp: {t: %d, i: 1}}, t: 1}".formatted(second));
   }
 
   private Spool spool() throws IOException {
-    return new Spool(Files.createDirectories(folder.resolve("spool")), 16L * SIZE);
+    return new Spool(Files.createDirectories(directory.resolve("spool")), 16L * SIZE);
   }
 
   private static List<Integer> seconds(Path files) throws IOException {
@@ -48,26 +48,26 @@ class SpoolTest {
   }
 
   @Test
-  void entriesThatComeDuringASaveStayOutOfItsFolder() throws IOException {
+  void entriesThatComeDuringASaveStayOutOfItsDirectory() throws IOException {
     try (Spool spool = spool()) {
       spool.add(entry(1));
       Spool.Ready ready = spool.take();
       range(2, 40).forEach(second -> spool.add(entry(second)));
 
-      assertThat(seconds(ready.folder())).containsExactly(1);
+      assertThat(seconds(ready.directory())).containsExactly(1);
       assertThat(spool.unsaved()).isEqualTo(40L * SIZE);
     }
   }
 
   @Test
-  void aFullStretchLeavesOnlyItsLastEntryOnTheDisk() throws IOException {
+  void aFullSegmentLeavesOnlyItsLastEntryOnTheDisk() throws IOException {
     try (Spool spool = spool()) {
       range(1, 16).forEach(second -> spool.add(entry(second)));
       assertThat(spool.isFull()).isTrue();
       var _ = spool.take();
 
       assertThat(spool.saved(false)).isTrue();
-      assertThat(seconds(folder)).containsExactly(16);
+      assertThat(seconds(directory)).containsExactly(16);
     }
   }
 
@@ -85,7 +85,7 @@ class SpoolTest {
                   if (action <= 2 && spool.unsaved() > 0) {
                     Spool.Ready ready = spool.take();
                     long to = ready.to().seconds();
-                    assertThat(seconds(ready.folder()))
+                    assertThat(seconds(ready.directory()))
                         .isEqualTo(range(ready.from().seconds(), to));
                     if (action < 2) {
                       joined.addAll(range(ready.from().seconds(), to - 1));

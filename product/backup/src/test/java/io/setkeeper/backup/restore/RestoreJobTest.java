@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RestoreJobTest {
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
   private String complete = "";
 
   @Test
@@ -38,7 +38,7 @@ class RestoreJobTest {
 
   @Test
   void aNewVolumeOfARestoredSetStaysEmpty() throws Exception {
-    Path data = folder.resolve("data");
+    Path data = directory.resolve("data");
     List<String> said = new ArrayList<>();
 
     new RestoreJob(
@@ -52,7 +52,7 @@ class RestoreJobTest {
                     data.toString(),
                     BackupSettings.RECORDED,
                     "initiated")),
-            folder,
+            directory,
             said::add)
         .run();
 
@@ -70,7 +70,7 @@ class RestoreJobTest {
                 BackupSettings.RESTORE_AS,
                 "mongo-0.mongo:27017",
                 BackupSettings.DATA,
-                folder.toString(),
+                directory.toString(),
                 BackupSettings.RECORDED,
                 record));
     variables.put(BackupSettings.COMPLETE, complete);
@@ -79,7 +79,7 @@ class RestoreJobTest {
       variables.put(RestoreProtocol.ID, id);
     }
     List<String> said = new ArrayList<>();
-    new RestoreJob(new BackupSettings(variables), folder, said::add).run();
+    new RestoreJob(new BackupSettings(variables), directory, said::add).run();
     return said;
   }
 
@@ -88,21 +88,21 @@ class RestoreJobTest {
   void dataFromElsewhereFailsTheRestoreAndStays(String pod, String record) throws Exception {
     List<String> files = List.of("WiredTiger", "setkeeper-restore", "setkeeper-restore-earlier");
     for (String file : files) {
-      Files.writeString(folder.resolve(file), "old");
+      Files.writeString(directory.resolve(file), "old");
     }
 
     assertThatThrownBy(() -> run(pod, "ours", record))
         .hasMessageStartingWith(RestoreProtocol.OTHER_DATA)
-        .hasMessageEndingWith(folder.resolve("setkeeper-restore-ours").toString());
+        .hasMessageEndingWith(directory.resolve("setkeeper-restore-ours").toString());
 
-    assertThat(folder.toFile().list()).containsExactlyInAnyOrderElementsOf(files);
+    assertThat(directory.toFile().list()).containsExactlyInAnyOrderElementsOf(files);
   }
 
   @Test
   void aRestoredPodStartsAgainWithoutTheRepository() throws Exception {
-    Files.createDirectory(folder.resolve("lost+found"));
+    Files.createDirectory(directory.resolve("lost+found"));
     var _ = run("mongo-1", "ours", "");
-    Files.writeString(folder.resolve("WiredTiger"), "new");
+    Files.writeString(directory.resolve("WiredTiger"), "new");
 
     assertThat(run("mongo-1", "ours", ""))
         .containsExactly("The volume has the data of the restored set");
@@ -112,7 +112,7 @@ class RestoreJobTest {
 
   @Test
   void aMemberOfACompleteSetStartsWithoutTheFileOfItsRestore() throws Exception {
-    Files.writeString(folder.resolve("WiredTiger"), "copied from the others");
+    Files.writeString(directory.resolve("WiredTiger"), "copied from the others");
     complete = "complete";
 
     assertThat(run("mongo-1", "ours", "initiated"))
@@ -125,13 +125,13 @@ class RestoreJobTest {
   void aFailedAttemptLeavesTheVolumeToTheSameRestore() {
     assertThatThrownBy(() -> run("mongo-0", "ours", "")).hasMessageContaining(BackupSettings.OF);
 
-    assertThat(folder.toFile().list())
+    assertThat(directory.toFile().list())
         .containsExactlyInAnyOrder("setkeeper-restore", "setkeeper-restore-ours");
   }
 
   @Test
-  void aSetThatAnEarlierVersionHasRestoredGoesOnStarting() throws Exception {
-    Files.writeString(folder.resolve("WiredTiger"), "restored");
+  void aSetThatAnEarlierVersionHasRestoredStillStarts() throws Exception {
+    Files.writeString(directory.resolve("WiredTiger"), "restored");
 
     assertThat(run("mongo-0", "", "")).containsExactly(RestoreProtocol.HAS_DATA);
   }
@@ -158,7 +158,7 @@ class RestoreJobTest {
   void aMemberThatJoinsACompleteSetStartsAgainUnderANewStatefulSet() throws Exception {
     complete = "complete";
     var _ = run("mongo-3", "ours", "initiated");
-    Files.writeString(folder.resolve("WiredTiger"), "copied from the others");
+    Files.writeString(directory.resolve("WiredTiger"), "copied from the others");
     complete = "";
 
     assertThat(run("mongo-3", "ours", "initiated"))
@@ -170,11 +170,11 @@ class RestoreJobTest {
   void aFurtherMemberThatCannotFinishItsRestoreStartsEmpty(String state) throws Exception {
     complete = state;
     for (String file : List.of("WiredTiger", "setkeeper-restore", "setkeeper-restore-ours")) {
-      Files.writeString(folder.resolve(file), "");
+      Files.writeString(directory.resolve(file), "");
     }
 
     assertThat(run("mongo-1", "ours", "initiated").getLast())
         .startsWith(RestoreProtocol.INITIAL_SYNC);
-    assertThat(folder.toFile().list()).containsExactly("setkeeper-restore-ours");
+    assertThat(directory.toFile().list()).containsExactly("setkeeper-restore-ours");
   }
 }

@@ -12,7 +12,7 @@ import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The checks of the space before a copy or a restore begins. */
+/** The checks of the space before a base backup or a restore begins. */
 class RestoreSpaceTest {
   private static final long MEGABYTE = 1024 * 1024;
 
@@ -28,7 +28,7 @@ class RestoreSpaceTest {
   }
 
   @Test
-  void foldersAreOnOneDiskIfTheyHaveOneDevice() throws IOException {
+  void directoriesAreOnOneDiskIfTheyHaveOneDevice() throws IOException {
     assertThat(RestoreSpace.isOneDisk(work, Files.createDirectory(work.resolve("data")))).isTrue();
     assertThat(RestoreSpace.isOneDisk(work, Path.of("/dev"))).isFalse();
   }

@@ -11,9 +11,9 @@ import java.util.regex.Pattern;
 /**
  * How long backups are kept, such as {@code 7d,daily=30,weekly=8,monthly=12}. Pure.
  *
- * <p>As in restic, a count names the last days, weeks or months that have a copy, and the last copy
- * of each stays. So a time without backups deletes none of them. The counts include the period, and
- * one copy can count for a day, a week and a month.
+ * <p>As in restic, a count names the last days, weeks or months that have a base backup, and the
+ * last base backup of each stays. So a time without backups deletes none of them. The counts
+ * include the period, and one base backup can count for a day, a week and a month.
  *
  * @param period the time of which every second can be restored
  * @param weekly a week begins on Monday

@@ -6,11 +6,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A step of a copy from a VolumeSnapshot, which the backup process asks of its pod's sidecar. The
- * backup process repeats a request until the step is done. The sidecar remembers nothing.
+ * A step of a base backup from a VolumeSnapshot, which the backup process asks of its pod's
+ * sidecar. The backup process repeats a request until the step is done. The sidecar remembers
+ * nothing.
  *
- * @param attempt a word that no other attempt at a copy has
- * @param arguments single words; the step says which
+ * @param attempt a unique name for this attempt @param arguments single words; the step says which
  */
 public record SnapshotRequest(Step step, String attempt, List<String> arguments) {
   /** The path at which the sidecar takes the requests. */

@@ -18,14 +18,14 @@ public sealed interface Action {
   record TakeLease() implements Action {}
 
   /**
-   * Writes the set's record. If {@code from} is {@link PersistedState.None}, the record is created.
-   * Otherwise it is replaced only if it is still {@code from}.
+   * Writes the set's record. If {@code from} is {@link PersistedState.None}, the state ConfigMap is
+   * created. Otherwise it is replaced only if it is still {@code from}.
    */
   record WriteRecord(PersistedState from, PersistedState to) implements Action {}
 
   /**
-   * Writes the record again, and then sends {@code replSetInitiate} to this sidecar's mongod. It
-   * sends nothing unless the record was still {@code record}.
+   * Writes the state ConfigMap again, and then sends {@code replSetInitiate} to this sidecar's
+   * mongod. It sends nothing unless the state ConfigMap was still {@code record}.
    */
   record Initiate(PersistedState.Initiating record, ReplicaSetConfig config) implements Action {}
 

@@ -25,9 +25,9 @@ public final class KubectlCommands {
     return "kubectl scale -n %s statefulset/%s --replicas=N".formatted(set.namespace(), set.name());
   }
 
-  public static String deleteClaims(StatefulSetView.Known set, List<String> claims) {
+  public static String deletePvcs(StatefulSetView.Known set, List<String> pvcs) {
     return "kubectl delete -n %s --wait=false pvc %s"
-        .formatted(set.namespace(), String.join(" ", claims));
+        .formatted(set.namespace(), String.join(" ", pvcs));
   }
 
   /** Frees a pod and its volumes from a node that is off: from Kubernetes 1.28 on, and before. */

@@ -16,7 +16,7 @@ import java.util.function.UnaryOperator;
  *     sidecar watches the set, because nothing is written while nothing changes.
  */
 public record History(Map<String, Lane> lanes, List<Mark> marks, Instant until, Recorder recorder) {
-  /** The name of the set's own lane. It is primary while a member is, and otherwise away. */
+  /** The name of the set's own lane. It is primary while a member is, and otherwise unavailable. */
   public static final String SET = "*";
 
   /** The history before anything is recorded. */

@@ -11,9 +11,9 @@ import java.util.Optional;
  *
  * <p>Every sidecar keeps a journal of the whole set, and one of them writes it: see {@link
  * HistoryObservation.Duty}. A sidecar that takes over adds what it has seen since the last write.
- * So nothing is lost if the writer dies, or if the API server is away, and nothing is written
- * twice. If it has started after the last write, and so have all others, the time in between is
- * unknown.
+ * So nothing is lost if the writer dies, or if the API server is unavailable, and nothing is
+ * written twice. If it has started after the last write, and so have all others, the time in
+ * between is unknown.
  *
  * @param since the first pass; empty before it, and once the journal has been written
  * @param common the marks that every sidecar sees

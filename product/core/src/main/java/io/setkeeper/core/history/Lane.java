@@ -57,7 +57,7 @@ public record Lane(List<Change> changes) {
     return changes.isEmpty() ? LaneState.ABSENT : changes.getLast().state();
   }
 
-  /** This lane without the unknown stretches that have ended within that time. */
+  /** This lane without the unknown periods that have ended within that time. */
   public Lane withoutGapsBelow(Duration limit) {
     List<Change> kept = new ArrayList<>();
     for (Change change : changes) {
@@ -69,7 +69,7 @@ public record Lane(List<Change> changes) {
     return of(kept);
   }
 
-  /** This lane without the stretches that have ended by that time. */
+  /** This lane without the periods that have ended by that time. */
   Lane since(Instant time) {
     int first = 0;
     while (first + 1 < changes.size() && !changes.get(first + 1).at().isAfter(time)) {
@@ -82,7 +82,7 @@ public record Lane(List<Change> changes) {
     return of(changes.stream().map(it -> new Change(time.apply(it.at()), it.state())).toList());
   }
 
-  /** A shorter lane: the two neighbours that are shortest together become one unstable stretch. */
+  /** A shorter lane: the two neighbours that are shortest together become one unstable period. */
   Lane folded() {
     int shortest = 0;
     for (int i = 1; i + 2 < changes.size(); i++) {

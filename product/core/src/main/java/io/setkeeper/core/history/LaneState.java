@@ -3,7 +3,7 @@ package io.setkeeper.core.history;
 import io.setkeeper.core.state.MemberState;
 import java.util.Locale;
 
-/** What a member is during a stretch of its {@link Lane}. The names are stored. */
+/** What a member is during a period of its {@link Lane}. The names are stored. */
 public enum LaneState {
   PRIMARY,
   SECONDARY,

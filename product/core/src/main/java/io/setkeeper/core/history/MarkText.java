@@ -7,7 +7,7 @@ public final class MarkText {
   private static final int LONGEST = 400;
   private static final Pattern BLANKS = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Z}]+");
   private static final Pattern NUMBER = Pattern.compile("[0-9]+");
-  private static final Pattern URL_LOGIN = Pattern.compile("://\\S*@");
+  private static final Pattern URL_CREDENTIALS = Pattern.compile("://\\S*@");
   private static final Pattern SECRET =
       Pattern.compile(
           "(?i)((?:password|passwd|pwd|token|secret|_key|sig|signature)(?:=|\": ?)|--\\w*password"
@@ -17,7 +17,8 @@ public final class MarkText {
 
   /** The text for a new mark. An error of another program may quote a URL or an option. */
   static String of(String text) {
-    return line(SECRET.matcher(URL_LOGIN.matcher(text).replaceAll("://***@")).replaceAll("$1***"));
+    return line(
+        SECRET.matcher(URL_CREDENTIALS.matcher(text).replaceAll("://***@")).replaceAll("$1***"));
   }
 
   /** One short line, without characters that control a terminal. */

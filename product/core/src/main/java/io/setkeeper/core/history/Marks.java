@@ -31,7 +31,7 @@ final class Marks {
     if (all.stream().anyMatch(known -> has(known, mark))) {
       return;
     }
-    // Each copy and each proof is a point on the bar of the backups.
+    // Each base backup and each restore test is a point on the bar of the backups.
     boolean isBackup =
         !mark.warning() && (mark.kind() == Mark.Kind.COPY || mark.kind() == Mark.Kind.PROOF);
     List<Mark> series = isBackup ? List.of() : seriesBefore(all, mark);

@@ -21,10 +21,10 @@ import java.util.OptionalInt;
 /**
  * The members' states, from the best source that a sidecar has.
  *
- * <p>A mongod that hears a majority speaks for the set: a member that it does not hear is away. Any
- * other may be the one that is cut off. Its sidecar goes by the pods' role labels, so that all such
- * sidecars tell the same story. If a label claims a primary that this mongod does not hear, either
- * of them may be wrong, and the state is unknown.
+ * <p>A mongod that hears a majority speaks for the set: a member that it does not hear is
+ * unavailable. Any other may be the one that is cut off. Its sidecar goes by the pods' role labels,
+ * so that all such sidecars agree. If a label claims a primary that this mongod does not hear,
+ * either of them may be wrong, and the state is unknown.
  *
  * @param roles the pods' role labels, by pod; empty if the pods can't be watched
  * @param before the states in the pass before
@@ -113,11 +113,11 @@ record MemberStates(
                 return Optional.of(formerPrimary(own, peer, name));
               }
               // Heartbeats have not noticed yet what an earlier pass has, and Kubernetes confirms.
-              boolean isStillAway =
+              boolean isStillUnavailable =
                   before.get(name) == LaneState.AWAY
                       && pod(name).filter(it -> !it.running()).isPresent()
                       && roles.isPresent();
-              return Optional.of(isStillAway ? LaneState.AWAY : LaneState.of(state));
+              return Optional.of(isStillUnavailable ? LaneState.AWAY : LaneState.of(state));
             });
   }
 
@@ -159,7 +159,10 @@ record MemberStates(
     return states;
   }
 
-  /** A mongod that is slow to answer its sidecar, or refuses its login, may serve the set well. */
+  /**
+   * A mongod that is slow to answer its sidecar, or refuses its credentials, may serve the set
+   * well.
+   */
   private LaneState ownWithoutConfig() {
     boolean mayWork =
         snapshot.ownMongod() instanceof Mongod.Unknown unknown

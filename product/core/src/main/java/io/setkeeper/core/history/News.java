@@ -49,7 +49,9 @@ public record News(
     return new News(at, sighting, silent, List.copyOf(common), List.copyOf(own));
   }
 
-  /** When a member got its state. One that fell silent has been away since it was last heard. */
+  /**
+   * When a member got its state. One that fell silent has been unavailable since it was last heard.
+   */
   Instant since(String member) {
     return sighting.state(member) == LaneState.AWAY
         ? at.minus(silent.getOrDefault(member, Duration.ZERO))

@@ -20,7 +20,10 @@ import java.util.stream.Stream;
 public final class PassMarks {
   private PassMarks() {}
 
-  /** What this sidecar has done or refused. Its notes in the record and the Lease are left out. */
+  /**
+   * What this sidecar has done or refused. Its notes in the state ConfigMap and the Lease are left
+   * out.
+   */
   public static List<Mark> own(Optional<Reconciliation> before, Reconciliation pass, Instant at) {
     Reason reason = pass.decision().reason();
     if (before

@@ -14,7 +14,7 @@ public record WritePace(Instant paidUntil, int failures) {
   /** Before the first attempt. */
   public static final WritePace START = new WritePace(Instant.EPOCH, 0);
 
-  /** After so many failures, a right is missing, or the API server is away for long. */
+  /** After so many failures, a permission is missing, or the API server is unavailable for long. */
   private static final int LASTING = 20;
 
   private static final Duration COST = Duration.ofSeconds(15);

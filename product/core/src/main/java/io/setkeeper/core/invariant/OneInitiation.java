@@ -8,9 +8,9 @@ import java.util.Optional;
  * and both would accept majority writes.
  *
  * <p>In detail: when a mongod is initiated, no other volume holds the config of a set, whether its
- * pod exists or not, and the record does not name a set yet. An earlier initiation does not count
- * if all volumes that had its config have been emptied: no member can come back with that config.
- * {@link AcknowledgedWrites} judges what this loss costs.
+ * pod exists or not, and the state ConfigMap does not name a set yet. An earlier initiation does
+ * not count if all volumes that had its config have been emptied: no member can come back with that
+ * config. {@link AcknowledgedWrites} judges what this loss costs.
  */
 public final class OneInitiation {
   private static final String NAME = "one-initiation";
@@ -22,7 +22,7 @@ public final class OneInitiation {
    *
    * @param who the pod whose mongod was initiated
    * @param heldElsewhere the sets whose configs are on other volumes at that moment
-   * @param recorded the set that the record names at that moment
+   * @param recorded the set that the state ConfigMap names at that moment
    */
   public static Optional<Violation> initiated(
       String who, Collection<String> heldElsewhere, Optional<String> recorded) {

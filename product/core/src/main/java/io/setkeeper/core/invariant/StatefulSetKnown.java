@@ -20,16 +20,17 @@ public final class StatefulSetKnown {
    * Checks the request for a reconfig.
    *
    * @param decidedOn the StatefulSet that the decision is based on
-   * @param away for how long the API server had been down when the StatefulSet was read
+   * @param unavailable for how long the API server had been down when the StatefulSet was read
    */
-  public static Optional<Violation> asked(String who, StatefulSetView decidedOn, Duration away) {
+  public static Optional<Violation> asked(
+      String who, StatefulSetView decidedOn, Duration unavailable) {
     boolean fresh = decidedOn instanceof StatefulSetView.Known set && set.fresh();
-    return fresh || away.compareTo(LONGEST) <= 0
+    return fresh || unavailable.compareTo(LONGEST) <= 0
         ? Optional.empty()
         : Optional.of(
             new Violation(
                 NAME,
                 "the sidecar of %s reconfigures, but the API server has been down for %d s"
-                    .formatted(who, away.toSeconds())));
+                    .formatted(who, unavailable.toSeconds())));
   }
 }

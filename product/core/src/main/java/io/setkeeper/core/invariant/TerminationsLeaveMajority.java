@@ -9,15 +9,16 @@ import java.util.function.Function;
 
 /**
  * A mongod gets permission to end only if the voters without it, and without all others that got
- * permission and are not back yet, are still a majority. A member without a vote takes nothing
- * away. Members that crash or can't be reached don't count here, because nobody decided that.
+ * permission and are not back yet, are still a majority. A member without a vote does not affect
+ * the majority. Members that crash or can't be reached don't count here, because nobody decided
+ * that.
  *
  * <p>What counts is the config that the member's sidecar knew. If the primary changes the votes in
  * the same milliseconds, neither of the two can know of the other.
  */
 public final class TerminationsLeaveMajority {
   private final Function<Member, String> pod;
-  private final Set<String> away = new HashSet<>();
+  private final Set<String> unavailable = new HashSet<>();
 
   /**
    * @param pod maps a member to its pod
@@ -34,8 +35,8 @@ public final class TerminationsLeaveMajority {
     if (config.voters().stream().noneMatch(m -> pod.apply(m).equals(name))) {
       return Optional.empty();
     }
-    away.add(name);
-    long leaving = config.voters().stream().filter(m -> away.contains(pod.apply(m))).count();
+    unavailable.add(name);
+    long leaving = config.voters().stream().filter(m -> unavailable.contains(pod.apply(m))).count();
     int voters = config.voters().size();
     return voters - leaving >= config.majority()
         ? Optional.empty()
@@ -48,11 +49,11 @@ public final class TerminationsLeaveMajority {
 
   /** Records that the pod's member is back. */
   public void isBack(String name) {
-    away.remove(name);
+    unavailable.remove(name);
   }
 
   /** Forgets all permissions, because their record is lost. */
   public void forgotten() {
-    away.clear();
+    unavailable.clear();
   }
 }

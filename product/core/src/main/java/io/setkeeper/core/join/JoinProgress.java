@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The progress of a migration, from the record and the newest config that a pod has.
+ * The progress of a migration, from the state ConfigMap and the newest config that a pod has.
  *
  * @param phase the recorded phase
  * @param complete whether the config is what that phase leads to. Members may still be syncing.

@@ -32,16 +32,16 @@ public final class Annotations {
    */
   public static final String MEMBER = "setkeeper.io/member-";
 
-  /** The order to continue with one survivor: see {@code RecoveryRequest}. */
+  /** The request to continue with one survivor: see {@code RecoveryRequest}. */
   public static final String RECOVER_FROM = "setkeeper.io/recover-from";
 
   /**
-   * The order to form a new set when no volume has the recorded set any more. The value is {@code
+   * The request to form a new set when no volume has the recorded set any more. The value is {@code
    * PersistedState.identity}, which the sidecar prints when it refuses to initiate.
    */
   public static final String START_AFRESH = "setkeeper.io/start-afresh";
 
-  /** The order to remove members that are not pods: {@code host:port[,host:port...]}. */
+  /** The request to remove members that are not pods: {@code host:port[,host:port...]}. */
   public static final String REMOVE_MEMBERS = "setkeeper.io/remove-members";
 
   /**

@@ -13,7 +13,9 @@ public interface ClusterAccess {
   enum Freshness {
     /** Kubernetes' objects may come from an informer's cache. */
     CACHED,
-    /** The StatefulSet, pods, claims, record and Lease are read from the API server itself. */
+    /**
+     * The StatefulSet, pods, PVCs, state ConfigMap and Lease are read from the API server itself.
+     */
     FRESH
   }
 

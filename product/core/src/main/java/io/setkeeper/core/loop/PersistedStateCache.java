@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /**
  * The persisted state as a watch shows it, plus what this sidecar itself has read or written since.
- * So the sidecar never decides on a record that is older than its own last write. The next watch
+ * So the sidecar never decides on a state that is older than its own last write. The next watch
  * event that changes the persisted state replaces the cached one.
  *
  * @param newer what the watch does not show yet
@@ -15,7 +15,7 @@ public record PersistedStateCache(Optional<Newer> newer) {
   public static final PersistedStateCache EMPTY = new PersistedStateCache(Optional.empty());
 
   /**
-   * A record that the sidecar knows before the watch does.
+   * A state that the sidecar knows before the watch does.
    *
    * @param watched what the watch showed at that moment
    */

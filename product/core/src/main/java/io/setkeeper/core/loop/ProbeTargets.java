@@ -39,7 +39,7 @@ public record ProbeTargets(
       case Mongod.InSet in when in.writable() -> others(pod -> mustBeAsked(in, pod));
       case Mongod.InSet in -> othersForSecondary(in);
       // The sidecar of a scaled-down pod outlives its mongod until the member is removed.
-      case Mongod.Unknown unknown -> ends() && isScaledAway() ? others(pod -> true) : List.of();
+      case Mongod.Unknown unknown -> ends() && isScaledDown() ? others(pod -> true) : List.of();
       // Perhaps no pod is a member any more, and only a person can help.
       case Mongod.Removed removed -> others(pod -> true);
     };
@@ -97,9 +97,9 @@ public record ProbeTargets(
         && selfPod().filter(pod -> pod.ordinal() == set.firstOrdinal()).isPresent();
   }
 
-  private boolean isScaledAway() {
+  private boolean isScaledDown() {
     return statefulSet instanceof StatefulSetView.Known set
-        && selfPod().filter(pod -> set.scalesAway(pod.ordinal())).isPresent();
+        && selfPod().filter(pod -> set.scalesDown(pod.ordinal())).isPresent();
   }
 
   private boolean ends() {

@@ -51,7 +51,7 @@ import java.util.stream.IntStream;
  * never waits for pods, so a joining pod is ready only when it has caught up.
  *
  * <p>A failover leaves a gap between the label of the old primary and that of the new one. A member
- * that was held back before the gap stays held back, or a rolling update would go on in it.
+ * that was held back before the gap stays held back, or a rolling update would continue in it.
  *
  * @param objection why this pod is not ready; empty if it is
  * @param primarySeen when another pod was last seen as primary

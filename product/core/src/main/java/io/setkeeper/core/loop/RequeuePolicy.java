@@ -49,7 +49,7 @@ public final class RequeuePolicy {
   }
 
   /**
-   * The delay after this pass; zero to go on at once.
+   * The delay after this pass; zero to continue at once.
    *
    * @param now by a monotonic clock
    */

@@ -42,7 +42,7 @@ public final class TerminationHold {
     }
     if (!(snapshot.statefulSet() instanceof StatefulSetView.Known set)
         || set.paused() // no member is removed
-        || snapshot.selfPod().filter(pod -> set.scalesAway(pod.ordinal())).isEmpty()) {
+        || snapshot.selfPod().filter(pod -> set.scalesDown(pod.ordinal())).isEmpty()) {
       return Optional.empty();
     }
     return newest(snapshot).flatMap(reported -> reason(snapshot, set, reported));
@@ -108,7 +108,7 @@ public final class TerminationHold {
                             MemberNames.presumedOrdinal(snapshot, set, member.host()).stream()
                                 .boxed()
                                 .findFirst())
-                    .filter(set::scalesAway)
+                    .filter(set::scalesDown)
                     .isPresent())
         .map(member -> member.host().toString())
         .toList();

@@ -94,7 +94,7 @@ record ExpansionRule(ReplicaSet set, Instant now) {
 
   private Optional<MaintenanceTask> expansion(Volume volume, double demand) {
     if (isShared(volume)) {
-      return Optional.of(report(Level.INFO, MaintenanceReason.SHARED_DISK.with(volume.claim())));
+      return Optional.of(report(Level.INFO, MaintenanceReason.SHARED_DISK.with(volume.pvc())));
     }
     if (demand == 0 || !isTight(volume.size(), demand)) {
       return Optional.empty();
@@ -112,7 +112,7 @@ record ExpansionRule(ReplicaSet set, Instant now) {
           report(
               Level.WARNING,
               MaintenanceReason.TOO_SOON.with(
-                  volume.claim(), volume.expandedAt().orElseThrow().plus(interval))));
+                  volume.pvc(), volume.expandedAt().orElseThrow().plus(interval))));
     }
     StorageSize size = new StorageSize(Math.min(maximum, target(demand)));
     MaintenanceReason why =
@@ -122,10 +122,10 @@ record ExpansionRule(ReplicaSet set, Instant now) {
     return Optional.of(
         new MaintenanceTask.Expand(
             set.name(),
-            volume.claim(),
+            volume.pvc(),
             size,
             why.with(
-                volume.claim(),
+                volume.pvc(),
                 new StorageSize(volume.size()),
                 size,
                 percent(demand, volume.size()))));
@@ -174,8 +174,8 @@ record ExpansionRule(ReplicaSet set, Instant now) {
     }
     StorageSize size = new StorageSize(volume.requested());
     return isExpandedWithin(volume, STALLED)
-        ? report(Level.INFO, MaintenanceReason.EXPANDING.with(volume.claim(), size))
-        : report(Level.FAILURE, MaintenanceReason.EXPANSION_STALLED.with(volume.claim(), size));
+        ? report(Level.INFO, MaintenanceReason.EXPANDING.with(volume.pvc(), size))
+        : report(Level.FAILURE, MaintenanceReason.EXPANSION_STALLED.with(volume.pvc(), size));
   }
 
   private boolean isExpandedWithin(Volume volume, Duration time) {

@@ -13,8 +13,8 @@ import java.util.List;
  * another. The rules do not wait for each other, so one that can't succeed blocks no other. A
  * paused set is not changed.
  *
- * <p>Only a restart takes a working server away. It needs a steady deployment, and such a decision
- * has at most one. The pod's preStop hook then protects the majority, as in a rollout.
+ * <p>Only a restart makes a working server unavailable. It needs a steady deployment, and such a
+ * decision has at most one. The pod's preStop hook then protects the majority, as in a rollout.
  */
 public final class Maintenance {
   private Maintenance() {}

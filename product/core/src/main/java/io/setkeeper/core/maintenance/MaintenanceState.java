@@ -96,7 +96,7 @@ public record MaintenanceState(
    *     expand
    */
   public record Volume(
-      String claim,
+      String pvc,
       long requested,
       long capacity,
       Optional<DiskUse> use,

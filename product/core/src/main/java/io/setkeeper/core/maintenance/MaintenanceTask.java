@@ -17,7 +17,7 @@ public sealed interface MaintenanceTask {
   record Restart(String statefulSet, String pod, StepReason why) implements MaintenanceTask {}
 
   /** Requests more storage for a PVC. */
-  record Expand(String statefulSet, String claim, StorageSize size, StepReason why)
+  record Expand(String statefulSet, String pvc, StorageSize size, StepReason why)
       implements MaintenanceTask {}
 
   /** Takes the next step of a member's replacement. */

@@ -29,7 +29,8 @@ public enum AuthMode {
 
   /**
    * Whether a primary of this mode recognizes the retry of a write that one of the other mode has
-   * applied. A session belongs to its user where the login is required, and to nobody elsewhere.
+   * applied. A session belongs to its user where authentication is required, and to nobody
+   * elsewhere.
    */
   public boolean sharesSessionsWith(AuthMode other) {
     return (this == REQUIRED) == (other == REQUIRED);

@@ -12,9 +12,9 @@ import java.util.Optional;
  *
  * <pre>
  *                mongod accepts          mongod logs in          sidecar logs in
- *   OFF          no login, a user        never                   never
- *   TRANSITION   no login, a user, key   by key, or not at all   as its user
- *   REQUIRED               a user, key   by key                  as its user
+ *   OFF          anonymous, a user       never                   never
+ *   TRANSITION   anonymous, a user, key  by key, or not at all   as its user
+ *   REQUIRED                a user, key  by key                  as its user
  * </pre>
  *
  * <p>Only neighbours in this table accept each other, so no mode is left out, in either direction.
@@ -58,18 +58,23 @@ public record AuthTransition(
     return target.compareTo(template) > 0;
   }
 
-  /** Whether the pods require a login of which their template has nothing. No step leads there. */
+  /**
+   * Whether the pods require authentication although their template does not enable it. No step
+   * leads there.
+   */
   public static boolean hasLostKey(AuthMode template, List<AuthMode> pods) {
     return template == AuthMode.OFF && pods.contains(AuthMode.REQUIRED);
   }
 
-  /** Whether the target asks for less than the template, or than a pod that requires a login. */
+  /**
+   * Whether the target asks for less than the template, or than a pod that requires authentication.
+   */
   public boolean opens() {
     return target.compareTo(template) < 0
         || (target != AuthMode.REQUIRED && pods.contains(AuthMode.REQUIRED));
   }
 
-  /** Whether a primary may hand over to one that does not know its sessions. */
+  /** Whether a primary may switch over to one that does not know its sessions. */
   public boolean changesSessions() {
     if (hasLostKey(template, pods)) {
       return target != AuthMode.REQUIRED; // a pod without the key can't be primary

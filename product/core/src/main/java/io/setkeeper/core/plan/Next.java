@@ -18,7 +18,9 @@ public sealed interface Next<S> {
   /** Wait for the set. */
   record Wait<S>(StepReason why) implements Next<S> {}
 
-  /** Stop: the replacement of pods does not go on by itself. The set works without the new pod. */
+  /**
+   * Stop: the replacement of pods does not continue by itself. The set works without the new pod.
+   */
   record Halt<S>(StepReason why) implements Next<S> {}
 
   /** Stop: what was asked for can't be done with this set. */
@@ -44,7 +46,7 @@ public sealed interface Next<S> {
 
   /**
    * Decides what to do next. A step is begun only on a healthy set whose pods all stay, so two
-   * steps never overlap, and no step takes a second member away.
+   * steps never overlap, and no step makes a second member unavailable.
    *
    * @param left the steps that are left
    */

@@ -9,8 +9,8 @@ import java.util.Optional;
  * The plan of the way back from an {@link Upgrade}, to the image from before its last step. It is
  * open until the featureCompatibilityVersion (FCV) is raised.
  *
- * <p>An order for the FCV is withdrawn first. The next step reads the FCV again, so a sidecar that
- * was just carrying out the order does not surprise the first pod that goes back.
+ * <p>A request for the FCV is withdrawn first. The next step reads the FCV again, so a sidecar that
+ * was just carrying out the request does not surprise the first pod that goes back.
  *
  * <p>Unlike other plans, it does not wait for a healthy set before it changes the template, and it
  * does not halt at a failing pod. That pod is usually the reason for going back.

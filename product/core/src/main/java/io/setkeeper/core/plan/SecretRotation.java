@@ -10,7 +10,7 @@ public final class SecretRotation {
 
   /**
    * Why a rotation must not start; empty if it may. It starts only on a healthy set. A rotation
-   * that has begun may itself be the cause, so it goes on.
+   * that has begun may itself be the cause, so it continues.
    */
   public static Optional<StepReason> obstacle(SetState set, boolean hasBegun) {
     return set.obstacle().filter(_ -> !hasBegun).map(SecretRotationReason.NOT_HEALTHY::with);

@@ -30,7 +30,7 @@ public record SetState(
     return new SetState(rollOut, other, obstacle, stuck);
   }
 
-  /** Whether the replacement of pods does not go on by itself. */
+  /** Whether the replacement of pods does not continue by itself. */
   public boolean isHalted() {
     return rollOut.flatMap(RollOut::halted).isPresent();
   }

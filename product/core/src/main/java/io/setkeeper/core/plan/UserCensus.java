@@ -12,21 +12,22 @@ import java.util.Set;
  *
  * @param users the users of each member that serves clients, by its name
  * @param clients the clients on any member, by the user as whom they have logged in
- * @param logins the same for logins within {@link #RECENT}, whose connections may be closed
+ * @param authentications the same for authentications within {@link #RECENT}, whose connections may
+ *     be closed
  * @param silent the members with data that have not answered
  * @param sharded whether clients log in at a mongos that was not asked
  */
 public record UserCensus(
     Map<String, Set<String>> users,
     Map<String, Set<String>> clients,
-    Map<String, Set<String>> logins,
+    Map<String, Set<String>> authentications,
     List<String> silent,
     boolean sharded) {
-  /** For how long a login shows that its user is in use. */
+  /** For how long an authentication shows that its user is in use. */
   public static final Duration RECENT = Duration.ofSeconds(15);
 
-  List<String> loginsOf(Principal user) {
-    return logins.getOrDefault(user.toString(), Set.of()).stream().sorted().toList();
+  List<String> authenticationsOf(Principal user) {
+    return authentications.getOrDefault(user.toString(), Set.of()).stream().sorted().toList();
   }
 
   List<String> lacking(Principal user) {

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The plan that gives a declared user a new password without a failed login.
+ * The plan that gives a declared user a new password without a failed authentication.
  *
  * <p>A user has one password, and clients log in whenever their pool grows. So two users take
  * turns:
@@ -20,16 +20,17 @@ import java.util.Optional;
  *   Secret: app-alt  MongoDB: app-alt         finished, on a second command
  * </pre>
  *
- * <p>The plan changes only the Secret and the order; the sidecar does the rest. If a tool writes
- * the former Secret back, both logins go on working. The mark then shows that the new user is the
+ * <p>The plan changes only the Secret and the request; the sidecar does the rest. If a tool writes
+ * the former Secret back, both users keep working. The mark then shows that the new user is the
  * undeclared one, so the plan does not drop it and call that a rotation.
  *
- * <p>No login ends while any member has a connection of it, has just had one, or can't be asked.
+ * <p>No user is dropped while any member has a connection of it, has just had one, or can't be
+ * asked.
  *
  * @param user the user that the Secret declares now
  * @param mark the name that an unfinished rotation has written into the Secret
  * @param orders the entries of {@link Annotations#DROP_USERS}
- * @param force whether a login may end although clients may use it
+ * @param force whether a user may be dropped although clients may use it
  */
 public record UserRotation(
     String secret,
@@ -80,7 +81,7 @@ public record UserRotation(
   }
 
   /**
-   * The next step towards two working logins.
+   * The next step towards two working users.
    *
    * @param hasSwitched whether this command has changed the Secret. It does not do so twice.
    */
@@ -106,7 +107,7 @@ public record UserRotation(
                     : UserRotationStep.REMOVE_ORDERS));
   }
 
-  /** The next step towards the new login alone. */
+  /** The next step towards the new user alone. */
   public Next<UserRotationStep> finish() {
     return mark.isPresent() && !hasBegun() ? writtenBack() : notReady().orElseGet(this::dropFormer);
   }
@@ -158,27 +159,28 @@ public record UserRotation(
         .map(it -> new Next.Wait<>(UserRotationReason.AWAIT_MEMBERS.with(it, user)));
   }
 
-  private Optional<Next<UserRotationStep>> inUse(Principal login) {
+  private Optional<Next<UserRotationStep>> inUse(Principal candidate) {
     if (force) {
       return Optional.empty();
     }
     if (census.sharded()) {
-      return Optional.of(new Next.Refuse<>(UserRotationReason.BEHIND_MONGOS.with(login)));
+      return Optional.of(new Next.Refuse<>(UserRotationReason.BEHIND_MONGOS.with(candidate)));
     }
-    if (!census.clientsOf(login).isEmpty()) {
+    if (!census.clientsOf(candidate).isEmpty()) {
       return Optional.of(
           new Next.Refuse<>(
               UserRotationReason.IN_USE.with(
-                  login, census.clientsOf(login), UserAnnotations.connectionOf(secret))));
+                  candidate, census.clientsOf(candidate), UserAnnotations.connectionOf(secret))));
     }
-    if (!census.loginsOf(login).isEmpty()) {
+    if (!census.authenticationsOf(candidate).isEmpty()) {
       return Optional.of(
           new Next.Wait<>(
-              UserRotationReason.JUST_USED.with(login, UserCensus.RECENT, census.loginsOf(login))));
+              UserRotationReason.JUST_USED.with(
+                  candidate, UserCensus.RECENT, census.authenticationsOf(candidate))));
     }
     return Optional.of(census.silent())
         .filter(it -> !it.isEmpty())
-        .map(it -> new Next.Wait<>(UserRotationReason.MEMBER_SILENT.with(it, login)));
+        .map(it -> new Next.Wait<>(UserRotationReason.MEMBER_SILENT.with(it, candidate)));
   }
 
   private Next<UserRotationStep> writtenBack() {

@@ -3,7 +3,7 @@
  * members one by one, and leaves a healthy set.
  *
  * <p>Nothing remembers how far a plan has come. The steps that are left follow from the state of
- * the set, so a plan that was interrupted goes on when it is begun again, by anyone.
+ * the set, so a plan that was interrupted resumes when it is begun again, by anyone.
  */
 @NullMarked
 package io.setkeeper.core.plan;

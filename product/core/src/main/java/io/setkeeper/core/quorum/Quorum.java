@@ -56,8 +56,8 @@ public record Quorum(int voters, int healthy) {
   }
 
   /**
-   * Whether a member is an arbiter that has sent a recent heartbeat. In a set with a login, nobody
-   * can ask it more: it has no users. It has no data either.
+   * Whether a member is an arbiter that has sent a recent heartbeat. In a set with authentication,
+   * nobody can ask it more: it has no users. It has no data either.
    */
   public static boolean isRunningArbiter(Member member, Mongod.InSet seenBy) {
     return member.arbiterOnly()

@@ -30,7 +30,7 @@ final class ElectableSecondaries {
    *
    * @param what the reason for the step-down, as text
    */
-  static Optional<Decision> handOver(PrimaryView view, String rule, String what, String why) {
+  static Optional<Decision> switchOver(PrimaryView view, String rule, String what, String why) {
     if (!hasLastingSuccessor(view)) {
       return Optional.empty();
     }
@@ -59,7 +59,7 @@ final class ElectableSecondaries {
   }
 
   /**
-   * Whether the member must not be electable now: the primary is about to hand over to a member
+   * Whether the member must not be electable now: the primary is about to switch over to a member
    * that can stay primary, and this one can't.
    */
   static boolean mustBeUnelectable(PrimaryView view, Member member) {

@@ -184,7 +184,7 @@ final class ElectionTrigger {
 
   private static Optional<String> wholeSetRestarted(Snapshot snapshot, Mongod.InSet own) {
     // A mongod that has already run for election may have won, and not be writable yet. While the
-    // record says initiating, the set elects its first primary, which is not a restart.
+    // state ConfigMap says initiating, the set elects its first primary, which is not a restart.
     boolean hasJustStarted =
         snapshot.memory().lastPrimary().isEmpty()
             && snapshot.memory().ranInTerm().isEmpty()

@@ -10,21 +10,22 @@ import java.util.Optional;
  * can't form a second set. A volume may hold a config if its mongod does not answer, or if its pod
  * does not exist.
  *
- * <p>In a set that requires a login, a new mongod has no user yet. MongoDB's localhost exception
- * then lets in only the sidecar in the same pod, and allows it createUser, grantRole, addShard,
- * replSetInitiate and replSetGetStatus, but not to list databases (recorded: with_keyfile; source:
- * authorization_session_impl.cpp, getDefaultPrivileges; serverStatus is allowed on arbiters only).
+ * <p>In a set that requires authentication, a new mongod has no user yet. MongoDB's localhost
+ * exception then lets in only the sidecar in the same pod, and allows it createUser, grantRole,
+ * addShard, replSetInitiate and replSetGetStatus, but not to list databases (recorded:
+ * with_keyfile; source: authorization_session_impl.cpp, getDefaultPrivileges; serverStatus is
+ * allowed on arbiters only).
  *
  * <ul>
  *   <li>So such a mongod is known to have no config and no user, and nothing was written to it
- *       while a login was required. It may still have data from before that: its content is {@link
- *       Mongod.Contents#UNSEEN}.
+ *       while authentication was required. It may still have data from before that: its content is
+ *       {@link Mongod.Contents#UNSEEN}.
  *   <li>That is enough for the mongod that initiates the set, because it keeps its data.
  *   <li>It is not enough for any other mongod. A member that is added runs an initial sync and
  *       loses its data, and no mongod from 4.0 on refuses that (source: replSetHeartbeat, which
  *       reports whether there is data in protocol version 0 only).
  *   <li>No other source knows more than the sidecar in the same pod, for example a label on the
- *       pod. Only a login with the set's key file works before there is a user.
+ *       pod. Only authentication with the set's key file works before there is a user.
  * </ul>
  */
 final class EmptyVolumeCheck {
@@ -36,8 +37,8 @@ final class EmptyVolumeCheck {
 
   /** The first volume that may hold a config, as the reason to wait; empty if there is none. */
   static Optional<String> mayHoldAConfig(Snapshot snapshot) {
-    return unlistedClaims(snapshot)
-        .or(() -> unseenClaim(snapshot))
+    return unlistedPvcs(snapshot)
+        .or(() -> unseenPvc(snapshot))
         .or(
             () ->
                 snapshot.pods().stream()
@@ -45,27 +46,27 @@ final class EmptyVolumeCheck {
                     .findFirst());
   }
 
-  /** The first claim whose volume can't be checked, because its pod does not exist. */
-  static Optional<String> unseenClaim(Snapshot snapshot) {
-    return snapshot.claims().stream()
-        .filter(claim -> snapshot.pod(claim.ordinal()).isEmpty())
+  /** The first PVC whose volume can't be checked, because its pod does not exist. */
+  static Optional<String> unseenPvc(Snapshot snapshot) {
+    return snapshot.pvcs().stream()
+        .filter(pvc -> snapshot.pod(pvc.ordinal()).isEmpty())
         .findFirst()
         .map(
-            claim ->
+            pvc ->
                 ("the pod of PVC %s does not exist yet, so its volume can't be checked for a"
                         + " replica-set config; if the pod will not be created, scale up so that it"
                         + " can be checked, or delete the PVC if you don't need its data")
-                    .formatted(claim.name()));
+                    .formatted(pvc.name()));
   }
 
   /** Why the PVCs are not known; empty if they are. */
-  static Optional<String> unlistedClaims(Snapshot snapshot) {
-    return snapshot.claims().stream()
-        .filter(claim -> !claim.listed())
+  static Optional<String> unlistedPvcs(Snapshot snapshot) {
+    return snapshot.pvcs().stream()
+        .filter(pvc -> !pvc.listed())
         .map(
-            claim ->
+            pvc ->
                 "the PVCs can't be listed, and any of them may hold a replica-set config: "
-                    + claim.name())
+                    + pvc.name())
         .findFirst();
   }
 

@@ -34,14 +34,14 @@ import java.util.Optional;
  *
  * <p>A sharded cluster has one FCV, which mongos sets when every process runs the new release. A
  * shard or a config server also accepts the command directly, and then the writes of a mongos of
- * the former release hang (measured). The sidecar sees only its own set, so it refuses the order.
+ * the former release hang (measured). The sidecar sees only its own set, so it refuses the request.
  *
  * <p>The sidecar never lowers the FCV: mongod may have to drop data for that.
  */
 record FeatureCompatibility(PrimaryView view, Compatibility now) {
   private static final String RULE = "feature-compatibility";
 
-  /** What to do about an order for the FCV. Only asked when the set is whole. */
+  /** What to do about a request for the FCV. Only asked when the set is whole. */
   static Optional<Decision> ordered(PrimaryView view, Instant time) {
     return view.own()
         .compatibility()

@@ -45,23 +45,24 @@ import java.util.stream.IntStream;
  * <p>Why this is safe, and sufficient:
  *
  * <ol>
- *   <li>The order is in the set's record before the survivor's config is forced, together with the
- *       lowest version that a config can have afterwards ({@link StartedRecovery}). A config with a
- *       lower version is from before the recovery. It is replaced by the survivor's as soon as the
- *       two members meet: a forced config has no term, so only the version counts.
+ *   <li>The request is in the set's state ConfigMap before the survivor's config is forced,
+ *       together with the lowest version that a config can have afterwards ({@link
+ *       StartedRecovery}). A config with a lower version is from before the recovery. It is
+ *       replaced by the survivor's as soon as the two members meet: a forced config has no term, so
+ *       only the version counts.
  *   <li>The old config is forced only after the survivor's sidecar has recorded that the survivor's
  *       new config is in force. If it were forced earlier, it could reach the survivor, and the
- *       order would no longer match the survivor's config. Until then the other members are frozen,
- *       as described below.
+ *       request would no longer match the survivor's config. Until then the other members are
+ *       frozen, as described below.
  *   <li>One sidecar is enough. Heartbeats carry the forced config to all members that are back,
  *       even if their sidecars don't run. It is on their volumes, so it survives restarts.
  *   <li>A sidecar is faster than mongod, which runs for election one election timeout after its
  *       start at the earliest. {@link QuickFailover} shortens that time, and names the limit.
- *   <li>A sidecar may not know of an order yet if it has just started, or if its member has had no
- *       majority since the record was read ({@link SidecarMemory#ordersKnown}). It reads the record
- *       again. While the API server does not answer, it freezes its mongod: a frozen mongod votes,
- *       but does not run for election. It does so before the member sees a majority: at the moment
- *       in which a majority is back, mongod may run for election.
+ *   <li>A sidecar may not know of a request yet if it has just started, or if its member has had no
+ *       majority since the state ConfigMap was read ({@link SidecarMemory#ordersKnown}). It reads
+ *       the state ConfigMap again. While the API server does not answer, it freezes its mongod: a
+ *       frozen mongod votes, but does not run for election. It does so before the member sees a
+ *       majority: at the moment in which a majority is back, mongod may run for election.
  * </ol>
  *
  * <p>Without a recovery, a replaced config elects no primary, because a majority of its members has
@@ -69,20 +70,20 @@ import java.util.stream.IntStream;
  * can come back with its volume, and draw empty members into its old config:
  *
  * <pre>
- *   {0 1 2} → {0}, the claim of 1 is deleted → 1 and 2 return without 0: {0} beside {0 1 2}
+ *   {0 1 2} → {0}, the PVC of 1 is deleted → 1 and 2 return without 0: {0} beside {0 1 2}
  * </pre>
  *
- * <p>So a member whose config is older than the one in the record is frozen too. Here the old
- * config can't be forced: it would replace the set's own config when the two meet. If every wanted
- * pod answers and none has the newer config, that config was lost with the volumes that had it.
- * Then the record is corrected, and MongoDB elects a primary again.
+ * <p>So a member whose config is older than the one in the state ConfigMap is frozen too. Here the
+ * old config can't be forced: it would replace the set's own config when the two meet. If every
+ * wanted pod answers and none has the newer config, that config was lost with the volumes that had
+ * it. Then the state ConfigMap is corrected, and MongoDB elects a primary again.
  *
  * <p>Two cases remain: members that come back without any sidecar, and a member whose own sidecar
  * does not run, or whose sidecar or mongod has just resumed. The others can't freeze its mongod for
- * it: they don't know whether its sidecar has read the record and lets it run for election. They
- * help it only after a recovery, by a forced config, and if one of them reads the record. So a
- * recovery also asks the person to delete the PVCs of the members that were given up: an empty
- * volume has no config.
+ * it: they don't know whether its sidecar has read the state ConfigMap and lets it run for
+ * election. They help it only after a recovery, by a forced config, and if one of them reads the
+ * state ConfigMap. So a recovery also asks the person to delete the PVCs of the members that were
+ * given up: an empty volume has no config.
  *
  * <p>This rule elects and removes no member. So it also applies in a paused set, and without a
  * StatefulSet.
@@ -98,8 +99,8 @@ public final class Fencing {
   private static final Duration PERIOD = Duration.ofSeconds(60);
 
   /**
-   * The time in which a sidecar that has just started reads the record, unless the API server does
-   * not answer.
+   * The time in which a sidecar that has just started reads the state ConfigMap, unless the API
+   * server does not answer.
    */
   private static final Duration START = Duration.ofSeconds(1);
 
@@ -159,13 +160,13 @@ public final class Fencing {
     if (own.self().filter(m -> m.voting() && m.priority() > 0).isEmpty()) {
       return decision; // it can't be elected
     }
-    // Where the record can't be read, the member is frozen before it sees a majority: mongod may
-    // run for election at the moment in which it sees one.
+    // Where the state ConfigMap can't be read, the member is frozen before it sees a majority:
+    // mongod may run for election at the moment in which it sees one.
     boolean mayRunSoon = own.seesMajority() || isUnreadable(snapshot);
     if (own.primary().isEmpty() && mayRunSoon && !snapshot.memory().ordersKnown()) {
       return withoutRecord(snapshot, decision, now);
     }
-    // Without a majority, no member is elected, and an order may come that this sidecar misses.
+    // Without a majority, no member is elected, and a request may come that this sidecar misses.
     boolean mayRun = own.primary().isEmpty() && snapshot.memory().ordersKnown();
     return isFrozen(snapshot, now) && mayRun ? release(now) : decision;
   }

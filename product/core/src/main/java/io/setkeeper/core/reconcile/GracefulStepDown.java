@@ -22,8 +22,8 @@ import java.util.stream.Stream;
  *
  * <p>If several pods that are to come back terminate together, the lowest ordinal ends first, and
  * the others wait for its return ({@link PreStopCheck}). So a primary stays primary until it is its
- * turn, and may hand over to a member that ends after it. A member that was scaled down never takes
- * over. If no member can take over, the primary stays as long as it may.
+ * turn, and may switch over to a member that ends after it. A member that was scaled down never
+ * takes over. If no member can take over, the primary stays as long as it may.
  *
  * <p>A pod that was just replaced has a new IP. A driver that still tries the old one finds the
  * member only after its connect time-out. If that member took over, writes would stall until then.

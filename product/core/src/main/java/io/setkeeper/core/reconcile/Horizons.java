@@ -32,7 +32,7 @@ import java.util.function.Function;
  *
  * <ul>
  *   <li>No vote and no {@code host} changes, so replication never depends on the outside route.
- *   <li>A member gets an address only if its running mongod enforces a login, and shows a
+ *   <li>A member gets an address only if its running mongod enforces authentication, and shows a
  *       certificate with that name. mongod checks neither. One that does not answer is not known to
  *       be protected. An arbiter has no data, and nobody can log in to ask it.
  *   <li>Only the word {@code none} removes a horizon. A missing or faulty annotation changes

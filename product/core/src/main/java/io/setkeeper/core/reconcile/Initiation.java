@@ -39,21 +39,21 @@ import java.util.stream.Collectors;
  *   <li>It continues only if every PVC of the set belongs to a pod whose mongod has answered that
  *       it is empty. All of this is read from the API server itself. A PVC whose pod does not
  *       answer, or does not exist, may hold a config, so the sidecar waits.
- *   <li>Then it creates the record. Kubernetes creates only one object with a given name: the
- *       creation by a second sidecar is refused, and a sidecar that sees a record does not create
- *       one. (The Lease only keeps the sidecars from getting this far together. A Lease alone does
- *       not fence.)
- *   <li>A record that says <em>initiating</em> is continued only by the pod that it names, on the
- *       same claims. The mongod that got the request, or was about to get it, has the config on
- *       that volume. While that volume and all others are empty, nothing was initiated. The mongod
- *       may have passed a config to others before its own volume was emptied, and they would still
- *       have it. So all of them are asked again.
+ *   <li>Then it creates the state ConfigMap. Kubernetes creates only one object with a given name:
+ *       the creation by a second sidecar is refused, and a sidecar that sees a state ConfigMap does
+ *       not create one. (The Lease only keeps the sidecars from getting this far together. A Lease
+ *       alone does not fence.)
+ *   <li>A state ConfigMap that says <em>initiating</em> is continued only by the pod that it names,
+ *       on the same PVCs. The mongod that got the request, or was about to get it, has the config
+ *       on that volume. While that volume and all others are empty, nothing was initiated. The
+ *       mongod may have passed a config to others before its own volume was emptied, and they would
+ *       still have it. So all of them are asked again.
  *   <li>If an earlier attempt formed a set whose volumes were all emptied since, a write of
  *       <em>initiated</em> by its primary may still be on its way. So each attempt first writes the
- *       record again, by compare-and-set. Only one of the two writes succeeds.
- *   <li>A record that says <em>initiated</em> ends this for good: an empty mongod waits until it is
- *       added. Only if every volume is known to be empty can a person's order, which names the set
- *       to give up, start again from step 3.
+ *       state ConfigMap again, by compare-and-set. Only one of the two writes succeeds.
+ *   <li>A state ConfigMap that says <em>initiated</em> ends this for good: an empty mongod waits
+ *       until it is added. Only if every volume is known to be empty can a person's order, which
+ *       names the set to give up, start again from step 3.
  * </ol>
  */
 public final class Initiation {
@@ -88,7 +88,7 @@ public final class Initiation {
   }
 
   /**
-   * Whether the decision depends on claims or the Lease. They are not watched, so no event reports
+   * Whether the decision depends on PVCs or the Lease. They are not watched, so no event reports
    * their change.
    */
   private static boolean dependsOnUnwatched(Snapshot snapshot, StatefulSetView.Known wanted) {
@@ -101,7 +101,7 @@ public final class Initiation {
           case LeaseView.Unknown unknown -> false;
         };
     return itsTurn
-        && (EmptyVolumeCheck.unseenClaim(snapshot).isPresent()
+        && (EmptyVolumeCheck.unseenPvc(snapshot).isPresent()
             || (EmptyVolumeCheck.mayHoldAConfig(snapshot).isEmpty() && !leaseIsFree));
   }
 
@@ -168,7 +168,7 @@ public final class Initiation {
     }
     PersistedState.Initiating record =
         new PersistedState.Initiating(
-            "", pod.name(), pod.uid(), snapshot.claims().stream().map(Pvc::uid).toList());
+            "", pod.name(), pod.uid(), snapshot.pvcs().stream().map(Pvc::uid).toList());
     return new Decision.Act(
         new Action.WriteRecord(from, record),
         Reason.of(
@@ -205,12 +205,12 @@ public final class Initiation {
     if (!record.pod().equals(snapshot.self())) {
       return waitForRecordedPod(snapshot, wanted, record, policy, now);
     }
-    Optional<String> unlisted = EmptyVolumeCheck.unlistedClaims(snapshot);
+    Optional<String> unlisted = EmptyVolumeCheck.unlistedPvcs(snapshot);
     if (unlisted.isPresent()) {
       return waits(policy, unlisted.get());
     }
-    List<String> claims = snapshot.claims().stream().map(Pvc::uid).toList();
-    if (!claims.containsAll(record.claimUids())) {
+    List<String> pvcs = snapshot.pvcs().stream().map(Pvc::uid).toList();
+    if (!pvcs.containsAll(record.claimUids())) {
       if (isGivenUp(wanted, record)) {
         return begin(snapshot, wanted, record, policy, now);
       }
@@ -246,8 +246,8 @@ public final class Initiation {
   }
 
   /**
-   * Waits for the pod that the record names. If that pod is gone, its sidecar is gone too and does
-   * not continue, so a person may give up the initiation.
+   * Waits for the pod that the state ConfigMap names. If that pod is gone, its sidecar is gone too
+   * and does not continue, so a person may give up the initiation.
    */
   private static Decision waitForRecordedPod(
       Snapshot snapshot,
@@ -344,14 +344,14 @@ public final class Initiation {
                 + obstacle.filter(it -> asksForAll).map(it -> "; " + it).orElse("")));
   }
 
-  /** Whether a person ordered a new set in place of the one in the record. */
+  /** Whether a person requested a new set in place of the one in the state ConfigMap. */
   public static boolean isGivenUp(StatefulSetView.Known wanted, PersistedState record) {
     return wanted.annotations().startAfresh().filter(record.identity()::equals).isPresent();
   }
 
   /**
-   * The command that orders a new set. The order names what it gives up, so it applies to no later
-   * set if the annotation stays.
+   * The command that orders a new set. The request names what it gives up, so it applies to no
+   * later set if the annotation stays.
    */
   private static String howToStartAfresh(StatefulSetView.Known wanted, PersistedState record) {
     return "; if you don't need the old data, request a new set: "

@@ -137,7 +137,7 @@ record JoinRecording(PrimaryView view, PersistedState.Initiated record, Join joi
         .isPresent();
   }
 
-  /** The record without a reservation for an earlier config, so that a removal counts once. */
+  /** The state without a reservation for an earlier config, so that a removal counts once. */
   private PersistedState.Initiated withoutUsedReservation() {
     return record.reserved().filter(it -> configsSince(it) > 0).isPresent()
         ? record.havingUsedIds(record.highestId())

@@ -44,8 +44,8 @@ final class Joining {
   private Joining() {}
 
   /**
-   * Records the migration, for a StatefulSet that has no record. Empty if the pods already form a
-   * set of their own, such as a restored one, which is adopted as usual.
+   * Records the migration, for a StatefulSet that has no state ConfigMap. Empty if the pods already
+   * form a set of their own, such as a restored one, which is adopted as usual.
    */
   static Optional<Decision> begin(Snapshot snapshot, StatefulSetView.Known wanted, Join join) {
     Optional<Pod> self = snapshot.selfPod();

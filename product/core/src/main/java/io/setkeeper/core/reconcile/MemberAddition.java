@@ -104,7 +104,7 @@ final class MemberAddition {
    * Whether the member can't learn that it was removed. That happens when a member that a recovery
    * order gave up comes back: none of the current members is in its config, so it asks none of
    * them. As a new member it learns the current config, and rolls back the writes that only it has.
-   * That was the order.
+   * That was the request.
    */
   private static boolean isUnawareOfRemoval(PrimaryView view, Mongod.InSet in) {
     return view.config().version().isNewerThan(in.config().version())

@@ -42,7 +42,7 @@ final class MemberAttributes {
     for (Member member : view.config().members()) {
       if (VoteAssignment.isManaged(view, member)) {
         Member desired = desired(view, member);
-        // While the primary hands over, a member that could not stay primary gets no more priority.
+        // While the primary steps down, a member that could not stay primary gets no more priority.
         boolean passedOver =
             desired.priority() > member.priority()
                 && ElectableSecondaries.mustBeUnelectable(view, member);
@@ -64,7 +64,7 @@ final class MemberAttributes {
   private static Decision withoutSelf(PrimaryView view, ReplicaSetConfig desired) {
     int self = view.own().selfId();
     ReplicaSetConfig next = desired.change(self, m -> view.config().member(self).orElseThrow());
-    return next.equals(view.config()) ? handOver(view) : reconfig(view, next);
+    return next.equals(view.config()) ? switchOver(view) : reconfig(view, next);
   }
 
   /** The member with the attributes that it should have. Its vote stays. */
@@ -99,8 +99,8 @@ final class MemberAttributes {
     return AnnotatedSettings.of(member).tags(tags, VoteAssignment.annotation(view, member));
   }
 
-  private static Decision handOver(PrimaryView view) {
-    return ElectableSecondaries.handOver(
+  private static Decision switchOver(PrimaryView view) {
+    return ElectableSecondaries.switchOver(
             view,
             RULE,
             "annotations give this member priority 0",

@@ -10,7 +10,7 @@ import io.setkeeper.core.state.ReplicaSetConfig;
 import java.util.stream.Collectors;
 
 /**
- * The rule that reserves an {@code _id} in the record before a config has it.
+ * The rule that reserves an {@code _id} in the state ConfigMap before a config has it.
  *
  * <p>Why: no {@code _id} may be used twice. MongoDB's safety rules don't see a change of voters if
  * one member is removed and another is added under the same {@code _id}. A primary's view of the

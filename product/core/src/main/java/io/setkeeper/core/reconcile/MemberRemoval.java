@@ -54,20 +54,20 @@ final class MemberRemoval {
                   "the cached copy may be out of date")));
     }
     return view.isSelf(surplus.getFirst())
-        ? handOver(view, surplus)
+        ? switchOver(view, surplus)
         : Optional.of(removeOne(view, surplus));
   }
 
   /** The members to remove, in the order of their removal. */
   private static List<Member> surplus(PrimaryView view) {
     Stream<Member> ordered = view.config().members().stream().filter(view::isRemovalOrdered);
-    Stream<Member> scaledAway = view.podMembers().reversed().stream().filter(view::isScaledDown);
-    return Stream.concat(ordered, scaledAway).toList();
+    Stream<Member> scaledDown = view.podMembers().reversed().stream().filter(view::isScaledDown);
+    return Stream.concat(ordered, scaledDown).toList();
   }
 
-  private static Optional<Decision> handOver(PrimaryView view, List<Member> surplus) {
+  private static Optional<Decision> switchOver(PrimaryView view, List<Member> surplus) {
     Optional<Decision> next =
-        ElectableSecondaries.handOver(
+        ElectableSecondaries.switchOver(
             view, RULE, "this member is to be removed", why(view, surplus.getFirst()));
     // Without a successor, the other rules add one and give it a vote, if there is a vote left.
     boolean noVoteIsLeft = view.config().voters().size() >= Policy.MAX_VOTERS;

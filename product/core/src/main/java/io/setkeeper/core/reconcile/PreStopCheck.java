@@ -85,7 +85,7 @@ public final class PreStopCheck {
     }
     if (snapshot.join().filter(Join::isPassive).isPresent()
         && own.self().filter(it -> !it.voting()).isPresent()
-        && snapshot.selfPod().filter(pod -> isScaledAway(snapshot, pod)).isEmpty()) {
+        && snapshot.selfPod().filter(pod -> isScaledDown(snapshot, pod)).isEmpty()) {
       return new Open("it only replicates from the source, and has no vote");
     }
     if (changesNothing(snapshot.statefulSet())) {
@@ -104,7 +104,7 @@ public final class PreStopCheck {
     if (primary.isEmpty() || !takesWrites(snapshot, primary.get())) {
       return new Shut("no other member is known to accept writes yet");
     }
-    if (snapshot.selfPod().filter(pod -> isScaledAway(snapshot, pod)).isPresent()) {
+    if (snapshot.selfPod().filter(pod -> isScaledDown(snapshot, pod)).isPresent()) {
       return new Shut("this member was scaled down, and is not removed yet");
     }
     if (!majorityStays(snapshot, own)) {
@@ -143,9 +143,9 @@ public final class PreStopCheck {
         .orElseGet(() -> !MemberPods.isGone(snapshot, primary));
   }
 
-  private static boolean isScaledAway(Snapshot snapshot, Pod pod) {
+  private static boolean isScaledDown(Snapshot snapshot, Pod pod) {
     return snapshot.statefulSet() instanceof StatefulSetView.Known set
-        && set.scalesAway(pod.ordinal());
+        && set.scalesDown(pod.ordinal());
   }
 
   /**
@@ -193,6 +193,6 @@ public final class PreStopCheck {
 
   private static boolean endsFirst(Snapshot snapshot, Pod pod) {
     int own = snapshot.selfPod().map(Pod::ordinal).orElse(-1);
-    return pod.terminating() && (pod.ordinal() < own || isScaledAway(snapshot, pod));
+    return pod.terminating() && (pod.ordinal() < own || isScaledDown(snapshot, pod));
   }
 }

@@ -18,9 +18,9 @@ import java.util.function.Supplier;
  * that has something to do decides. Their order is part of the safety argument:
  *
  * <ol>
- *   <li>A primary whose pod terminates hands over. It needs nothing else for that.
- *   <li>The record comes before every reconfig, so an {@code _id} in use is recorded before its
- *       member can be removed.
+ *   <li>A primary whose pod terminates steps down. It needs nothing else for that.
+ *   <li>The state ConfigMap comes before every reconfig, so an {@code _id} in use is recorded
+ *       before its member can be removed.
  *   <li>Only a committed config is changed. So every reconfig starts from what a majority has, and
  *       two consecutive configs always share a majority.
  *   <li>The vote of a member without data is taken before anything is built on it.
@@ -67,9 +67,9 @@ final class PrimaryReconciler {
       Policy policy,
       Instant now) {
     PrimaryView view = new PrimaryView(snapshot, wanted, own, policy);
-    Optional<Decision> handOver = GracefulStepDown.decide(view, now);
-    Decision next = handOver.filter(PrimaryReconciler::isDue).orElseGet(() -> apply(view, now));
-    return isDue(next) ? next : handOver.orElse(next);
+    Optional<Decision> switchover = GracefulStepDown.decide(view, now);
+    Decision next = switchover.filter(PrimaryReconciler::isDue).orElseGet(() -> apply(view, now));
+    return isDue(next) ? next : switchover.orElse(next);
   }
 
   /** Applies the rules that hold for any primary, also for one in a migration's source. */

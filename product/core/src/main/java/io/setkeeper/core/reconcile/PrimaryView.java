@@ -175,7 +175,7 @@ final class PrimaryView {
   }
 
   /**
-   * Whether a person ordered the removal of the member. An order does not remove pods, with one
+   * Whether a person ordered the removal of the member. A request does not remove pods, with one
    * exception: an arbiter whose annotation no longer says that it is one. That can't change on a
    * member, so the arbiter is removed, and comes back as a data-bearing member.
    */

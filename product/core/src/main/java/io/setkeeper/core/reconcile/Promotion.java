@@ -21,7 +21,7 @@ import java.util.Optional;
  *
  * <p>{@link VoteAssignment} decides how many members vote, and which. A member that is not ready
  * yet does not count when a vote is given, but it counts when a vote is taken. So a member that is
- * away for a while moves no vote.
+ * unavailable for a while moves no vote.
  *
  * <p>If an arbiter votes, the member gets the vote first, and the priority in a second config
  * ({@link MemberAttributes}). Otherwise a member that lacks writes could be elected with the
@@ -40,7 +40,7 @@ final class Promotion {
     Optional<Member> loses = loser(view, managed, holders);
     boolean full = view.config().voters().size() >= Policy.MAX_VOTERS;
     return full || gets.isEmpty()
-        ? loses.map(member -> view.isSelf(member) ? handOver(view) : demote(view, member))
+        ? loses.map(member -> view.isSelf(member) ? switchOver(view) : demote(view, member))
         : gets.map(member -> promote(view, member));
   }
 
@@ -74,8 +74,8 @@ final class Promotion {
     return config.voters().stream().anyMatch(Member::arbiterOnly);
   }
 
-  private static Decision handOver(PrimaryView view) {
-    return ElectableSecondaries.handOver(
+  private static Decision switchOver(PrimaryView view) {
+    return ElectableSecondaries.switchOver(
             view,
             RULE,
             "annotations give this member no vote",

@@ -40,7 +40,7 @@ import java.util.Optional;
  *
  * <p>The limit: after a recovery, {@link Fencing} must act on a returning member within the
  * election timeout. A running sidecar does. One that starts several seconds after its mongod is too
- * late, where it had 10 s with MongoDB's default. Then only the deleted claims protect the set, as
+ * late, where it had 10 s with MongoDB's default. Then only the deleted PVCs protect the set, as
  * without a sidecar.
  *
  * <p>Without the annotation, two kinds of sets keep their settings: one whose settings a person has

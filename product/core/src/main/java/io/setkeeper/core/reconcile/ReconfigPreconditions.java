@@ -92,19 +92,19 @@ public final class ReconfigPreconditions {
    * are removed.
    */
   private static String whatHelps(PrimaryView view) {
-    List<Member> away =
+    List<Member> unavailable =
         view.config().voters().stream()
             .filter(m -> !m.arbiterOnly() && !view.isCounted(m))
             .toList();
-    if (away.isEmpty() && view.config().voters().stream().noneMatch(Member::arbiterOnly)) {
+    if (unavailable.isEmpty() && view.config().voters().stream().noneMatch(Member::arbiterOnly)) {
       return "it continues when more voters are healthy";
     }
-    return away.isEmpty()
+    return unavailable.isEmpty()
         ? ("all data-bearing voters are healthy, but arbiters acknowledge no writes: first"
                 + " request the removal of an arbiter, with %s=HOST:PORT (if it is a pod, its own"
                 + " annotation must no longer make it an arbiter)")
             .formatted(Annotations.REMOVE_MEMBERS)
-        : away.stream()
+        : unavailable.stream()
             .map(m -> MemberNames.of(view.snapshot(), m) + howToHaveItBack(view, m))
             .collect(
                 Collectors.joining(

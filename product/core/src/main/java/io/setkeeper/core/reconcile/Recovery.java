@@ -33,19 +33,19 @@ import java.util.Optional;
  * </pre>
  *
  * <p>A forced reconfig can lose writes that a majority has acknowledged, and two of them can form
- * two sets. So no sidecar does it without an order, and the order is checked against everything
+ * two sets. So no sidecar does it without a request, and the request is checked against everything
  * that can be known:
  *
  * <ul>
  *   <li>It names the survivor, the (term, version) of its config, and the members to give up. A
- *       forced config has another version, so an order can't be carried out twice.
+ *       forced config has another version, so a request can't be carried out twice.
  *   <li>No majority of the config answers. Otherwise MongoDB would elect a primary by itself.
  *   <li>The members to give up don't run: a member that runs might be primary for some clients.
  *       (For a member that is not a pod of this StatefulSet, this can't be checked, and the
  *       person's word counts.)
  *   <li>All other members answer, and no member that answers has more data than the survivor.
- *   <li>The order is in the record before it is carried out. A sidecar that is restarted in between
- *       finds it there, and the version of the config shows whether it was carried out.
+ *   <li>The request is in the state ConfigMap before it is carried out. A sidecar that is restarted
+ *       in between finds it there, and the version of the config shows whether it was carried out.
  * </ul>
  *
  * <p>All of this is read from the API server itself, right before.
@@ -55,7 +55,7 @@ public final class Recovery {
 
   private Recovery() {}
 
-  /** What the survivor's sidecar does about an order for it; empty if there is nothing to do. */
+  /** What the survivor's sidecar does about a request for it; empty if there is nothing to do. */
   static Optional<Decision> decide(Snapshot snapshot, StatefulSetView.Known wanted) {
     return ordered(snapshot, wanted).or(() -> withdraw(snapshot, wanted));
   }
@@ -68,7 +68,7 @@ public final class Recovery {
   }
 
   /**
-   * The order for this sidecar's member, until it is carried out. From then on, the config has
+   * The request for this sidecar's member, until it is carried out. From then on, the config has
    * another version.
    */
   public static Optional<RecoveryRequest> pending(Snapshot snapshot, StatefulSetView.Known wanted) {
@@ -118,10 +118,10 @@ public final class Recovery {
   }
 
   /**
-   * Removes an order from the record that was recorded, but not carried out: the person has taken
-   * it back, or it no longer fits. Until then, {@link Fencing} keeps the other members out of
-   * elections. Only this sidecar could carry out the order, so only this one knows that it will not
-   * happen.
+   * Removes a request from the state ConfigMap that was recorded, but not carried out: the person
+   * has taken it back, or it no longer fits. Until then, {@link Fencing} keeps the other members
+   * out of elections. Only this sidecar could carry out the request, so only this one knows that it
+   * will not happen.
    */
   private static Optional<Decision> withdraw(Snapshot snapshot, StatefulSetView.Known wanted) {
     if (!(snapshot.record() instanceof PersistedState.Initiated record)
@@ -200,7 +200,7 @@ public final class Recovery {
                 + " lost; this survivor has everything up to "
                 + survivor.applied().words()
                 + horizonsOf(new HorizonPlan(snapshot, wanted, survivor.config()))
-                + claimsOf(snapshot, wanted, order.order())));
+                + pvcsOf(snapshot, wanted, order.order())));
   }
 
   /** The forced config no longer has the outside addresses of the members that are given up. */
@@ -222,18 +222,18 @@ public final class Recovery {
    * The advice to delete the PVCs of the members that are given up. Their volumes have the old
    * config: see {@link Fencing}.
    */
-  private static String claimsOf(
+  private static String pvcsOf(
       Snapshot snapshot, StatefulSetView.Known wanted, RecoveryRequest order) {
-    List<String> claims =
-        snapshot.claims().stream()
-            .filter(claim -> namesPod(order, wanted.name() + "-" + claim.ordinal()))
+    List<String> pvcs =
+        snapshot.pvcs().stream()
+            .filter(pvc -> namesPod(order, wanted.name() + "-" + pvc.ordinal()))
             .map(Pvc::name)
             .toList();
-    return claims.isEmpty()
+    return pvcs.isEmpty()
         ? ""
         : "; delete the PVCs of the abandoned members, so that no volume comes back with the"
             + " old config: "
-            + KubectlCommands.deleteClaims(wanted, claims);
+            + KubectlCommands.deletePvcs(wanted, pvcs);
   }
 
   /**

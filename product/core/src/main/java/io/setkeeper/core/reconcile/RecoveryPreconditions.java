@@ -25,7 +25,7 @@ record RecoveryPreconditions(
     Recovery.Survivor survivor,
     List<Member> givenUp) {
 
-  /** Why the order is not carried out; empty if nothing speaks against it. */
+  /** Why the request is not carried out; empty if nothing speaks against it. */
   Optional<String> objection() {
     return wrongSet()
         .or(this::survivorEnds)
@@ -70,7 +70,7 @@ record RecoveryPreconditions(
   }
 
   /**
-   * An order that gives up nobody says that no other pod has the set's newest config. So every
+   * A request that gives up nobody says that no other pod has the set's newest config. So every
    * other wanted pod has to answer, and none may have it. Otherwise its member would later lose its
    * writes to the forced config.
    */

@@ -55,9 +55,9 @@ final class SecondaryReconciler {
         own.config().members().stream()
             .filter(m -> own.peer(m.id()).filter(PeerView::healthy).isEmpty())
             .toList();
-    List<Member> away = silent.stream().filter(Member::voting).toList();
+    List<Member> unavailable = silent.stream().filter(Member::voting).toList();
     int majority = own.config().majority();
-    if (voters.size() - away.size() >= majority || !own.state().readable()) {
+    if (voters.size() - unavailable.size() >= majority || !own.state().readable()) {
       return waits(
           "Waiting for MongoDB to elect a primary",
           "no member is known to be primary; this one is " + own.state());
@@ -69,7 +69,7 @@ final class SecondaryReconciler {
           "%s reaches %d of %d voters, and it takes %d to elect a primary; Kubernetes reports %s as running, so the rest of the replica set may be working; check TLS, the key file, the network and the nodes; if a node is dead, see docs/operate/troubleshooting.md#a-node-is-dead"
               .formatted(
                   snapshot.self(),
-                  voters.size() - away.size(),
+                  voters.size() - unavailable.size(),
                   voters.size(),
                   majority,
                   String.join(", ", running)));
@@ -80,7 +80,7 @@ final class SecondaryReconciler {
                 + " are permanently lost, continue with the most up-to-date member that is left,"
                 + " using the command that its sidecar prints; for this member it is: %s")
             .formatted(
-                voters.size() - away.size(),
+                voters.size() - unavailable.size(),
                 voters.size(),
                 majority,
                 recoveryCommand(snapshot, wanted, own.config(), silent)));
@@ -142,7 +142,7 @@ final class SecondaryReconciler {
                 gone.stream().map(m -> m.host().toString()).collect(Collectors.joining(", ")));
   }
 
-  /** Whether the set has had a newer config, according to its record. */
+  /** Whether the set has had a newer config, according to its state ConfigMap. */
   private static boolean isOutdated(Snapshot snapshot, ReplicaSetConfig config) {
     return snapshot.record() instanceof PersistedState.Initiated record
         && record.hasReplaced(config);

@@ -31,12 +31,13 @@ import java.util.stream.Stream;
  * </pre>
  *
  * <p>So a sidecar writes into the set's record that its mongod may end, before it lets the mongod
- * end. From then on, all others count this member as away. When the member is back, its sidecar
- * removes the entry.
+ * end. From then on, all others count this member as unavailable. When the member is back, its
+ * sidecar removes the entry.
  *
- * <p>Why this is safe: the record is replaced only if it is still the one that the decision was
- * based on. If two sidecars write at the same moment, one write is refused. That sidecar decides
- * again, and now the other member is away. The entry outlives the sidecar that wrote it.
+ * <p>Why this is safe: the state ConfigMap is replaced only if it is still the one that the
+ * decision was based on. If two sidecars write at the same moment, one write is refused. That
+ * sidecar decides again, and now the other member is unavailable. The entry outlives the sidecar
+ * that wrote it.
  *
  * <p>Pods that are deleted "at once" are deleted one by one, in any order. The lowest ordinal must
  * end first, because a StatefulSet recreates no pod while one with a lower ordinal terminates:
@@ -48,9 +49,9 @@ import java.util.stream.Stream;
  * <p>So a sidecar first waits a moment for the deletion of lower ordinals. This only delays the
  * entry, and the set accepts writes meanwhile.
  *
- * <p>Without the API server, the record can't be written. Then only the state that the members
- * themselves report counts ({@link PreStopWait}). The same is true in a paused set, and in a set
- * without a record.
+ * <p>Without the API server, the state ConfigMap can't be written. Then only the state that the
+ * members themselves report counts ({@link PreStopWait}). The same is true in a paused set, and in
+ * a set without a state ConfigMap.
  */
 final class TerminationGrants {
   private static final String RULE = "one-departure-at-a-time";
@@ -60,7 +61,9 @@ final class TerminationGrants {
 
   private TerminationGrants() {}
 
-  /** What a member's sidecar does about its entry in the record; empty if nothing is due. */
+  /**
+   * What a member's sidecar does about its entry in the state ConfigMap; empty if nothing is due.
+   */
   static Optional<Decision> decide(Snapshot snapshot, Mongod.InSet own, Instant now) {
     Optional<Pod> self = snapshot.selfPod();
     if (!(snapshot.record() instanceof PersistedState.Initiated record) || self.isEmpty()) {
@@ -117,7 +120,8 @@ final class TerminationGrants {
   }
 
   /**
-   * Whether this pod's mongod may end only after that is in the record, and it is not there yet.
+   * Whether this pod's mongod may end only after that is in the state ConfigMap, and it is not
+   * there yet.
    */
   static boolean mustBeRecorded(Snapshot snapshot, Mongod.InSet own) {
     return isRecordWritten(snapshot)
@@ -126,18 +130,21 @@ final class TerminationGrants {
         && !record.departures().contains(snapshot.self());
   }
 
-  /** Whether the record says that the member's mongod may end, or has ended and is not back yet. */
+  /**
+   * Whether the state ConfigMap says that the member's mongod may end, or has ended and is not back
+   * yet.
+   */
   static boolean isRecorded(Snapshot snapshot, ReplicaSetConfig config, Member member) {
     return recordedPods(snapshot).anyMatch(pod -> isPodOf(snapshot, config, member, pod));
   }
 
   /**
-   * The number of other pods in the record that can't be matched with a member. In a set that is
-   * named by IPs, a pod that is gone has none.
+   * The number of other pods in the state ConfigMap that can't be matched with a member. In a set
+   * that is named by IPs, a pod that is gone has none.
    */
   static long unmatchedPods(Snapshot snapshot, ReplicaSetConfig config) {
     return recordedPods(snapshot)
-        .filter(pod -> !pod.equals(snapshot.self()) && !isScaledAway(snapshot, pod))
+        .filter(pod -> !pod.equals(snapshot.self()) && !isScaledDown(snapshot, pod))
         .filter(pod -> config.members().stream().noneMatch(m -> isPodOf(snapshot, config, m, pod)))
         .count();
   }
@@ -148,10 +155,10 @@ final class TerminationGrants {
         : Stream.empty();
   }
 
-  private static boolean isScaledAway(Snapshot snapshot, String pod) {
+  private static boolean isScaledDown(Snapshot snapshot, String pod) {
     return snapshot.statefulSet() instanceof StatefulSetView.Known set
         && set.ordinalOf(new HostPort(pod, HostPort.DEFAULT_PORT)).stream()
-            .anyMatch(set::scalesAway);
+            .anyMatch(set::scalesDown);
   }
 
   private static boolean isPodOf(
@@ -161,7 +168,7 @@ final class TerminationGrants {
         .orElseGet(() -> MemberNames.isPod(snapshot, member, pod));
   }
 
-  /** Whether the sidecars write the record. */
+  /** Whether the sidecars write the state ConfigMap. */
   private static boolean isRecordWritten(Snapshot snapshot) {
     return snapshot.statefulSet() instanceof StatefulSetView.Known set && !set.paused();
   }

@@ -34,27 +34,27 @@ import java.util.stream.Stream;
  * persistentVolumeClaimRetentionPolicy} finds nothing to delete.
  *
  * @param volumes the recorded PVs that exist. The loss of one that is not needed stops no switch.
- * @param claims the PVCs of the namespace
+ * @param pvcs the PVCs of the namespace
  */
 public record SwitchPlan(
-    InPlacePhase phase, List<Pv> volumes, List<Pvc> claims, List<Workload> workloads) {
+    InPlacePhase phase, List<Pv> volumes, List<Pvc> pvcs, List<Workload> workloads) {
   /**
    * A PersistentVolume.
    *
-   * @param memberClaim the name of its member's PVC
-   * @param nextClaim the same if the member is to use it, or else the name of a spare PVC
+   * @param memberPvc the name of its member's PVC
+   * @param nextPvc the same if the member is to use it, or else the name of a spare PVC
    * @param ownPolicy its reclaim policy before the switch
    * @param claimName from its {@code claimRef}
-   * @param claimUid from there too; empty if the PV is only reserved for the name
+   * @param pvcUid from there too; empty if the PV is only reserved for the name
    */
   public record Pv(
       String name,
-      String memberClaim,
-      String nextClaim,
+      String memberPvc,
+      String nextPvc,
       String policy,
       String ownPolicy,
       String claimName,
-      String claimUid,
+      String pvcUid,
       boolean isAvailable) {}
 
   /**
@@ -101,21 +101,21 @@ public record SwitchPlan(
     RECORD_VOLUMES,
     RETAIN_VOLUMES,
     CREATE_PLACEHOLDERS,
-    FENCE_CLAIMS,
-    DELETE_CLAIMS,
+    FENCE_PVCS,
+    DELETE_PVCS,
     SCALE_DOWN,
     DELETE_PODS,
     AWAIT_PODS,
-    AWAIT_UNFENCED_CLAIMS,
+    AWAIT_UNFENCED_PVCS,
     END_STOPPING,
     REPLACE_STATE,
     RESERVE_VOLUMES,
     AWAIT_VOLUMES,
     END_RESERVING,
     STOP_AGAIN,
-    RELEASE_CLAIMS,
+    RELEASE_PVCS,
     BIND_VOLUMES,
-    AWAIT_CLAIMS,
+    AWAIT_PVCS,
     RESET_POLICIES,
     SCALE_UP,
     END_BINDING
@@ -134,7 +134,7 @@ public record SwitchPlan(
               .or(() -> stop(it -> !it.isRouter()))
               // A PVC that was terminating already can't get the finalizer. A placeholder follows
               // it.
-              .or(() -> onMembers(Action.AWAIT_UNFENCED_CLAIMS, it -> !it.isFenced()))
+              .or(() -> onMembers(Action.AWAIT_UNFENCED_PVCS, it -> !it.isFenced()))
               .orElse(new Step(Action.END_STOPPING, List.of()));
       case RESERVING ->
           onWorkloads(Action.REPLACE_STATE, Workload::hasStaleState)
@@ -160,10 +160,10 @@ public record SwitchPlan(
   }
 
   private Optional<Step> fence() {
-    Stream<String> free = volumes.stream().map(Pv::memberClaim).filter(it -> claim(it).isEmpty());
+    Stream<String> free = volumes.stream().map(Pv::memberPvc).filter(it -> pvc(it).isEmpty());
     return step(Action.CREATE_PLACEHOLDERS, free.distinct().sorted())
-        .or(() -> onMembers(Action.FENCE_CLAIMS, it -> !it.isTerminating() && !it.isFenced()))
-        .or(() -> onMembers(Action.DELETE_CLAIMS, it -> !it.isTerminating()));
+        .or(() -> onMembers(Action.FENCE_PVCS, it -> !it.isTerminating() && !it.isFenced()))
+        .or(() -> onMembers(Action.DELETE_PVCS, it -> !it.isTerminating()));
   }
 
   /** A StatefulSet would stop its pods one by one, and not at all while several are unready. */
@@ -179,59 +179,57 @@ public record SwitchPlan(
     return onVolumes(Action.RESERVE_VOLUMES, it -> !isReserved(it))
         .or(
             () ->
-                onVolumes(
-                    Action.AWAIT_VOLUMES, it -> it.claimUid().isEmpty() && !it.isAvailable()));
+                onVolumes(Action.AWAIT_VOLUMES, it -> it.pvcUid().isEmpty() && !it.isAvailable()));
   }
 
   /** A PVC that lost its PV before the switch was reversed binds again only by its UID. */
   private boolean isReserved(Pv volume) {
-    Stream<Pvc> next = liveClaim(volume.nextClaim());
-    return volume.claimName().equals(volume.nextClaim())
-        && (volume.claimUid().isEmpty()
+    Stream<Pvc> next = livePvc(volume.nextPvc());
+    return volume.claimName().equals(volume.nextPvc())
+        && (volume.pvcUid().isEmpty()
             ? next.allMatch(
                 it -> !it.volume().equals(volume.name()) || it.phase().equals("Pending"))
-            : next.anyMatch(it -> it.uid().equals(volume.claimUid())));
+            : next.anyMatch(it -> it.uid().equals(volume.pvcUid())));
   }
 
   /** The StatefulSet's own PVC gets a new PV if the reserved one is smaller than its template. */
-  private boolean hasWrongVolume(Pvc claim) {
-    return !claim.isTerminating()
-        && !claim.volume().isEmpty()
+  private boolean hasWrongVolume(Pvc pvc) {
+    return !pvc.isTerminating()
+        && !pvc.volume().isEmpty()
         && volumes.stream()
-            .anyMatch(
-                it -> it.nextClaim().equals(claim.name()) && !it.name().equals(claim.volume()));
+            .anyMatch(it -> it.nextPvc().equals(pvc.name()) && !it.name().equals(pvc.volume()));
   }
 
   /** Deletes the spare PVCs that have lost their PVs, and removes the fence. */
   private Optional<Step> release() {
-    List<String> needed = volumes.stream().map(Pv::nextClaim).toList();
+    List<String> needed = volumes.stream().map(Pv::nextPvc).toList();
     return step(
-        Action.RELEASE_CLAIMS,
+        Action.RELEASE_PVCS,
         Stream.concat(
             names(Role.SPARE, it -> !it.isTerminating() && !needed.contains(it.name())),
             names(Role.MEMBER, Pvc::isFenced)));
   }
 
   private Optional<Step> bind() {
-    Stream<String> unbound = volumes.stream().map(Pv::nextClaim).filter(it -> !isBound(it));
-    return onVolumes(Action.BIND_VOLUMES, it -> claim(it.nextClaim()).isEmpty())
-        .or(() -> step(Action.AWAIT_CLAIMS, unbound));
+    Stream<String> unbound = volumes.stream().map(Pv::nextPvc).filter(it -> !isBound(it));
+    return onVolumes(Action.BIND_VOLUMES, it -> pvc(it.nextPvc()).isEmpty())
+        .or(() -> step(Action.AWAIT_PVCS, unbound));
   }
 
-  private boolean isBound(String claim) {
-    return liveClaim(claim).anyMatch(it -> it.phase().equals("Bound") && it.hasVolume());
+  private boolean isBound(String pvc) {
+    return livePvc(pvc).anyMatch(it -> it.phase().equals("Bound") && it.hasVolume());
   }
 
-  private Optional<Pvc> claim(String name) {
-    return claims.stream().filter(it -> it.name().equals(name)).findFirst();
+  private Optional<Pvc> pvc(String name) {
+    return pvcs.stream().filter(it -> it.name().equals(name)).findFirst();
   }
 
-  private Stream<Pvc> liveClaim(String name) {
-    return claim(name).filter(it -> !it.isTerminating()).stream();
+  private Stream<Pvc> livePvc(String name) {
+    return pvc(name).filter(it -> !it.isTerminating()).stream();
   }
 
   private Stream<String> names(Role role, Predicate<Pvc> which) {
-    return claims.stream().filter(it -> it.role() == role).filter(which).map(Pvc::name);
+    return pvcs.stream().filter(it -> it.role() == role).filter(which).map(Pvc::name);
   }
 
   private Optional<Step> onMembers(Action action, Predicate<Pvc> which) {

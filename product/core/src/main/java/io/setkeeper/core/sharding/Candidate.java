@@ -18,7 +18,7 @@ public sealed interface Candidate {
    * The set was never a shard. An interrupted {@code addShard} may have given it an identity.
    *
    * @param primary the answer of its writable primary
-   * @param hasUser whether it has a user, or requires no login
+   * @param hasUser whether it has a user, or requires no authentication
    * @param withoutRole the pods that are not known to run with {@code --shardsvr}
    */
   record New(Mongod.InSet primary, boolean hasUser, List<String> withoutRole) implements Candidate {

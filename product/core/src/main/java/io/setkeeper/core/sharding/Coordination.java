@@ -65,7 +65,7 @@ public record Coordination(Optional<ClusterDecision.Act> running, Map<String, Re
   }
 
   /**
-   * An order that has come and gone meanwhile shows only here. Another coordinator may have
+   * A request that has come and gone meanwhile shows only here. Another coordinator may have
    * followed it.
    */
   private static Optional<String> version(ClusterLayout layout, ClusterDecision.Act act) {

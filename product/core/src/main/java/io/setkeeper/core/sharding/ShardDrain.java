@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The rule that drains and removes a shard whose StatefulSet has the order.
+ * The rule that drains and removes a shard whose StatefulSet has the request.
  *
  * <pre>
  *   removeShard → balancerStart → moveCollection … → (no chunks) → movePrimary … → removeShard

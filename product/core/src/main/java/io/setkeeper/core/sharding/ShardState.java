@@ -10,7 +10,7 @@ public enum ShardState {
   JOINING,
   /** It is a shard. */
   ACTIVE,
-  /** It is a shard whose data is moving away. */
+  /** It is a shard whose data is moving to other shards. */
   DRAINING,
   /** The cluster has drained and removed it. Only this state says that it may be deleted. */
   REMOVED,

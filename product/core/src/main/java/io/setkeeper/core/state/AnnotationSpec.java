@@ -16,8 +16,8 @@ import java.util.Set;
  * @param paused read and explain, but change nothing
  * @param size the wanted number of members, if it must differ from {@code spec.replicas}
  * @param members the settings of single members, by ordinal
- * @param recoverFrom the order to continue with a survivor
- * @param startAfresh the order to form a new set: the identity of the set, or of the initiation,
+ * @param recoverFrom the request to continue with a survivor
+ * @param startAfresh the request to form a new set: the identity of the set, or of the initiation,
  *     that is given up ({@link PersistedState#identity})
  * @param removals members to remove that are not pods, as {@code host:port}
  * @param compatibility the FCV that the set should have

@@ -4,7 +4,7 @@ import java.time.Instant;
 
 /**
  * The Lease that a sidecar takes before it initiates a set. It keeps two sidecars from trying at
- * the same time. It does not fence: the record does.
+ * the same time. It does not fence: the state ConfigMap does.
  */
 public sealed interface LeaseView {
   /** It could not be read. */

@@ -45,7 +45,7 @@ public sealed interface Mongod {
     DATA,
     /**
      * Not known: the mongod has no user yet, so nobody may list its databases. It has none, or some
-     * that were written before a login was required.
+     * that were written before authentication was required.
      */
     UNSEEN
   }

@@ -14,9 +14,9 @@ import java.util.Set;
  */
 public sealed interface PersistedState {
   /**
-   * The identity that an order to form a new set must name, so that the order applies to this
-   * record and to no later one. It is the {@code replicaSetId}, or the UID of the pod that was
-   * about to initiate. It is empty if there is nothing to give up.
+   * The identity that a request to form a new set must name, so that the request applies to this
+   * state and to no later one. It is the {@code replicaSetId}, or the UID of the pod that was about
+   * to initiate. It is empty if there is nothing to give up.
    */
   default String identity() {
     return switch (this) {
@@ -30,13 +30,14 @@ public sealed interface PersistedState {
   /** The persisted state could not be read. */
   record Unknown(String why) implements PersistedState {}
 
-  /** The API server reports that there is no record. */
+  /** The API server reports that there is no state ConfigMap. */
   record None() implements PersistedState {}
 
   /**
    * A sidecar was about to initiate the set.
    *
-   * @param resourceVersion for the compare-and-set; empty in a record that is to be created
+   * @param resourceVersion for the compare-and-set; empty in a state ConfigMap that is to be
+   *     created
    * @param pod the pod that initiates the set
    * @param podUid the UID of that pod
    * @param claimUids the UIDs of the set's PVCs when all volumes were found to be empty
@@ -56,7 +57,7 @@ public sealed interface PersistedState {
    * @param reserved the reserved {@code _id}s. They are for one reconfig only, whether it has
    *     happened or not.
    * @param orders the recovery orders that were begun, as {@link StartedRecovery#toString} writes
-   *     them. An order is recorded before it is carried out.
+   *     them. A request is recorded before it is carried out.
    * @param oldestVersion the version of a config that a majority had. Every config with a lower
    *     version has been replaced, whatever its term. It is 0 if none was recorded, as in the
    *     persisted state's first format.
@@ -79,7 +80,7 @@ public sealed interface PersistedState {
       departures = Set.copyOf(departures);
     }
 
-    /** A record without orders and without reserved {@code _id}s. */
+    /** A state without requests and without reserved {@code _id}s. */
     public Initiated(String resourceVersion, String replicaSetId, int highestId) {
       this(
           resourceVersion,

@@ -9,12 +9,12 @@ import java.util.Set;
 /**
  * How a running mongod protects itself from clients.
  *
- * @param login whether it refuses commands without a login. With {@code --transitionToAuth} it does
- *     not.
+ * @param requiresAuth whether it refuses commands without authentication. With {@code
+ *     --transitionToAuth} it does not.
  * @param tls whether it accepts TLS
  * @param names the names in the certificate that it shows to new clients
  */
-public record Protection(boolean login, boolean tls, Set<String> names) {
+public record Protection(boolean requiresAuth, boolean tls, Set<String> names) {
   public Protection {
     names = Set.copyOf(names);
   }
@@ -36,16 +36,16 @@ public record Protection(boolean login, boolean tls, Set<String> names) {
                             .formatted(pod, it)));
   }
 
-  /** What it lacks of TLS and an enforced login; empty if it has both. */
+  /** What it lacks of TLS and enforced authentication; empty if it has both. */
   public Optional<Diagnostic> lack() {
     String auth = "setkeeper auth on, then setkeeper auth on --require";
     if (tls) {
-      return login
+      return requiresAuth
           ? Optional.empty()
           : Optional.of(SidecarCode.EXTERNAL_ACCESS.error("does not enforce authentication", auth));
     }
     return Optional.of(
-        login
+        requiresAuth
             ? SidecarCode.EXTERNAL_ACCESS.error("has no TLS", "setkeeper tls on")
             : SidecarCode.EXTERNAL_ACCESS.error(
                 "has no TLS and does not enforce authentication", "setkeeper tls on, " + auth));

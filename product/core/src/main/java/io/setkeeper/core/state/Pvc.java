@@ -10,7 +10,7 @@ public record Pvc(String name, int ordinal, String uid) {
   private static final int NO_ORDINAL = -1;
 
   /**
-   * The placeholder for claims that could not be listed. Any of them may hold a config.
+   * The placeholder for PVCs that could not be listed. Any of them may hold a config.
    *
    * @param why the API server's message
    */
@@ -18,7 +18,7 @@ public record Pvc(String name, int ordinal, String uid) {
     return new Pvc(why, NO_ORDINAL, "");
   }
 
-  /** Whether this is a real claim, not the placeholder. */
+  /** Whether this is a real PVC, not the placeholder. */
   public boolean listed() {
     return ordinal != NO_ORDINAL;
   }

@@ -18,8 +18,8 @@ import java.util.OptionalLong;
  * @param vacancy the latest term, while this sidecar's mongod sees no primary; empty while it sees
  *     one
  * @param ordersKnown whether this sidecar knows every recovery order that can exist. It does if the
- *     set has had a majority ever since a primary was seen or the record was read. Without a
- *     majority, a person may have ordered the set to continue without this member.
+ *     set has had a majority ever since a primary was seen or the state ConfigMap was read. Without
+ *     a majority, a person may have ordered the set to continue without this member.
  * @param frozenUntil the time until which this sidecar's mongod does not run for election, because
  *     the sidecar froze it
  * @param unreadSince the time since which the StatefulSet can't be read; empty while it can

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  *
  * @param self the name of the pod whose sidecar took the snapshot
  * @param pods the set's pods by ordinal, including those that are terminating
- * @param claims the set's PVCs, whether their pods exist or not
+ * @param pvcs the set's PVCs, whether their pods exist or not
  * @param mongods what each pod's mongod answered, by pod name
  * @param memory what the sidecar remembers from earlier snapshots
  * @param protections how the mongods protect themselves, by pod name. They are asked only while
@@ -30,7 +30,7 @@ public record Snapshot(
     String self,
     StatefulSetView statefulSet,
     List<Pod> pods,
-    List<Pvc> claims,
+    List<Pvc> pvcs,
     PersistedState record,
     LeaseView lease,
     Map<String, Mongod> mongods,
@@ -44,7 +44,7 @@ public record Snapshot(
 
   public Snapshot {
     pods = List.copyOf(pods);
-    claims = List.copyOf(claims);
+    pvcs = List.copyOf(pvcs);
     mongods = withStalls(mongods, pods);
     journalSyncs = Map.copyOf(journalSyncs);
     protections = Map.copyOf(protections);
@@ -56,7 +56,7 @@ public record Snapshot(
       String self,
       StatefulSetView statefulSet,
       List<Pod> pods,
-      List<Pvc> claims,
+      List<Pvc> pvcs,
       PersistedState record,
       LeaseView lease,
       Map<String, Mongod> mongods) {
@@ -64,7 +64,7 @@ public record Snapshot(
         self,
         statefulSet,
         pods,
-        claims,
+        pvcs,
         record,
         lease,
         mongods,
@@ -97,8 +97,8 @@ public record Snapshot(
   }
 
   /**
-   * The migration in progress. The annotations start one only while there is no record, so it does
-   * not matter if they are lost later, or applied again after the migration.
+   * The migration in progress. The annotations start one only while there is no state ConfigMap, so
+   * it does not matter if they are lost later, or applied again after the migration.
    */
   public Optional<Join> join() {
     if (record instanceof PersistedState.Initiated initiated) {

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
  * @param order what a person ordered
  * @param oldestVersion the lowest version that a config of the recovered set can have. Every config
  *     with a lower version is from before the recovery, whatever its term. It is 0 if that is not
- *     known, as in the record's first format.
+ *     known, as in the state ConfigMap's first format.
  */
 public record StartedRecovery(RecoveryRequest order, long oldestVersion) {
   /** The least that mongod adds to the version of a forced config (recorded: majority_lost). */
@@ -26,16 +26,16 @@ public record StartedRecovery(RecoveryRequest order, long oldestVersion) {
   private static final Pattern LINE = Pattern.compile("(.*?)(?:; configs from ([0-9]{1,18}))?");
 
   /**
-   * The order at its start.
+   * The request at its start.
    *
-   * @param newest the highest version that the record has. The survivor may not know that config,
-   *     so the next one must have a higher version than any that followed from it.
+   * @param newest the highest version that the state ConfigMap has. The survivor may not know that
+   *     config, so the next one must have a higher version than any that followed from it.
    */
   static StartedRecovery after(long newest, RecoveryRequest order) {
     return new StartedRecovery(order, Math.max(order.version().version(), newest) + APART);
   }
 
-  /** Reads a line of the record; empty if no sidecar wrote it. */
+  /** Reads a line of the state ConfigMap; empty if no sidecar wrote it. */
   static Optional<StartedRecovery> parse(String line) {
     Matcher matcher = LINE.matcher(line.strip());
     if (!matcher.matches()) {

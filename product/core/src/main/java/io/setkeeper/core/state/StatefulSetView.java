@@ -26,8 +26,8 @@ public sealed interface StatefulSetView {
    * @param replicas {@code spec.replicas}
    * @param firstOrdinal {@code spec.ordinals.start}, 0 by default
    * @param deleting whether it has a deletionTimestamp
-   * @param fresh whether the StatefulSet, the pods, claims, record and Lease of this snapshot were
-   *     read from the API server itself. A cache may be out of date.
+   * @param fresh whether the StatefulSet, the pods, PVCs, state ConfigMap and Lease of this
+   *     snapshot were read from the API server itself. A cache may be out of date.
    * @param annotations what its annotations ask for
    * @param unfinished the commands that have begun to change the set, and have not ended
    * @param users its annotations about users and roles
@@ -112,7 +112,7 @@ public sealed interface StatefulSetView {
      * Whether the member with this ordinal was scaled down: membership follows the StatefulSet,
      * which does not want it.
      */
-    public boolean scalesAway(int ordinal) {
+    public boolean scalesDown(int ordinal) {
       return definesMembers() && !wants(ordinal);
     }
 

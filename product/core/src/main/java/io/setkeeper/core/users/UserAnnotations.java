@@ -59,7 +59,10 @@ public record UserAnnotations(Map<String, String> texts) {
     return secrets(Principal.Kind.USER).stream().map(UserAnnotations::connectionOf).toList();
   }
 
-  /** Why an annotation has more than names of Secrets. The text is left out: it may be a login. */
+  /**
+   * Why an annotation has more than names of Secrets. The text is left out: it may contain
+   * credentials.
+   */
   public Optional<String> fault(Principal.Kind kind) {
     return entries(kind.declaredBy()).allMatch(SECRET.asMatchPredicate())
         ? Optional.empty()

@@ -17,11 +17,11 @@ import java.util.stream.Stream;
  *   <li>A principal gets its mark in the command that creates it. One without a mark is a person's,
  *       and is never changed.
  *   <li>A user is updated in place. Dropping it would end the permissions of its open connections.
- *   <li>A connection Secret is written when a majority has the login, so no election takes back a
- *       login that an application has got.
- *   <li>A principal is dropped only by an order that names its id. So an order that stays in a
- *       manifest does not drop a later one of the same name. The order waits while the principal is
- *       declared, while its Secret can't be read, and while the connection Secret may still have
+ *   <li>A connection Secret is written when a majority has the credentials, so no election takes
+ *       back credentials that an application has got.
+ *   <li>A principal is dropped only by a request that names its id. So a request that stays in a
+ *       manifest does not drop a later one of the same name. The request waits while the principal
+ *       is declared, while its Secret can't be read, and while the connection Secret may still have
  *       it.
  * </ul>
  */
@@ -192,7 +192,7 @@ record UserRules(UsersView.Known view) {
         .map(it -> "Secret %s may still name it".formatted(it.secret()));
   }
 
-  /** An order whose principal is gone has been carried out, and is no fault. */
+  /** A request whose principal is gone has been carried out, and is no fault. */
   private Stream<String> faults(Principal.Kind kind) {
     List<String> faults = new ArrayList<>();
     view.annotations()

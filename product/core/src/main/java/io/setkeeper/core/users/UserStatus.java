@@ -36,7 +36,7 @@ public record UserStatus(
     /** It needs a person. */
     PROBLEM,
     /**
-     * A sidecar has made it, and no Secret declares it any more. It stays until an order drops it.
+     * A sidecar has made it, and no Secret declares it any more. It stays until a request drops it.
      */
     UNDECLARED
   }

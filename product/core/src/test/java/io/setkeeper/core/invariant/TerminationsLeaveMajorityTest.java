@@ -35,9 +35,12 @@ class TerminationsLeaveMajorityTest {
     assertThat(invariant.mayEnd("mongo-1", config(3, 0))).isEmpty();
   }
 
-  /** Its sidecar may still see the two voters of an older config, one of which is away by now. */
+  /**
+   * Its sidecar may still see the two voters of an older config, one of which is unavailable by
+   * now.
+   */
   @Test
-  void aMemberWithoutAVoteTakesNoMajorityAway() {
+  void aMemberWithoutAVoteDoesNotAffectTheMajority() {
     assertThat(invariant.mayEnd("mongo-0", config(3, 1))).isEmpty();
     assertThat(invariant.mayEnd("mongo-3", config(2, 2))).isEmpty();
 

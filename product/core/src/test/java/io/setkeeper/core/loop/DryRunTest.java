@@ -107,7 +107,7 @@ class DryRunTest {
   }
 
   @Test
-  void theEndStateHasNobodyWhoIsScaledAway() {
+  void theEndStateHasNobodyWhoIsScaledDown() {
     assertThat(endVoters(Scene.wholeSetOf(5).replicas(3))).containsExactly(0, 1, 2);
   }
 
@@ -141,7 +141,7 @@ class DryRunTest {
   }
 
   @Test
-  void aReaderWithoutAHistorySeesThatAnElectionIsUnderWay() {
+  void aReaderWithoutAHistorySeesThatAnElectionIsInProgress() {
     Scene electing =
         Scene.wholeSetOf(3).down(0).withoutPod(0).sees(0, MemberState.DOWN, OpTime.NONE).self(1);
     DryRun dryRun =

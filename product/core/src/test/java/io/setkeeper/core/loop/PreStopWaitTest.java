@@ -70,7 +70,7 @@ class PreStopWaitTest {
   }
 
   @Test
-  void whereTheApiServerIsAwayTheMembersOwnWordsDecide() {
+  void whereTheApiServerIsUnavailableTheMembersOwnWordsDecide() {
     assertThat(answer(GRANTED, noting(new Outcome.Unknown("timeout")), ASKED))
         .isInstanceOf(PreStopCheck.Open.class);
     assertThat(answer(GRANTED, noting(new Outcome.Refused("refused")), ASKED))

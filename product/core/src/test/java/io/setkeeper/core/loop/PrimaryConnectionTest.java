@@ -15,7 +15,7 @@ class PrimaryConnectionTest {
   private final PrimaryConnection connection = new PrimaryConnection(connected::contains);
 
   @Test
-  void aConnectionThatWasNeverThereProvesNothing() {
+  void aConnectionThatWasNeverThereIsNoEvidence() {
     assertThat(connection.isBroken(OLD)).isFalse();
   }
 

@@ -107,7 +107,7 @@ class ReadinessTest {
 
   /** The old primary's label is gone, and the new one's is not there yet. */
   @Test
-  void aFailoverLetsNoRolloutGoOn() {
+  void aFailoverLetsNoRolloutContinue() {
     Readiness held = after(Readiness.waitingFor("the first pass"), replaced().empty(2), 0);
     Scene between = Scene.wholeSetOf(3).self(2).empty(2);
     assertThat(after(held, between, 20).objection()).isEqualTo(held.objection()).isPresent();

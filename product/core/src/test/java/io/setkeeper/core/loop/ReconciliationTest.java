@@ -74,7 +74,7 @@ class ReconciliationTest {
 
   @ParameterizedTest
   @CsvSource({"3,1", "5,3", "7,2"})
-  void aPrimaryThatIsScaledAwayHandsOver(int from, int to) {
+  void aPrimaryThatIsScaledDownStepsDown(int from, int to) {
     CalmWorld world = whole(from);
     world.primary(from - 1);
     world.scale(to, from);

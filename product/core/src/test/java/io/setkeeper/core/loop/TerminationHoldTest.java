@@ -19,14 +19,14 @@ class TerminationHoldTest {
   }
 
   @Test
-  void aScaledAwayPodIsHeldUntilItsMemberIsRemoved() {
+  void aScaledDownPodIsHeldUntilItsMemberIsRemoved() {
     assertThat(TerminationHold.reason(lastOf(2).snapshot()))
         .hasValueSatisfying(it -> assertThat(it).contains("mongo-2.").doesNotContain("mongo-1."));
   }
 
   @Test
   void andUntilTheOthersThatGoAfterItAreRemovedAndThatIsCommitted() {
-    Scene removed = new Scene().replicas(1).highestId(2).self(2).claim(0);
+    Scene removed = new Scene().replicas(1).highestId(2).self(2).pvc(0);
     for (int i = 0; i < 2; i++) {
       removed.pod(i).member(Member.voter(i, Scene.host(i)));
     }

@@ -24,7 +24,7 @@ class KeyRotationTest {
   }
 
   @Test
-  void anInterruptedRotationGoesOnWhereItStopped() {
+  void anInterruptedRotationResumesWhereItStopped() {
     List<KeyStep> all = left(OLD, "");
 
     assertThat(left(BOTH, "")).isEqualTo(all.subList(1, 4));

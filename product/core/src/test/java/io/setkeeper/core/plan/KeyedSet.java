@@ -65,7 +65,7 @@ final class KeyedSet {
         order.forEach(this::start);
       }
     }
-    checkLogins();
+    checkAuthentication();
   }
 
   private void restartSome() {
@@ -75,16 +75,16 @@ final class KeyedSet {
     if (random.nextBoolean()) {
       sidecars.set(random.nextInt(members.size()), file);
     }
-    checkLogins();
+    checkAuthentication();
   }
 
   private void start(int member) {
     members.set(member, file);
     sidecars.set(member, file);
-    checkLogins();
+    checkAuthentication();
   }
 
-  private void checkLogins() {
+  private void checkAuthentication() {
     for (MemberKeys member : members) {
       assertThat(members).as("members").allMatch(member::fit);
       assertThat(sidecars).as("sidecars").allMatch(member::fit);

@@ -20,7 +20,7 @@ class PasswordRotationTest {
   }
 
   @Test
-  void anInterruptedRotationGoesOnWhereItStopped() {
+  void anInterruptedRotationResumesWhereItStopped() {
     assertThat(left("old", "", true)).isEqualTo(ALL);
     assertThat(left("old", "new", true)).isEqualTo(ALL.subList(1, 3));
     assertThat(left("new", "", false)).isEqualTo(ALL.subList(2, 3));

@@ -42,7 +42,7 @@ class SecretRotationTest {
   }
 
   @Test
-  void onlyARotationThatHasBegunGoesOnInASetThatIsNotHealthy() {
+  void onlyARotationThatHasBegunContinuesInASetThatIsNotHealthy() {
     SetState ill = new SetState(Optional.empty(), Optional.empty(), Optional.of("no primary"));
 
     assertThat(SecretRotation.obstacle(ill, false))

@@ -59,7 +59,7 @@ class UpgradeTest {
   }
 
   @Test
-  void anInterruptedUpgradeGoesOnWhereItStopped() {
+  void anInterruptedUpgradeResumesWhereItStopped() {
     List<UpgradeStep> all = Upgrade.steps(at(V5, V5), V7, true);
 
     assertThat(Upgrade.steps(at(V6, V5), V7, true)).isEqualTo(all.subList(1, all.size()));

@@ -64,7 +64,7 @@ class UserRotationTest {
     expect(plan(ALT, "").finish(), "ORDER_DROP");
     census.silent().add("db-2");
     expect(plan(ALT, "").finish(), "MEMBER_SILENT");
-    census.logins().put("app@shop", Set.of("job"));
+    census.authentications().put("app@shop", Set.of("job"));
     expect(plan(ALT, "").finish(), "Wait", "job");
     census.clients().put("app@shop", Set.of("cart"));
     expect(plan(ALT, "").finish(), "Refuse", "cart");
@@ -101,7 +101,7 @@ class UserRotationTest {
   }
 
   @Test
-  void aSecondAttemptEndsNoLoginThatIsInUse() {
+  void aSecondAttemptDropsNoUserThatIsInUse() {
     scene.ready("a", APP).stored("a", ALT);
     expect(plan(APP, "app-alt").begin(false), "SWITCH_USER");
     expect(plan(APP, "app-alt", "app@shop/1").begin(false), "REMOVE_ORDERS");

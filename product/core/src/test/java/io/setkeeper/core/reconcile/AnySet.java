@@ -165,13 +165,13 @@ final class AnySet {
         mongods.put(pod.name(), ordinal == ownOrdinal ? own : answer(ordinal));
       }
     }
-    List<Pvc> claims =
+    List<Pvc> pvcs =
         pods.stream().map(p -> new Pvc("data-" + p.name(), p.ordinal(), "claim")).toList();
     return new Snapshot(
             "mongo-" + ownOrdinal,
             statefulSet(),
             pods,
-            claims,
+            pvcs,
             record(),
             new LeaseView.Free(),
             mongods)

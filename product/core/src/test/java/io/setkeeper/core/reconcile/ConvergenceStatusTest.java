@@ -85,7 +85,7 @@ class ConvergenceStatusTest {
   }
 
   @Test
-  void aMemberThatStaysRecoveringMayHaveToSyncAnew() {
+  void aMemberThatStaysRecoveringMayHaveToSyncAgain() {
     Expect.waits(
         Scene.wholeSetOf(3).sees(2, MemberState.RECOVERING, new OpTime(1, 900, 1)),
         "setkeeper status shows whether it is too stale");

@@ -27,7 +27,7 @@ class DeclaredUsersTest {
   }
 
   @Test
-  void usersChangeNoDecisionAboutMembersAHandOverOrAPause() {
+  void usersChangeNoDecisionAboutMembersASwitchoverOrAPause() {
     for (Scene scene :
         List.of(
             Scene.wholeSetOf(5).replicas(3),

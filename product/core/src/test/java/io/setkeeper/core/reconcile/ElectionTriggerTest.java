@@ -252,28 +252,28 @@ class ElectionTriggerTest {
 
   // The whole set was restarted.
 
-  private static Scene startedAnew() {
+  private static Scene restartedSet() {
     return Scene.wholeSetOf(3).sees(0, MemberState.SECONDARY, Scene.HEAD);
   }
 
   @Test
-  void aSetThatWasStartedAnewDoesNotWaitForTheElectionTimeOut() {
-    Expect.action(startedAnew(), Action.StepUp.class);
+  void aSetThatWasRestartedDoesNotWaitForTheElectionTimeOut() {
+    Expect.action(restartedSet(), Action.StepUp.class);
   }
 
   @Test
   void aVoterThatDoesNotSayForItselfThatItIsSecondaryIsWaitedFor() {
-    Expect.waits(startedAnew().silent(2), "MongoDB to elect");
+    Expect.waits(restartedSet().silent(2), "MongoDB to elect");
   }
 
   @Test
-  void aSetThatIsBeingInitiatedIsNotTakenForStartedAnew() {
-    Expect.waits(startedAnew().record(BY_MONGO_0), "MongoDB to elect");
+  void aSetThatIsBeingInitiatedIsNotTakenForRestarted() {
+    Expect.waits(restartedSet().record(BY_MONGO_0), "MongoDB to elect");
   }
 
   @Test
-  void whoEverSawAPrimaryDoesNotTakeTheSetForStartedAnew() {
-    Expect.waits(startedAnew().sawPrimary(2, 0), "MongoDB to elect");
+  void whoEverSawAPrimaryDoesNotTakeTheSetForRestarted() {
+    Expect.waits(restartedSet().sawPrimary(2, 0), "MongoDB to elect");
   }
 
   private static Scene initiated(long term, MemberState other) {

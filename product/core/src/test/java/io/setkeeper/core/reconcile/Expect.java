@@ -22,8 +22,8 @@ final class Expect {
   }
 
   /**
-   * The new config of a reconfig. If it needs new {@code _id}s, they are reserved in the record
-   * first.
+   * The new config of a reconfig. If it needs new {@code _id}s, they are reserved in the state
+   * ConfigMap first.
    */
   static ReplicaSetConfig reconfig(Scene scene) {
     if (scene.decision() instanceof Decision.Act(Action.WriteRecord(var from, var to), var reason)

@@ -24,7 +24,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class FencingTest {
-  private static final StatefulSetView API_AWAY = new StatefulSetView.Unknown("no answer in time");
+  private static final StatefulSetView API_UNAVAILABLE =
+      new StatefulSetView.Unknown("no answer in time");
 
   /** The set continued with mongo-0 alone, in a config with version 1000005 or higher. */
   private static PersistedState recoveredFromMongo0() {
@@ -76,7 +77,7 @@ class FencingTest {
     isFenced(scene.down(0).silent(0).record(recoveredFromMongo0()));
   }
 
-  /** The forced config could reach the survivor, and the order would no longer fit. */
+  /** The forced config could reach the survivor, and the request would no longer fit. */
   @Test
   void theirOldConfigIsNotTouchedBeforeTheNewOneIsInForce() {
     String begun = "mongo-0@1/5 without mongo-1,mongo-2; configs from 1000005";
@@ -87,7 +88,7 @@ class FencingTest {
   void aPauseOrAMissingStatefulSetDoesNotEndThat() {
     isFenced(returned().annotations(Asked.pause()));
     isFenced(returned().statefulSet(new StatefulSetView.Absent()));
-    isFenced(returned().statefulSet(API_AWAY));
+    isFenced(returned().statefulSet(API_UNAVAILABLE));
   }
 
   @Test
@@ -214,7 +215,7 @@ class FencingTest {
     Expect.action(scaledBack().sees(1, MemberState.PRIMARY, Scene.HEAD), Action.Freeze.class);
   }
 
-  // It is not known whether there was an order.
+  // It is not known whether there was a request.
 
   private static Scene withoutPrimary() {
     return Scene.wholeSetOf(3).self(1).sees(0, MemberState.SECONDARY, Scene.HEAD).ordersUnknown();
@@ -246,7 +247,11 @@ class FencingTest {
   @Test
   void aSetThatKeptItsMajorityElectsWithoutTheApiServer() {
     Scene failover =
-        Scene.wholeSetOf(3).self(1).down(0).statefulSet(API_AWAY).noneFor(Duration.ofSeconds(30));
+        Scene.wholeSetOf(3)
+            .self(1)
+            .down(0)
+            .statefulSet(API_UNAVAILABLE)
+            .noneFor(Duration.ofSeconds(30));
     Expect.waits(failover, "no answer in time");
   }
 

@@ -58,7 +58,7 @@ class GracefulStepDownTest {
   }
 
   @Test
-  void whereAllLeaveItHandsOverToSomebodyWhoLeavesAfterIt() {
+  void whereAllLeaveItSwitchesOverToSomebodyWhoLeavesAfterIt() {
     Expect.action(
         Scene.wholeSetOf(3).terminating(0).terminating(1).terminating(2), Action.StepDown.class);
   }
@@ -97,7 +97,7 @@ class GracefulStepDownTest {
   }
 
   @Test
-  void theOtherRulesGoOnWhileItWaits() {
+  void theOtherRulesContinueWhileItWaits() {
     Expect.action(
         afterTheStartOf(1, 3).highestId(1).firstSeenAgo(Duration.ZERO), Action.WriteRecord.class);
   }
@@ -124,13 +124,13 @@ class GracefulStepDownTest {
   }
 
   @Test
-  void itDoesNotHandOverToAMemberWhosePodIsGone() {
+  void itDoesNotSwitchOverToAMemberWhosePodIsGone() {
     Scene alone = Scene.wholeSetOf(3).terminating(0).down(1).withoutPod(2);
     assertThat(alone.decision().reason().rule()).isNotEqualTo("hand-over-before-leaving");
   }
 
   @Test
-  void itDoesNotHandOverToSomebodyWhoWasScaledAway() {
+  void itDoesNotSwitchOverToSomebodyWhoWasScaledDown() {
     Scene alone = Scene.wholeSetOf(2).replicas(1).terminating(0).terminating(1);
     assertThat(alone.decision().reason().rule()).isNotEqualTo("hand-over-before-leaving");
   }

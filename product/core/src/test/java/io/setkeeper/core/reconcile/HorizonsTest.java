@@ -119,8 +119,8 @@ class HorizonsTest {
     "true, true, *.org, lacks the name m-1.example.org"
   })
   void oneUnprotectedMemberIsEnoughForARefusalThatLeavesTheSetWhole(
-      boolean login, boolean tls, String name, String remedy) {
-    Protection weak = new Protection(login, tls, Set.of(name));
+      boolean requiresAuth, boolean tls, String name, String remedy) {
+    Protection weak = new Protection(requiresAuth, tls, Set.of(name));
     assertThat(
             refusal(
                 having("none").annotations(external(PATTERN)),

@@ -24,7 +24,7 @@ class InitiationTest {
   }
 
   @Test
-  void underTheLeaseItCreatesTheRecordWithItsPodAndTheClaims() {
+  void underTheLeaseItCreatesTheStateConfigMapWithItsPodAndThePvcs() {
     var write = Expect.action(Scene.emptyPods(1, 3).ownLease(), Action.WriteRecord.class);
 
     assertThat(write.from()).isEqualTo(new PersistedState.None());
@@ -79,11 +79,10 @@ class InitiationTest {
   }
 
   @Test
-  void whereTheClaimsCantBeListedNothingIsInitiated() {
+  void whereThePvcsCantBeListedNothingIsInitiated() {
+    Expect.waits(Scene.emptyPods(1, 3).unlistedPvcs("it may not list them").ownLease(), "not list");
     Expect.waits(
-        Scene.emptyPods(1, 3).unlistedClaims("it may not list them").ownLease(), "not list");
-    Expect.waits(
-        Scene.emptyPods(1, 3).unlistedClaims("it may not list them").record(BY_MONGO_0),
+        Scene.emptyPods(1, 3).unlistedPvcs("it may not list them").record(BY_MONGO_0),
         "it may not list them");
   }
 
@@ -104,10 +103,9 @@ class InitiationTest {
   }
 
   @Test
-  void anOldClaimWhosePodIsNotCreatedYetMayHoldAConfig() {
+  void anOldPvcWhosePodIsNotCreatedYetMayHoldAConfig() {
     Expect.waits(
-        Scene.emptyPods(1, 3).claim(2).ownLease(),
-        "the pod of PVC data-mongo-2 does not exist yet");
+        Scene.emptyPods(1, 3).pvc(2).ownLease(), "the pod of PVC data-mongo-2 does not exist yet");
   }
 
   @Test
@@ -206,7 +204,7 @@ class InitiationTest {
   }
 
   @Test
-  void aPodThatTerminatesDoesNotGoOnWithItsRecord() {
+  void aPodThatTerminatesDoesNotContinueWithItsStateConfigMap() {
     Expect.waits(
         Scene.emptyPods(1, 3).record(BY_MONGO_0).terminating(0), "this pod is terminating");
   }
@@ -218,9 +216,9 @@ class InitiationTest {
   }
 
   @Test
-  void aClaimThatHidesTheLastConfigIsNamedWhereEverythingElseIsEmpty() {
+  void aPvcThatHidesTheLastConfigIsNamedWhereEverythingElseIsEmpty() {
     Expect.waits(
-        Scene.emptyPods(2, 2).claim(2).highestId(2),
+        Scene.emptyPods(2, 2).pvc(2).highestId(2),
         "the pod of PVC data-mongo-2 does not exist yet");
   }
 
@@ -268,8 +266,8 @@ class InitiationTest {
   }
 
   @Test
-  void aClaimWithoutAPodThatWasSeenOnceIsLookedAtAgain() {
-    Expect.looksAgain(Scene.emptyPods(1, 3).claim(2).ownLease().cached());
+  void aPvcWithoutAPodThatWasSeenOnceIsLookedAtAgain() {
+    Expect.looksAgain(Scene.emptyPods(1, 3).pvc(2).ownLease().cached());
   }
 
   @Test

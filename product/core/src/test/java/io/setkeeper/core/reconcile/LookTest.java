@@ -27,12 +27,12 @@ class LookTest {
    * The calm cluster, which records its snapshots and actions. While the API server is down,
    * nothing can be read fresh.
    */
-  private ClusterAccess noting(boolean apiServerAway) {
+  private ClusterAccess noting(boolean apiServerUnavailable) {
     return new ClusterAccess() {
       @Override
       public Snapshot snapshot(Freshness freshness) {
         looks.add(freshness);
-        return calm.snapshot(apiServerAway ? Freshness.CACHED : freshness);
+        return calm.snapshot(apiServerUnavailable ? Freshness.CACHED : freshness);
       }
 
       @Override

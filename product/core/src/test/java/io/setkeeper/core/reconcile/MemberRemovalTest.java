@@ -85,12 +85,12 @@ class MemberRemovalTest {
   // The primary itself is removed.
 
   @Test
-  void aPrimaryThatIsScaledAwayStepsDownFirst() {
+  void aPrimaryThatIsScaledDownStepsDownFirst() {
     Expect.action(withTheLastAsPrimary(3).replicas(2), Action.StepDown.class);
   }
 
   @Test
-  void beforeItStepsDownTheOthersThatAreScaledAwayBecomeUnelectable() {
+  void beforeItStepsDownTheOthersThatAreScaledDownBecomeUnelectable() {
     var config = Expect.reconfig(withTheLastAsPrimary(5).replicas(3));
     assertThat(config.member(3).orElseThrow()).isEqualTo(Member.voter(3, Scene.host(3)).with(1, 0));
   }
@@ -107,7 +107,7 @@ class MemberRemovalTest {
   }
 
   @Test
-  void aPrimaryThatIsScaledAwayStaysUntilSomebodyElseIsElectable() {
+  void aPrimaryThatIsScaledDownStaysUntilSomebodyElseIsElectable() {
     Expect.waits(
         withTheLastAsPrimary(2).replicas(1).sees(0, MemberState.SECONDARY, new OpTime(1, 900, 1)),
         "Waiting to remove mongo-1");
@@ -182,7 +182,7 @@ class MemberRemovalTest {
   }
 
   @Test
-  void anOrderForAPodThatWasScaledAwayIsFollowedAnyway() {
+  void aRequestForAPodThatWasScaledDownIsFollowedAnyway() {
     Expect.reconfig(
         Scene.wholeSetOf(4).replicas(3).annotations(Asked.removalOf(Scene.host(3).toString())));
   }

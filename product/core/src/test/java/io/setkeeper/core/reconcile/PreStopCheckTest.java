@@ -28,7 +28,7 @@ class PreStopCheckTest {
     assertThat(answer.why()).contains(why);
   }
 
-  /** The mongod may end as soon as the record says so. */
+  /** The mongod may end as soon as the state ConfigMap says so. */
   private static void isGranted(Scene scene) {
     PreStopCheck.Answer answer = scene.gate();
     assertThat(answer).as("%s", answer.why()).isInstanceOf(PreStopCheck.Granted.class);
@@ -36,7 +36,7 @@ class PreStopCheckTest {
   }
 
   @Test
-  void aPrimaryHandsOverFirst() {
+  void aPrimaryStepsDownFirst() {
     isShut(leaving(3, 0), "still primary");
   }
 
@@ -98,12 +98,12 @@ class PreStopCheckTest {
   }
 
   @Test
-  void whoIsScaledAwayDoesNotStayEither() {
+  void whoIsScaledDownDoesNotStayEither() {
     isShut(leaving(3, 1).replicas(2).terminating(2), "no healthy majority");
   }
 
   @Test
-  void whoIsScaledAwayWaitsUntilItIsRemoved() {
+  void whoIsScaledDownWaitsUntilItIsRemoved() {
     isShut(leaving(3, 2).replicas(2), "not removed yet");
   }
 
@@ -152,13 +152,13 @@ class PreStopCheckTest {
   }
 
   @Test
-  void withTheApiServerAwayItAnswersByWhatMongodSays() {
+  void withTheApiServerUnavailableItAnswersByWhatMongodSays() {
     isShut(
         Scene.wholeSetOf(3).statefulSet(new StatefulSetView.Unknown("timeout")), "still primary");
   }
 
   @Test
-  void withTheApiServerAwayNobodyCountsAsScaledAway() {
+  void withTheApiServerUnavailableNobodyCountsAsScaledDown() {
     isOpen(
         leaving(3, 2).replicas(2).statefulSet(new StatefulSetView.Unknown("timeout")),
         "a majority stays");

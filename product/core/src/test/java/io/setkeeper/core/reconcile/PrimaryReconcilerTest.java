@@ -50,7 +50,7 @@ class PrimaryReconcilerTest {
     Expect.waits(Scene.wholeSetOf(3).replicas(1).uncommitted(), "to be committed");
   }
 
-  // The record.
+  // The state ConfigMap.
 
   @Test
   void aSetWithoutARecordIsTakenOver() {
@@ -139,7 +139,7 @@ class PrimaryReconcilerTest {
   }
 
   @Test
-  void aPrimaryOfASetWithoutAnIdentityHandsOverBeforeItLeaves() {
+  void aPrimaryOfASetWithoutAnIdentityStepsDownBeforeItLeaves() {
     Expect.action(Scene.wholeSetOf(3).withoutSetId().terminating(0), Action.StepDown.class);
   }
 }

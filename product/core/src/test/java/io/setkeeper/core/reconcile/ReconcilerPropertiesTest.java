@@ -87,7 +87,7 @@ class ReconcilerPropertiesTest {
                       snapshot.self(),
                       new StatefulSetView.Unknown("the API server is away"),
                       snapshot.pods(),
-                      snapshot.claims(),
+                      snapshot.pvcs(),
                       snapshot.record(),
                       snapshot.lease(),
                       snapshot.mongods())

@@ -62,7 +62,7 @@ class ReconfigPreconditionsTest {
   }
 
   @Test
-  void theWaitSaysWhomItWaitsForAndHowToHaveBackWhoWasScaledAwayTooEarly() {
+  void theWaitSaysWhomItWaitsForAndHowToHaveBackWhoWasScaledDownTooEarly() {
     Expect.waits(
         Scene.wholeSetOf(5).replicas(3).down(2).down(3).down(4).withoutPod(3).withoutPod(4),
         "when more of these members are healthy: mongo-2,"

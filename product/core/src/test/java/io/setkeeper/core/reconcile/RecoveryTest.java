@@ -27,7 +27,7 @@ class RecoveryTest {
   }
 
   /**
-   * A record with these orders. All of them are for config version 5, so the forced config has
+   * A state with these requests. All of them are for config version 5, so the forced config has
    * version 1000005 or higher.
    */
   private static PersistedState.Initiated noting(int highestId, String... orders) {
@@ -82,7 +82,7 @@ class RecoveryTest {
   }
 
   @Test
-  void itSaysWhichClaimsToDeleteSoThatTheOldConfigDoesNotComeBack() {
+  void itSaysWhichPvcsToDeleteSoThatTheOldConfigDoesNotComeBack() {
     Decision decision = ordered().record(noting(2, ORDER)).decision();
     assertThat(decision.reason().why())
         .endsWith("kubectl delete -n default --wait=false pvc data-mongo-0 data-mongo-1");
@@ -333,7 +333,7 @@ class RecoveryTest {
   }
 
   @Test
-  void aSurvivorThatIsScaledAwayIsNone() {
+  void aSurvivorThatIsScaledDownIsNone() {
     Expect.refuses(ordered().replicas(2), "scale up first");
   }
 

@@ -195,10 +195,10 @@ public final class Safety {
 
   private static boolean mayBeRemoved(Snapshot snapshot, StatefulSetView.Known set, Member member) {
     boolean ordered = set.annotations().removals().contains(member.host());
-    return set.fresh() && (isScaledAway(snapshot, set, member.host()) || ordered);
+    return set.fresh() && (isScaledDown(snapshot, set, member.host()) || ordered);
   }
 
-  private static boolean isScaledAway(Snapshot snapshot, StatefulSetView.Known set, HostPort host) {
+  private static boolean isScaledDown(Snapshot snapshot, StatefulSetView.Known set, HostPort host) {
     String domain = snapshot.selfPod().orElseThrow().host().host().split("\\.", 2)[1];
     String[] name = host.host().split("\\.", 2);
     return name.length == 2

@@ -47,7 +47,7 @@ public final class Scene {
 
   private AnnotationSpec annotations = AnnotationSpec.NONE;
   private final List<Pod> pods = new ArrayList<>();
-  private final List<Pvc> claims = new ArrayList<>();
+  private final List<Pvc> pvcs = new ArrayList<>();
   private final Map<String, Mongod> mongods = new HashMap<>();
   private final Map<String, Integer> memberOf = new HashMap<>();
   private final List<Member> members = new ArrayList<>();
@@ -95,7 +95,7 @@ public final class Scene {
     return scene;
   }
 
-  /** Pods with empty mongods, without a record. */
+  /** Pods with empty mongods, without a state ConfigMap. */
   public static Scene emptyPods(int created, int wanted) {
     Scene scene = new Scene().replicas(wanted);
     for (int i = 0; i < created; i++) {
@@ -106,7 +106,7 @@ public final class Scene {
 
   public Scene pod(int ordinal) {
     pods.add(pod(ordinal, false));
-    return claim(ordinal);
+    return pvc(ordinal);
   }
 
   public Scene terminating(int ordinal) {
@@ -168,14 +168,14 @@ public final class Scene {
     return this;
   }
 
-  Scene unlistedClaims(String why) {
-    claims.clear();
-    claims.add(Pvc.unlisted(why));
+  Scene unlistedPvcs(String why) {
+    pvcs.clear();
+    pvcs.add(Pvc.unlisted(why));
     return this;
   }
 
-  public Scene claim(int ordinal) {
-    claims.add(new Pvc("data-mongo-" + ordinal, ordinal, "claim-" + ordinal));
+  public Scene pvc(int ordinal) {
+    pvcs.add(new Pvc("data-mongo-" + ordinal, ordinal, "claim-" + ordinal));
     return this;
   }
 
@@ -430,7 +430,7 @@ public final class Scene {
       config().member(pod.host()).ifPresent(m -> answers.putIfAbsent(pod.name(), inSet(m)));
     }
     return new Snapshot(
-            self, statefulSet.orElseGet(this::known), pods, claims, record, lease, answers)
+            self, statefulSet.orElseGet(this::known), pods, pvcs, record, lease, answers)
         .withMemory(memory);
   }
 

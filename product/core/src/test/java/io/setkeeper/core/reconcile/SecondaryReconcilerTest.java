@@ -88,8 +88,8 @@ class SecondaryReconcilerTest {
   }
 
   /**
-   * mongo-2 was scaled away in version 7 and kept its pod. The others lost the volumes that had the
-   * newest version, and came back with version 5: nobody is away, and nobody can be elected.
+   * mongo-2 was scaled down in version 7 and kept its pod. The others lost the volumes that had the
+   * newest version, and came back with version 5: nobody is unavailable, and nobody can be elected.
    */
   @ParameterizedTest
   @ValueSource(longs = {7, 8})
@@ -161,7 +161,7 @@ class SecondaryReconcilerTest {
   }
 
   @Test
-  void whoWasScaledAwayAdvisesNobodyToRecoverFromIt() {
+  void whoWasScaledDownAdvisesNobodyToRecoverFromIt() {
     Expect.waits(
         new Scene()
             .replicas(1)

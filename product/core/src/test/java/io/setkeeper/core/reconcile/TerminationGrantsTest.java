@@ -87,7 +87,7 @@ class TerminationGrantsTest {
 
   /** The second sidecar's watch has not shown yet that the first pod terminates. */
   @Test
-  void whileOneIsAwayNoOtherMayEnd() {
+  void whileOneIsUnavailableNoOtherMayEnd() {
     assertThat(leaving(2, "mongo-1").gate()).isInstanceOf(PreStopCheck.Shut.class);
     Expect.waits(leaving(2, "mongo-1"), "mongo-0 is primary");
   }

@@ -193,7 +193,7 @@ class VoteAssignmentTest {
   }
 
   @Test
-  void theVotesOfThoseThatAreScaledAwayDoNotKeepOneThatStaysFromItsVote() {
+  void theVotesOfThoseThatAreScaledDownDoNotKeepOneThatStaysFromItsVote() {
     // mongo-3 is primary, and all voters are scaled down, so mongo-0 has to take over.
     Scene scene = new Scene().self(3).replicas(1).pod(3).pod(1).pod(2).pod(0);
     for (int ordinal : List.of(3, 1, 2)) {

@@ -73,7 +73,7 @@ class WipedVotersTest {
   }
 
   @Test
-  void anEmptyVoterThatWasScaledAwayLosesItsVoteBeforeOthersAreRemoved() {
+  void anEmptyVoterThatWasScaledDownLosesItsVoteBeforeOthersAreRemoved() {
     Scene scene = Scene.wholeSetOf(5).replicas(1).sees(1, MemberState.STARTUP2, OpTime.NONE);
     assertThat(Expect.voterIds(Expect.reconfig(scene))).containsExactly(0, 2, 3, 4);
   }

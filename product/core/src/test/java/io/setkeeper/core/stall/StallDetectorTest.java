@@ -221,7 +221,7 @@ class StallDetectorTest {
   }
 
   @Test
-  void startupRecoveryAndRefusedLoginsAreNoHang() {
+  void startupRecoveryAndRefusedCredentialsAreNoHang() {
     for (int i = 0; i < 100; i++) {
       add(i < 50 ? new ProgressSample.NotListening() : new ProgressSample.Failed());
       assertThat(detector.condition()).isEmpty();

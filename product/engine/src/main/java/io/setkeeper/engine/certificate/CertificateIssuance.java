@@ -20,7 +20,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The way to the members' Secret in a cluster. It only creates objects that are missing, and never
- * changes one. So it can stop anywhere, and go on later.
+ * changes one. So it can stop anywhere, and resume later.
  */
 public record CertificateIssuance(
     Kube kube, SetNames names, CertificateSource source, InstantSource clock) {

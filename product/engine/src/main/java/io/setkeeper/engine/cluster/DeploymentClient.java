@@ -37,7 +37,7 @@ public final class DeploymentClient implements AutoCloseable {
   private final ClusterStatusReader observer;
   private final Map<String, MongoSet> sets = new HashMap<>();
 
-  /** Opens a client with the login and the TLS settings for each set. */
+  /** Opens a client with the credentials and TLS settings for each set. */
   public DeploymentClient(OperationTarget target, Function<MongoSet, MongodAccess> access) {
     this.target = target;
     // A replica set uses only the reader's connections to its members.
@@ -128,7 +128,7 @@ public final class DeploymentClient implements AutoCloseable {
     return new UnmanagedParts(
         registry,
         target.parts().stream().map(ShardedCluster.Part::set).toList(),
-        target.place().isLocal());
+        target.runtime().isLocal());
   }
 
   /** Reads the pods of all routers. */

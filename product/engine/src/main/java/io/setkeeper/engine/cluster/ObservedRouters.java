@@ -54,7 +54,7 @@ final class ObservedRouters {
             MongodVersion.UNKNOWN,
             isWhole
                 ? List.of()
-                : new ProblemReader(target.kube(), target.place(), routers.namespace())
+                : new ProblemReader(target.kube(), target.runtime(), routers.namespace())
                     .of(objects, target.clock().instant()),
             Optional.empty());
     Snapshot none =

@@ -63,9 +63,9 @@ public record ClusterChange(
   }
 
   /** A command for the cluster. */
-  public StepReason command(String verb, String... options) {
+  public StepReason command(String subcommand, String... options) {
     return ProgressReason.CLUSTER_COMMAND.with(
-        verb,
+        subcommand,
         cluster.name(),
         Stream.of(options).map(it -> " " + ShellWord.of(it)).collect(Collectors.joining()));
   }

@@ -29,7 +29,7 @@ public final class ConversionProgress {
   private static OperationProgress after(int done, boolean isRunning) {
     return OperationProgress.of(
         OperationKind.CONVERSION,
-        ConversionReason.UNDER_WAY.with(),
+        ConversionReason.IN_PROGRESS.with(),
         List.of(
             ConversionReason.PHASE_PARTS.with(),
             ProgressReason.REPLACE_PODS.with(),

@@ -9,12 +9,12 @@ public enum ConversionReason implements StepReason.Code {
   CREATE_PARTS("servers routers"),
   GIVE_ROLE("flags time"),
   ADMIT(""),
-  HAND_OVER("folder"),
+  SWITCH_OVER("folder"),
   WRITE_MANIFESTS("folder"),
   CLIENTS_STAY(""),
   NO_WAY_BACK(""),
   NO_DIRECT_DDL(""),
-  AWAIT_LOGIN(""),
+  AWAIT_AUTH(""),
   COMMAND_FAILS("cause"),
   RUN_AGAIN(""),
   CONVERTED(""),
@@ -67,7 +67,7 @@ public enum ConversionReason implements StepReason.Code {
   ONLY_ON_SHARD("principals"),
   FORMER_USERS(""),
   FINISHED("cluster"),
-  UNDER_WAY(""),
+  IN_PROGRESS(""),
   PHASE_PARTS(""),
   PHASE_CLIENTS("");
 

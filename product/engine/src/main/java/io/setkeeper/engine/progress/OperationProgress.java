@@ -81,10 +81,10 @@ public record OperationProgress(
   }
 
   /** The same, with a command for the StatefulSet. */
-  public OperationProgress continuedBy(String verb, String... options) {
+  public OperationProgress continuedBy(String subcommand, String... options) {
     return continuedBy(
         ProgressReason.COMMAND.with(
-            verb,
+            subcommand,
             Stream.of(options).map(it -> " " + ShellWord.of(it)).collect(Collectors.joining())));
   }
 

@@ -5,7 +5,7 @@ import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.template.ConfigMaps;
-import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.MongodSpec;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -24,12 +24,12 @@ public record TemplateChange(ObservedSet set) {
   }
 
   /** A setting of mongod in the template. */
-  public <T> Optional<T> present(Function<Mongod, T> setting) {
+  public <T> Optional<T> present(Function<MongodSpec, T> setting) {
     return set.view().template(ConfigMaps.NONE).member().map(setting);
   }
 
   /** The same setting in a pod that is still to be replaced, if it is another one. */
-  public <T> Optional<T> former(Function<Mongod, T> setting) {
+  public <T> Optional<T> former(Function<MongodSpec, T> setting) {
     Optional<T> present = present(setting);
     return outdated()
         .flatMap(pod -> pod.template(ConfigMaps.NONE).member().stream())

@@ -9,7 +9,7 @@ import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.ShellWord;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
-import io.setkeeper.remote.cluster.Place;
+import io.setkeeper.remote.cluster.RuntimeTarget;
 import io.setkeeper.remote.cluster.ShardedCluster;
 import io.setkeeper.status.problem.RemedyCommands;
 import io.setkeeper.status.vitals.MemberRollbacks;
@@ -36,24 +36,24 @@ import java.util.stream.Stream;
  * @param cluster the sharded cluster, if the operation changes all its parts
  * @param files the {@code -f} options that a suggested command repeats, with a space before each
  */
-public record Wording(Place place, MongoSet set, Optional<String> cluster, String files) {
+public record Wording(RuntimeTarget runtime, MongoSet set, Optional<String> cluster, String files) {
   /** The facts that every sentence has. The options name the place in a command. */
   public static final List<String> CONTEXT =
       List.of("set", "ref", "statefulSet", "namespace", "options", "kubectlOptions", "files");
 
   public static final Pattern FACT = Pattern.compile("\\{([a-zA-Z]+)}");
 
-  public Wording(Place place, MongoSet set) {
-    this(place, set, Optional.empty(), "");
+  public Wording(RuntimeTarget runtime, MongoSet set) {
+    this(runtime, set, Optional.empty(), "");
   }
 
   public static Wording about(MongoDeployment it) {
-    return new Wording(it.place(), it.statefulSets().getFirst(), it.clusterName(), "");
+    return new Wording(it.runtime(), it.statefulSets().getFirst(), it.clusterName(), "");
   }
 
   /** The sentences about a whole sharded cluster. */
-  public static Wording ofCluster(Place place, ShardedCluster cluster) {
-    return new Wording(place, cluster.parts().getFirst().set(), Optional.of(cluster.name()), "");
+  public static Wording ofCluster(RuntimeTarget runtime, ShardedCluster cluster) {
+    return new Wording(runtime, cluster.parts().getFirst().set(), Optional.of(cluster.name()), "");
   }
 
   /** The same sentences, whose commands keep these manifests up to date. */
@@ -62,7 +62,7 @@ public record Wording(Place place, MongoSet set, Optional<String> cluster, Strin
         manifests.paths().stream()
             .map(path -> " -f " + ShellWord.of(path))
             .collect(Collectors.joining());
-    return new Wording(place, set, cluster, options);
+    return new Wording(runtime, set, cluster, options);
   }
 
   /** The sentence of a reason. */
@@ -116,9 +116,9 @@ public record Wording(Place place, MongoSet set, Optional<String> cluster, Strin
       case "ref" -> cluster.map("cluster/"::concat).orElse("statefulset/" + set.name());
       case "statefulSet" -> text(reason.facts().getOrDefault(name, set.name()));
       case "namespace" -> set.namespace();
-      case "options" -> place.options(set.namespace());
+      case "options" -> runtime.options(set.namespace());
       case "files" -> files;
-      case "kubectlOptions" -> place.kubectlOptions();
+      case "kubectlOptions" -> runtime.kubectlOptions();
       default -> text(Objects.requireNonNull(reason.facts().get(name), name));
     };
   }
@@ -127,7 +127,7 @@ public record Wording(Place place, MongoSet set, Optional<String> cluster, Strin
     return switch (fact) {
       case StepReason inner -> of(inner);
       case Duration time -> text(time);
-      case MemberRollbacks files -> files.fetch(new RemedyCommands(place, set.namespace()));
+      case MemberRollbacks files -> files.fetch(new RemedyCommands(runtime, set.namespace()));
       case List<?> list -> list.stream().map(this::text).collect(Collectors.joining(", "));
       default -> fact.toString();
     };

@@ -14,8 +14,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Asks mounted volumes for a sign of life. A volume whose servers are away blocks the caller in the
- * kernel, so a thread of its own asks, and at most one for each path.
+ * Asks mounted volumes for a sign of life. A volume whose servers are unavailable blocks the caller
+ * in the kernel, so a thread of its own asks, and at most one for each path.
  */
 final class MountProbe {
   /** The kernel's message (ENOTCONN) when the process behind a FUSE mount has ended. */

@@ -23,52 +23,52 @@ public final class DirectoryTree {
   private DirectoryTree() {}
 
   /** Deletes a directory with its content, if it exists. */
-  public static void delete(Path folder) throws IOException {
-    if (Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS)) {
-      empty(folder);
-      Files.delete(folder);
+  public static void delete(Path directory) throws IOException {
+    if (Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)) {
+      empty(directory);
+      Files.delete(directory);
     }
   }
 
   /** Deletes everything in a directory. */
-  public static void empty(Path folder) throws IOException {
-    try (DirectoryStream<Path> stream = Files.newDirectoryStream(folder)) {
+  public static void empty(Path directory) throws IOException {
+    try (DirectoryStream<Path> stream = Files.newDirectoryStream(directory)) {
       if (!(stream instanceof SecureDirectoryStream<Path> secure)) {
-        throw new IOException("This system has no safe way to delete the directory " + folder);
+        throw new IOException("This system has no safe way to delete the directory " + directory);
       }
       empty(secure);
     }
   }
 
-  private static void empty(SecureDirectoryStream<Path> folder) throws IOException {
-    for (Path name : names(folder)) {
-      if (isFolder(folder, name)) {
+  private static void empty(SecureDirectoryStream<Path> directory) throws IOException {
+    for (Path name : names(directory)) {
+      if (isDirectory(directory, name)) {
         try (SecureDirectoryStream<Path> inner =
-            folder.newDirectoryStream(name, LinkOption.NOFOLLOW_LINKS)) {
+            directory.newDirectoryStream(name, LinkOption.NOFOLLOW_LINKS)) {
           empty(inner);
         }
-        folder.deleteDirectory(name);
+        directory.deleteDirectory(name);
       } else {
-        delete(folder, name);
+        delete(directory, name);
       }
     }
   }
 
   /** The names are read first, because a deletion may disturb the reading. */
-  private static List<Path> names(SecureDirectoryStream<Path> folder) throws IOException {
+  private static List<Path> names(SecureDirectoryStream<Path> directory) throws IOException {
     List<Path> names = new ArrayList<>();
     try {
-      folder.forEach(entry -> names.add(entry.getFileName()));
+      directory.forEach(entry -> names.add(entry.getFileName()));
     } catch (DirectoryIteratorException e) {
       throw e.getCause();
     }
     return names;
   }
 
-  private static boolean isFolder(SecureDirectoryStream<Path> folder, Path name)
+  private static boolean isDirectory(SecureDirectoryStream<Path> directory, Path name)
       throws IOException {
     try {
-      return folder
+      return directory
           .getFileAttributeView(name, BasicFileAttributeView.class, LinkOption.NOFOLLOW_LINKS)
           .readAttributes()
           .isDirectory();
@@ -77,9 +77,9 @@ public final class DirectoryTree {
     }
   }
 
-  private static void delete(SecureDirectoryStream<Path> folder, Path name) throws IOException {
+  private static void delete(SecureDirectoryStream<Path> directory, Path name) throws IOException {
     try {
-      folder.deleteFile(name);
+      directory.deleteFile(name);
     } catch (NoSuchFileException alreadyGone) {
       // That was the aim.
     }

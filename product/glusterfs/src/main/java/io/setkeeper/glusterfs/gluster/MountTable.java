@@ -72,11 +72,11 @@ public record MountTable(List<Mount> mounts) {
   }
 
   /** The directories below this one on which volumes of GlusterFS are mounted. */
-  List<Path> volumesBelow(Path folder) {
+  List<Path> volumesBelow(Path directory) {
     return mounts.stream()
         .filter(Mount::isGlusterfs)
         .map(mount -> Path.of(mount.path()))
-        .filter(mount -> mount.startsWith(folder))
+        .filter(mount -> mount.startsWith(directory))
         .toList();
   }
 }

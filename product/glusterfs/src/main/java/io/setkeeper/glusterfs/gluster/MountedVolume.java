@@ -17,10 +17,10 @@ public final class MountedVolume implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
   private static final Duration PAUSE = Duration.ofMillis(500);
 
-  private final Path folder;
+  private final Path directory;
 
-  private MountedVolume(Path folder) {
-    this.folder = folder;
+  private MountedVolume(Path directory) {
+    this.directory = directory;
   }
 
   /**
@@ -42,11 +42,11 @@ public final class MountedVolume implements AutoCloseable {
    */
   public static MountedVolume mountAt(String server, String volume, Path on)
       throws GlusterFailure, IOException, InterruptedException {
-    Path folder = real(on);
-    Path log = folder.resolveSibling(folder.getFileName() + ".log");
-    unmount(folder); // an earlier attempt may have left it
-    Files.createDirectories(folder);
-    MountedVolume mounted = new MountedVolume(folder);
+    Path directory = real(on);
+    Path log = directory.resolveSibling(directory.getFileName() + ".log");
+    unmount(directory); // an earlier attempt may have left it
+    Files.createDirectories(directory);
+    MountedVolume mounted = new MountedVolume(directory);
     boolean usable = false;
     try {
       Subprocess.Result result =
@@ -56,7 +56,7 @@ public final class MountedVolume implements AutoCloseable {
                   "--volfile-server=" + server,
                   "--volfile-id=" + volume,
                   "--log-file=" + log,
-                  folder.toString()));
+                  directory.toString()));
       if (result.exitCode() != 0) {
         throw new GlusterFailure(
             "The volume %s can't be mounted from %s: %s".formatted(volume, server, reason(log)));
@@ -75,7 +75,7 @@ public final class MountedVolume implements AutoCloseable {
 
   /** The volume's root directory. */
   public Path root() {
-    return folder;
+    return directory;
   }
 
   /**
@@ -83,11 +83,12 @@ public final class MountedVolume implements AutoCloseable {
    * later, so nothing else may be there.
    */
   private void check(String volume) throws GlusterFailure, IOException {
-    Optional<MountTable.Mount> found = MountTable.read().at(folder.toString());
+    Optional<MountTable.Mount> found = MountTable.read().at(directory.toString());
     if (found.filter(mount -> mount.isVolume(volume)).isEmpty()) {
       throw new GlusterFailure(
           "%s is not the volume %s, but %s"
-              .formatted(folder, volume, found.map(MountTable.Mount::toString).orElse("no mount")));
+              .formatted(
+                  directory, volume, found.map(MountTable.Mount::toString).orElse("no mount")));
     }
   }
 
@@ -95,7 +96,7 @@ public final class MountedVolume implements AutoCloseable {
   private void awaitBricks(String volume) throws GlusterFailure, InterruptedException {
     Poll poll = Poll.of(PAUSE, TIMEOUT);
     while (true) {
-      try (var entries = Files.newDirectoryStream(folder)) {
+      try (var entries = Files.newDirectoryStream(directory)) {
         var _ = entries.iterator().hasNext();
         return;
       } catch (IOException e) {
@@ -125,9 +126,9 @@ public final class MountedVolume implements AutoCloseable {
   @Override
   public void close() {
     try {
-      unmount(folder);
+      unmount(directory);
     } catch (GlusterFailure | IOException e) {
-      LOG.warn("The directory {} can't be unmounted: {}", folder, e.getMessage());
+      LOG.warn("The directory {} can't be unmounted: {}", directory, e.getMessage());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -145,15 +146,15 @@ public final class MountedVolume implements AutoCloseable {
     try (var entries = Files.list(mounts.toRealPath())) {
       left = entries.filter(entry -> !entry.toString().endsWith(".log")).toList();
     }
-    for (Path folder : left) {
-      LOG.info("Unmounting {}, which an earlier run has left", folder);
-      unmount(folder);
+    for (Path directory : left) {
+      LOG.info("Unmounting {}, which an earlier run has left", directory);
+      unmount(directory);
     }
   }
 
   /** The kernel names a mount by its path without links. The directory itself may not exist yet. */
-  private static Path real(Path folder) throws IOException {
-    Path absolute = folder.toAbsolutePath().normalize();
+  private static Path real(Path directory) throws IOException {
+    Path absolute = directory.toAbsolutePath().normalize();
     Path parent = absolute.getParent();
     return parent == null || !Files.exists(parent)
         ? absolute
@@ -161,22 +162,22 @@ public final class MountedVolume implements AutoCloseable {
   }
 
   /** Unmounts every volume of GlusterFS below a directory. */
-  public static void unmountBelow(Path folder)
+  public static void unmountBelow(Path directory)
       throws GlusterFailure, IOException, InterruptedException {
-    for (Path mounted : MountTable.read().volumesBelow(real(folder))) {
+    for (Path mounted : MountTable.read().volumesBelow(real(directory))) {
       unmount(mounted);
     }
   }
 
   /** Unmounts what is mounted on a directory, and removes the directory if it is empty then. */
   public static void unmount(Path from) throws GlusterFailure, IOException, InterruptedException {
-    Path folder = real(from);
-    if (MountTable.read().at(folder.toString()).isPresent()) {
-      Subprocess.Result result = Program.run(List.of("umount", "--lazy", folder.toString()));
+    Path directory = real(from);
+    if (MountTable.read().at(directory.toString()).isPresent()) {
+      Subprocess.Result result = Program.run(List.of("umount", "--lazy", directory.toString()));
       if (result.exitCode() != 0) {
         throw new GlusterFailure(Program.reason(result));
       }
     }
-    Files.deleteIfExists(folder); // only an empty directory: a mounted one is busy
+    Files.deleteIfExists(directory); // only an empty directory: a mounted one is busy
   }
 }

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /** The processes of a {@link PrivateGluster}: a glusterd, and one for each volume. */
 public final class GlusterProcesses {
   private static final long GRACE_SECONDS = 10;
-  private static final String FOLDERS = "/usr/sbin:/usr/local/sbin:/usr/bin";
+  private static final String DIRECTORIES = "/usr/sbin:/usr/local/sbin:/usr/bin";
 
   private GlusterProcesses() {}
 
@@ -25,15 +25,15 @@ public final class GlusterProcesses {
     if (!Files.exists(Path.of("/dev/fuse"))) {
       return Optional.of("needs /dev/fuse");
     }
-    return SearchPath.find(FOLDERS, "glusterd").isPresent()
+    return SearchPath.find(DIRECTORIES, "glusterd").isPresent()
         ? Optional.empty()
         : Optional.of("needs glusterd (Debian: apt-get install glusterfs-server)");
   }
 
-  static Process glusterd(Path folder, String address) throws IOException {
-    Path log = Files.createDirectories(folder.resolve("log"));
-    Path run = Files.createDirectories(folder.resolve("run"));
-    Path work = Files.createDirectories(folder.resolve("work"));
+  static Process glusterd(Path directory, String address) throws IOException {
+    Path log = Files.createDirectories(directory.resolve("log"));
+    Path run = Files.createDirectories(directory.resolve("run"));
+    Path work = Files.createDirectories(directory.resolve("work"));
     return new ProcessBuilder(
             "glusterd",
             "--no-daemon",
@@ -41,7 +41,7 @@ public final class GlusterProcesses {
             "--pid-file=" + run.resolve("glusterd.pid"),
             "--xlator-option=management.working-directory=" + work,
             "--xlator-option=management.run-directory=" + run,
-            "--xlator-option=management.glusterd-sockfile=" + folder.resolve("glusterd.sock"),
+            "--xlator-option=management.glusterd-sockfile=" + directory.resolve("glusterd.sock"),
             "--xlator-option=management.transport.socket.bind-address=" + address,
             // The bricks' logs go there, too.
             "--xlator-option=management.cluster-test-mode=" + log)
@@ -51,16 +51,16 @@ public final class GlusterProcesses {
   }
 
   /** Ends the processes that belong to a directory, those of a killed sandbox, too. */
-  static void end(Path folder) throws IOException {
-    if (!Files.isDirectory(folder)) {
+  static void end(Path directory) throws IOException {
+    if (!Files.isDirectory(directory)) {
       return;
     }
     List<ProcessHandle> processes;
-    try (Stream<Path> files = Files.walk(folder.resolve("run"))) {
+    try (Stream<Path> files = Files.walk(directory.resolve("run"))) {
       processes =
           files
               .filter(file -> file.toString().endsWith(".pid"))
-              .flatMap(file -> process(file, folder).stream())
+              .flatMap(file -> process(file, directory).stream())
               .toList();
     } catch (java.nio.file.NoSuchFileException neverStarted) {
       return;
@@ -79,12 +79,12 @@ public final class GlusterProcesses {
    * The process that a file names. Its number may belong to another program by now, such as a brick
    * of the system's own GlusterFS. So the process must have the directory among its arguments.
    */
-  private static Optional<ProcessHandle> process(Path file, Path folder) {
+  private static Optional<ProcessHandle> process(Path file, Path directory) {
     try {
       String number = Files.readString(file).strip();
       return number.matches("[0-9]{1,18}")
           ? ProcessHandle.of(Long.parseLong(number))
-              .filter(process -> arguments(process).contains(folder + "/"))
+              .filter(process -> arguments(process).contains(directory + "/"))
           : Optional.empty();
     } catch (IOException gone) {
       return Optional.empty();

@@ -25,25 +25,25 @@ public final class PrivateGluster implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final Duration PAUSE = Duration.ofMillis(200);
 
-  private final Path folder;
+  private final Path directory;
   private final String address;
   private final Gluster gluster;
 
-  private PrivateGluster(Path folder, String address) {
-    this.folder = folder;
+  private PrivateGluster(Path directory, String address) {
+    this.directory = directory;
     this.address = address;
-    this.gluster = new Gluster("gluster", Optional.of(folder.resolve("glusterd.sock")));
+    this.gluster = new Gluster("gluster", Optional.of(directory.resolve("glusterd.sock")));
   }
 
   /** Starts it, with the volumes that the directory already has. */
-  public static PrivateGluster start(Path folder, InetAddress address)
+  public static PrivateGluster start(Path directory, InetAddress address)
       throws GlusterFailure, IOException, InterruptedException {
-    Files.createDirectories(folder);
-    checkPlace(folder);
-    GlusterProcesses.end(folder);
-    PrivateGluster started = new PrivateGluster(folder, address.getHostAddress());
+    Files.createDirectories(directory);
+    checkPlace(directory);
+    GlusterProcesses.end(directory);
+    PrivateGluster started = new PrivateGluster(directory, address.getHostAddress());
     Files.createDirectories(started.bricks());
-    Process daemon = GlusterProcesses.glusterd(folder, address.getHostAddress());
+    Process daemon = GlusterProcesses.glusterd(directory, address.getHostAddress());
     boolean answers = false;
     try {
       started.await(daemon);
@@ -60,9 +60,9 @@ public final class PrivateGluster implements AutoCloseable {
    * Refuses a copy. glusterd's files have absolute paths, so the glusterd of a copied directory
    * would work on the original's data.
    */
-  private static void checkPlace(Path folder) throws GlusterFailure, IOException {
-    Path file = folder.resolve("place");
-    String place = folder.toRealPath().toString();
+  private static void checkPlace(Path directory) throws GlusterFailure, IOException {
+    Path file = directory.resolve("place");
+    String place = directory.toRealPath().toString();
     if (Files.exists(file) && !Files.readString(file).equals(place)) {
       throw new GlusterFailure(
           "The GlusterFS in %s was created in %s, and works only there"
@@ -83,18 +83,18 @@ public final class PrivateGluster implements AutoCloseable {
         last = notYet;
       }
     } while (daemon.isAlive() && poll.pause());
-    throw new GlusterFailure("glusterd does not start: see " + folder.resolve("log"), last);
+    throw new GlusterFailure("glusterd does not start: see " + directory.resolve("log"), last);
   }
 
   private Path bricks() {
-    return folder.resolve("bricks");
+    return directory.resolve("bricks");
   }
 
   /** Mounts every volume on the directory that is its own. */
-  public void mountAll(Function<String, Path> folderOf)
+  public void mountAll(Function<String, Path> directoryOf)
       throws GlusterFailure, IOException, InterruptedException {
     for (VolumeInfo volume : gluster.volumes()) {
-      mount(volume.name(), Optional.of(volume), folderOf.apply(volume.name()));
+      mount(volume.name(), Optional.of(volume), directoryOf.apply(volume.name()));
     }
   }
 
@@ -137,13 +137,13 @@ public final class PrivateGluster implements AutoCloseable {
   }
 
   /** Ends the processes that a killed program has left. Its volumes must be unmounted before. */
-  public static void endLeftovers(Path folder) throws IOException {
-    GlusterProcesses.end(folder);
+  public static void endLeftovers(Path directory) throws IOException {
+    GlusterProcesses.end(directory);
   }
 
   /** Ends it. The volumes stay, and must be unmounted before. */
   @Override
   public void close() throws IOException {
-    GlusterProcesses.end(folder);
+    GlusterProcesses.end(directory);
   }
 }

@@ -20,7 +20,7 @@ import java.util.TreeMap;
  */
 record ClassParameters(
     URI service,
-    Credentials credentials,
+    ServiceAuth credentials,
     List<String> clusters,
     Durability durability,
     GidRange gids,
@@ -93,23 +93,23 @@ record ClassParameters(
             + " http://10.0.0.5:8080");
   }
 
-  private static Credentials credentials(Map<String, String> given) throws VolumeFailure {
+  private static ServiceAuth credentials(Map<String, String> given) throws VolumeFailure {
     String user = value(given, "restuser");
     String key = value(given, "restuserkey");
     String namespace = value(given, "secretnamespace");
     String name = value(given, "secretname");
     if (!"true".equalsIgnoreCase(given.getOrDefault("restauthenabled", "true").strip())) {
-      return new Credentials.None();
+      return new ServiceAuth.None();
     }
     if (namespace.isEmpty() != name.isEmpty()) {
       throw new VolumeFailure("secretNamespace and secretName go together: set both or none");
     }
     if (!name.isEmpty()) {
-      return new Credentials.InSecret(user, namespace, name);
+      return new ServiceAuth.InSecret(user, namespace, name);
     }
     return user.isEmpty() && key.isEmpty()
-        ? new Credentials.None()
-        : new Credentials.Key(user, key);
+        ? new ServiceAuth.None()
+        : new ServiceAuth.Key(user, key);
   }
 
   private static String prefix(String text) throws VolumeFailure {

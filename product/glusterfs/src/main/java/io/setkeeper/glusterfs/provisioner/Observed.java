@@ -16,7 +16,7 @@ import java.util.Set;
  * @param provisioners the provisioner names of the StorageClasses that it serves
  */
 record Observed(
-    List<PersistentVolumeClaim> claims,
+    List<PersistentVolumeClaim> pvcs,
     List<PersistentVolume> volumes,
     List<StorageClass> classes,
     Set<String> provisioners) {
@@ -40,11 +40,9 @@ record Observed(
     return annotations == null ? "" : annotations.getOrDefault(name, "");
   }
 
-  static PvcId id(PersistentVolumeClaim claim) {
+  static PvcId id(PersistentVolumeClaim pvc) {
     return new PvcId(
-        claim.getMetadata().getNamespace(),
-        claim.getMetadata().getName(),
-        claim.getMetadata().getUid());
+        pvc.getMetadata().getNamespace(), pvc.getMetadata().getName(), pvc.getMetadata().getUid());
   }
 
   /** Whether a volume is made by this provisioner. */
@@ -60,10 +58,10 @@ record Observed(
   }
 
   /** The name of a PVC's class. The annotation is older than the field, and wins. */
-  static String className(PersistentVolumeClaim claim) {
-    String annotated = annotation(claim, CLASS);
+  static String className(PersistentVolumeClaim pvc) {
+    String annotated = annotation(pvc, CLASS);
     return annotated.isEmpty()
-        ? Objects.requireNonNullElse(claim.getSpec().getStorageClassName(), "")
+        ? Objects.requireNonNullElse(pvc.getSpec().getStorageClassName(), "")
         : annotated;
   }
 
@@ -71,7 +69,7 @@ record Observed(
     return classes.stream().filter(each -> each.getMetadata().getName().equals(name)).findFirst();
   }
 
-  Optional<PersistentVolumeClaim> claim(String uid) {
-    return claims.stream().filter(each -> uid.equals(each.getMetadata().getUid())).findFirst();
+  Optional<PersistentVolumeClaim> pvc(String uid) {
+    return pvcs.stream().filter(each -> uid.equals(each.getMetadata().getUid())).findFirst();
   }
 }

@@ -28,7 +28,7 @@ final class PersistentVolumes {
         .withCapacity(Sizes.of(made.size()))
         .withAccessModes(task.volume().accessModes())
         .withVolumeMode("Filesystem")
-        .withClaimRef(reference(task.claim()))
+        .withClaimRef(reference(task.pvc()))
         .withStorageClassName(task.volume().storageClass())
         .withPersistentVolumeReclaimPolicy(task.volume().reclaimPolicy())
         .withMountOptions(task.volume().mountOptions())
@@ -41,13 +41,13 @@ final class PersistentVolumes {
         .build();
   }
 
-  static ObjectReference reference(PvcId claim) {
+  static ObjectReference reference(PvcId pvc) {
     return new ObjectReferenceBuilder()
         .withApiVersion("v1")
         .withKind("PersistentVolumeClaim")
-        .withNamespace(claim.namespace())
-        .withName(claim.name())
-        .withUid(claim.uid())
+        .withNamespace(pvc.namespace())
+        .withName(pvc.name())
+        .withUid(pvc.uid())
         .build();
   }
 
@@ -68,8 +68,8 @@ final class PersistentVolumes {
         .build();
   }
 
-  static PersistentVolumeClaim withCapacity(PersistentVolumeClaim claim, int gib) {
-    return new PersistentVolumeClaimBuilder(claim)
+  static PersistentVolumeClaim withCapacity(PersistentVolumeClaim pvc, int gib) {
+    return new PersistentVolumeClaimBuilder(pvc)
         .editOrNewStatus()
         .withCapacity(Sizes.of(gib))
         .endStatus()

@@ -44,7 +44,7 @@ public final class Provisioner implements AutoCloseable {
   private final TaskRunner runner;
   private final Events events;
   private final Semaphore changes = new Semaphore(1);
-  private final SharedIndexInformer<PersistentVolumeClaim> claims;
+  private final SharedIndexInformer<PersistentVolumeClaim> pvcs;
   private final SharedIndexInformer<PersistentVolume> volumes;
   private final SharedIndexInformer<StorageClass> classes;
   private final Backoff backoff = new Backoff();
@@ -67,7 +67,7 @@ public final class Provisioner implements AutoCloseable {
             HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(10)).build(),
             TIMEOUT);
     this.events = new Events(client);
-    this.claims =
+    this.pvcs =
         informer("persistentvolumeclaims", client.persistentVolumeClaims().inAnyNamespace());
     this.volumes = informer("persistentvolumes", client.persistentVolumes());
     this.classes = informer("storageclasses", client.storage().v1().storageClasses());
@@ -79,11 +79,11 @@ public final class Provisioner implements AutoCloseable {
     if (plugin && names.contains(FormerPlugin.NAME)) {
       LOG.info("This Kubernetes has its own GlusterFS plugin: leaving {} to it", FormerPlugin.NAME);
     }
-    List.of(claims, volumes, classes).forEach(SharedIndexInformer::start);
+    List.of(pvcs, volumes, classes).forEach(SharedIndexInformer::start);
     while (true) {
       Duration pause = RESYNC;
       // Before the first lists have arrived, a PVC that is not there may still exist.
-      if (claims.hasSynced() && volumes.hasSynced() && classes.hasSynced()) {
+      if (pvcs.hasSynced() && volumes.hasSynced() && classes.hasSynced()) {
         pause = pass(Instant.now());
       }
       if (!changes.tryAcquire(pause.toMillis(), TimeUnit.MILLISECONDS) && plugin) {
@@ -108,7 +108,7 @@ public final class Provisioner implements AutoCloseable {
     }
     Observed observed =
         new Observed(
-            claims.getStore().list(),
+            pvcs.getStore().list(),
             volumes.getStore().list(),
             classes.getStore().list(),
             FormerPlugin.without(plugin, names));
@@ -140,12 +140,12 @@ public final class Provisioner implements AutoCloseable {
 
   private void report(Task task, String reason) {
     switch (task) {
-      case Task.Create(PvcId claim, _, _, _) ->
-          events.warning(PersistentVolumes.reference(claim), "ProvisioningFailed", reason);
-      case Task.Refuse(PvcId claim, _) ->
-          events.warning(PersistentVolumes.reference(claim), "ProvisioningFailed", reason);
-      case Task.Expand(PvcId claim, _, _, _, _) ->
-          events.warning(PersistentVolumes.reference(claim), "VolumeResizeFailed", reason);
+      case Task.Create(PvcId pvc, _, _, _) ->
+          events.warning(PersistentVolumes.reference(pvc), "ProvisioningFailed", reason);
+      case Task.Refuse(PvcId pvc, _) ->
+          events.warning(PersistentVolumes.reference(pvc), "ProvisioningFailed", reason);
+      case Task.Expand(PvcId pvc, _, _, _, _) ->
+          events.warning(PersistentVolumes.reference(pvc), "VolumeResizeFailed", reason);
       case Task.Delete(String volume, _, _) ->
           events.warning(PersistentVolumes.reference(volume), "VolumeFailedDelete", reason);
       case Task.Keep(String volume, _) ->
@@ -196,7 +196,7 @@ public final class Provisioner implements AutoCloseable {
   /** Ends the watches. */
   @Override
   public void close() {
-    List.of(claims, volumes, classes).forEach(SharedIndexInformer::close);
+    List.of(pvcs, volumes, classes).forEach(SharedIndexInformer::close);
   }
 
   /** The GlusterFS plugin that Kubernetes had up to version 1.25. */

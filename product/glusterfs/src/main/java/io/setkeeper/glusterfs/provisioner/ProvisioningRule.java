@@ -12,14 +12,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Decides which claims get a new volume now, and which one. */
+/** Decides which PVCs get a new volume now, and which one. */
 final class ProvisioningRule {
   private static final List<String> ACCESS_MODES =
       List.of("ReadWriteOnce", "ReadOnlyMany", "ReadWriteMany");
   private static final String IN_TREE = "kubernetes.io/";
 
   /** How Kubernetes hands a PVC to a provisioner outside of it. */
-  private static final List<String> HANDED_OVER =
+  private static final List<String> PROVISIONER_ANNOTATIONS =
       List.of(
           "volume.kubernetes.io/storage-provisioner",
           "volume.beta.kubernetes.io/storage-provisioner");
@@ -33,55 +33,55 @@ final class ProvisioningRule {
     for (PersistentVolume volume : observed.volumes()) {
       taken.add(Observed.annotation(volume, Observed.GID));
     }
-    return observed.claims().stream()
-        .sorted(Comparator.comparing(claim -> claim.getMetadata().getUid()))
-        .flatMap(claim -> decide(observed, claim, taken).stream())
+    return observed.pvcs().stream()
+        .sorted(Comparator.comparing(pvc -> pvc.getMetadata().getUid()))
+        .flatMap(pvc -> decide(observed, pvc, taken).stream())
         .toList();
   }
 
   private static Optional<Task> decide(
-      Observed observed, PersistentVolumeClaim claim, Set<String> taken) {
+      Observed observed, PersistentVolumeClaim pvc, Set<String> taken) {
     return observed
-        .storageClass(Observed.className(claim))
-        .filter(storageClass -> isDue(observed, claim, storageClass))
-        .map(storageClass -> task(claim, storageClass, taken));
+        .storageClass(Observed.className(pvc))
+        .filter(storageClass -> isDue(observed, pvc, storageClass))
+        .map(storageClass -> task(pvc, storageClass, taken));
   }
 
   private static boolean isDue(
-      Observed observed, PersistentVolumeClaim claim, StorageClass storageClass) {
+      Observed observed, PersistentVolumeClaim pvc, StorageClass storageClass) {
     String provisioner = storageClass.getProvisioner();
-    String volume = Objects.requireNonNullElse(claim.getSpec().getVolumeName(), "");
+    String volume = Objects.requireNonNullElse(pvc.getSpec().getVolumeName(), "");
     return observed.provisioners().contains(provisioner)
         && volume.isEmpty()
-        && claim.getMetadata().getDeletionTimestamp() == null
+        && pvc.getMetadata().getDeletionTimestamp() == null
         && observed.volumes().stream()
-            .noneMatch(each -> Observed.isFor(each, claim.getMetadata().getUid()))
-        && (provisioner.startsWith(IN_TREE) || isHandedOver(claim, provisioner))
+            .noneMatch(each -> Observed.isFor(each, pvc.getMetadata().getUid()))
+        && (provisioner.startsWith(IN_TREE) || isAssigned(pvc, provisioner))
         && (!"WaitForFirstConsumer".equals(storageClass.getVolumeBindingMode())
-            || !Observed.annotation(claim, NODE).isEmpty());
+            || !Observed.annotation(pvc, NODE).isEmpty());
   }
 
   /**
    * Whether Kubernetes has found no existing volume for a PVC. It says so to provisioners outside
    * of it, and not for a name of its own.
    */
-  private static boolean isHandedOver(PersistentVolumeClaim claim, String provisioner) {
-    return HANDED_OVER.stream()
-        .anyMatch(name -> Observed.annotation(claim, name).equals(provisioner));
+  private static boolean isAssigned(PersistentVolumeClaim pvc, String provisioner) {
+    return PROVISIONER_ANNOTATIONS.stream()
+        .anyMatch(name -> Observed.annotation(pvc, name).equals(provisioner));
   }
 
   private static Task task(
-      PersistentVolumeClaim claim, StorageClass storageClass, Set<String> taken) {
-    PvcId id = Observed.id(claim);
+      PersistentVolumeClaim pvc, StorageClass storageClass, Set<String> taken) {
+    PvcId id = Observed.id(pvc);
     try {
-      int size = check(claim);
+      int size = check(pvc);
       ClassParameters parameters = parameters(storageClass);
       int gid = parameters.gids().choose(id.uid(), taken);
       taken.add(Integer.toString(gid));
       return new Task.Create(
           id,
           new Task.ServiceAccess(parameters.service(), parameters.credentials()),
-          new VolumeRequest(
+          new ProvisionRequest(
               VolumeName.of(parameters.prefix(), id.namespace(), id.name(), id.uid()),
               size,
               gid,
@@ -89,7 +89,7 @@ final class ProvisioningRule {
               parameters.clusters(),
               parameters.options(),
               parameters.snapFactor()),
-          plan(claim, storageClass));
+          plan(pvc, storageClass));
     } catch (VolumeFailure e) {
       return new Task.Refuse(id, e.reason());
     }
@@ -111,41 +111,41 @@ final class ProvisioningRule {
   }
 
   /** Checks what the PVC asks for, and returns the size. */
-  private static int check(PersistentVolumeClaim claim) throws VolumeFailure {
-    if (claim.getSpec().getSelector() != null) {
+  private static int check(PersistentVolumeClaim pvc) throws VolumeFailure {
+    if (pvc.getSpec().getSelector() != null) {
       throw new VolumeFailure("a new volume has no labels to select: remove the PVC's selector");
     }
-    if ("Block".equals(claim.getSpec().getVolumeMode())) {
+    if ("Block".equals(pvc.getSpec().getVolumeMode())) {
       throw new VolumeFailure(
           "GlusterFS has no block devices: set the PVC's volumeMode to Filesystem");
     }
-    if (claim.getSpec().getDataSource() != null || claim.getSpec().getDataSourceRef() != null) {
+    if (pvc.getSpec().getDataSource() != null || pvc.getSpec().getDataSourceRef() != null) {
       throw new VolumeFailure("cloning a volume is not supported: remove the PVC's dataSource");
     }
-    for (String mode : accessModes(claim)) {
+    for (String mode : accessModes(pvc)) {
       if (!ACCESS_MODES.contains(mode)) {
         throw new VolumeFailure(
             "the access mode %s is not supported: use one of %s".formatted(mode, ACCESS_MODES));
       }
     }
-    return Stream.ofNullable(claim.getSpec().getResources())
+    return Stream.ofNullable(pvc.getSpec().getResources())
         .flatMap(resources -> Sizes.storage(resources.getRequests()).stream())
         .findFirst()
         .orElseThrow(
             () -> new VolumeFailure("the PVC requests no storage: set resources.requests"));
   }
 
-  private static List<String> accessModes(PersistentVolumeClaim claim) {
-    List<String> modes = claim.getSpec().getAccessModes();
+  private static List<String> accessModes(PersistentVolumeClaim pvc) {
+    List<String> modes = pvc.getSpec().getAccessModes();
     return modes == null || modes.isEmpty() ? ACCESS_MODES : List.copyOf(modes);
   }
 
-  private static Task.VolumePlan plan(PersistentVolumeClaim claim, StorageClass storageClass) {
+  private static Task.VolumePlan plan(PersistentVolumeClaim pvc, StorageClass storageClass) {
     List<String> options = storageClass.getMountOptions();
     return new Task.VolumePlan(
         storageClass.getMetadata().getName(),
         Objects.requireNonNullElse(storageClass.getReclaimPolicy(), "Delete"),
-        accessModes(claim),
+        accessModes(pvc),
         options == null ? List.of() : List.copyOf(options));
   }
 }

@@ -20,9 +20,9 @@ import tools.jackson.databind.json.JsonMapper;
  * a redirect to another one is not followed.
  *
  * @param address the address without a slash at its end
- * @param login signs the requests, if there is one
+ * @param credentials signs the requests, if there is one
  */
-record ServiceConnection(HttpClient http, URI address, Optional<Credentials.Key> login) {
+record ServiceConnection(HttpClient http, URI address, Optional<ServiceAuth.Key> credentials) {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final JsonMapper JSON = JsonMapper.builder().build();
 
@@ -80,7 +80,7 @@ record ServiceConnection(HttpClient http, URI address, Optional<Credentials.Key>
             .timeout(TIMEOUT)
             .header("Content-Type", "application/json")
             .method(method, body);
-    login.ifPresent(
+    credentials.ifPresent(
         key ->
             request.header(
                 "Authorization",

@@ -47,11 +47,9 @@ record TaskRunner(KubernetesClient client, HttpClient http, Duration timeout) {
   }
 
   private void create(Task.Create task) throws VolumeFailure {
-    String name = "pvc-" + task.claim().uid();
-    Optional<PersistentVolumeClaim> claim = claim(task.claim());
-    if (claim.isEmpty()
-        || claim.get().getSpec().getVolumeName() != null
-        || volume(name).isPresent()) {
+    String name = "pvc-" + task.pvc().uid();
+    Optional<PersistentVolumeClaim> pvc = pvc(task.pvc());
+    if (pvc.isEmpty() || pvc.get().getSpec().getVolumeName() != null || volume(name).isPresent()) {
       return;
     }
     VolumeServiceClient service = service(task.service());
@@ -68,16 +66,16 @@ record TaskRunner(KubernetesClient client, HttpClient http, Duration timeout) {
         throw e;
       }
     }
-    LOG.info("Created volume {} of {} GiB for {}", made.name(), made.size(), task.claim());
+    LOG.info("Created volume {} of {} GiB for {}", made.name(), made.size(), task.pvc());
     new Events(client)
         .normal(
-            PersistentVolumes.reference(task.claim()),
+            PersistentVolumes.reference(task.pvc()),
             "ProvisioningSucceeded",
             "Created volume %s of GlusterFS".formatted(made.name()));
   }
 
   private void expand(Task.Expand task) throws VolumeFailure {
-    if (claim(task.claim()).isEmpty()) {
+    if (pvc(task.pvc()).isEmpty()) {
       return;
     }
     VolumeServiceClient service = service(task.service());
@@ -100,10 +98,10 @@ record TaskRunner(KubernetesClient client, HttpClient http, Duration timeout) {
     var _ =
         client
             .persistentVolumeClaims()
-            .inNamespace(task.claim().namespace())
-            .withName(task.claim().name())
-            .editStatus(claim -> PersistentVolumes.withCapacity(claim, reached));
-    LOG.info("Volume {} of {} has {} GiB now", task.volume(), task.claim(), reached);
+            .inNamespace(task.pvc().namespace())
+            .withName(task.pvc().name())
+            .editStatus(pvc -> PersistentVolumes.withCapacity(pvc, reached));
+    LOG.info("Volume {} of {} has {} GiB now", task.volume(), task.pvc(), reached);
   }
 
   /** Deletes the data first: without its PersistentVolume, nobody would know of them. */
@@ -113,7 +111,7 @@ record TaskRunner(KubernetesClient client, HttpClient http, Duration timeout) {
       return;
     }
     ObjectReference owner = volume.get().getSpec().getClaimRef();
-    if (claim(new PvcId(owner.getNamespace(), owner.getName(), owner.getUid())).isPresent()) {
+    if (pvc(new PvcId(owner.getNamespace(), owner.getName(), owner.getUid())).isPresent()) {
       return;
     }
     service(task.service()).delete(task.handle());
@@ -124,7 +122,7 @@ record TaskRunner(KubernetesClient client, HttpClient http, Duration timeout) {
   private VolumeServiceClient service(Task.ServiceAccess access) throws VolumeFailure {
     return new VolumeServiceClient(
         new ServiceConnection(
-            http, access.address(), new Logins(client).find(access.credentials())),
+            http, access.address(), new SigningKeys(client).find(access.credentials())),
         timeout);
   }
 
@@ -133,14 +131,14 @@ record TaskRunner(KubernetesClient client, HttpClient http, Duration timeout) {
   }
 
   /** The PVC as it is now; empty if it is gone, or another one has its name. */
-  private Optional<PersistentVolumeClaim> claim(PvcId id) {
+  private Optional<PersistentVolumeClaim> pvc(PvcId id) {
     return Optional.ofNullable(
             client.persistentVolumeClaims().inNamespace(id.namespace()).withName(id.name()).get())
-        .filter(claim -> id.uid().equals(claim.getMetadata().getUid()));
+        .filter(pvc -> id.uid().equals(pvc.getMetadata().getUid()));
   }
 
   /** Finds the key for the volume service, which may be in a Secret. */
-  record Logins(KubernetesClient client) {
+  record SigningKeys(KubernetesClient client) {
     /**
      * The type that a Secret must have. Without this rule, a StorageClass could have the
      * provisioner use any Secret as a key.
@@ -154,12 +152,12 @@ record TaskRunner(KubernetesClient client, HttpClient http, Duration timeout) {
      *
      * @throws VolumeFailure if the Secret is missing, or of another kind
      */
-    Optional<Credentials.Key> find(Credentials credentials) throws VolumeFailure {
+    Optional<ServiceAuth.Key> find(ServiceAuth credentials) throws VolumeFailure {
       return switch (credentials) {
-        case Credentials.None() -> Optional.empty();
-        case Credentials.Key key -> Optional.of(key);
-        case Credentials.InSecret(String user, String namespace, String name) ->
-            Optional.of(new Credentials.Key(user, key(namespace, name)));
+        case ServiceAuth.None() -> Optional.empty();
+        case ServiceAuth.Key key -> Optional.of(key);
+        case ServiceAuth.InSecret(String user, String namespace, String name) ->
+            Optional.of(new ServiceAuth.Key(user, key(namespace, name)));
       };
     }
 

@@ -30,12 +30,12 @@ final class Upkeep {
       return Optional.empty();
     }
     String uid = Objects.requireNonNullElse(volume.getSpec().getClaimRef().getUid(), "");
-    Optional<PersistentVolumeClaim> claim = observed.claim(uid);
-    if (isReleased(volume) && claim.isEmpty()) {
+    Optional<PersistentVolumeClaim> pvc = observed.pvc(uid);
+    if (isReleased(volume) && pvc.isEmpty()) {
       return Optional.of(deletion(observed, volume));
     }
     return "Bound".equals(volume.getStatus().getPhase())
-        ? claim.flatMap(owner -> expansion(observed, volume, owner))
+        ? pvc.flatMap(owner -> expansion(observed, volume, owner))
         : Optional.empty();
   }
 
@@ -57,24 +57,24 @@ final class Upkeep {
   }
 
   private static Optional<Task> expansion(
-      Observed observed, PersistentVolume volume, PersistentVolumeClaim claim) {
+      Observed observed, PersistentVolume volume, PersistentVolumeClaim pvc) {
     int wanted =
-        claim.getSpec().getResources() == null
+        pvc.getSpec().getResources() == null
             ? 0
-            : Sizes.storage(claim.getSpec().getResources().getRequests()).orElse(0);
+            : Sizes.storage(pvc.getSpec().getResources().getRequests()).orElse(0);
     int size = Sizes.storage(volume.getSpec().getCapacity()).orElse(0);
     int reported =
-        claim.getStatus() == null ? 0 : Sizes.storage(claim.getStatus().getCapacity()).orElse(0);
+        pvc.getStatus() == null ? 0 : Sizes.storage(pvc.getStatus().getCapacity()).orElse(0);
     boolean allowed =
         observed
-            .storageClass(Observed.className(claim))
+            .storageClass(Observed.className(pvc))
             .map(StorageClass::getAllowVolumeExpansion)
             .orElse(false);
     // A PVC without a capacity is just being bound.
     if (!allowed || reported == 0 || wanted <= Math.min(size, reported)) {
       return Optional.empty();
     }
-    PvcId id = Observed.id(claim);
+    PvcId id = Observed.id(pvc);
     try {
       return Optional.of(
           new Task.Expand(

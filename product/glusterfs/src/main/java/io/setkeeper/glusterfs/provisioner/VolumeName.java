@@ -19,9 +19,9 @@ final class VolumeName {
 
   private VolumeName() {}
 
-  static String of(String prefix, String namespace, String claim, String uid) {
+  static String of(String prefix, String namespace, String pvc, String uid) {
     // A PVC's name may have dots, and GlusterFS allows none.
-    String readable = "%s_%s_%s".formatted(prefix, namespace, claim).replace('.', '-');
+    String readable = "%s_%s_%s".formatted(prefix, namespace, pvc).replace('.', '-');
     int room = LONGEST - uid.length() - 1;
     return readable.substring(0, Math.min(readable.length(), room)) + "_" + uid;
   }

@@ -64,7 +64,7 @@ public record VolumeServiceClient(ServiceConnection service, Duration timeout) {
    *
    * @throws VolumeFailure if the service can't be reached, or refuses
    */
-  Provisioned create(VolumeRequest request) throws VolumeFailure {
+  Provisioned create(ProvisionRequest request) throws VolumeFailure {
     try {
       return Provisioned.of(
           finish("create volume " + request.name(), service.post("/volumes", request.json()))
@@ -93,7 +93,7 @@ public record VolumeServiceClient(ServiceConnection service, Duration timeout) {
           new ServiceConnection(
               http,
               URI.create(url.toString().replaceAll("/+$", "")),
-              key.map(secret -> new Credentials.Key(TokenCheck.USER, secret)));
+              key.map(secret -> new ServiceAuth.Key(TokenCheck.USER, secret)));
       String refused =
           "the volume service at %s does not list its volumes: ".formatted(service.address());
       List<Volume> volumes = new ArrayList<>();

@@ -65,10 +65,10 @@ record Removal(Gluster gluster, PoolReader reader, ServiceSettings settings) {
 
   private void remove(String id, VolumeInfo info, Pool pool)
       throws GlusterFailure, IOException, InterruptedException {
-    if (!pool.away().isEmpty()) {
+    if (!pool.unavailable().isEmpty()) {
       throw new GlusterFailure(
           "Gluster can't delete a volume while a machine of the pool is unavailable: start glusterd on %s, or"
-                  .formatted(pool.away().stream().map(Peer::host).collect(joining(", ")))
+                  .formatted(pool.unavailable().stream().map(Peer::host).collect(joining(", ")))
               + " remove a machine that is permanently lost (gluster peer detach MACHINE force)");
     }
     gluster.set(info.name(), VolumeLabels.deleting(id));
@@ -85,8 +85,8 @@ record Removal(Gluster gluster, PoolReader reader, ServiceSettings settings) {
             .filter(brick -> isLocal(brick, pool))
             .map(brick -> Path.of(brick.path()))
             .toList();
-    for (Path folder : local) {
-      DirectoryTree.delete(folder);
+    for (Path directory : local) {
+      DirectoryTree.delete(directory);
     }
     LOG.info("Deleted the volume {} with its files", info.name());
   }

@@ -39,7 +39,7 @@ record VolumeCreation(
 
   /**
    * How long clients wait for a machine that is gone, in seconds. With Gluster's 42, a primary
-   * hangs for more than a minute, while its heartbeats go on and nobody else is elected.
+   * hangs for more than a minute, while its heartbeats continue and nobody else is elected.
    */
   private static final Map<String, String> PING_TIMEOUT = Map.of("network.ping-timeout", "10");
 
@@ -56,15 +56,15 @@ record VolumeCreation(
       throws GlusterFailure, IOException, InterruptedException {
     removal.sweep();
     String name = request.name().orElse("vol_" + id);
-    Path folder = PoolVolume.brick(settings.bricks(), id);
+    Path directory = PoolVolume.brick(settings.bricks(), id);
     List<Brick> bricks =
         place(request).stream()
-            .map(peer -> new Brick(peer.id(), peer.host(), folder.toString()))
+            .map(peer -> new Brick(peer.id(), peer.host(), directory.toString()))
             .toList();
     try {
       build(name, id, request, bricks);
     } catch (GlusterFailure | IOException | RuntimeException e) {
-      undo(id, folder);
+      undo(id, directory);
       throw e;
     }
     LOG.info(
@@ -151,10 +151,11 @@ record VolumeCreation(
     }
   }
 
-  private void undo(String id, Path folder) throws InterruptedException {
+  private void undo(String id, Path directory) throws InterruptedException {
     try {
       removal.delete(id);
-      DirectoryTree.delete(folder); // Gluster makes the directory before it asks the other machines
+      DirectoryTree.delete(
+          directory); // Gluster makes the directory before it asks the other machines
     } catch (GlusterFailure | IOException e) {
       LOG.warn("The unfinished volume {} stays until the next creation: {}", id, e.getMessage());
     }

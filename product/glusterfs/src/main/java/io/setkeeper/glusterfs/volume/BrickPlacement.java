@@ -16,8 +16,8 @@ import java.util.function.Predicate;
  * the PVC's name, the set is known: {@code {A: mongo-0, B: mongo-1, C: } + mongo-2 → C}. Without
  * it, machines take turns, so that volumes that are created one after another are apart.
  *
- * <p>A volume never moves. So if a machine is away when only it would keep the members apart, the
- * request is refused until the machine is back.
+ * <p>A volume never moves. So if a machine is unavailable when only it would keep the members
+ * apart, the request is refused until the machine is back.
  */
 public sealed interface BrickPlacement {
   /** The members of a usual replica set. */
@@ -36,10 +36,10 @@ public sealed interface BrickPlacement {
    * @param all all of the service's volumes in the pool
    */
   static BrickPlacement of(VolumeRequest request, List<Peer> peers, List<Volume> all) {
-    // Kubernetes has only one claim of a name, so another volume for it belongs to a deleted one.
+    // Kubernetes has only one PVC of a name, so another volume for it belongs to a deleted one.
     List<Volume> volumes =
         all.stream()
-            .filter(volume -> request.claim().isEmpty() || !volume.claim().equals(request.claim()))
+            .filter(volume -> request.pvc().isEmpty() || !volume.pvc().equals(request.pvc()))
             .toList();
     if (peers.size() < request.copies()) {
       return new Refused(
@@ -49,14 +49,14 @@ public sealed interface BrickPlacement {
     }
     List<Peer> chosen =
         peers.stream().sorted(order(request, peers, volumes)).limit(request.copies()).toList();
-    List<Peer> away = chosen.stream().filter(peer -> !peer.connected()).toList();
-    return away.isEmpty()
+    List<Peer> unavailable = chosen.stream().filter(peer -> !peer.connected()).toList();
+    return unavailable.isEmpty()
         ? new Chosen(chosen)
         : new Refused(
             "it is the turn of %s, which does not answer, and another machine may have a member of"
-                    .formatted(hosts(away))
+                    .formatted(hosts(unavailable))
                 + " the same replica set: start glusterd there, or leave it out (--exclude "
-                + away.getFirst().host()
+                + unavailable.getFirst().host()
                 + ")");
   }
 
@@ -68,13 +68,13 @@ public sealed interface BrickPlacement {
             .thenComparing(Peer::host);
     Optional<String> set = request.set();
     if (set.isPresent()) {
-      Predicate<Volume> sameSet = volume -> volume.claim().map(PvcName::set).equals(set);
+      Predicate<Volume> sameSet = volume -> volume.pvc().map(PvcName::set).equals(set);
       return Comparator.<Peer>comparingLong(peer -> count(peer, volumes, sameSet))
           .thenComparing(connected)
           .thenComparingLong(peer -> count(peer, volumes, _ -> true))
           .thenComparing(unused);
     }
-    // If enough others are there, a set is kept apart without the machine that is away.
+    // If enough others are there, a set is kept apart without the machine that is unavailable.
     boolean enough = peers.stream().filter(Peer::connected).count() >= MEMBERS;
     return enough ? connected.thenComparing(unused) : unused;
   }

@@ -49,7 +49,7 @@ public record Pool(List<Peer> peers, List<PoolVolume> all) {
   }
 
   /** The machines whose glusterd does not answer. */
-  public List<Peer> away() {
+  public List<Peer> unavailable() {
     return peers.stream().filter(peer -> !peer.connected()).toList();
   }
 }

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
  * PREFIX_NAMESPACE_CLAIM_UID} if the StorageClass has a {@code volumenameprefix}, and tells nothing
  * about the PVC otherwise.
  */
-public record PvcName(String namespace, String claim) {
+public record PvcName(String namespace, String pvc) {
   private static final Pattern VOLUME =
       Pattern.compile("[^_]+_([^_]+)_([^_]+)_[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}");
 
@@ -28,12 +28,12 @@ public record PvcName(String namespace, String claim) {
    * {@code data-mongo-0} and {@code data-mongo-1} are of one set.
    */
   public String set() {
-    return namespace + "/" + ORDINAL.matcher(claim).replaceFirst("");
+    return namespace + "/" + ORDINAL.matcher(pvc).replaceFirst("");
   }
 
-  /** {@code NAMESPACE/CLAIM}. */
+  /** {@code NAMESPACE/PVC}. */
   @Override
   public String toString() {
-    return namespace + "/" + claim;
+    return namespace + "/" + pvc;
   }
 }

@@ -50,7 +50,7 @@ public record Volume(
   }
 
   /** The PVC that the volume was created for, if its name shows it. */
-  public Optional<PvcName> claim() {
+  public Optional<PvcName> pvc() {
     return PvcName.parse(name);
   }
 

@@ -41,13 +41,13 @@ public record VolumeRequest(
   }
 
   /** The PVC that the volume is for, if its name shows it. */
-  Optional<PvcName> claim() {
+  Optional<PvcName> pvc() {
     return name.flatMap(PvcName::parse);
   }
 
   /** The set that the PVC belongs to, if the volume's name shows it. */
   Optional<String> set() {
-    return claim().map(PvcName::set);
+    return pvc().map(PvcName::set);
   }
 
   /** Whether a repetition of this request may get the other one's volume. */

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The driver with a real GlusterFS, on a host of the test's own. */
 @Needs({Need.GLUSTERFS, Need.MOUNT_NAMESPACE})
 class GlusterMountIT {
-  @TempDir private static Path folder;
+  @TempDir private static Path directory;
 
   private static @Nullable OwnGluster gluster;
   private OwnHost host;
@@ -30,7 +30,7 @@ class GlusterMountIT {
 
   @BeforeAll
   static void startGluster() throws IOException {
-    OwnGluster started = OwnGluster.start(folder);
+    OwnGluster started = OwnGluster.start(directory);
     gluster = started;
     started.hasVolume("data");
   }
@@ -45,7 +45,7 @@ class GlusterMountIT {
   @BeforeEach
   void start() throws IOException {
     host = OwnHost.start("");
-    target = Files.createTempDirectory(folder, "pod") + "/mount";
+    target = Files.createTempDirectory(directory, "pod") + "/mount";
   }
 
   @AfterEach
@@ -86,7 +86,8 @@ class GlusterMountIT {
           assertThat(host.file(target + "/file")).hasContent("precious");
 
           var _ = client.node().nodeUnpublishVolume(Requests.unpublish(target));
-          assertThat(Files.readString(host.folder().resolve("mountinfo"))).doesNotContain(target);
+          assertThat(Files.readString(host.directory().resolve("mountinfo")))
+              .doesNotContain(target);
           assertThat(host.file(target)).doesNotExist();
         });
   }
@@ -103,12 +104,12 @@ class GlusterMountIT {
 
   private NodePublishVolumeRequest request() {
     return Requests.publish(
-        OwnGluster.ADDRESS, "data", target, "log-file=" + folder.resolve("mount.log"));
+        OwnGluster.ADDRESS, "data", target, "log-file=" + directory.resolve("mount.log"));
   }
 
   private void withDriver(Work work) throws IOException {
-    Path kubelet = folder.resolve("kubelet");
-    Node node = new Node(host.commands(), host.folder(), new MountProbe(Duration.ofMinutes(1)));
+    Path kubelet = directory.resolve("kubelet");
+    Node node = new Node(host.commands(), host.directory(), new MountProbe(Duration.ofMinutes(1)));
     try (NodeDriver _ = NodeDriver.start("node-1", kubelet, "1.2", node);
         DriverClient client =
             new DriverClient(kubelet.resolve("plugins/glusterfs.setkeeper.io/csi.sock"))) {

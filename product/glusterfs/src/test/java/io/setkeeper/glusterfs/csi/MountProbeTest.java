@@ -11,8 +11,8 @@ import org.junit.jupiter.api.io.TempDir;
 class MountProbeTest {
   /** The driver unmounts a dead volume, so only the kernel's own message may mean that. */
   @Test
-  void aPathThatCantBeReadIsNeitherAliveNorDead(@TempDir Path folder) {
-    Path missing = folder.resolve("mount");
+  void aPathThatCantBeReadIsNeitherAliveNorDead(@TempDir Path directory) {
+    Path missing = directory.resolve("mount");
 
     assertThatThrownBy(() -> new MountProbe(Duration.ofMinutes(1)).ask(missing))
         .isInstanceOf(IOException.class)

@@ -27,21 +27,21 @@ import org.junit.jupiter.api.io.TempDir;
 class NodeDriverTest {
   private static final String TARGET = "/pods/1/mount";
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
   private FakeHost host;
   private NodeDriver driver;
   private DriverClient client;
 
   @BeforeEach
   void start() throws IOException {
-    host = FakeHost.in(folder.resolve("process"));
+    host = FakeHost.in(directory.resolve("process"));
     driver = start("node-1");
-    client = new DriverClient(folder.resolve("plugins/glusterfs.setkeeper.io/csi.sock"));
+    client = new DriverClient(directory.resolve("plugins/glusterfs.setkeeper.io/csi.sock"));
   }
 
   private NodeDriver start(String name) throws IOException {
     Node node = new Node(host, host.process(), new MountProbe(Duration.ofMinutes(1)));
-    return NodeDriver.start(name, folder, "1.2", node);
+    return NodeDriver.start(name, directory, "1.2", node);
   }
 
   @AfterEach
@@ -63,7 +63,7 @@ class NodeDriverTest {
 
   @Test
   void theKubeletFindsTheDriverInItsRegistry() {
-    Path socket = folder.resolve("plugins_registry/glusterfs.setkeeper.io-reg.sock");
+    Path socket = directory.resolve("plugins_registry/glusterfs.setkeeper.io-reg.sock");
     try (DriverClient kubelet = new DriverClient(socket)) {
       PluginInfo info = kubelet.registration().getInfo(InfoRequest.getDefaultInstance());
       assertThat(info.getType()).isEqualTo("CSIPlugin");
@@ -87,7 +87,7 @@ class NodeDriverTest {
   }
 
   @Test
-  void theDriverClaimsNoCapabilityAndIsReady() {
+  void theDriverAdvertisesNoCapabilityAndIsReady() {
     assertThat(
             client
                 .identity()
@@ -118,7 +118,7 @@ class NodeDriverTest {
     client.close();
     driver.close();
     driver = start("node-1");
-    client = new DriverClient(folder.resolve("plugins/glusterfs.setkeeper.io/csi.sock"));
+    client = new DriverClient(directory.resolve("plugins/glusterfs.setkeeper.io/csi.sock"));
     publish("data");
     assertThat(host.commands()).hasSize(1);
   }

@@ -14,15 +14,15 @@ import java.util.List;
 /**
  * A GlusterFS server of the test's own, on a loopback address, with all its files in a directory.
  */
-record OwnGluster(Path folder, Process glusterd) implements AutoCloseable {
+record OwnGluster(Path directory, Process glusterd) implements AutoCloseable {
   static final String ADDRESS = "127.0.20.1";
 
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
-  static OwnGluster start(Path folder) throws IOException {
+  static OwnGluster start(Path directory) throws IOException {
     Path settings =
         Files.writeString(
-            folder.resolve("glusterd.vol"),
+            directory.resolve("glusterd.vol"),
             """
             volume management
                 type mgmt/glusterd
@@ -34,19 +34,19 @@ record OwnGluster(Path folder, Process glusterd) implements AutoCloseable {
                 option transport.socket.listen-port 24007
             end-volume
             """
-                .formatted(folder, ADDRESS));
-    Files.createDirectories(folder.resolve("run"));
+                .formatted(directory, ADDRESS));
+    Files.createDirectories(directory.resolve("run"));
     Process glusterd =
         new ProcessBuilder(
                 "glusterd",
                 "--no-daemon",
                 "--volfile=" + settings,
-                "--pid-file=" + folder.resolve("run/glusterd.pid"),
-                "--log-file=" + folder.resolve("glusterd.log"))
+                "--pid-file=" + directory.resolve("run/glusterd.pid"),
+                "--log-file=" + directory.resolve("glusterd.log"))
             .redirectErrorStream(true)
-            .redirectOutput(folder.resolve("glusterd.out").toFile())
+            .redirectOutput(directory.resolve("glusterd.out").toFile())
             .start();
-    OwnGluster gluster = new OwnGluster(folder, glusterd);
+    OwnGluster gluster = new OwnGluster(directory, glusterd);
     await()
         .atMost(TIMEOUT)
         .until(() -> gluster.gluster("pool", "list").output().contains("Connected"));
@@ -55,7 +55,7 @@ record OwnGluster(Path folder, Process glusterd) implements AutoCloseable {
 
   /** Creates and starts a volume with one brick. */
   void hasVolume(String name) throws IOException {
-    String brick = "%s:%s".formatted(ADDRESS, folder.resolve("brick-" + name));
+    String brick = "%s:%s".formatted(ADDRESS, directory.resolve("brick-" + name));
     assertThat(gluster("volume", "create", name, brick, "force").output()).contains("success");
     assertThat(gluster("volume", "start", name).output()).contains("success");
   }
@@ -66,8 +66,8 @@ record OwnGluster(Path folder, Process glusterd) implements AutoCloseable {
             List.of(
                 "gluster",
                 "--mode=script",
-                "--glusterd-sock=" + folder.resolve("cli"),
-                "--log-file=" + folder.resolve("cli.log")));
+                "--glusterd-sock=" + directory.resolve("cli"),
+                "--log-file=" + directory.resolve("cli.log")));
     command.addAll(List.of(arguments));
     return new Processes(TIMEOUT).run(command);
   }

@@ -50,12 +50,12 @@ record OwnHost(Process process) implements AutoCloseable {
   }
 
   /** The host's directory in {@code /proc}. */
-  Path folder() {
+  Path directory() {
     return Path.of("/proc", Long.toString(process.pid()));
   }
 
   Path file(String path) {
-    return folder().resolve("root").resolve(path.substring(1));
+    return directory().resolve("root").resolve(path.substring(1));
   }
 
   /** The processes that moved to the root of a cgroup hierarchy. */
@@ -65,7 +65,7 @@ record OwnHost(Process process) implements AutoCloseable {
 
   /** The other processes in the host's mount namespace, which the test has started there. */
   List<ProcessHandle> others() throws IOException {
-    Path own = Files.readSymbolicLink(folder().resolve("ns/mnt"));
+    Path own = Files.readSymbolicLink(directory().resolve("ns/mnt"));
     return ProcessHandle.allProcesses()
         .filter(other -> other.pid() != process.pid())
         .filter(other -> own.equals(mountNamespace(other)))

@@ -31,7 +31,7 @@ class PublishStepTest {
   }
 
   @Test
-  void aVolumeWhoseServersAreAwayIsKept() {
+  void aVolumeWhoseServersAreUnavailableIsKept() {
     assertThat(PublishStep.of(WANTED, new TargetState.Silent("data")))
         .isEqualTo(new PublishStep.Keep());
   }

@@ -9,18 +9,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class DirectoryTreeTest {
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   @Test
   void whatALinkLeadsToStays() throws IOException {
-    Path outside = Files.createDirectory(folder.resolve("outside"));
+    Path outside = Files.createDirectory(directory.resolve("outside"));
     Path file = Files.writeString(outside.resolve("a"), "mine");
-    Path tree = folder.resolve("tree");
+    Path tree = directory.resolve("tree");
     Files.createDirectories(tree.resolve("b/c"));
     Files.writeString(tree.resolve("b/c/d"), "data");
     Files.createSymbolicLink(tree.resolve("b/folder"), outside);
     Files.createSymbolicLink(tree.resolve("file"), file);
-    Files.createSymbolicLink(tree.resolve("nowhere"), folder.resolve("gone"));
+    Files.createSymbolicLink(tree.resolve("nowhere"), directory.resolve("gone"));
 
     DirectoryTree.empty(tree);
 
@@ -29,9 +29,9 @@ class DirectoryTreeTest {
   }
 
   @Test
-  void aLinkInPlaceOfTheFolderIsNotFollowed() throws IOException {
-    Path file = Files.writeString(folder.resolve("a"), "mine");
-    Path link = Files.createSymbolicLink(folder.resolve("link"), folder);
+  void aLinkInPlaceOfTheDirectoryIsNotFollowed() throws IOException {
+    Path file = Files.writeString(directory.resolve("a"), "mine");
+    Path link = Files.createSymbolicLink(directory.resolve("link"), directory);
 
     DirectoryTree.delete(link);
 
@@ -39,9 +39,9 @@ class DirectoryTreeTest {
   }
 
   @Test
-  void aFolderThatIsGoneIsDeleted() throws IOException {
-    DirectoryTree.delete(folder.resolve("gone"));
+  void aDirectoryThatIsGoneIsDeleted() throws IOException {
+    DirectoryTree.delete(directory.resolve("gone"));
 
-    assertThat(folder).isEmptyDirectory();
+    assertThat(directory).isEmptyDirectory();
   }
 }

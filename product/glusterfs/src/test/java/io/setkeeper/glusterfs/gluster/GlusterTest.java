@@ -9,8 +9,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class GlusterTest {
   @Test
-  void aMachineWithoutGlusterfsIsToldWhatToInstall(@TempDir Path folder) {
-    Path missing = folder.resolve("gluster");
+  void aMachineWithoutGlusterfsIsToldWhatToInstall(@TempDir Path directory) {
+    Path missing = directory.resolve("gluster");
 
     assertThatThrownBy(() -> new Gluster(missing.toString(), Optional.empty()).volumes())
         .isInstanceOf(GlusterFailure.class)

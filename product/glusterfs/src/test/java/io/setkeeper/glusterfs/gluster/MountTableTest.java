@@ -44,7 +44,7 @@ class MountTableTest {
 
   /** These are unmounted when a sandbox ends. */
   @Test
-  void onlyVolumesInsideAFolderAreBelowIt() {
+  void onlyVolumesInsideADirectoryAreBelowIt() {
     MountTable table =
         MountTable.parse(
             """

@@ -30,39 +30,39 @@ class PrivateGlusterTest {
   @Test
   @EnabledOnOs(value = OS.LINUX, disabledReason = "GlusterFS runs only on Linux")
   void theDaemonAndTheBricksOfAKilledRunAreEnded() throws IOException {
-    Path folder = root.resolve("gluster");
-    Process daemon = processOf(folder);
-    Process brick = processOf(folder);
-    write(folder.resolve("run/glusterd.pid"), daemon.pid() + "\n");
-    write(folder.resolve("run/vols/data/brick.pid"), brick.pid() + "\n");
-    write(folder.resolve("run/vols/stopped/brick.pid"), "");
+    Path directory = root.resolve("gluster");
+    Process daemon = processOf(directory);
+    Process brick = processOf(directory);
+    write(directory.resolve("run/glusterd.pid"), daemon.pid() + "\n");
+    write(directory.resolve("run/vols/data/brick.pid"), brick.pid() + "\n");
+    write(directory.resolve("run/vols/stopped/brick.pid"), "");
 
-    PrivateGluster.endLeftovers(folder);
+    PrivateGluster.endLeftovers(directory);
 
     assertThat(daemon.toHandle().isAlive()).isFalse();
     assertThat(brick.toHandle().isAlive()).isFalse();
   }
 
   @Test
-  void aProcessOfAnotherFolderThatHasTheNumberNowStays() throws IOException {
-    Path folder = root.resolve("gluster");
+  void aProcessOfAnotherDirectoryThatHasTheNumberNowStays() throws IOException {
+    Path directory = root.resolve("gluster");
     Process other = processOf(root.resolve("gluster-2"));
-    write(folder.resolve("run/glusterd.pid"), other.pid() + "\n");
+    write(directory.resolve("run/glusterd.pid"), other.pid() + "\n");
 
-    PrivateGluster.endLeftovers(folder);
+    PrivateGluster.endLeftovers(directory);
 
     assertThat(other.toHandle().isAlive()).isTrue();
   }
 
   @Test
-  void aFolderInWhichNothingRanHasNoLeftovers() {
+  void aDirectoryInWhichNothingRanHasNoLeftovers() {
     assertThatCode(() -> PrivateGluster.endLeftovers(root)).doesNotThrowAnyException();
     assertThatCode(() -> PrivateGluster.endLeftovers(root.resolve("missing")))
         .doesNotThrowAnyException();
   }
 
   @Test
-  void aCopiedFolderIsRefusedBeforeAnythingStarts() throws IOException {
+  void aCopiedDirectoryIsRefusedBeforeAnythingStarts() throws IOException {
     Path original = root.resolve("original");
     Path copy = root.resolve("copy");
     write(copy.resolve("place"), original.toString());
@@ -75,9 +75,10 @@ class PrivateGlusterTest {
   }
 
   /** A process that runs until it is ended, with a file of the directory among its arguments. */
-  private Process processOf(Path folder) throws IOException {
+  private Process processOf(Path directory) throws IOException {
     Process process =
-        new ProcessBuilder("sh", "-c", "echo; read line", folder.resolve("log").toString()).start();
+        new ProcessBuilder("sh", "-c", "echo; read line", directory.resolve("log").toString())
+            .start();
     processes.add(process);
     assertThat(process.getInputStream().read()).isEqualTo('\n');
     return process;

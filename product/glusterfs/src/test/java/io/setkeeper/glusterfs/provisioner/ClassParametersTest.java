@@ -33,7 +33,7 @@ class ClassParametersTest {
         .isEqualTo(
             new ClassParameters(
                 URI.create("http://10.0.0.5:8080"),
-                new Credentials.Key("admin", "secret"),
+                new ServiceAuth.Key("admin", "secret"),
                 List.of("a", "b"),
                 new Durability.Disperse(4, 2),
                 new GidRange(3000, 4000),
@@ -53,12 +53,12 @@ class ClassParametersTest {
                         "secretNamespace", "storage",
                         "secretName", "heketi"))
                 .credentials())
-        .isEqualTo(new Credentials.InSecret("admin", "storage", "heketi"));
+        .isEqualTo(new ServiceAuth.InSecret("admin", "storage", "heketi"));
   }
 
   @Test
   void aKeyIsNotPrinted() {
-    assertThat(new Credentials.Key("admin", "secret").toString()).doesNotContain("secret");
+    assertThat(new ServiceAuth.Key("admin", "secret").toString()).doesNotContain("secret");
   }
 
   @ParameterizedTest

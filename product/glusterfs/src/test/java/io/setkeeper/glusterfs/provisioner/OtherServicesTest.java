@@ -21,9 +21,10 @@ class OtherServicesTest {
   private final FakeApi server;
   private final VolumeServiceClient client;
 
-  OtherServicesTest(@TempDir Path folder) throws IOException {
+  OtherServicesTest(@TempDir Path directory) throws IOException {
     server = new FakeApi();
-    String url = Config.fromKubeconfig(Files.readString(server.kubeconfig(folder))).getMasterUrl();
+    String url =
+        Config.fromKubeconfig(Files.readString(server.kubeconfig(directory))).getMasterUrl();
     URI address = URI.create(url.replaceFirst("/$", ""));
     client =
         new VolumeServiceClient(

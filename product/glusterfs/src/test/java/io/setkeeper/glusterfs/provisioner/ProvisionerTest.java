@@ -77,14 +77,14 @@ class ProvisionerTest {
   }
 
   @Test
-  void theRecipesClaimGetsAVolumeThatTheNodeDriverCanMount() {
+  void theRecipesPvcGetsAVolumeThatTheNodeDriverCanMount() {
     loop.start();
-    PersistentVolumeClaim claim = create(Recipe.claim());
-    PersistentVolume volume = volumeOf(claim);
+    PersistentVolumeClaim pvc = create(Recipe.pvc());
+    PersistentVolume volume = volumeOf(pvc);
     assertThat(volume.getSpec().getCsi().getDriver()).isEqualTo("glusterfs.setkeeper.io");
     assertThat(volume.getSpec().getCsi().getVolumeAttributes())
         .containsEntry("servers", "10.0.0.1,10.0.0.2")
-        .containsEntry("volume", "pvc_default_data-mongo-0_" + claim.getMetadata().getUid());
+        .containsEntry("volume", "pvc_default_data-mongo-0_" + pvc.getMetadata().getUid());
     assertThat(volume.getSpec().getMountOptions()).containsExactly("noatime");
     assertThat(volume.getSpec().getPersistentVolumeReclaimPolicy()).isEqualTo("Delete");
     assertThat(volume.getSpec().getCapacity()).isEqualTo(Sizes.of(100));
@@ -96,10 +96,10 @@ class ProvisionerTest {
   }
 
   @Test
-  void theReasonOfAFailureIsSaidOnceAndTheClaimTriedAgain() {
+  void theReasonOfAFailureIsSaidOnceAndThePvcTriedAgain() {
     service.refuses("No space left on any machine");
     loop.start();
-    PersistentVolumeClaim claim = create(Recipe.claim());
+    PersistentVolumeClaim pvc = create(Recipe.pvc());
     WAIT.until(() -> service.requests().stream().filter("POST /volumes"::equals).count() > 1);
     assertThat(events())
         .singleElement()
@@ -107,39 +107,38 @@ class ProvisionerTest {
             event -> {
               assertThat(event.getReason()).isEqualTo("ProvisioningFailed");
               assertThat(event.getMessage()).contains("No space left on any machine");
-              assertThat(event.getInvolvedObject().getUid())
-                  .isEqualTo(claim.getMetadata().getUid());
+              assertThat(event.getInvolvedObject().getUid()).isEqualTo(pvc.getMetadata().getUid());
             });
     service.accepts();
-    assertThat(volumeOf(claim)).isNotNull();
+    assertThat(volumeOf(pvc)).isNotNull();
   }
 
   @Test
   void aProvisionerThatWasRestartedMakesNoSecondVolume() throws VolumeFailure {
-    PersistentVolumeClaim claim = create(Recipe.claim());
+    PersistentVolumeClaim pvc = create(Recipe.pvc());
     Task task =
         ProvisioningRule.decide(
-                Recipe.observed(List.of(claim), List.of(), Recipe.storageClass(service.address())))
+                Recipe.observed(List.of(pvc), List.of(), Recipe.storageClass(service.address())))
             .getFirst();
     TaskRunner runner =
         new TaskRunner(client, java.net.http.HttpClient.newHttpClient(), Duration.ofMinutes(5));
     runner.run(task);
     // As if the provisioner had ended after the service's answer.
-    var _ = client.resource(volumeOf(claim)).delete();
+    var _ = client.resource(volumeOf(pvc)).delete();
     WAIT.until(() -> client.persistentVolumes().list().getItems().isEmpty());
     loop.start();
-    assertThat(volumeOf(claim).getSpec().getCsi().getVolumeHandle())
+    assertThat(volumeOf(pvc).getSpec().getCsi().getVolumeHandle())
         .isEqualTo(service.volumes().keySet().iterator().next());
     assertThat(service.volumes()).hasSize(1);
   }
 
   @Test
-  void theDataOfADeletedClaimAreDeletedWithItsVolume() {
+  void theDataOfADeletedPvcAreDeletedWithItsVolume() {
     loop.start();
-    PersistentVolumeClaim claim = create(Recipe.claim());
-    PersistentVolume volume = volumeOf(claim);
-    var _ = client.resource(claim).delete();
-    WAIT.until(() -> client.resource(claim).get() == null);
+    PersistentVolumeClaim pvc = create(Recipe.pvc());
+    PersistentVolume volume = volumeOf(pvc);
+    var _ = client.resource(pvc).delete();
+    WAIT.until(() -> client.resource(pvc).get() == null);
     assertThat(service.volumes()).hasSize(1);
     setPhase(volume, "Released");
     WAIT.until(() -> client.persistentVolumes().list().getItems().isEmpty());
@@ -147,15 +146,15 @@ class ProvisionerTest {
   }
 
   @Test
-  void aBoundClaimThatAsksForMoreIsGrown() {
+  void aBoundPvcThatAsksForMoreIsGrown() {
     loop.start();
-    PersistentVolumeClaim claim = create(Recipe.claim());
-    PersistentVolume volume = volumeOf(claim);
+    PersistentVolumeClaim pvc = create(Recipe.pvc());
+    PersistentVolume volume = volumeOf(pvc);
     setPhase(volume, "Bound");
     var _ =
         client
             .resource(
-                new PersistentVolumeClaimBuilder(claim)
+                new PersistentVolumeClaimBuilder(pvc)
                     .editMetadata()
                     .withResourceVersion(null)
                     .endMetadata()
@@ -171,9 +170,9 @@ class ProvisionerTest {
         client
             .persistentVolumeClaims()
             .inNamespace("default")
-            .withName(claim.getMetadata().getName())
+            .withName(pvc.getMetadata().getName())
             .editStatus(bound -> PersistentVolumes.withCapacity(bound, 100));
-    WAIT.until(() -> Sizes.of(150).equals(client.resource(claim).get().getStatus().getCapacity()));
+    WAIT.until(() -> Sizes.of(150).equals(client.resource(pvc).get().getStatus().getCapacity()));
     assertThat(service.volumes().values().iterator().next().path("size").asInt()).isEqualTo(150);
     assertThat(client.resource(volume).get().getSpec().getCapacity()).isEqualTo(Sizes.of(150));
   }
@@ -189,10 +188,10 @@ class ProvisionerTest {
             .endMetadata()
             .withProvisioner("example.org/g")
             .build());
-    create(Recipe.claim("left", "1"));
+    create(Recipe.pvc("left", "1"));
     PersistentVolumeClaim served =
         create(
-            new PersistentVolumeClaimBuilder(Recipe.claim("served", "2"))
+            new PersistentVolumeClaimBuilder(Recipe.pvc("served", "2"))
                 .editMetadata()
                 .addToAnnotations("volume.beta.kubernetes.io/storage-class", "own")
                 .addToAnnotations("volume.kubernetes.io/storage-provisioner", "example.org/g")
@@ -224,7 +223,7 @@ class ProvisionerTest {
                     .build())
             .update();
     loop.start();
-    assertThat(volumeOf(create(Recipe.claim()))).isNotNull();
+    assertThat(volumeOf(create(Recipe.pvc()))).isNotNull();
     assertThat(service.tokens()).hasSameSizeAs(service.requests());
   }
 
@@ -232,11 +231,11 @@ class ProvisionerTest {
     return client.resource(object).create();
   }
 
-  private PersistentVolume volumeOf(PersistentVolumeClaim claim) {
+  private PersistentVolume volumeOf(PersistentVolumeClaim pvc) {
     return WAIT.until(
             () ->
                 client.persistentVolumes().list().getItems().stream()
-                    .filter(volume -> Observed.isFor(volume, claim.getMetadata().getUid()))
+                    .filter(volume -> Observed.isFor(volume, pvc.getMetadata().getUid()))
                     .findFirst(),
             java.util.Optional::isPresent)
         .orElseThrow();

@@ -14,8 +14,8 @@ class ProvisioningRuleTest {
   private static final StorageClass FAST = Recipe.storageClass("http://10.0.0.5:8080");
 
   @Test
-  void theRecipesClaimGetsAVolumeOfItsSizeWithThreeCopies() {
-    assertThat(decide(Recipe.claim(), FAST))
+  void theRecipesPvcGetsAVolumeOfItsSizeWithThreeCopies() {
+    assertThat(decide(Recipe.pvc(), FAST))
         .singleElement()
         .isInstanceOfSatisfying(
             Task.Create.class,
@@ -32,17 +32,17 @@ class ProvisioningRuleTest {
   }
 
   @Test
-  void theSameClaimIsAskedForInTheSameWayAgain() {
-    assertThat(decide(Recipe.claim(), FAST)).isEqualTo(decide(Recipe.claim(), FAST));
+  void theSamePvcIsAskedForInTheSameWayAgain() {
+    assertThat(decide(Recipe.pvc(), FAST)).isEqualTo(decide(Recipe.pvc(), FAST));
   }
 
   @Test
-  void claimsOfOneClassGetDifferentGroups() {
+  void pvcsOfOneClassGetDifferentGroups() {
     StorageClass narrow = with(FAST, Map.of("gidMin", "3000", "gidMax", "3001"));
     List<Task> tasks =
         ProvisioningRule.decide(
             Recipe.observed(
-                List.of(Recipe.claim("a", "1"), Recipe.claim("b", "2"), Recipe.claim("c", "3")),
+                List.of(Recipe.pvc("a", "1"), Recipe.pvc("b", "2"), Recipe.pvc("c", "3")),
                 List.of(),
                 narrow));
     assertThat(tasks)
@@ -58,19 +58,18 @@ class ProvisioningRuleTest {
   }
 
   @Test
-  void aClaimThatHasAVolumeGetsNoOther() {
+  void aPvcThatHasAVolumeGetsNoOther() {
     assertThat(
             ProvisioningRule.decide(
-                Recipe.observed(
-                    List.of(Recipe.claim()), List.of(Recipe.volume("Available")), FAST)))
+                Recipe.observed(List.of(Recipe.pvc()), List.of(Recipe.volume("Available")), FAST)))
         .isEmpty();
     assertThat(decide(Recipe.bound(100, 100), FAST)).isEmpty();
   }
 
   @Test
-  void aClaimThatIsBeingDeletedGetsNone() {
+  void aPvcThatIsBeingDeletedGetsNone() {
     PersistentVolumeClaim deleted =
-        new PersistentVolumeClaimBuilder(Recipe.claim())
+        new PersistentVolumeClaimBuilder(Recipe.pvc())
             .editMetadata()
             .withDeletionTimestamp("2026-01-01T00:00:00Z")
             .endMetadata()
@@ -81,22 +80,22 @@ class ProvisioningRuleTest {
   @Test
   void otherProvisionersClassesAreLeftAlone() {
     StorageClass other = new StorageClassBuilder(FAST).withProvisioner("example.org/nfs").build();
-    assertThat(decide(Recipe.claim(), other)).isEmpty();
+    assertThat(decide(Recipe.pvc(), other)).isEmpty();
   }
 
   @Test
   void aClassThatWaitsForAConsumerWaitsForTheSchedulersChoice() {
     StorageClass waiting =
         new StorageClassBuilder(FAST).withVolumeBindingMode("WaitForFirstConsumer").build();
-    assertThat(decide(Recipe.claim(), waiting)).isEmpty();
+    assertThat(decide(Recipe.pvc(), waiting)).isEmpty();
     assertThat(decide(annotated("volume.kubernetes.io/selected-node", "node-1"), waiting))
         .hasSize(1);
   }
 
   @Test
-  void aNameThatIsNotKubernetesOwnWaitsForKubernetesToHandOver() {
+  void aNameThatIsNotKubernetesOwnWaitsForKubernetesToAssignIt() {
     StorageClass own = new StorageClassBuilder(FAST).withProvisioner("example.org/g").build();
-    assertThat(decide(Recipe.claim(), own)).isEmpty();
+    assertThat(decide(Recipe.pvc(), own)).isEmpty();
     assertThat(decide(annotated("volume.kubernetes.io/storage-provisioner", "example.org/g"), own))
         .hasSize(1);
   }
@@ -104,7 +103,7 @@ class ProvisioningRuleTest {
   @Test
   void theRecipesPlaceholderIsRefusedWithTheRemedy() {
     assertRefused(
-        Recipe.claim(),
+        Recipe.pvc(),
         Recipe.storageClass("http://<heketi-rest-url>"),
         "StorageClass fast: resturl is not a URL: 'http://<heketi-rest-url>'. Write the address");
   }
@@ -112,7 +111,7 @@ class ProvisioningRuleTest {
   @Test
   void whatGlusterfsCannotDoIsRefused() {
     assertRefused(
-        new PersistentVolumeClaimBuilder(Recipe.claim())
+        new PersistentVolumeClaimBuilder(Recipe.pvc())
             .editSpec()
             .withVolumeMode("Block")
             .endSpec()
@@ -120,7 +119,7 @@ class ProvisioningRuleTest {
         FAST,
         "volumeMode");
     assertRefused(
-        new PersistentVolumeClaimBuilder(Recipe.claim())
+        new PersistentVolumeClaimBuilder(Recipe.pvc())
             .editSpec()
             .withAccessModes("ReadWriteOncePod")
             .endSpec()
@@ -128,7 +127,7 @@ class ProvisioningRuleTest {
         FAST,
         "ReadWriteOncePod");
     assertRefused(
-        new PersistentVolumeClaimBuilder(Recipe.claim())
+        new PersistentVolumeClaimBuilder(Recipe.pvc())
             .editSpec()
             .withNewSelector()
             .addToMatchLabels("a", "b")
@@ -140,7 +139,7 @@ class ProvisioningRuleTest {
   }
 
   private static PersistentVolumeClaim annotated(String name, String value) {
-    return new PersistentVolumeClaimBuilder(Recipe.claim())
+    return new PersistentVolumeClaimBuilder(Recipe.pvc())
         .editMetadata()
         .addToAnnotations(name, value)
         .endMetadata()
@@ -151,13 +150,13 @@ class ProvisioningRuleTest {
     return new StorageClassBuilder(storageClass).addToParameters(parameters).build();
   }
 
-  private static List<Task> decide(PersistentVolumeClaim claim, StorageClass storageClass) {
-    return ProvisioningRule.decide(Recipe.observed(List.of(claim), List.of(), storageClass));
+  private static List<Task> decide(PersistentVolumeClaim pvc, StorageClass storageClass) {
+    return ProvisioningRule.decide(Recipe.observed(List.of(pvc), List.of(), storageClass));
   }
 
   private static void assertRefused(
-      PersistentVolumeClaim claim, StorageClass storageClass, String reason) {
-    assertThat(decide(claim, storageClass))
+      PersistentVolumeClaim pvc, StorageClass storageClass, String reason) {
+    assertThat(decide(pvc, storageClass))
         .singleElement()
         .isInstanceOfSatisfying(
             Task.Refuse.class, refuse -> assertThat(refuse.reason()).contains(reason));

@@ -30,7 +30,7 @@ final class Recipe {
         .build();
   }
 
-  static PersistentVolumeClaim claim(String name, String uid) {
+  static PersistentVolumeClaim pvc(String name, String uid) {
     return new PersistentVolumeClaimBuilder()
         .withNewMetadata()
         .withNamespace("default")
@@ -50,13 +50,13 @@ final class Recipe {
         .build();
   }
 
-  static PersistentVolumeClaim claim() {
-    return claim("data-mongo-0", UID);
+  static PersistentVolumeClaim pvc() {
+    return pvc("data-mongo-0", UID);
   }
 
   /** The PVC after Kubernetes has bound it. */
   static PersistentVolumeClaim bound(int told, int wanted) {
-    return new PersistentVolumeClaimBuilder(claim())
+    return new PersistentVolumeClaimBuilder(pvc())
         .editSpec()
         .withVolumeName(VOLUME)
         .withNewResources()
@@ -81,7 +81,7 @@ final class Recipe {
         .withCapacity(Sizes.of(100))
         .withStorageClassName("fast")
         .withPersistentVolumeReclaimPolicy("Delete")
-        .withClaimRef(PersistentVolumes.reference(Observed.id(claim())))
+        .withClaimRef(PersistentVolumes.reference(Observed.id(pvc())))
         .withNewCsi()
         .withDriver(Observed.PROVISIONER)
         .withVolumeHandle("id-1")
@@ -94,10 +94,8 @@ final class Recipe {
   }
 
   static Observed observed(
-      List<PersistentVolumeClaim> claims,
-      List<PersistentVolume> volumes,
-      StorageClass storageClass) {
+      List<PersistentVolumeClaim> pvcs, List<PersistentVolume> volumes, StorageClass storageClass) {
     return new Observed(
-        claims, volumes, List.of(storageClass), Set.of("kubernetes.io/glusterfs", "example.org/g"));
+        pvcs, volumes, List.of(storageClass), Set.of("kubernetes.io/glusterfs", "example.org/g"));
   }
 }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class UpkeepTest {
   private static final StorageClass FAST = Recipe.storageClass("http://10.0.0.5:8080");
   private static final Task.ServiceAccess SERVICE =
-      new Task.ServiceAccess(URI.create("http://10.0.0.5:8080"), new Credentials.None());
+      new Task.ServiceAccess(URI.create("http://10.0.0.5:8080"), new ServiceAuth.None());
 
   @Test
   void aReleasedVolumeIsDeleted() {
@@ -24,7 +24,7 @@ class UpkeepTest {
   }
 
   @Test
-  void aVolumeWhoseClaimExistsIsNeverDeleted() {
+  void aVolumeWhosePvcExistsIsNeverDeleted() {
     assertThat(decide(List.of(Recipe.bound(100, 100)), Recipe.volume("Released"), FAST)).isEmpty();
   }
 
@@ -68,10 +68,10 @@ class UpkeepTest {
   }
 
   @Test
-  void aClaimThatAsksForMoreIsGrown() {
+  void aPvcThatAsksForMoreIsGrown() {
     assertThat(decide(List.of(Recipe.bound(100, 150)), Recipe.volume("Bound"), FAST))
         .containsExactly(
-            new Task.Expand(Observed.id(Recipe.claim()), SERVICE, Recipe.VOLUME, "id-1", 150));
+            new Task.Expand(Observed.id(Recipe.pvc()), SERVICE, Recipe.VOLUME, "id-1", 150));
   }
 
   @Test
@@ -88,7 +88,7 @@ class UpkeepTest {
   }
 
   private static List<Task> decide(
-      List<PersistentVolumeClaim> claims, PersistentVolume volume, StorageClass storageClass) {
-    return Upkeep.decide(Recipe.observed(claims, List.of(volume), storageClass));
+      List<PersistentVolumeClaim> pvcs, PersistentVolume volume, StorageClass storageClass) {
+    return Upkeep.decide(Recipe.observed(pvcs, List.of(volume), storageClass));
   }
 }

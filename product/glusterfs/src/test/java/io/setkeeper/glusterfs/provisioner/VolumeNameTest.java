@@ -16,15 +16,15 @@ class VolumeNameTest {
   }
 
   @Test
-  void anyClaimGivesANameThatGlusterfsAcceptsAndThatEndsWithItsUid() {
+  void anyPvcGivesANameThatGlusterfsAcceptsAndThatEndsWithItsUid() {
     Property.sample(
         1_000,
         any -> {
           String namespace = any.value(parts -> name(parts, LETTERS, 63));
           // Half of the characters are no letters, as these are the ones that can go wrong.
-          String claim = any.value(parts -> name(parts, LETTERS + ".-0".repeat(9), 253));
+          String pvc = any.value(parts -> name(parts, LETTERS + ".-0".repeat(9), 253));
 
-          assertThat(VolumeName.of("p".repeat(30), namespace, claim, Recipe.UID))
+          assertThat(VolumeName.of("p".repeat(30), namespace, pvc, Recipe.UID))
               .matches("[A-Za-z0-9-]+_[A-Za-z0-9-]+_[A-Za-z0-9-]+_[0-9a-f-]{36}")
               .hasSizeLessThanOrEqualTo(VolumeName.LONGEST)
               .endsWith("_" + Recipe.UID);

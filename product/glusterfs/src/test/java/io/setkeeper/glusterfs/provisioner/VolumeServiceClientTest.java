@@ -21,8 +21,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class VolumeServiceClientTest {
-  private static final VolumeRequest REQUEST =
-      new VolumeRequest(
+  private static final ProvisionRequest REQUEST =
+      new ProvisionRequest(
           "pvc_default_data_1",
           100,
           3000,
@@ -72,7 +72,7 @@ class VolumeServiceClientTest {
   @Test
   void eachRequestIsSignedForItsMethodAndPath() throws Exception {
     String key = "short key";
-    client(Optional.of(new Credentials.Key("admin", key))).servers("c1");
+    client(Optional.of(new ServiceAuth.Key("admin", key))).servers("c1");
     SignedJWT token = SignedJWT.parse(service.tokens().getFirst().replaceFirst("^bearer ", ""));
     byte[] padded = Arrays.copyOf(key.getBytes(StandardCharsets.UTF_8), 32);
     assertThat(token.verify(new MACVerifier(padded))).isTrue();
@@ -84,7 +84,7 @@ class VolumeServiceClientTest {
   }
 
   @Test
-  void withoutALoginNoTokenIsSent() throws VolumeFailure {
+  void withoutCredentialsNoTokenIsSent() throws VolumeFailure {
     assertThat(client(Optional.empty()).servers("c1")).containsExactly("10.0.0.1", "10.0.0.2");
     assertThat(service.tokens()).isEmpty();
   }
@@ -131,13 +131,13 @@ class VolumeServiceClientTest {
         .hasMessageContaining("%s can't be reached".formatted(address));
   }
 
-  private VolumeServiceClient client(Optional<Credentials.Key> login) {
-    return client(service.address(), login);
+  private VolumeServiceClient client(Optional<ServiceAuth.Key> credentials) {
+    return client(service.address(), credentials);
   }
 
-  private static VolumeServiceClient client(String address, Optional<Credentials.Key> login) {
+  private static VolumeServiceClient client(String address, Optional<ServiceAuth.Key> credentials) {
     return new VolumeServiceClient(
-        new ServiceConnection(HttpClient.newHttpClient(), URI.create(address), login),
+        new ServiceConnection(HttpClient.newHttpClient(), URI.create(address), credentials),
         Duration.ofMinutes(5));
   }
 

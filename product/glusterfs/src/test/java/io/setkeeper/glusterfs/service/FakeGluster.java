@@ -20,37 +20,37 @@ import java.util.stream.Stream;
 
 /** A program that stands in for {@code gluster}, and its state in a directory. */
 final class FakeGluster {
-  private final Path folder;
+  private final Path directory;
 
-  private FakeGluster(Path folder) {
-    this.folder = folder;
+  private FakeGluster(Path directory) {
+    this.directory = directory;
   }
 
-  static FakeGluster in(Path folder) throws IOException {
-    Path program = folder.resolve("gluster");
+  static FakeGluster in(Path directory) throws IOException {
+    Path program = directory.resolve("gluster");
     try (InputStream script = FakeGluster.class.getResourceAsStream("gluster.sh")) {
       Files.copy(Objects.requireNonNull(script), program);
     }
     Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwxr-xr-x"));
-    Files.createDirectories(folder.resolve("volumes"));
-    Files.createDirectories(folder.resolve("bricks"));
-    return new FakeGluster(folder);
+    Files.createDirectories(directory.resolve("volumes"));
+    Files.createDirectories(directory.resolve("bricks"));
+    return new FakeGluster(directory);
   }
 
   ServiceSettings settings(InetSocketAddress listen, Optional<String> key) throws IOException {
     return new ServiceSettings(
         listen,
         InetAddress.getByName("192.0.2.1"),
-        folder.resolve("bricks"),
+        directory.resolve("bricks"),
         1,
         key,
         Set.of(),
-        folder.resolve("gluster").toString(),
+        directory.resolve("gluster").toString(),
         Optional.empty());
   }
 
   Path bricks() {
-    return folder.resolve("bricks");
+    return directory.resolve("bricks");
   }
 
   /** Adds a complete volume that has not been started, and so has no files. */
@@ -63,7 +63,7 @@ final class FakeGluster {
   }
 
   void add(String name, String brick, Map<String, String> options) throws IOException {
-    Path volume = folder.resolve("volumes").resolve(name);
+    Path volume = directory.resolve("volumes").resolve(name);
     Files.createDirectories(volume.resolve("options"));
     Files.writeString(volume.resolve("status"), "0\n");
     Files.writeString(volume.resolve("bricks"), "192.0.2.1:" + bricks().resolve(brick) + "\n");
@@ -73,17 +73,17 @@ final class FakeGluster {
   }
 
   List<String> volumes() throws IOException {
-    try (Stream<Path> volumes = Files.list(folder.resolve("volumes"))) {
+    try (Stream<Path> volumes = Files.list(directory.resolve("volumes"))) {
       return volumes.map(volume -> volume.getFileName().toString()).toList();
     }
   }
 
   /** Makes a file that the program looks for: away, hold, missing or fail. */
   void make(String file, String text) throws IOException {
-    Files.writeString(folder.resolve(file), text);
+    Files.writeString(directory.resolve(file), text);
   }
 
   void remove(String file) throws IOException {
-    Files.delete(folder.resolve(file));
+    Files.delete(directory.resolve(file));
   }
 }

@@ -24,16 +24,16 @@ import java.util.stream.Stream;
 final class GlusterPool implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofMinutes(4);
 
-  private final Path folder;
+  private final Path directory;
   private final List<Process> daemons = new ArrayList<>();
 
-  private GlusterPool(Path folder) {
-    this.folder = folder;
+  private GlusterPool(Path directory) {
+    this.directory = directory;
   }
 
   /** Starts the machines. */
-  static GlusterPool start(Path folder, int machines) throws Exception {
-    GlusterPool pool = new GlusterPool(folder);
+  static GlusterPool start(Path directory, int machines) throws Exception {
+    GlusterPool pool = new GlusterPool(directory);
     boolean started = false;
     try {
       Files.createDirectories(pool.bricks());
@@ -73,21 +73,21 @@ final class GlusterPool implements AutoCloseable {
 
   /** The directory for the volumes: the same path on every machine, and a different directory. */
   Path bricks() {
-    return folder.resolve("bricks");
+    return directory.resolve("bricks");
   }
 
   /** The directory that a machine sees at the path {@link #bricks}. */
   Path bricks(int machine) {
-    return machine == 0 ? bricks() : folder.resolve("bricks-" + machine);
+    return machine == 0 ? bricks() : directory.resolve("bricks-" + machine);
   }
 
   Path socket(int machine) {
-    return folder.resolve("glusterd-" + machine + ".sock");
+    return directory.resolve("glusterd-" + machine + ".sock");
   }
 
   /** The working directory of a machine's glusterd. */
   Path work(int machine) {
-    return folder.resolve("work-" + machine);
+    return directory.resolve("work-" + machine);
   }
 
   Gluster gluster() {
@@ -96,8 +96,8 @@ final class GlusterPool implements AutoCloseable {
 
   /** Starts the glusterd of a machine. Its bricks may still run. */
   void startDaemon(int machine) throws IOException {
-    Path run = Files.createDirectories(folder.resolve("run-" + machine));
-    Path log = Files.createDirectories(folder.resolve("log-" + machine));
+    Path run = Files.createDirectories(directory.resolve("run-" + machine));
+    Path log = Files.createDirectories(directory.resolve("log-" + machine));
     Files.createDirectories(work(machine));
     Files.createDirectories(bricks(machine));
     List<String> glusterd =
@@ -159,7 +159,7 @@ final class GlusterPool implements AutoCloseable {
   public void close() throws IOException {
     daemons.forEach(Process::destroyForcibly);
     daemons.forEach(daemon -> daemon.onExit().join());
-    try (Stream<Path> files = Files.walk(folder)) {
+    try (Stream<Path> files = Files.walk(directory)) {
       files
           .filter(file -> file.toString().endsWith(".pid"))
           .flatMap(GlusterPool::process)

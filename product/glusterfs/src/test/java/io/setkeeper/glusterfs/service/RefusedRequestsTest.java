@@ -21,14 +21,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** What the service refuses, and its reasons. */
 class RefusedRequestsTest {
 
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
   @AutoClose private RunningService service;
   private FakeGluster gluster;
   private HeketiClient client;
 
   @BeforeEach
   void start() throws Exception {
-    service = new RunningService(folder);
+    service = new RunningService(directory);
     gluster = service.gluster;
     client = service.client();
   }
@@ -92,7 +92,7 @@ class RefusedRequestsTest {
   }
 
   @Test
-  void aMissingFolderForTheVolumesIsNamed() throws Exception {
+  void aMissingDirectoryForTheVolumesIsNamed() throws Exception {
     Files.delete(gluster.bricks());
 
     assertThatThrownBy(

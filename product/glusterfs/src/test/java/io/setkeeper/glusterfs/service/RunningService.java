@@ -17,8 +17,8 @@ final class RunningService implements AutoCloseable {
   private VolumeService service;
   private HeketiClient client;
 
-  RunningService(Path folder) throws Exception {
-    gluster = FakeGluster.in(folder);
+  RunningService(Path directory) throws Exception {
+    gluster = FakeGluster.in(directory);
     gluster.add(ID, new VolumeRequest(Optional.of("mine"), 5, 2000, 1, List.of()));
     service = VolumeService.start(gluster.settings(loopback(), Optional.empty()));
     client = new HeketiClient(url().toString());

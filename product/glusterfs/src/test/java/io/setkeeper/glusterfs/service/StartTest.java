@@ -13,10 +13,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 class StartTest {
   @Test
-  void aPortThatIsTakenIsNamedWithTheOption(@TempDir Path folder) throws IOException {
+  void aPortThatIsTakenIsNamedWithTheOption(@TempDir Path directory) throws IOException {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       var listen = new InetSocketAddress(taken.getInetAddress(), taken.getLocalPort());
-      ServiceSettings settings = FakeGluster.in(folder).settings(listen, Optional.empty());
+      ServiceSettings settings = FakeGluster.in(directory).settings(listen, Optional.empty());
 
       assertThatThrownBy(() -> VolumeService.start(settings).close())
           .isInstanceOf(UnusableSettings.class)

@@ -25,14 +25,14 @@ class VolumeApiTest {
   private static final String UNKNOWN = "ffffffffffffffffffffffffffffffff";
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
   @AutoClose private RunningService service;
   private FakeGluster gluster;
   private HeketiClient client;
 
   @BeforeEach
   void start() throws Exception {
-    service = new RunningService(folder);
+    service = new RunningService(directory);
     gluster = service.gluster;
     client = service.client();
   }
@@ -66,7 +66,7 @@ class VolumeApiTest {
   }
 
   @Test
-  void aFolderThatAnotherMachineLacksIsNamed() throws Exception {
+  void aDirectoryThatAnotherMachineLacksIsNamed() throws Exception {
     gluster.make("missing", "");
 
     assertThat(client.end(client.start("POST", "/volumes", HeketiClient.request("", 1))).body())

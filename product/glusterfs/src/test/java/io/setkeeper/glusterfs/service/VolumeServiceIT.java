@@ -33,7 +33,7 @@ class VolumeServiceIT {
   private static final int MACHINES = 3;
   private static final Duration TIMEOUT = Duration.ofMinutes(4);
 
-  @TempDir private static Path folder = Path.of("");
+  @TempDir private static Path directory = Path.of("");
   private static GlusterPool pool;
 
   private VolumeService service;
@@ -41,7 +41,7 @@ class VolumeServiceIT {
 
   @BeforeAll
   static void startPool() throws Exception {
-    pool = GlusterPool.start(folder, MACHINES);
+    pool = GlusterPool.start(directory, MACHINES);
   }
 
   @AfterAll
@@ -211,12 +211,12 @@ class VolumeServiceIT {
   }
 
   private static MountedVolume mount(String volume) throws Exception {
-    return MountedVolume.mount(GlusterPool.host(1), volume, folder.resolve("mounts"));
+    return MountedVolume.mount(GlusterPool.host(1), volume, directory.resolve("mounts"));
   }
 
   /** Every file that is not a directory. */
-  private static List<Path> files(Path folder) throws IOException {
-    try (Stream<Path> all = Files.walk(folder)) {
+  private static List<Path> files(Path directory) throws IOException {
+    try (Stream<Path> all = Files.walk(directory)) {
       return all.filter(file -> !Files.isDirectory(file)).toList();
     }
   }

@@ -100,19 +100,19 @@ class BrickPlacementTest {
   }
 
   @Test
-  void aMemberWhoseClaimWasDeletedGetsItsMachineBackBeforeTheOldVolumeIsGone() {
+  void aMemberWhosePvcWasDeletedGetsItsMachineBackBeforeTheOldVolumeIsGone() {
     List<Volume> volumes = new ArrayList<>();
     for (int ordinal = 0; ordinal < 3; ordinal++) {
       volumes.add(placed(member(1, ordinal), 1, peers(3), volumes));
     }
-    String anew = member(1, 1).replace("0d8f0f2e", "99999999");
+    String recreated = member(1, 1).replace("0d8f0f2e", "99999999");
 
-    assertThat(BrickPlacement.of(request(anew, 1), peers(3), volumes))
+    assertThat(BrickPlacement.of(request(recreated, 1), peers(3), volumes))
         .isEqualTo(new BrickPlacement.Chosen(List.of(peers(3).get(1))));
   }
 
   @Test
-  void aMachineThatIsAwayIsPassedOverIfAnotherKeepsTheMemberApart() {
+  void aMachineThatIsUnavailableIsPassedOverIfAnotherKeepsTheMemberApart() {
     List<Volume> volumes = new ArrayList<>();
     volumes.add(placed(member(1, 0), 1, peers(3), volumes));
 
@@ -155,17 +155,17 @@ class BrickPlacementTest {
   }
 
   private static boolean isOf(Volume volume, int set) {
-    return volume.claim().map(PvcName::set).equals(Optional.of("default/data-mongo" + set));
+    return volume.pvc().map(PvcName::set).equals(Optional.of("default/data-mongo" + set));
   }
 
   private static List<Peer> peers(int number) {
     return IntStream.range(0, number).mapToObj(i -> peer(i, true)).toList();
   }
 
-  private static List<Peer> without(int away, int number) {
+  private static List<Peer> without(int unavailable, int number) {
     return Stream.concat(
-            peers(number).stream().filter(peer -> !peer.id().equals("id" + away)),
-            Stream.of(peer(away, false)))
+            peers(number).stream().filter(peer -> !peer.id().equals("id" + unavailable)),
+            Stream.of(peer(unavailable, false)))
         .toList();
   }
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class VolumeRequestTest {
   @Test
-  void theNameTellsTheClaimAndItsSet() {
+  void theNameTellsThePvcAndItsSet() {
     String name = "fast_prod_data-mongo-12_0d8f0f2e-7a3f-4a52-9a3a-52f0a4c1d7e0";
 
     assertThat(PvcName.parse(name)).contains(new PvcName("prod", "data-mongo-12"));

@@ -47,7 +47,7 @@ public final class SidecarClusterAccess implements ClusterAccess {
   private final PrimaryConnection primaryConnection;
   private final UnaryOperator<List<Pod>> ending;
   private final UnaryOperator<Outcome> initiated;
-  private final Switchover handOver;
+  private final Switchover switchover;
   private final StallMonitor stalls;
   private final RestartRequests restarts;
   private Optional<Snapshot> last = Optional.empty();
@@ -91,7 +91,7 @@ public final class SidecarClusterAccess implements ClusterAccess {
     this.restarts = restarts;
     this.ending = ending;
     this.initiated = initiated;
-    this.handOver = new Switchover(mongods, self.mongod(), undrained);
+    this.switchover = new Switchover(mongods, self.mongod(), undrained);
     this.primaryConnection = new PrimaryConnection(mongods::isConnected);
   }
 
@@ -122,7 +122,7 @@ public final class SidecarClusterAccess implements ClusterAccess {
                 self.pod(),
                 view.statefulSet(),
                 pods,
-                view.claims(),
+                view.pvcs(),
                 view.record(),
                 view.lease(),
                 Map.of(self.pod(), ownMongod)));
@@ -150,7 +150,7 @@ public final class SidecarClusterAccess implements ClusterAccess {
       case Action.ForceReconfig(var from, var to) -> mongods.forceReconfig(self.mongod(), from, to);
       case Action.ChangeUser(var change) -> unlessOutdated(() -> users.perform(change));
       case Action.StepUp stepUp -> mongods.stepUp(self.mongod());
-      case Action.StepDown stepDown -> handOver.stepDown(last.orElseThrow());
+      case Action.StepDown stepDown -> switchover.stepDown(last.orElseThrow());
       case Action.FailOver(String successor) -> failOver(successor);
       case Action.RestartMongod _ -> unlessOutdated(restarts::restart);
       case Action.Freeze(var period, var until) -> mongods.freeze(self.mongod(), period);
@@ -161,7 +161,7 @@ public final class SidecarClusterAccess implements ClusterAccess {
   private Outcome performOn(HostPort source, Action action) {
     return switch (action) {
       case Action.Reconfig(var from, var to) -> reconfig(source, from, to);
-      case Action.StepDown _ -> handOver.stepDownReversibly(source);
+      case Action.StepDown _ -> switchover.stepDownReversibly(source);
       case Action.ChangeUser(var change) -> users.perform(change);
       default -> throw new IllegalArgumentException("not an action for the source: " + action);
     };

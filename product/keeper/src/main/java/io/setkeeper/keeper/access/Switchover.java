@@ -18,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The step-down of this pod's mongod. While the set begins or ceases to require a login, the
+ * The step-down of this pod's mongod. While the set begins or ceases to require authentication, the
  * successor may not recognize a retried write. Then the writes are drained first ({@link
  * WriteDrain}).
  *
@@ -71,7 +71,7 @@ record Switchover(Mongods mongods, HostPort own, Consumer<String> warn) {
 
   /** A set without a key file needs no further requests. */
   private SessionLoss loss(Snapshot snapshot) {
-    Optional<AuthMode> mode = mongods.logins(own).mode();
+    Optional<AuthMode> mode = mongods.authCommands(own).mode();
     return mode.equals(Optional.of(AuthMode.OFF))
         ? SessionLoss.NONE
         : SessionLoss.of(
@@ -93,7 +93,7 @@ record Switchover(Mongods mongods, HostPort own, Consumer<String> warn) {
     return AddressResolver.POD_ADDRESS
         .to(pod)
         .filter(_ -> snapshot.mongod(pod.name()) instanceof Mongod.InSet)
-        .flatMap(address -> mongods.logins(address).mode());
+        .flatMap(address -> mongods.authCommands(address).mode());
   }
 
   private static Stream<Pod> others(Snapshot snapshot) {

@@ -148,7 +148,10 @@ public final class HistoryObserver implements ControlLoop.Listener {
     return marks;
   }
 
-  /** The marks for copies and proofs, with the times of day that the backup process gives. Pure. */
+  /**
+   * The marks for base backups and restore tests, with the times of day that the backup process
+   * gives. Pure.
+   */
   private static final class BackupMarks {
 
     /** What a report has, and the one before had not. */
@@ -163,8 +166,12 @@ public final class HistoryObserver implements ControlLoop.Listener {
                         Mark.of(at, Mark.Kind.COPY, "", "Base backup completed", "")
                             .named(at.toString())));
       }
-      if (!report.proof().equals(before.proof())) {
-        report.proof().ifPresent(proof -> marks.add(proof(proof).named(proof.ended().toString())));
+      if (!report.restoreTest().equals(before.restoreTest())) {
+        report
+            .restoreTest()
+            .ifPresent(
+                restoreTest ->
+                    marks.add(restoreTest(restoreTest).named(restoreTest.ended().toString())));
       }
       if (!report.trouble().isEmpty() && !report.trouble().equals(before.trouble())) {
         marks.add(
@@ -174,15 +181,21 @@ public final class HistoryObserver implements ControlLoop.Listener {
       return marks;
     }
 
-    private static Mark proof(RestoreTestResult proof) {
-      return proof.fault().isEmpty()
+    private static Mark restoreTest(RestoreTestResult restoreTest) {
+      return restoreTest.fault().isEmpty()
           ? Mark.of(
-              proof.ended(),
+              restoreTest.ended(),
               Mark.Kind.PROOF,
               "",
               "Restore test passed",
-              "a restore took %d s, and the data was identical".formatted(proof.took().toSeconds()))
-          : Mark.of(proof.ended(), Mark.Kind.PROOF, "", "Restore test failed", proof.fault())
+              "a restore took %d s, and the data was identical"
+                  .formatted(restoreTest.took().toSeconds()))
+          : Mark.of(
+                  restoreTest.ended(),
+                  Mark.Kind.PROOF,
+                  "",
+                  "Restore test failed",
+                  restoreTest.fault())
               .warning(true);
     }
   }

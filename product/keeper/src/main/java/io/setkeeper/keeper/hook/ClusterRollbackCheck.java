@@ -5,7 +5,7 @@ import io.setkeeper.core.keys.WellKnownKeys;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.core.sharding.ShardState;
 import io.setkeeper.kubernetes.ClusterObjects;
-import io.setkeeper.kubernetes.SetObjects;
+import io.setkeeper.kubernetes.StatefulSetAndPods;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import java.util.ArrayList;
@@ -28,11 +28,11 @@ record ClusterRollbackCheck(ClusterObjects cluster, Map<String, Revision> revisi
     return revisions.values().iterator().next().release();
   }
 
-  /** A sentence for each reason; empty if the rollback may go on. */
+  /** A sentence for each reason; empty if the rollback may continue. */
   List<String> objections() {
     List<String> objections = new ArrayList<>();
     Map<String, Revision> missing = new TreeMap<>(revisions);
-    for (SetObjects part : cluster.parts()) {
+    for (StatefulSetAndPods part : cluster.parts()) {
       String name = part.statefulSet().name();
       Revision revision = missing.remove(name);
       (revision == null ? ofDeleted(part.statefulSet()) : ofKept(part, revision))
@@ -54,7 +54,7 @@ record ClusterRollbackCheck(ClusterObjects cluster, Map<String, Revision> revisi
         : List.of();
   }
 
-  private static List<String> ofKept(SetObjects part, Revision revision) {
+  private static List<String> ofKept(StatefulSetAndPods part, Revision revision) {
     if (revision.is(ClusterRole.ROUTER)) {
       return List.of();
     }

@@ -5,7 +5,7 @@ import io.setkeeper.core.state.HostPort;
 import io.setkeeper.keeper.settings.ApiSettings;
 import io.setkeeper.kubernetes.ClusterObjects;
 import io.setkeeper.kubernetes.InCluster;
-import io.setkeeper.kubernetes.SetObjects;
+import io.setkeeper.kubernetes.StatefulSetAndPods;
 import io.setkeeper.mongodb.settings.UnusableSettings;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -82,7 +82,7 @@ public final class HelmHook {
     return verdict(
         "StatefulSet",
         revision.release(),
-        SetObjects.read(client, namespace, name)
+        StatefulSetAndPods.read(client, namespace, name)
             .map(set -> new RollbackCheck(set, revision).objections())
             .orElse(List.of()));
   }
@@ -125,7 +125,7 @@ public final class HelmHook {
       return new PartCheck(ClusterObjects.read(client, namespace, name), domain, HelmHook::answers)
           .faults();
     }
-    return SetObjects.read(client, namespace, name)
+    return StatefulSetAndPods.read(client, namespace, name)
         .map(set -> new MemberCheck(set, domain, HelmHook::answers).faults())
         .orElse(List.of("The StatefulSet does not exist."));
   }

@@ -1,7 +1,7 @@
 package io.setkeeper.keeper.hook;
 
 import io.setkeeper.core.keys.Labels;
-import io.setkeeper.kubernetes.SetObjects;
+import io.setkeeper.kubernetes.StatefulSetAndPods;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -10,12 +10,12 @@ import java.util.function.Predicate;
 /**
  * What {@code helm test} asks of a set: each pod is ready, has the newest template and can be
  * reached by its name, and one is the primary. A pod is ready when its sidecar finds a working
- * member in it, so the test needs no login.
+ * member in it, so the test needs no authentication.
  *
  * @param domain the domain of the pods' names
  * @param answers whether the mongod with a host name accepts a connection
  */
-record MemberCheck(SetObjects set, String domain, Predicate<String> answers) {
+record MemberCheck(StatefulSetAndPods set, String domain, Predicate<String> answers) {
   /** A sentence for each fault; empty if the set works. */
   List<String> faults() {
     List<String> faults = new ArrayList<>(podFaults());

@@ -3,7 +3,7 @@ package io.setkeeper.keeper.hook;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.core.sharding.ShardState;
 import io.setkeeper.kubernetes.ClusterObjects;
-import io.setkeeper.kubernetes.SetObjects;
+import io.setkeeper.kubernetes.StatefulSetAndPods;
 import io.setkeeper.manifests.template.ConfigMaps;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -23,7 +23,7 @@ record PartCheck(ClusterObjects cluster, String domain, Predicate<String> answer
   List<String> faults() {
     List<String> faults = new ArrayList<>();
     Set<ClusterRole> missing = EnumSet.allOf(ClusterRole.class);
-    for (SetObjects part : cluster.parts()) {
+    for (StatefulSetAndPods part : cluster.parts()) {
       ShardState state = cluster.state(part.statefulSet());
       if (state != ShardState.REMOVED && state != ShardState.OUTSIDE) {
         ClusterRole role =
@@ -39,7 +39,7 @@ record PartCheck(ClusterObjects cluster, String domain, Predicate<String> answer
     return faults;
   }
 
-  private List<String> faults(SetObjects part, ClusterRole role, ShardState state) {
+  private List<String> faults(StatefulSetAndPods part, ClusterRole role, ShardState state) {
     MemberCheck members =
         new MemberCheck(part, part.statefulSet().service() + "." + domain, answers);
     List<String> faults = role == ClusterRole.ROUTER ? members.podFaults() : members.faults();

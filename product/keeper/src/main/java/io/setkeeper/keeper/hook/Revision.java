@@ -31,7 +31,7 @@ record Revision(
     int replicas,
     String image,
     TlsMode tlsMode,
-    AuthMode login,
+    AuthMode auth,
     String size,
     String storageClass,
     String issuer,
@@ -46,7 +46,7 @@ record Revision(
         Fields.number(fields, 0, "replicas"),
         Json.text(fields, "image"),
         TlsMode.parse(Json.text(fields, "tlsMode")).orElse(TlsMode.DISABLED),
-        login(fields),
+        auth(fields),
         Json.text(fields, "size"),
         Json.text(fields, "storageClass"),
         Json.text(fields, "issuer", "name"),
@@ -66,7 +66,7 @@ record Revision(
     return wanted.name().equalsIgnoreCase(role);
   }
 
-  private static AuthMode login(JsonNode fields) {
+  private static AuthMode auth(JsonNode fields) {
     if (!Fields.flag(fields, "login")) {
       return AuthMode.OFF;
     }

@@ -2,12 +2,12 @@ package io.setkeeper.keeper.hook;
 
 import io.setkeeper.core.plan.TlsMode;
 import io.setkeeper.core.sharding.ClusterRole;
-import io.setkeeper.kubernetes.SetObjects;
+import io.setkeeper.kubernetes.StatefulSetAndPods;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.ImageVersion;
-import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.MongodSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,18 +18,18 @@ import tools.jackson.databind.JsonNode;
  * The reasons against a {@code helm rollback}. Pure.
  *
  * <p>A rollback writes a former manifest back, whoever has changed the set since. It must not
- * remove members or what clients rely on, or change mongod's release, the mode of TLS or the login.
- * But it must undo a rollout that has stopped: that is what {@code helm upgrade --atomic} and Flux
- * use it for. So a setting may come back while a pod still has it. Such a pod shows that the data
- * opens with the former release, because the FCV rises only when all members run the new one. It
- * also shows that the former mode of TLS still works beside the others.
+ * remove members or what clients rely on, or change mongod's release, the TLS mode or the
+ * authentication mode. But it must undo a rollout that has stopped: that is what {@code helm
+ * upgrade --atomic} and Flux use it for. So a setting may come back while a pod still has it. Such
+ * a pod shows that the data opens with the former release, because the FCV rises only when all
+ * members run the new one. It also shows that the former mode of TLS still works beside the others.
  *
  * <p>An upgrade can also fail without a rollout, such as when a load balancer gets no address. The
  * hook can't see that. So the users and routes that the last upgrade has added may always go, and
  * its issuer and mode of TLS while no member relies on them.
  */
-record RollbackCheck(SetObjects set, Revision revision) {
-  /** A sentence for each reason; empty if the rollback may go on. */
+record RollbackCheck(StatefulSetAndPods set, Revision revision) {
+  /** A sentence for each reason; empty if the rollback may continue. */
   List<String> objections() {
     List<String> objections = new ArrayList<>();
     if (revision.replicas() < set.statefulSet().replicas()) {
@@ -37,7 +37,7 @@ record RollbackCheck(SetObjects set, Revision revision) {
           "It would remove members: the set has %d, and the revision %d."
               .formatted(set.statefulSet().replicas(), revision.replicas()));
     }
-    Optional<Mongod> present = ofTemplate();
+    Optional<MongodSpec> present = ofTemplate();
     present
         .filter(_ -> !isAnywhere(this::hasRelease))
         .map(it -> it.container().image())
@@ -54,11 +54,11 @@ record RollbackCheck(SetObjects set, Revision revision) {
                 "It would change the TLS mode from %s to %s."
                     .formatted(it.tlsMode(), revision.tlsMode()))
         .ifPresent(objections::add);
-    if (present.isPresent() && !isAnywhere(it -> it.loginMode() == revision.login())) {
+    if (present.isPresent() && !isAnywhere(it -> it.authMode() == revision.auth())) {
       objections.add(
           "It would switch authentication %s."
               .formatted(
-                  switch (revision.login()) {
+                  switch (revision.auth()) {
                     case OFF -> "off";
                     case TRANSITION -> "to transition mode";
                     case REQUIRED -> "on";
@@ -70,7 +70,7 @@ record RollbackCheck(SetObjects set, Revision revision) {
     removed().forEach(it -> objections.add("It would remove %s.".formatted(it)));
     set.statefulSet().claimTemplates().stream()
         .limit(1)
-        .flatMap(claim -> volumes(claim).stream())
+        .flatMap(pvc -> volumes(pvc).stream())
         .forEach(objections::add);
     return objections;
   }
@@ -110,9 +110,9 @@ record RollbackCheck(SetObjects set, Revision revision) {
   }
 
   /** Kubernetes would refuse the StatefulSet, after Helm has changed the other objects. */
-  private Optional<String> volumes(JsonNode claim) {
-    String size = Json.text(claim, "spec", "resources", "requests", "storage");
-    String storageClass = Json.text(claim, "spec", "storageClassName");
+  private Optional<String> volumes(JsonNode pvc) {
+    String size = Json.text(pvc, "spec", "resources", "requests", "storage");
+    String storageClass = Json.text(pvc, "spec", "storageClassName");
     if (!bytes(size).equals(bytes(revision.size()))) {
       return Optional.of(
           "It can't change the size of the volumes from %s to %s."
@@ -129,20 +129,20 @@ record RollbackCheck(SetObjects set, Revision revision) {
   }
 
   /** Another image whose tag shows no release counts as another release. */
-  private boolean hasRelease(Mongod mongod) {
+  private boolean hasRelease(MongodSpec mongod) {
     return mongod.container().image().equals(revision.image())
         || (mongod.version().isPresent()
             && mongod.version().equals(ImageVersion.of(revision.image())));
   }
 
   /** Whether the pod template or one of the pods has such a mongod. */
-  private boolean isAnywhere(Predicate<Mongod> wanted) {
+  private boolean isAnywhere(Predicate<MongodSpec> wanted) {
     return ofTemplate().filter(wanted).isPresent()
         || set.pods().stream()
             .anyMatch(pod -> pod.template(ConfigMaps.NONE).member().filter(wanted).isPresent());
   }
 
-  private Optional<Mongod> ofTemplate() {
+  private Optional<MongodSpec> ofTemplate() {
     return set.statefulSet().template(ConfigMaps.NONE).member();
   }
 

@@ -18,8 +18,8 @@ public final class OwnMongod implements AutoCloseable {
    * Asks for the name of the replica set ({@link Mongods#setName}).
    *
    * @param host the pod's host name, which the mongod's certificate must have
-   * @throws IllegalArgumentException if a file in the settings for login or TLS is invalid; the
-   *     message names it
+   * @throws IllegalArgumentException if a file in the settings for authentication or TLS is
+   *     invalid; the message names it
    */
   SetName setName(String host) {
     Mongods open =

@@ -89,7 +89,7 @@ public final class SetFinder {
         case SetName.None none -> withoutName();
       };
     } catch (IllegalArgumentException e) {
-      return new Never(String.valueOf(e.getMessage())); // a file for login or TLS is invalid
+      return new Never(String.valueOf(e.getMessage())); // a file for auth or TLS is invalid
     }
   }
 
@@ -103,7 +103,7 @@ public final class SetFinder {
   }
 
   /**
-   * The search goes on: the entry point of the official image first runs a mongod without a name,
+   * The search continues: the entry point of the official image first runs a mongod without a name,
    * to create users, and its scripts may take long.
    */
   private Result withoutName() {

@@ -46,19 +46,20 @@ public final class BackupMetrics {
         "proof.timestamp",
         SECONDS,
         "When the last restore test finished, as a Unix timestamp; 0 before the first one",
-        report -> Optional.of(report.proof().map(p -> p.ended().getEpochSecond()).orElse(0L)));
+        report ->
+            Optional.of(report.restoreTest().map(p -> p.ended().getEpochSecond()).orElse(0L)));
     add(
         registry,
         "proof.duration",
         SECONDS,
         "How long the last restore test took",
-        report -> report.proof().map(proof -> proof.took().toSeconds()));
+        report -> report.restoreTest().map(restoreTest -> restoreTest.took().toSeconds()));
     add(
         registry,
         "proof.failed",
         "",
         "1 if the last restore test failed",
-        report -> report.proof().map(proof -> proof.fault().isEmpty() ? 0L : 1L));
+        report -> report.restoreTest().map(restoreTest -> restoreTest.fault().isEmpty() ? 0L : 1L));
     add(
         registry,
         "maintenance.failed",

@@ -42,7 +42,7 @@ public final class SidecarMetrics implements ControlLoop.Listener {
   private final Timer steps;
   private final PlacementMetrics placement;
   private volatile Instant lastStep;
-  private volatile boolean loginRefused;
+  private volatile boolean authRefused;
   private volatile Optional<VitalsMonitor> vitals = Optional.empty();
   private volatile Optional<MemberCondition.Kind> condition = Optional.empty();
   private volatile Supplier<Optional<Duration>> commitAge = Optional::empty;
@@ -71,7 +71,7 @@ public final class SidecarMetrics implements ControlLoop.Listener {
     Gauge.builder("setkeeper.gate.waiting", waiting)
         .description("preStop hooks that are waiting for an answer")
         .register(registry);
-    Gauge.builder("setkeeper.login.refused", this, meters -> meters.loginRefused ? 1 : 0)
+    Gauge.builder("setkeeper.login.refused", this, meters -> meters.authRefused ? 1 : 0)
         .description("1 while this mongod rejects the sidecar's credentials")
         .register(registry);
     Gauge.builder(
@@ -247,9 +247,9 @@ public final class SidecarMetrics implements ControlLoop.Listener {
     }
   }
 
-  /** Notes whether this pod's mongod refuses the sidecar's login. */
-  public void loginRefused(boolean isRefused) {
-    loginRefused = isRefused;
+  /** Notes whether this pod's mongod refuses the sidecar's credentials. */
+  public void authRefused(boolean isRefused) {
+    authRefused = isRefused;
   }
 
   /** Shows when mongod's certificate expires. Without TLS, these metrics do not exist. */

@@ -7,11 +7,11 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
- * A preStop rule for the arbiters of a set that requires login. An arbiter holds no users, so
- * nobody can log in to it, and all that the sidecar can find out is that it is an arbiter. The rule
- * lets such an arbiter exit. It has no data and is never primary, so it has nothing to hand over.
- * Whether the other members are a majority without it can't be known, and waiting would not change
- * that.
+ * A preStop rule for the arbiters of a set that requires authentication. An arbiter holds no users,
+ * so nobody can log in to it, and all that the sidecar can find out is that it is an arbiter. The
+ * rule lets such an arbiter exit. It has no data and is never primary, so it never has to step
+ * down. Whether the other members are a majority without it can't be known, and waiting would not
+ * change that.
  */
 public final class ArbiterRule implements Function<Snapshot, PreStopCheck.Answer> {
   private final Function<Snapshot, PreStopCheck.Answer> otherwise;

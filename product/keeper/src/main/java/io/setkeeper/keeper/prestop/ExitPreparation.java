@@ -64,7 +64,7 @@ public record ExitPreparation(Mongods mongods, HostPort own) {
    * A request to a secondary to sync from the primary, if it syncs from a member that is about to
    * end. Pure.
    *
-   * <p>After a step-down, the secondaries go on reading the former primary's oplog. That mongod
+   * <p>After a step-down, the secondaries keep reading the former primary's oplog. That mongod
    * stops replicating when it begins to shut down, and they notice only when its process has ended.
    * Until then no write reaches a majority:
    *

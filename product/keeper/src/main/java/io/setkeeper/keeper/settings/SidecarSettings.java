@@ -20,7 +20,7 @@ import java.util.Optional;
  * @param domain the cluster's domain
  * @param port the port of every mongod
  * @param ownMongod the address of this pod's mongod
- * @param access login and TLS for the mongods
+ * @param access authentication and TLS for the mongods
  * @param longestWait the longest wait between two passes; events end it earlier
  * @param configServer whether a set is initiated with {@code configsvr: true}
  * @param api the address of the API server

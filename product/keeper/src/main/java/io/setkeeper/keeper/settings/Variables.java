@@ -120,7 +120,7 @@ final class Variables {
 
   static final Variable<Path> SERVICE_ACCOUNT =
       variable(
-              Values.FOLDER,
+              Values.DIRECTORY,
               "the directory with the service account's token, ca.crt and namespace",
               "SETKEEPER_SERVICE_ACCOUNT_DIR")
           .or(

@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The passes of one coordinator: observe, decide, act. A command runs on a thread of its own, and
- * the passes go on meanwhile.
+ * the passes continue meanwhile.
  */
 final class ClusterPasses implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(ClusterPasses.class);
@@ -100,7 +100,7 @@ final class ClusterPasses implements AutoCloseable {
     listeners.forEach(it -> it.ended(act, outcome));
   }
 
-  /** MongoDB goes on with a move whose connection ends. */
+  /** MongoDB continues a move whose connection ends. */
   @Override
   public void close() {
     listeners.forEach(ClusterPass.Listener::resigned);

@@ -41,7 +41,7 @@ public final class SidecarUserAccess implements UserAccess {
   private final String statefulSet;
   private final Function<HostPort, String> nameOf;
   private final HostPort mongod;
-  private final MongodAccess login;
+  private final MongodAccess credentials;
   private final FailedChanges failures;
   private final PasswordCheck passwords = new PasswordCheck();
   private Optional<Mongods> opened = Optional.empty();
@@ -77,20 +77,20 @@ public final class SidecarUserAccess implements UserAccess {
   /**
    * @param nameOf the host name in a mongod's certificate
    * @param mongod the address of this pod's mongod
-   * @param login the sidecar's own
+   * @param credentials the sidecar's own
    */
   public SidecarUserAccess(
       SecretCache secrets,
       String statefulSet,
       Function<HostPort, String> nameOf,
       HostPort mongod,
-      MongodAccess login,
+      MongodAccess credentials,
       InstantSource steady) {
     this.secrets = secrets;
     this.statefulSet = statefulSet;
     this.nameOf = nameOf;
     this.mongod = mongod;
-    this.login = login;
+    this.credentials = credentials;
     this.failures = new FailedChanges(steady);
   }
 
@@ -154,7 +154,7 @@ public final class SidecarUserAccess implements UserAccess {
    */
   private Mongods mongods() {
     if (opened.isEmpty()) {
-      opened = Optional.of(new Mongods(login, TIMEOUTS, nameOf, () -> {}));
+      opened = Optional.of(new Mongods(credentials, TIMEOUTS, nameOf, () -> {}));
     }
     return opened.get();
   }
@@ -185,7 +185,7 @@ public final class SidecarUserAccess implements UserAccess {
         new ConnectionSecrets(
             secrets, statefulSet, task.address(), mongods().trustedCertificates());
     UsersView view =
-        beforeFirstUser(login, stored.hasUsers())
+        beforeFirstUser(credentials, stored.hasUsers())
             .orElseGet(
                 () ->
                     new UsersView.Known(
@@ -200,15 +200,15 @@ public final class SidecarUserAccess implements UserAccess {
   }
 
   /**
-   * The first user or role of a set with a login ends the localhost exception. So it must be an
-   * administrator, and not a declared one.
+   * The first user or role of a set with authentication ends the localhost exception. So it must be
+   * an administrator, and not a declared one.
    */
-  static Optional<UsersView> beforeFirstUser(MongodAccess login, boolean hasUsers) {
-    if (hasUsers || (login.credentials().isEmpty() && login.keyFile().isEmpty())) {
+  static Optional<UsersView> beforeFirstUser(MongodAccess credentials, boolean hasUsers) {
+    if (hasUsers || (credentials.credentials().isEmpty() && credentials.keyFile().isEmpty())) {
       return Optional.empty();
     }
     return Optional.of(
-        login.credentials().filter(Credentials::canBeCreated).isPresent()
+        credentials.credentials().filter(Credentials::canBeCreated).isPresent()
             ? new UsersView.Pending("the sidecar creates its own user first")
             : new UsersView.Unavailable(
                 "the set has no user yet, and the first one must be an administrator. Create one,"
@@ -235,7 +235,7 @@ public final class SidecarUserAccess implements UserAccess {
               .formatted(name),
           "Choose another one");
     }
-    if (login
+    if (credentials
         .credentials()
         .filter(own -> Principal.user(own.user(), own.authSource()).equals(declaration.principal()))
         .isPresent()) {

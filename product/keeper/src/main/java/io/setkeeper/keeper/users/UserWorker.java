@@ -98,7 +98,7 @@ public final class UserWorker {
         .orElseGet(() -> new UsersView.Pending("the sidecar is reading their Secrets"));
   }
 
-  /** Makes a change. One that takes long goes on, and a later view shows its result. */
+  /** Makes a change. One that takes long continues, and a later view shows its result. */
   public Outcome perform(UserChange change) {
     CompletableFuture<Outcome> outcome = new CompletableFuture<>();
     request = Optional.of(new Request(change, outcome));

@@ -80,7 +80,7 @@ class NightTest {
   }
 
   @Test
-  void whatHappensWhileTheApiServerIsAwayIsWrittenLaterAndOnce() {
+  void whatHappensWhileTheApiServerIsUnavailableIsWrittenLaterAndOnce() {
     night.at(100).is("PSx").at(200).is("PSS").at(300).is("xSS");
     night.term = 2;
     night.at(305).is("xPS").at(320).is("SPS").at(900).write();
@@ -105,7 +105,7 @@ class NightTest {
   }
 
   @Test
-  void aMemberThatIsCutOffDoesNotReportTheOthersAsAway() {
+  void aMemberThatIsCutOffDoesNotReportTheOthersAsUnavailable() {
     night.at(100).sees(0, "PSx").sees(2, "xxS").write().at(200).is("PSS").write();
 
     assertThat(night.lane(History.SET)).isEqualTo("0 primary");
@@ -211,7 +211,7 @@ class NightTest {
   }
 
   @Test
-  void aCopyAndItsProofAreRecordedOnceAlthoughAnotherPodReportsThemAgain() {
+  void aBackupAndItsRestoreTestAreRecordedOnceAlthoughAnotherPodReportsThemAgain() {
     night.backups =
         Optional.of(
             new BackupReport(

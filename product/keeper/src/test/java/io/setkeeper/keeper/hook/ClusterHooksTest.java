@@ -3,7 +3,7 @@ package io.setkeeper.keeper.hook;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.kubernetes.ClusterObjects;
-import io.setkeeper.kubernetes.SetObjects;
+import io.setkeeper.kubernetes.StatefulSetAndPods;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.model.StatefulSetObject;
@@ -19,7 +19,7 @@ import tools.jackson.databind.node.ObjectNode;
 class ClusterHooksTest {
   private static final String DRAIN = "setkeeper.io/drain";
 
-  private final List<SetObjects> parts = new ArrayList<>();
+  private final List<StatefulSetAndPods> parts = new ArrayList<>();
   private final ObjectNode revisions = Json.object();
   private final ObjectNode report = Json.object();
 
@@ -45,7 +45,7 @@ class ClusterHooksTest {
       """
             .formatted(role, label);
     parts.add(
-        new SetObjects(
+        new StatefulSetAndPods(
             new StatefulSetObject(Json.parse(set)), List.of(new PodObject(Json.parse(pod)))));
     revisions
         .putObject(role)
@@ -55,7 +55,7 @@ class ClusterHooksTest {
         .put("image", "mongo:8.0");
   }
 
-  private static ObjectNode annotations(SetObjects part) {
+  private static ObjectNode annotations(StatefulSetAndPods part) {
     return part.statefulSet().tree().withObject("/metadata/annotations");
   }
 

@@ -2,7 +2,7 @@ package io.setkeeper.keeper.hook;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.setkeeper.kubernetes.SetObjects;
+import io.setkeeper.kubernetes.StatefulSetAndPods;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.model.StatefulSetObject;
@@ -24,8 +24,8 @@ class MemberCheckTest {
       """;
 
   private static List<String> faults(String pod, String domain) {
-    SetObjects set =
-        new SetObjects(
+    StatefulSetAndPods set =
+        new StatefulSetAndPods(
             new StatefulSetObject(Json.parse(SET)), List.of(new PodObject(Json.parse(pod))));
     return new MemberCheck(set, domain, "db-0.db.shop"::equals).faults();
   }

@@ -2,7 +2,7 @@ package io.setkeeper.keeper.hook;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.setkeeper.kubernetes.SetObjects;
+import io.setkeeper.kubernetes.StatefulSetAndPods;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.model.StatefulSetObject;
@@ -34,7 +34,7 @@ class RollbackCheckTest {
 
   private static RollbackCheck check(String revision, String... pods) {
     return new RollbackCheck(
-        new SetObjects(
+        new StatefulSetAndPods(
             new StatefulSetObject(Json.parse(SET)),
             Stream.of(pods).map(Json::parse).map(PodObject::new).toList()),
         Revision.parse(revision));
@@ -63,7 +63,7 @@ class RollbackCheckTest {
 
   @ParameterizedTest
   @CsvSource({"8.0.23, 8.0.20", "1Ti, 1024Gi", "': 5', ': 7'"})
-  void aHarmlessRollbackGoesOn(String now, String former) {
+  void aHarmlessRollbackContinues(String now, String former) {
     assertThat(check(REVISION.replace(now, former), POD).objections()).isEmpty();
   }
 

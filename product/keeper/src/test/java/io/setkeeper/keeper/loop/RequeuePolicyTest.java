@@ -151,7 +151,7 @@ class RequeuePolicyTest {
   }
 
   @Test
-  void aWaitThatReturnsAfterTheSetWasHealthyBeginsAnew() {
+  void aWaitThatReturnsAfterTheSetWasHealthyBeginsAgain() {
     requeue.after(Scenes.waits(Scenes.silent()), NOW);
     requeue.after(Scenes.rests(), NOW.plusSeconds(60));
     assertThat(requeue.after(Scenes.waits(Scenes.silent()), NOW.plusSeconds(3600)))

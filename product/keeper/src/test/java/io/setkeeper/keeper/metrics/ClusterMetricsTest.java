@@ -30,7 +30,7 @@ class ClusterMetricsTest {
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
   private final ClusterMetrics metrics = new ClusterMetrics(registry);
 
-  /** Shard a drains without an order, and shard b has no StatefulSet. */
+  /** Shard a drains without a request, and shard b has no StatefulSet. */
   static ClusterSnapshot troubled(long chunks) {
     Shard.Remaining left =
         new Shard.Remaining(NameList.of(List.of("db.notes")), 0, NameList.EMPTY, false);

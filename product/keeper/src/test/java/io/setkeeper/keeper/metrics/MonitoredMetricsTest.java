@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A check that the alerts and the Grafana board ask only for metrics that exist. */
 class MonitoredMetricsTest {
-  private static final Path FOLDER = Path.of("../..", "deploy", "chart", "monitoring");
+  private static final Path DIRECTORY = Path.of("../..", "deploy", "chart", "monitoring");
   private static final Pattern SHOWN = Pattern.compile("(?m)^(setkeeper_\\w+)");
   private static final Pattern ASKED =
       Pattern.compile("\\b(setkeeper_\\w+|mongodb_(?!exporter\\b)\\w+)");
@@ -39,6 +39,8 @@ class MonitoredMetricsTest {
   void everyMetricExists(String file) throws IOException {
     Set<String> known = new HashSet<>(OF_THE_EXPORTER.keySet());
     known.addAll(found(SHOWN, Scrape.text()));
-    assertThat(found(ASKED, Files.readString(FOLDER.resolve(file)))).isNotEmpty().isSubsetOf(known);
+    assertThat(found(ASKED, Files.readString(DIRECTORY.resolve(file))))
+        .isNotEmpty()
+        .isSubsetOf(known);
   }
 }

@@ -20,7 +20,7 @@ class ArbiterRuleTest {
   }
 
   @Test
-  void anArbiterThatRefusesTheLoginIsNotHeld() {
+  void anArbiterThatRefusesTheCredentialsIsNotHeld() {
     rule.learn(() -> true);
     assertThat(answer(LOCKED)).isInstanceOf(PreStopCheck.Open.class);
   }

@@ -108,7 +108,7 @@ class SettingsReaderTest {
   }
 
   @Test
-  void aLoginIsRead() throws UnusableSettings {
+  void credentialsAreRead() throws UnusableSettings {
     variables.put("MONGODB_USERNAME", "keeper");
     variables.put("MONGODB_PASSWORD", "tulip");
     variables.put("MONGO_AUTH_MECHANISM", "SCRAM-SHA-256");
@@ -136,7 +136,7 @@ class SettingsReaderTest {
   }
 
   @Test
-  void halfALoginIsRefused() {
+  void incompleteCredentialsAreRefused() {
     variables.put("MONGODB_USERNAME", "keeper");
     assertThatThrownBy(() -> SettingsReader.read(variables))
         .hasMessageContaining("MONGODB_USERNAME is set and MONGODB_PASSWORD is not");

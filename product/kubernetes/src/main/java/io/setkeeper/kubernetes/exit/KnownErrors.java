@@ -49,7 +49,7 @@ final class KnownErrors {
               "others can read its key file %s",
               "Give mongod a copy of the key that only its user can read. In a pod with fsGroup, the group can always read a mounted Secret"),
           known(
-              // The line goes on with the key itself.
+              // The line continues with the key itself.
               "invalid char in key file ([^:\\s]+)",
               ExitReason.KEY_FILE,
               "its key file %s contains a character that is not base64",

@@ -8,7 +8,7 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.Container;
-import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.MongodSpec;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -37,7 +37,7 @@ public record MongodTermination(
     }
     return pod.template(ConfigMaps.NONE)
         .member()
-        .map(Mongod::container)
+        .map(MongodSpec::container)
         .flatMap(
             container ->
                 pod.status(container.name())

@@ -22,8 +22,9 @@ import tools.jackson.core.JacksonException;
  * HistoryDocument} in gzip and base64.
  *
  * <p>Every sidecar's Role may update that Lease, no sidecar watches it, and nothing else writes it
- * once the set has formed. The record has none of the last two properties: a write to it wakes all
- * sidecars and fails a compare-and-set that is in progress. Its writers also drop unknown keys.
+ * once the set has formed. The state ConfigMap has none of the last two properties: a write to it
+ * wakes all sidecars and fails a compare-and-set that is in progress. Its writers also drop unknown
+ * keys.
  */
 public final class HistoryAnnotation {
 

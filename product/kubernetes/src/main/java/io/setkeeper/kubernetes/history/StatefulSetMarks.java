@@ -11,7 +11,7 @@ import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.Container;
-import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.MongodSpec;
 import io.setkeeper.manifests.template.PodTemplate;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -99,7 +99,7 @@ public final class StatefulSetMarks {
         .ifPresent(
             mongod -> {
               settings.put("TLS", mongod.tlsMode().toString());
-              settings.put("login", login(mongod));
+              settings.put("login", auth(mongod));
             });
     for (Container container : template.allContainers()) {
       settings.put("image of " + container.name(), container.image());
@@ -107,11 +107,11 @@ public final class StatefulSetMarks {
     return settings;
   }
 
-  private static String login(Mongod mongod) {
-    if (mongod.loginMode() == AuthMode.TRANSITION) {
+  private static String auth(MongodSpec mongod) {
+    if (mongod.authMode() == AuthMode.TRANSITION) {
       return "optional";
     }
-    return mongod.demandsLogin() ? "required" : "off";
+    return mongod.requiresAuth() ? "required" : "off";
   }
 
   private static Optional<Mark> annotation(

@@ -19,7 +19,7 @@ record SnapshotApi(ApiRequests api, String namespace) {
   /** The kinds, in the order in which their objects are deleted. */
   enum Resource {
     POD("/api/v1", "pod"),
-    CLAIM("/api/v1", "persistentvolumeclaim"),
+    PVC("/api/v1", "persistentvolumeclaim"),
     SNAPSHOT("/apis/" + SnapshotObjects.GROUP + "/v1", "volumesnapshot");
 
     private final String api;
@@ -40,10 +40,10 @@ record SnapshotApi(ApiRequests api, String namespace) {
     return api.get(path(resource) + "/" + name).map(Json::parse);
   }
 
-  /** Finds a member's PVC. The sidecar may list claims, and may not get them. */
-  Optional<ObjectNode> findClaim(String name) {
-    return api.list(path(Resource.CLAIM) + "?fieldSelector=metadata.name%3D" + name).stream()
-        .filter(claim -> Json.name(claim).equals(name))
+  /** Finds a member's PVC. The sidecar may list PVCs, and may not get them. */
+  Optional<ObjectNode> findPvc(String name) {
+    return api.list(path(Resource.PVC) + "?fieldSelector=metadata.name%3D" + name).stream()
+        .filter(pvc -> Json.name(pvc).equals(name))
         .findFirst();
   }
 

@@ -63,7 +63,7 @@ final class SnapshotStatus {
             () -> SnapshotAnswer.waiting(named(pod) + " uploads and verifies the base backup"));
   }
 
-  /** The name of the container that saves the copy. */
+  /** The name of the container that saves the base backup. */
   static String container(JsonNode pod) {
     return PodTemplate.ofSpec(pod.path("spec")).backup().map(Container::name).orElse("");
   }

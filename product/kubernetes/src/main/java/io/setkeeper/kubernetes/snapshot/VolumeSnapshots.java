@@ -18,13 +18,13 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The steps of a copy from a VolumeSnapshot of this pod's volume. Each can be repeated, and reads
- * all that it needs from the API server.
+ * The steps of a base backup from a VolumeSnapshot of this pod's volume. Each can be repeated, and
+ * reads all that it needs from the API server.
  *
- * <p>Why a copy has the files of its lock: only {@code CUT} creates a snapshot, and the backup
- * process asks for it only while mongod is locked. Every step fails unless the snapshot has the
- * word of this attempt. So the snapshot of an earlier attempt, or of another member, is never taken
- * for this one.
+ * <p>Why a base backup has the files of its lock: only {@code CUT} creates a snapshot, and the
+ * backup process asks for it only while mongod is locked. Every step fails unless the snapshot has
+ * the word of this attempt. So the snapshot of an earlier attempt, or of another member, is never
+ * taken for this one.
  */
 public final class VolumeSnapshots {
   private final SnapshotApi api;
@@ -52,7 +52,7 @@ public final class VolumeSnapshots {
   private SnapshotAnswer take(SnapshotRequest request, SnapshotObjects objects) {
     List<String> arguments = request.arguments();
     return switch (request.step()) {
-      case PREPARE -> withSource(objects, claim -> prepare(objects, claim, arguments.getFirst()));
+      case PREPARE -> withSource(objects, pvc -> prepare(objects, pvc, arguments.getFirst()));
       case CUT -> {
         ensure(Resource.SNAPSHOT, objects.snapshot(arguments.getFirst()));
         yield with(Resource.SNAPSHOT, objects, SnapshotStatus::cut);
@@ -61,8 +61,7 @@ public final class VolumeSnapshots {
       case START ->
           withSource(
               objects,
-              claim ->
-                  with(Resource.SNAPSHOT, objects, it -> start(objects, claim, it, arguments)));
+              pvc -> with(Resource.SNAPSHOT, objects, it -> start(objects, pvc, it, arguments)));
       case FINISH ->
           with(
               Resource.SNAPSHOT,
@@ -77,7 +76,7 @@ public final class VolumeSnapshots {
     SnapshotAnswer deleted = delete(objects.name(), objects::isOfSet);
     if (deleted.equals(SnapshotAnswer.DONE)) {
       api.tryOut(Resource.SNAPSHOT, objects.snapshot(snapshotClass));
-      api.tryOut(Resource.CLAIM, objects.claim(source, Json.object(), 1));
+      api.tryOut(Resource.PVC, objects.pvc(source, Json.object(), 1));
       api.tryOut(Resource.POD, objects.pod(List.of()));
     }
     return deleted;
@@ -85,24 +84,24 @@ public final class VolumeSnapshots {
 
   private SnapshotAnswer start(
       SnapshotObjects objects, JsonNode source, JsonNode snapshot, List<String> arguments) {
-    ObjectNode claim = objects.claim(source, snapshot, Long.parseLong(arguments.getFirst()));
-    if (api.get(Resource.CLAIM, objects.name())
+    ObjectNode pvc = objects.pvc(source, snapshot, Long.parseLong(arguments.getFirst()));
+    if (api.get(Resource.PVC, objects.name())
         .filter(objects::isOfMember)
-        .filter(it -> isOversized(it, claim))
+        .filter(it -> isOversized(it, pvc))
         .isPresent()) {
-      // The pod goes first, so that the next claim gets a new one.
+      // The pod goes first, so that the next PVC gets a new one.
       Resource next =
-          api.get(Resource.POD, objects.name()).isPresent() ? Resource.POD : Resource.CLAIM;
+          api.get(Resource.POD, objects.name()).isPresent() ? Resource.POD : Resource.PVC;
       api.get(next, objects.name())
           .filter(objects::isOfAttempt)
           .ifPresent(it -> api.delete(next, it));
       return SnapshotAnswer.waiting(
-          Resource.CLAIM.named(objects.name()) + " is being replaced by a smaller one");
+          Resource.PVC.named(objects.name()) + " is being replaced by a smaller one");
     }
-    ensure(Resource.CLAIM, claim);
+    ensure(Resource.PVC, pvc);
     // The pod changes the files of its PVC, so it must not get any other one.
     return with(
-        Resource.CLAIM,
+        Resource.PVC,
         objects,
         _ -> {
           ensure(Resource.POD, objects.pod(arguments.subList(1, arguments.size())));
@@ -111,13 +110,12 @@ public final class VolumeSnapshots {
   }
 
   /** Whether a PVC has no volume, and requests more than is now wanted. */
-  private static boolean isOversized(JsonNode claim, JsonNode wanted) {
-    return !Json.text(claim, "status", "phase").equals("Bound")
-        && requested(claim) > requested(wanted);
+  private static boolean isOversized(JsonNode pvc, JsonNode wanted) {
+    return !Json.text(pvc, "status", "phase").equals("Bound") && requested(pvc) > requested(wanted);
   }
 
-  private static long requested(JsonNode claim) {
-    return Quantity.parse(Json.text(claim, "spec", "resources", "requests", "storage"))
+  private static long requested(JsonNode pvc) {
+    return Quantity.parse(Json.text(pvc, "spec", "resources", "requests", "storage"))
         .orElse(Quantity.NONE)
         .bytes();
   }
@@ -159,7 +157,7 @@ public final class VolumeSnapshots {
       SnapshotObjects objects, Function<JsonNode, SnapshotAnswer> step) {
     return objects
         .source()
-        .flatMap(api::findClaim)
+        .flatMap(api::findPvc)
         .map(step)
         .orElseGet(() -> SnapshotAnswer.failed("the data is not in a PersistentVolumeClaim"));
   }

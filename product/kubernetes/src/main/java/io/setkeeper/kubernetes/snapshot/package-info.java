@@ -1,5 +1,6 @@
 /**
- * The sidecar's part in a copy from a VolumeSnapshot: it creates, reads and deletes the objects.
+ * The sidecar's part in a base backup from a VolumeSnapshot: it creates, reads and deletes the
+ * objects.
  */
 @NullMarked
 package io.setkeeper.kubernetes.snapshot;

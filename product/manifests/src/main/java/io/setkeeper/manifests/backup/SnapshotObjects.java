@@ -17,7 +17,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The VolumeSnapshot of a member's volume, the PVC that is made from it, and the pod that saves and
- * proves it. Pure.
+ * verifies it. Pure.
  *
  * <p>All three have one name for each StatefulSet. So a Role can allow deleting these and nothing
  * else, and a set never has more than one of each. The member's pod owns them, so Kubernetes
@@ -86,7 +86,7 @@ public record SnapshotObjects(JsonNode member, String attempt) {
 
   /** The name of the PVC with the member's data; empty if the data is not in a PVC. */
   public Optional<String> source() {
-    return SnapshotPod.of(member.path("spec")).flatMap(SnapshotPod::claim);
+    return SnapshotPod.of(member.path("spec")).flatMap(SnapshotPod::pvc);
   }
 
   public ObjectNode snapshot(String snapshotClass) {
@@ -100,15 +100,15 @@ public record SnapshotObjects(JsonNode member, String attempt) {
   }
 
   /**
-   * The PVC. It is as large as the member's volume, or larger if the proof needs that.
+   * The PVC. It is as large as the member's volume, or larger if the restore test needs that.
    *
    * @param source the member's PVC
-   * @param leastBytes what the proof needs
+   * @param leastBytes what the restore test needs
    */
-  public ObjectNode claim(JsonNode source, JsonNode snapshot, long leastBytes) {
-    ObjectNode claim = object("v1", "PersistentVolumeClaim");
+  public ObjectNode pvc(JsonNode source, JsonNode snapshot, long leastBytes) {
+    ObjectNode pvc = object("v1", "PersistentVolumeClaim");
     ObjectNode spec = Json.with(source.deepCopy().asObject(), "spec");
-    claim.set("spec", spec.retain("accessModes", "storageClassName", "volumeMode"));
+    pvc.set("spec", spec.retain("accessModes", "storageClassName", "volumeMode"));
     Fields.optional(source, "metadata", "annotations", WellKnownKeys.BETA_STORAGE_CLASS)
         .ifPresent(name -> spec.put("storageClassName", name));
     spec.putObject("dataSource")
@@ -124,7 +124,7 @@ public record SnapshotObjects(JsonNode member, String attempt) {
             .max(Comparator.naturalOrder())
             .orElseThrow();
     Json.with(spec, "resources", "requests").put("storage", size.text());
-    return claim;
+    return pvc;
   }
 
   /**

@@ -14,7 +14,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The spec of the pod that saves and proves a snapshot: the member's backup container, with the
+ * The spec of the pod that saves and verifies a snapshot: the member's backup container, with the
  * snapshot's volume in the place of the member's. Pure.
  *
  * <p>It comes from the running pod, not from the StatefulSet. So it has the image of the mongod
@@ -58,19 +58,19 @@ record SnapshotPod(JsonNode member, ObjectNode backup, String data) {
   }
 
   /** The name of the PVC with the member's data; empty if the volume is of another kind. */
-  Optional<String> claim() {
+  Optional<String> pvc() {
     return PodTemplate.ofSpec(member)
         .volume(data)
         .flatMap(it -> Fields.optional(it, "persistentVolumeClaim", "claimName"));
   }
 
-  ObjectNode spec(String claim, List<String> arguments) {
+  ObjectNode spec(String pvc, List<String> arguments) {
     ObjectNode spec = member.deepCopy().asObject().retain(INHERITED);
     spec.put("restartPolicy", "Never").put(ServiceAccountToken.AUTOMOUNT, false);
     spec.putObject("affinity").set("nodeAffinity", nodeAffinity());
     PodEditor editor = PodEditor.of(PodTemplate.ofSpec(spec));
     editor.initContainers().set(initContainers());
-    PodTemplate.ofSpec(member).volumes().forEach(it -> editor.volumes().add(volume(it, claim)));
+    PodTemplate.ofSpec(member).volumes().forEach(it -> editor.volumes().add(volume(it, pvc)));
     return new AuxiliaryPod(editor).run(container(arguments)).editor().spec();
   }
 
@@ -105,7 +105,7 @@ record SnapshotPod(JsonNode member, ObjectNode backup, String data) {
     Container.of(container).mounts().stream()
         .filter(mount -> name(mount).equals(data))
         .forEach(mount -> mount.remove(List.of("readOnly", "recursiveReadOnly")));
-    // What the member's pod reserves for a copy is not needed a second time.
+    // What the member's pod reserves for a base backup is not needed a second time.
     Json.with(container, "resources", "requests").remove("ephemeral-storage");
     Json.with(container, "resources", "limits").remove("ephemeral-storage");
     // The limit of the disk may be that of a container that this pod does not have.
@@ -114,10 +114,10 @@ record SnapshotPod(JsonNode member, ObjectNode backup, String data) {
   }
 
   /** The work directory only has restic's cache here, so it needs no PVC. */
-  private ObjectNode volume(ObjectNode volume, String claim) {
+  private ObjectNode volume(ObjectNode volume, String pvc) {
     ObjectNode other = Json.object().put("name", name(volume));
     if (name(volume).equals(data)) {
-      return other.set("persistentVolumeClaim", Json.object().put("claimName", claim));
+      return other.set("persistentVolumeClaim", Json.object().put("claimName", pvc));
     }
     return volumeAt(member, Container.of(backup), Json.text(backup, "workingDir"))
             .equals(Optional.of(name(volume)))

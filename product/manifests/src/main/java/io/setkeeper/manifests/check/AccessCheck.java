@@ -6,17 +6,17 @@ import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.pod.ExternalIssuer;
 import io.setkeeper.manifests.rule.SidecarCredentials;
 import io.setkeeper.manifests.template.Container;
-import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.MongodSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The check of login and TLS: mongod has its files, and the sidecar can connect. */
+/** The check of authentication and TLS: mongod has its files, and the sidecar can connect. */
 final class AccessCheck implements Check {
   @Override
   public Stream<Diagnostic> findings(DeclaredSet set, Scope scope) {
     List<Diagnostic> findings = new ArrayList<>();
-    Mongod member = set.member();
+    MongodSpec member = set.member();
     String container = "container " + member.container().name();
     boolean x509 = member.value("--clusterAuthMode").filter(m -> m.contains("x509")).isPresent();
     if (member.has("--auth") && !member.has("--keyFile") && !x509 && member.gaps().isEmpty()) {
@@ -45,7 +45,7 @@ final class AccessCheck implements Check {
 
   private static List<Diagnostic> sidecar(DeclaredSet set, Container sidecar) {
     List<Diagnostic> findings = new ArrayList<>();
-    if (set.member().demandsLogin() && !SidecarCredentials.hasLogin(sidecar)) {
+    if (set.member().requiresAuth() && !SidecarCredentials.hasCredentials(sidecar)) {
       findings.add(
           CheckCode.SIDECAR_LOGIN.error(
               set.item(),

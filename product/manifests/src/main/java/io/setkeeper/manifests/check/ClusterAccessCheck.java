@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The check that shards and routers have the login and the TLS of their config servers. */
+/**
+ * The check that shards and routers have the authentication and TLS settings of their config
+ * servers.
+ */
 final class ClusterAccessCheck implements Check {
 
   @Override
@@ -28,12 +31,12 @@ final class ClusterAccessCheck implements Check {
         .filter(config -> config.member().gaps().isEmpty() && set.member().gaps().isEmpty())
         .flatMap(
             config ->
-                Stream.of(login(set, config), key(set, config, scope.objects()), tls(set, config)))
+                Stream.of(auth(set, config), key(set, config, scope.objects()), tls(set, config)))
         .flatMap(Optional::stream);
   }
 
-  private static Optional<Diagnostic> login(DeclaredSet set, DeclaredSet config) {
-    return EnumSet.of(set.member().loginMode(), config.member().loginMode())
+  private static Optional<Diagnostic> auth(DeclaredSet set, DeclaredSet config) {
+    return EnumSet.of(set.member().authMode(), config.member().authMode())
             .equals(EnumSet.of(AuthMode.OFF, AuthMode.REQUIRED))
         ? Optional.of(
             CheckCode.CLUSTER_KEY.error(

@@ -20,14 +20,15 @@ import java.util.stream.Stream;
 
 /** The check of what its role in a sharded cluster demands of a StatefulSet. */
 final class ClusterRoleCheck implements Check {
-  private static final String CONFIG_FOLDER = "/data/configdb";
+  private static final String CONFIG_DIRECTORY = "/data/configdb";
 
   @Override
   public Stream<Diagnostic> findings(DeclaredSet set, Scope scope) {
     if (set.cluster().isEmpty()) {
       return Stream.empty();
     }
-    return Stream.of(label(set), port(set), folder(set), users(set, scope), rights(set, scope))
+    return Stream.of(
+            label(set), port(set), directory(set), users(set, scope), permissions(set, scope))
         .flatMap(Optional::stream);
   }
 
@@ -57,15 +58,15 @@ final class ClusterRoleCheck implements Check {
                     "Add --port 27017. If the set runs already, name the port that its members have now"));
   }
 
-  private static Optional<Diagnostic> folder(DeclaredSet set) {
+  private static Optional<Diagnostic> directory(DeclaredSet set) {
     return set.is(ClusterRole.CONFIG)
             && lacks(set, "--dbpath")
-            && set.member().mount(set.pod(), CONFIG_FOLDER).isEmpty()
+            && set.member().mount(set.pod(), CONFIG_DIRECTORY).isEmpty()
         ? Optional.of(
             CheckCode.NO_VOLUME.error(
                 set.item(),
                 "without --dbpath, config servers keep their data in %s, where no volume is mounted"
-                    .formatted(CONFIG_FOLDER),
+                    .formatted(CONFIG_DIRECTORY),
                 "Before the first start, add --dbpath with the mount path of the volume"))
         : Optional.empty();
   }
@@ -121,7 +122,7 @@ final class ClusterRoleCheck implements Check {
   }
 
   /** In a running cluster, the sidecar reports a missing right itself. */
-  private static Optional<Diagnostic> rights(DeclaredSet set, Scope scope) {
+  private static Optional<Diagnostic> permissions(DeclaredSet set, Scope scope) {
     return set.is(ClusterRole.CONFIG)
             && scope.complete().isEmpty()
             && !MissingPermissions.mayCoordinate(set, scope.objects())

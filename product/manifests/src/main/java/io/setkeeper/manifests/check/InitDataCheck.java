@@ -4,7 +4,7 @@ import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.manifests.CheckCode;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.template.Container;
-import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.MongodSpec;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -27,7 +27,7 @@ public final class InitDataCheck implements Check {
   }
 
   /** The variable or the mount that makes the entry point write data. */
-  public static Optional<String> cause(Mongod mongod) {
+  public static Optional<String> cause(MongodSpec mongod) {
     return mongod.usesEntryPoint() ? cause(mongod.container()) : Optional.empty();
   }
 

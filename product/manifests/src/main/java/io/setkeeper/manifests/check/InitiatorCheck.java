@@ -7,7 +7,7 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Item;
 import io.setkeeper.manifests.template.Container;
-import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.MongodSpec;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -39,14 +39,14 @@ final class InitiatorCheck implements Check {
                     set.item(),
                     "container %s forms the replica set, too, and so there can be two sets"
                         .formatted(container.name()),
-                    container.hasVariable(Mongod.BITNAMI)
+                    container.hasVariable(MongodSpec.BITNAMI)
                         ? "Migrate it with %s. Or use the official image, mongo, with the command mongod --replSet NAME"
                             .formatted(UnmanagedSets.joinCommand(set.item()))
                         : "Remove that container, or what initiates the set in it"));
   }
 
   private static boolean initiates(Container container, DeclaredSet set, Scope scope) {
-    return container.hasVariable(Mongod.BITNAMI)
+    return container.hasVariable(MongodSpec.BITNAMI)
         || words(container).anyMatch(word -> INITIATES.matcher(word).find())
         || scripts(container, set, scope).anyMatch(script -> INITIATES.matcher(script).find());
   }

@@ -6,8 +6,8 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.template.KeyFileAccess;
-import io.setkeeper.manifests.template.Mongod;
 import io.setkeeper.manifests.template.MongodOption;
+import io.setkeeper.manifests.template.MongodSpec;
 import io.setkeeper.manifests.template.SecretEntry;
 import io.setkeeper.manifests.users.KeyText;
 import java.util.Optional;
@@ -34,7 +34,7 @@ final class KeyFileCheck implements Check {
   }
 
   private static Optional<Diagnostic> content(
-      DeclaredSet set, Mongod.Mount mount, String path, Bundle objects) {
+      DeclaredSet set, MongodSpec.Mount mount, String path, Bundle objects) {
     return SecretEntry.ofFile(set.pod(), set.mongod(), path)
         .filter(entry -> !Json.has(mount.volume(), "emptyDir") || entry.isCopied(set.pod()))
         .flatMap(

@@ -38,7 +38,7 @@ final class MaintenanceCheck implements Check {
 
   private static Stream<String> tooSmallMaximum(DeclaredSet set) {
     Optional<Quantity> largest =
-        set.claims().stream()
+        set.pvcs().stream()
             .flatMap(
                 it ->
                     Quantity.parse(Json.text(it, "spec", "resources", "requests", "storage"))

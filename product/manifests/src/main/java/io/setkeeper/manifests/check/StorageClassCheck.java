@@ -30,8 +30,8 @@ final class StorageClassCheck implements Check {
 
   @Override
   public Stream<Diagnostic> findings(DeclaredSet set, Scope scope) {
-    return set.claims().stream()
-        .flatMap(claim -> PvcStorageClasses.of(claim).stream())
+    return set.pvcs().stream()
+        .flatMap(pvc -> PvcStorageClasses.of(pvc).stream())
         .filter(name -> !name.isEmpty() && !scope.storageClasses().contains(name))
         .distinct()
         .filter(

@@ -9,7 +9,7 @@ import io.setkeeper.manifests.model.Item;
 import io.setkeeper.manifests.model.Spelling;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.KnownImages;
-import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.MongodSpec;
 import io.setkeeper.manifests.template.PodTemplate;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -36,7 +36,7 @@ public final class UnmanagedSets {
   private record Group(Item item, Container mongod, Optional<String> set, boolean hasSidecar) {
     boolean joins() {
       return !hasSidecar
-          && (mongod.variable(Mongod.BITNAMI).filter(JOINING_MODES::contains).isPresent()
+          && (mongod.variable(MongodSpec.BITNAMI).filter(JOINING_MODES::contains).isPresent()
               || JOINING_NAME.matcher(item.name()).matches());
     }
   }

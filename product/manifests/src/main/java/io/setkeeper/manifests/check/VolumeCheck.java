@@ -4,7 +4,7 @@ import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.manifests.CheckCode;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.DeclaredSet;
-import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.MongodSpec;
 import java.util.Optional;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -16,20 +16,20 @@ final class VolumeCheck implements Check {
     if (!set.member().gaps().isEmpty()) {
       return Stream.empty();
     }
-    String folder = set.member().dataFolder();
-    Optional<Mongod.Mount> mount = set.member().mount(set.pod(), folder);
+    String directory = set.member().dataDirectory();
+    Optional<MongodSpec.Mount> mount = set.member().mount(set.pod(), directory);
     if (mount.isEmpty()) {
-      return Stream.of(none(set, "no volume is mounted at %s".formatted(folder)));
+      return Stream.of(none(set, "no volume is mounted at %s".formatted(directory)));
     }
     JsonNode volume = mount.get().volume();
     if (Json.has(volume, "emptyDir")) {
-      return Stream.of(none(set, "the volume at %s is an emptyDir".formatted(folder)));
+      return Stream.of(none(set, "the volume at %s is an emptyDir".formatted(directory)));
     }
-    String claim = Json.text(volume, "persistentVolumeClaim", "claimName");
+    String pvc = Json.text(volume, "persistentVolumeClaim", "claimName");
     boolean own =
         Json.has(mount.get().mount(), "subPathExpr")
             || set.member().option("--dbpath").filter(path -> !path.known()).isPresent();
-    return claim.isEmpty() || own ? Stream.empty() : shared(set, claim);
+    return pvc.isEmpty() || own ? Stream.empty() : shared(set, pvc);
   }
 
   private static Diagnostic none(DeclaredSet set, String problem) {
@@ -42,7 +42,7 @@ final class VolumeCheck implements Check {
         "Add a volumeClaimTemplate, and mount it there");
   }
 
-  private static Stream<Diagnostic> shared(DeclaredSet set, String claim) {
+  private static Stream<Diagnostic> shared(DeclaredSet set, String pvc) {
     return set.replicas() < 2
         ? Stream.empty()
         : Stream.of(
@@ -50,7 +50,7 @@ final class VolumeCheck implements Check {
                 set.item(),
                 ("all its pods keep their data on one PVC, %s: only one mongod can use it,"
                         + " and the others exit immediately")
-                    .formatted(claim),
+                    .formatted(pvc),
                 "Replace the volume with a volumeClaimTemplate, so that each pod has its own PVC"));
   }
 }

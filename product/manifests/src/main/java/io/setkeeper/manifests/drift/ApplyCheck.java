@@ -11,7 +11,7 @@ import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.Container;
-import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.MongodSpec;
 import io.setkeeper.manifests.template.PodTemplate;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -96,7 +96,7 @@ public record ApplyCheck(Bundle files, Function<String, LiveNamespace> namespace
         set.claimTemplates().stream()
             .map(it -> Json.name(it) + " " + Fields.texts(it, "spec", "accessModes"))
             .collect(Collectors.joining(", ")));
-    pod.member().flatMap(Mongod::setName).ifPresent(it -> fields.put("mongod's --replSet", it));
+    pod.member().flatMap(MongodSpec::setName).ifPresent(it -> fields.put("mongod's --replSet", it));
     return fields;
   }
 

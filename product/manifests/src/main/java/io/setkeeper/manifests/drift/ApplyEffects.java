@@ -9,7 +9,7 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.rule.PvcStorageClasses;
 import io.setkeeper.manifests.template.ImageVersion;
-import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.MongodSpec;
 import io.setkeeper.manifests.template.PodTemplate;
 import java.util.List;
 import java.util.Locale;
@@ -41,7 +41,7 @@ record ApplyEffects(PodTemplate declared, PodTemplate live, String fix) {
           finding(
               CheckCode.APPLY_TLS,
               drift,
-              mode(drift, "TLS", List.of(TlsMode.values()), Mongod::tlsMode));
+              mode(drift, "TLS", List.of(TlsMode.values()), MongodSpec::tlsMode));
       case AUTHENTICATION ->
           finding(
               CheckCode.APPLY_AUTHENTICATION,
@@ -50,7 +50,7 @@ record ApplyEffects(PodTemplate declared, PodTemplate live, String fix) {
                   drift,
                   "authentication",
                   List.of("off", "transition", "required"),
-                  it -> it.loginMode().name().toLowerCase(Locale.ROOT)));
+                  it -> it.authMode().name().toLowerCase(Locale.ROOT)));
       case SHARDING ->
           finding(
               CheckCode.APPLY_SHARDING,
@@ -159,7 +159,7 @@ record ApplyEffects(PodTemplate declared, PodTemplate live, String fix) {
 
   /** Members reach each other during a rolling update only if their modes are adjacent. */
   private <T> Optional<Effect> mode(
-      Drift drift, String feature, List<T> ascending, Function<Mongod, T> mode) {
+      Drift drift, String feature, List<T> ascending, Function<MongodSpec, T> mode) {
     T from = live.server().map(mode).orElse(ascending.getFirst());
     T to = declared.server().map(mode).orElse(ascending.getFirst());
     int steps = ascending.indexOf(to) - ascending.indexOf(from);

@@ -11,7 +11,7 @@ import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.pod.TlsSecret;
 import io.setkeeper.manifests.rule.PvcStorageClasses;
 import io.setkeeper.manifests.sharding.ClusterParts;
-import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.MongodSpec;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.SecretEntry;
 import java.util.ArrayList;
@@ -128,13 +128,13 @@ public record ChartValues(Patch patch, JsonNode statefulSet, LiveNamespace live)
     }
   }
 
-  private void storage(String section, JsonNode claim) {
+  private void storage(String section, JsonNode pvc) {
     String volume = section + "/storage";
-    set(volume + "/size", Json.text(claim, "spec", "resources", "requests", "storage"));
-    setUnlessDefault(volume + "/className", PvcStorageClasses.of(claim).orElse(""), "");
+    set(volume + "/size", Json.text(pvc, "spec", "resources", "requests", "storage"));
+    setUnlessDefault(volume + "/className", PvcStorageClasses.of(pvc).orElse(""), "");
   }
 
-  private void tls(PodTemplate pod, Mongod mongod) {
+  private void tls(PodTemplate pod, MongodSpec mongod) {
     dropArguments(PodFeature.TLS, mongod);
     boolean hasIssuer =
         isOfChart(statefulSet) && Json.parse(Meta.annotation(statefulSet, APPLIED)).has("issuer");
@@ -159,11 +159,11 @@ public record ChartValues(Patch patch, JsonNode statefulSet, LiveNamespace live)
     }
   }
 
-  private void authentication(PodTemplate pod, Mongod mongod) {
+  private void authentication(PodTemplate pod, MongodSpec mongod) {
     dropArguments(PodFeature.AUTHENTICATION, mongod);
     secret("/auth", pod.serverFile("--keyFile"));
-    if (mongod.demandsLogin()) {
-      set("/auth/mode", mongod.loginMode().name().toLowerCase(Locale.ROOT));
+    if (mongod.requiresAuth()) {
+      set("/auth/mode", mongod.authMode().name().toLowerCase(Locale.ROOT));
     }
   }
 
@@ -184,7 +184,7 @@ public record ChartValues(Patch patch, JsonNode statefulSet, LiveNamespace live)
   }
 
   /** Removes the options of a feature from {@code mongod.args} that mongod no longer has. */
-  private void dropArguments(PodFeature feature, Mongod mongod) {
+  private void dropArguments(PodFeature feature, MongodSpec mongod) {
     JsonPointer at = JsonPointer.compile("/mongod/args");
     List<JsonNode> kept = new ArrayList<>();
     boolean isGone = false;

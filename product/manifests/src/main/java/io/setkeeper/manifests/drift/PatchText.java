@@ -92,10 +92,10 @@ public final class PatchText {
       return list.addObject().put("name", name);
     }
     // PVC templates have no merge key, so each one is printed in full.
-    ObjectNode claim = ((ObjectNode) item).deepCopy().retain("metadata", "spec");
-    Json.with(claim, "metadata").remove("creationTimestamp");
-    list.add(claim);
-    return claim;
+    ObjectNode pvc = ((ObjectNode) item).deepCopy().retain("metadata", "spec");
+    Json.with(pvc, "metadata").remove("creationTimestamp");
+    list.add(pvc);
+    return pvc;
   }
 
   /** The values of a chart as the arguments of Helm's {@code --set}. */

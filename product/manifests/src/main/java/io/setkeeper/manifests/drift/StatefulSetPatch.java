@@ -96,25 +96,25 @@ public final class StatefulSetPatch {
   private void storage() {
     List<ObjectNode> declared = new StatefulSetObject(patch.original()).claimTemplates();
     for (int i = 0; i < declared.size(); i++) {
-      for (ObjectNode claim : new StatefulSetObject(live).claimTemplates()) {
-        if (Json.name(claim).equals(Json.name(declared.get(i)))) {
-          storage("/spec/volumeClaimTemplates/" + i, declared.get(i), claim);
+      for (ObjectNode pvc : new StatefulSetObject(live).claimTemplates()) {
+        if (Json.name(pvc).equals(Json.name(declared.get(i)))) {
+          storage("/spec/volumeClaimTemplates/" + i, declared.get(i), pvc);
         }
       }
     }
   }
 
-  private void storage(String at, JsonNode declared, JsonNode claim) {
+  private void storage(String at, JsonNode declared, JsonNode pvc) {
     String size = "/spec/resources/requests/storage";
     // The API server rewrites a size such as 0.5Gi.
-    boolean isSame = bytes(declared.at(size)).equals(bytes(claim.at(size)));
-    patch.set(JsonPointer.compile(at + size), (isSame ? declared : claim).at(size));
+    boolean isSame = bytes(declared.at(size)).equals(bytes(pvc.at(size)));
+    patch.set(JsonPointer.compile(at + size), (isSame ? declared : pvc).at(size));
     for (JsonPointer field :
         List.of(
             JsonPointer.compile("/spec/storageClassName"),
             JsonPointer.compile(ANNOTATIONS).appendProperty(WellKnownKeys.BETA_STORAGE_CLASS))) {
-      if (!declared.at(field).isNull() || !claim.at(field).isMissingNode()) {
-        patch.set(JsonPointer.compile(at).append(field), claim.at(field));
+      if (!declared.at(field).isNull() || !pvc.at(field).isMissingNode()) {
+        patch.set(JsonPointer.compile(at).append(field), pvc.at(field));
       }
     }
   }

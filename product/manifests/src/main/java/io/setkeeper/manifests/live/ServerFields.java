@@ -81,9 +81,9 @@ public final class ServerFields {
     remove("status");
     remove(PodPaths.TEMPLATE.append(pointer("metadata", "creationTimestamp")));
     for (int i = 0; i < Json.at(object, "spec", "volumeClaimTemplates").size(); i++) {
-      JsonPointer claim = pointer("spec", "volumeClaimTemplates").appendIndex(i);
-      remove(claim.appendProperty("status"));
-      remove(claim.append(pointer("metadata", "creationTimestamp")));
+      JsonPointer pvc = pointer("spec", "volumeClaimTemplates").appendIndex(i);
+      remove(pvc.appendProperty("status"));
+      remove(pvc.append(pointer("metadata", "creationTimestamp")));
     }
     if (Json.text(object, "kind").equals("Service")
         && !Json.text(object, "spec", "clusterIP").equals("None")

@@ -2,7 +2,7 @@ package io.setkeeper.manifests.model;
 
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.manifests.template.ConfigMaps;
-import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.MongodSpec;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -22,7 +22,7 @@ public record ConfigDb(String setName, List<String> hosts) {
 
   /** The address of a StatefulSet whose pods form a replica set. */
   public static ConfigDb of(StatefulSetObject config, ConfigMaps configMaps, String namespace) {
-    Mongod mongod = config.template(configMaps).member().orElseThrow();
+    MongodSpec mongod = config.template(configMaps).member().orElseThrow();
     return new ConfigDb(
         mongod.setName().orElse(config.name()),
         IntStream.range(0, Math.max(1, config.replicas()))

@@ -6,7 +6,7 @@ import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.template.Container;
-import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.MongodSpec;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.SidecarContract;
 import java.util.Collections;
@@ -31,7 +31,7 @@ import tools.jackson.databind.JsonNode;
 public record DeclaredSet(
     Item item,
     PodTemplate template,
-    Mongod member,
+    MongodSpec member,
     Optional<Container> keeper,
     SortedMap<String, String> labels,
     SortedMap<String, String> selector) {
@@ -43,7 +43,7 @@ public record DeclaredSet(
     return template.member().map(member -> of(item, template, member));
   }
 
-  private static DeclaredSet of(Item item, PodTemplate template, Mongod member) {
+  private static DeclaredSet of(Item item, PodTemplate template, MongodSpec member) {
     SortedMap<String, String> labels = sorted(new StatefulSetObject(item.tree()).podLabels());
     SortedMap<String, String> selector = sorted(new StatefulSetObject(item.tree()).selector());
     return new DeclaredSet(
@@ -140,7 +140,7 @@ public record DeclaredSet(
     return recordName(name());
   }
 
-  /** The name of the record and the Lease of a StatefulSet. */
+  /** The name of the state ConfigMap and the Lease of a StatefulSet. */
   public static String recordName(String statefulSet) {
     return statefulSet + "-setkeeper";
   }
@@ -161,7 +161,7 @@ public record DeclaredSet(
   }
 
   /** The templates of the PVCs. */
-  public List<? extends JsonNode> claims() {
+  public List<? extends JsonNode> pvcs() {
     return new StatefulSetObject(item.tree()).claimTemplates();
   }
 }

@@ -30,17 +30,17 @@ public record ExpandedStorage(String claimTemplate, Quantity size) {
   }
 
   /** Whether a PVC or a claim template requests less. */
-  public boolean exceeds(JsonNode claim) {
-    return Quantity.parse(Json.text(claim, "spec", "resources", "requests", "storage"))
+  public boolean exceeds(JsonNode pvc) {
+    return Quantity.parse(Json.text(pvc, "spec", "resources", "requests", "storage"))
         .filter(it -> it.compareTo(size) < 0)
         .isPresent();
   }
 
   /** Writes the size into the claim template of a StatefulSet, and returns that template. */
   public ObjectNode writeInto(ObjectNode statefulSet) {
-    ObjectNode claim = templateIn(statefulSet).orElseThrow();
-    Json.with(claim, "spec", "resources", "requests").put("storage", size.text());
-    return claim;
+    ObjectNode pvc = templateIn(statefulSet).orElseThrow();
+    Json.with(pvc, "spec", "resources", "requests").put("storage", size.text());
+    return pvc;
   }
 
   /** Writes the annotation. */
@@ -52,26 +52,26 @@ public record ExpandedStorage(String claimTemplate, Quantity size) {
    * The PVCs of a StatefulSet's pods, in their order. The StatefulSet would create smaller ones
    * than the data needs, but it uses those that exist.
    */
-  public Stream<ObjectNode> claims(ObjectNode statefulSet) {
+  public Stream<ObjectNode> pvcs(ObjectNode statefulSet) {
     StatefulSetObject set = new StatefulSetObject(statefulSet);
     return IntStream.range(0, set.replicas())
-        .mapToObj(index -> claim(statefulSet, set.name() + "-" + (set.firstOrdinal() + index)));
+        .mapToObj(index -> pvc(statefulSet, set.name() + "-" + (set.firstOrdinal() + index)));
   }
 
-  private ObjectNode claim(ObjectNode statefulSet, String pod) {
-    ObjectNode claim = writeInto(statefulSet.deepCopy());
-    claim.put("apiVersion", "v1").put("kind", "PersistentVolumeClaim").remove("status");
-    Json.with(claim, "metadata")
-        .put("name", claimOf(pod))
+  private ObjectNode pvc(ObjectNode statefulSet, String pod) {
+    ObjectNode pvc = writeInto(statefulSet.deepCopy());
+    pvc.put("apiVersion", "v1").put("kind", "PersistentVolumeClaim").remove("status");
+    Json.with(pvc, "metadata")
+        .put("name", pvcOf(pod))
         .put("namespace", Json.namespace(statefulSet));
     new StatefulSetObject(statefulSet)
         .selector()
-        .forEach(Json.with(claim, "metadata", "labels")::put);
-    return claim;
+        .forEach(Json.with(pvc, "metadata", "labels")::put);
+    return pvc;
   }
 
   /** The name of a pod's PVC. */
-  public String claimOf(String pod) {
+  public String pvcOf(String pod) {
     return claimTemplate + "-" + pod;
   }
 

@@ -71,7 +71,7 @@ public record PodObject(JsonNode tree) {
   }
 
   /** The names of the PVCs that the pod's volumes use. */
-  public List<String> claims() {
+  public List<String> pvcs() {
     return Fields.objects(tree, "spec", "volumes").stream()
         .flatMap(volume -> Fields.optional(volume, "persistentVolumeClaim", "claimName").stream())
         .toList();

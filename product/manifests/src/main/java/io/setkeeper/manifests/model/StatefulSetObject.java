@@ -17,7 +17,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** A read-only view of a StatefulSet. A field that is missing has the API server's default. */
 public record StatefulSetObject(JsonNode tree) {
 
-  /** The ordinal in {@code <prefix>-<ordinal>}, as the names of pods and claims have it. */
+  /** The ordinal in {@code <prefix>-<ordinal>}, as the names of pods and PVCs have it. */
   public static OptionalInt ordinal(String name, String prefix) {
     String digits = name.startsWith(prefix + "-") ? name.substring(prefix.length() + 1) : "";
     return digits.matches("0|[1-9][0-9]{0,8}")

@@ -23,8 +23,8 @@ final class Adoption {
 
   /**
    * The warning about members that are named by pod IPs. An old sidecar that does not know the
-   * Service names them so (docs/deploy/adopt.md), and replacing it would take these addresses away.
-   * It is unknown which variables {@code envFrom} sets, so there is no warning then.
+   * Service names them so (docs/deploy/adopt.md), and replacing it would remove these addresses. It
+   * is unknown which variables {@code envFrom} sets, so there is no warning then.
    */
   static Optional<Note> names(DeclaredSet before) {
     return before
@@ -46,7 +46,7 @@ final class Adoption {
                         .formatted(SidecarContract.SERVICE.getFirst())));
   }
 
-  /** The note about an image that was taken for an old sidecar's, without proof. */
+  /** The note about an image that was taken for an old sidecar's, without evidence. */
   static Optional<Note> unknownImage(DeclaredSet before, ModernizeOptions options) {
     return before
         .keeper()

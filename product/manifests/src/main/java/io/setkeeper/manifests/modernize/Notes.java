@@ -182,7 +182,7 @@ final class Notes {
                 set.name(),
                 set.mongod().name(),
                 set.item().namespace().isEmpty() ? "" : " -n " + set.item().namespace(),
-                set.member().dataFolder());
+                set.member().dataDirectory());
       }
       return ImageUser.of(set.mongod().image()).isFromTheStart()
               || Fields.number(set.mongod().tree(), 0, CONTEXT, "runAsUser") > 0

@@ -10,7 +10,7 @@ import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Item;
 import io.setkeeper.manifests.template.Container;
-import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.MongodSpec;
 import io.setkeeper.manifests.template.PodPaths;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.text.ParsedFile;
@@ -183,7 +183,7 @@ public final class Requirements {
           : Optional.empty();
     }
 
-    private static UnusableManifest workload(Item item, Mongod mongod) {
+    private static UnusableManifest workload(Item item, MongodSpec mongod) {
       Optional<String> owner =
           Meta.controller(item.tree())
               .filter(it -> Meta.kind(it).equals("StatefulSet"))
@@ -205,7 +205,7 @@ public final class Requirements {
           "Write a StatefulSet with this pod as its template, the name of a headless Service as"
               + " serviceName, and a volumeClaimTemplate for %s%s"
                   .formatted(
-                      mongod.dataFolder(),
+                      mongod.dataDirectory(),
                       mongod.mayBeMember() ? "" : ". Add --replSet NAME to mongod's command line")
               + UnmanagedSets.orJoin(item));
     }

@@ -1,6 +1,6 @@
 /**
  * The update of MongoDB manifests for current Kubernetes versions. Pure: texts go in, and texts and
- * the changes come out. The verb reads and writes the files.
+ * the changes come out. The command reads and writes the files.
  */
 @NullMarked
 package io.setkeeper.manifests.modernize;

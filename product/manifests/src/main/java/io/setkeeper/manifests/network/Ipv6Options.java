@@ -1,7 +1,7 @@
 package io.setkeeper.manifests.network;
 
 import io.setkeeper.manifests.option.OptionEditor;
-import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.MongodSpec;
 import io.setkeeper.manifests.template.PodTemplate;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +14,7 @@ import tools.jackson.databind.JsonNode;
  * What a mongod's options say about IPv6. Without {@code --ipv6}, mongod neither listens on an IPv6
  * address nor connects to one, whatever it is told to bind.
  */
-public record Ipv6Options(Mongod mongod) {
+public record Ipv6Options(MongodSpec mongod) {
   /** The switch. */
   public static final String FLAG = "--ipv6";
 

@@ -3,8 +3,8 @@ package io.setkeeper.manifests.option;
 import io.setkeeper.manifests.UnusableManifest;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.manifests.template.Mongod;
 import io.setkeeper.manifests.template.MongodOption;
+import io.setkeeper.manifests.template.MongodSpec;
 import io.setkeeper.manifests.template.Origin;
 import io.setkeeper.manifests.template.PodPaths;
 import io.setkeeper.manifests.template.PodTemplate;
@@ -29,7 +29,7 @@ import tools.jackson.databind.node.StringNode;
  * The editor of mongod's options, wherever they are written: in the container's command, in a shell
  * script, or in a ConfigMap.
  */
-public record OptionEditor(PodTemplate template, Mongod mongod) {
+public record OptionEditor(PodTemplate template, MongodSpec mongod) {
   private static final JsonPointer DATA = JsonPointer.compile("/data");
 
   /** Adds a switch; empty if the manifests do not show mongod's command line. */
@@ -131,7 +131,7 @@ public record OptionEditor(PodTemplate template, Mongod mongod) {
         .map(it -> it.container().tree());
   }
 
-  private static Stream<MongodOption> commandLine(Mongod mongod) {
+  private static Stream<MongodOption> commandLine(MongodSpec mongod) {
     return mongod.options().stream().filter(option -> !option.isFromConfigFile());
   }
 

@@ -11,7 +11,7 @@ import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.template.BackupSupport;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.Container;
-import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.MongodSpec;
 import io.setkeeper.manifests.template.PodPaths;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.SidecarContract;
@@ -42,7 +42,7 @@ public final class BackupContainer {
   private static final String PORT = "SETKEEPER_BACKUP_PORT";
   private static final String DATA = "SETKEEPER_BACKUP_DATA";
   private static final String CA = "backup-ca";
-  private static final String CA_FOLDER = "/etc/setkeeper/backup-ca";
+  private static final String CA_DIRECTORY = "/etc/setkeeper/backup-ca";
 
   private BackupContainer() {}
 
@@ -79,8 +79,8 @@ public final class BackupContainer {
     volumes().forEach(editor.volumes()::add);
     options.keep().ifPresent(keep -> put(container, Retention.VARIABLE, keep));
     if (options.ca().isPresent()) {
-      put(container, "RESTIC_CACERT", CA_FOLDER + "/ca.crt");
-      PodEditor.mounts(container).add(PodEditor.readOnlyMount(CA, CA_FOLDER));
+      put(container, "RESTIC_CACERT", CA_DIRECTORY + "/ca.crt");
+      PodEditor.mounts(container).add(PodEditor.readOnlyMount(CA, CA_DIRECTORY));
       editor
           .volumes()
           .add(PodEditor.secretVolume(CA, options.ca().get(), Optional.empty(), "ca.crt"));
@@ -103,7 +103,7 @@ public final class BackupContainer {
     }
     PodEditor.NamedList mounts = PodEditor.mounts(container);
     set.member()
-        .mount(set.pod(), set.member().dataFolder())
+        .mount(set.pod(), set.member().dataDirectory())
         .ifPresent(
             data -> mounts.add(((ObjectNode) data.mount().deepCopy()).put("readOnly", true)));
     copies(set.keeper(), PodPaths.MOUNTS).forEach(mounts::add);
@@ -120,14 +120,16 @@ public final class BackupContainer {
     if (set.port() != HostPort.DEFAULT_PORT) {
       put(container, PORT, Integer.toString(set.port()));
     }
-    if (!set.member().dataFolder().equals("/data/db")) {
-      put(container, DATA, set.member().dataFolder());
+    if (!set.member().dataDirectory().equals("/data/db")) {
+      put(container, DATA, set.member().dataDirectory());
     }
     if (set.keeperPort() != SidecarContract.HTTP_PORT) {
       put(container, "SETKEEPER_HTTP_PORT", Integer.toString(set.keeperPort()));
     }
     addAccess(container, set.keeper());
-    set.mongod().variable(Mongod.TUNABLES).ifPresent(it -> put(container, Mongod.TUNABLES, it));
+    set.mongod()
+        .variable(MongodSpec.TUNABLES)
+        .ifPresent(it -> put(container, MongodSpec.TUNABLES, it));
   }
 
   /** The init container that copies the program from an image into a volume. */
@@ -180,11 +182,11 @@ public final class BackupContainer {
       ConfigMaps configMaps,
       Map<String, String> variables) {
     PodTemplate template = new StatefulSetObject(statefulSet).template(configMaps);
-    Optional<Mongod> found = template.member().filter(Mongod::mayBeMember);
+    Optional<MongodSpec> found = template.member().filter(MongodSpec::mayBeMember);
     if (found.isEmpty()) {
       return false;
     }
-    Mongod member = found.get();
+    MongodSpec member = found.get();
     Optional<String> obstacle =
         in(statefulSet)
             .map(_ -> "its pods have a container that makes backups already")
@@ -200,7 +202,7 @@ public final class BackupContainer {
     variables.forEach((name, value) -> put(container, name, value));
     put(container, SidecarContract.BACKUP_OF, namespace + "/" + Json.name(statefulSet));
     put(container, PORT, Integer.toString(member.port()));
-    put(container, DATA, member.dataFolder());
+    put(container, DATA, member.dataDirectory());
     addAccess(container, sidecar);
     Map<String, ObjectNode> mounts = mountsByPath(member.container().tree());
     copies(sidecar, PodPaths.MOUNTS)
@@ -217,7 +219,7 @@ public final class BackupContainer {
    * @param variables replace those of the same names
    */
   public static ObjectNode restoring(
-      String name, JsonNode statefulSet, Mongod member, Map<String, String> variables) {
+      String name, JsonNode statefulSet, MongodSpec member, Map<String, String> variables) {
     ObjectNode container = in(statefulSet).orElseThrow().deepCopy().put("name", name);
     variables.forEach((variable, value) -> put(container, variable, value));
     Map<String, ObjectNode> mounts = mountsByPath(container);
@@ -226,7 +228,7 @@ public final class BackupContainer {
     return container;
   }
 
-  private static ObjectNode beside(Mongod member) {
+  private static ObjectNode beside(MongodSpec member) {
     return Json.object().put("name", "backup").put("image", member.container().image());
   }
 

@@ -3,7 +3,7 @@ package io.setkeeper.manifests.pod;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.template.ImageUser;
 import io.setkeeper.manifests.template.KeyFileAccess;
-import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.MongodSpec;
 import io.setkeeper.manifests.template.PodTemplate;
 import java.util.List;
 import tools.jackson.databind.node.ArrayNode;
@@ -26,7 +26,7 @@ public enum KeyDelivery {
    * lacks, as in OpenShift.
    */
   public static KeyDelivery of(PodTemplate pod) {
-    Mongod mongod = pod.server().orElseThrow();
+    MongodSpec mongod = pod.server().orElseThrow();
     if (new KeyFileAccess(pod.spec(), mongod).dropsRoot()) {
       return COPY_FOR_IMAGE_USER;
     }

@@ -5,7 +5,7 @@ import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.template.Container;
-import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.MongodSpec;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.SecretEntry;
 import io.setkeeper.manifests.template.SidecarContract;
@@ -63,7 +63,7 @@ public record PodAuthentication(String secret, KeyDelivery delivery) {
 
   /** The mode of a template, or of a pod. */
   public static AuthMode modeOf(PodTemplate pod) {
-    return pod.server().map(Mongod::loginMode).orElse(AuthMode.OFF);
+    return pod.server().map(MongodSpec::authMode).orElse(AuthMode.OFF);
   }
 
   /** The Secret entry with its key file; empty if it has none, or has it from elsewhere. */
@@ -107,11 +107,11 @@ public record PodAuthentication(String secret, KeyDelivery delivery) {
   }
 
   private static boolean setOptions(PodEditor editor, AuthMode mode) {
-    Mongod server = editor.pod().server().orElseThrow();
+    MongodSpec server = editor.pod().server().orElseThrow();
     Predicate<String> removed =
         flag -> SWITCHES.contains(flag) || (mode == AuthMode.OFF && MEMBER_OPTIONS.contains(flag));
     List<List<String>> added = new ArrayList<>();
-    if (mode != AuthMode.OFF && server.loginMode() == AuthMode.OFF) {
+    if (mode != AuthMode.OFF && server.authMode() == AuthMode.OFF) {
       added.add(List.of(KEY_FILE, SERVER_FILE));
     }
     if (mode == AuthMode.TRANSITION) {

@@ -7,7 +7,7 @@ import io.setkeeper.manifests.model.Step;
 import io.setkeeper.manifests.option.OptionEditor;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.Container;
-import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.MongodSpec;
 import io.setkeeper.manifests.template.PodPaths;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.text.Edit;
@@ -122,7 +122,7 @@ public final class PodEditor {
    */
   public boolean replaceOptions(
       Predicate<String> flags, List<List<String>> added, Set<String> after) {
-    Mongod server = pod().server().orElseThrow();
+    MongodSpec server = pod().server().orElseThrow();
     Optional<JsonNode> edited = new OptionEditor(pod(), server).replace(flags, added, after);
     edited.ifPresent(it -> server.container().tree().asObject().setAll(it.asObject()));
     return edited.isPresent();

@@ -6,7 +6,7 @@ import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.template.ActiveTlsSecret;
 import io.setkeeper.manifests.template.Container;
-import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.MongodSpec;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.SecretEntry;
 import io.setkeeper.manifests.template.SidecarContract;
@@ -40,8 +40,8 @@ public record PodTls(TlsUse use, Optional<TlsSecret> secret, boolean anyClient) 
 
   /** Reads it from a pod or a template. A router has no sidecar that could differ from it. */
   public static PodTls of(PodTemplate pod) {
-    Optional<Mongod> server = pod.server();
-    TlsMode mode = server.map(Mongod::tlsMode).orElse(TlsMode.DISABLED);
+    Optional<MongodSpec> server = pod.server();
+    TlsMode mode = server.map(MongodSpec::tlsMode).orElse(TlsMode.DISABLED);
     boolean sidecars =
         pod.sidecars().stream()
             .findFirst()
@@ -59,7 +59,7 @@ public record PodTls(TlsUse use, Optional<TlsSecret> secret, boolean anyClient) 
     return client.variable(SidecarContract.TLS_ENABLED).filter("true"::equals).isPresent();
   }
 
-  private static Optional<TlsSecret> secretOf(PodTemplate pod, Mongod server) {
+  private static Optional<TlsSecret> secretOf(PodTemplate pod, MongodSpec server) {
     Optional<SecretEntry> ca =
         server.value("--tlsCAFile", "--sslCAFile").flatMap(path -> entry(pod, server, path));
     return server
@@ -69,7 +69,7 @@ public record PodTls(TlsUse use, Optional<TlsSecret> secret, boolean anyClient) 
         .map(it -> new TlsSecret(it.secret(), it.key(), ca.orElseThrow().key()));
   }
 
-  private static Optional<SecretEntry> entry(PodTemplate pod, Mongod server, String path) {
+  private static Optional<SecretEntry> entry(PodTemplate pod, MongodSpec server, String path) {
     return pod.mount(server.container(), path)
         .flatMap(
             it -> wholeSecret(it.volume()).map(name -> new SecretEntry(name, it.inVolume(path))));
@@ -173,7 +173,7 @@ public record PodTls(TlsUse use, Optional<TlsSecret> secret, boolean anyClient) 
 
   /** Other TLS options stay. Disabling TLS removes them all, because mongod would refuse them. */
   private boolean setOptions(PodEditor editor, PodTls before) {
-    Mongod server = editor.pod().server().orElseThrow();
+    MongodSpec server = editor.pod().server().orElseThrow();
     boolean hasMode = server.tlsMode() == use.mode();
     if (use.mode() == TlsMode.DISABLED) {
       return (hasMode && FILES.stream().noneMatch(server::has))

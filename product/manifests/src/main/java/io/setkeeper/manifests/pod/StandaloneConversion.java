@@ -5,7 +5,7 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.KeyFileAccess;
-import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.MongodSpec;
 import io.setkeeper.manifests.template.PodTemplate;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,7 +61,7 @@ public record StandaloneConversion(
   private boolean addVariables(ObjectNode server, PodTemplate template) {
     PodEditor.NamedList env =
         PodEditor.env(server)
-            .add(PodEditor.variable(Mongod.BITNAMI, "primary"))
+            .add(PodEditor.variable(MongodSpec.BITNAMI, "primary"))
             .add(PodEditor.variable("MONGODB_REPLICA_SET_NAME", setName));
     keySecret.ifPresent(
         it ->
@@ -76,7 +76,7 @@ public record StandaloneConversion(
       PodEditor editor, ObjectNode server, PodTemplate template, PodTemplate running) {
     List<String> words = new ArrayList<>(List.of("--replSet", setName));
     keySecret.ifPresent(_ -> words.addAll(List.of("--keyFile", keyFile())));
-    Optional<Mongod> mongod = template.mongod().filter(it -> takesArguments(it.container()));
+    Optional<MongodSpec> mongod = template.mongod().filter(it -> takesArguments(it.container()));
     if (mongod.isEmpty() || running.mongod().isEmpty()) {
       return false;
     }

@@ -31,7 +31,7 @@ final class BackupSnapshots implements Rule.OfSet {
   @Override
   public Stream<Step> due(DeclaredSet set, Bundle bundle, ModernizeOptions options) {
     return options.snapshotClass().stream()
-        .flatMap(name -> Stream.concat(variable(set, name), rights(set, bundle, options)));
+        .flatMap(name -> Stream.concat(variable(set, name), permissions(set, bundle, options)));
   }
 
   private static Stream<Step> variable(DeclaredSet set, String snapshotClass) {
@@ -63,7 +63,8 @@ final class BackupSnapshots implements Rule.OfSet {
         new Step(set.item(), edits, "backups from snapshots of class " + snapshotClass, WHY));
   }
 
-  private static Stream<Step> rights(DeclaredSet set, Bundle bundle, ModernizeOptions options) {
+  private static Stream<Step> permissions(
+      DeclaredSet set, Bundle bundle, ModernizeOptions options) {
     String name = SnapshotObjects.nameFor(set.name());
     return Stream.of("Role", "RoleBinding")
         .filter(kind -> bundle.find(kind, name, set.item()).isEmpty())

@@ -39,15 +39,15 @@ final class BackupWorkVolume implements Rule.OfSet {
 
   private static void change(
       DeclaredSet set, PodEditor editor, Quantity size, ModernizeOptions options) {
-    ObjectNode claim =
+    ObjectNode pvc =
         Json.with(
             volume(set, editor.pod()).retain("name", "ephemeral"),
             "ephemeral",
             "volumeClaimTemplate",
             "spec");
-    options.storageClass().ifPresent(name -> claim.put("storageClassName", name));
-    claim.putArray("accessModes").add("ReadWriteOnce");
-    Json.with(claim, "resources", "requests").put("storage", size.text());
+    options.storageClass().ifPresent(name -> pvc.put("storageClassName", name));
+    pvc.putArray("accessModes").add("ReadWriteOnce");
+    Json.with(pvc, "resources", "requests").put("storage", size.text());
     // These limits apply only to the node's disk.
     PodEditor.env(editor.pod().backup().orElseThrow().tree())
         .remove(Set.of(BackupDisk.LIMIT, BackupDisk.VOLUME_LIMIT)::contains);

@@ -19,7 +19,7 @@ import io.setkeeper.manifests.model.NetworkSettings;
 import io.setkeeper.manifests.model.RoutableNames;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.model.Step;
-import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.MongodSpec;
 import io.setkeeper.manifests.text.Edit;
 import io.setkeeper.manifests.text.Scalars;
 import io.setkeeper.manifests.text.Yaml;
@@ -116,7 +116,7 @@ public final class ExternalRoutes implements Rule.OfSet {
               .formatted(present.standby()));
     }
     if (names.pattern().isPresent()
-        && set.member().loginMode() != AuthMode.REQUIRED
+        && set.member().authMode() != AuthMode.REQUIRED
         && wish.externalType().isEmpty()
         && present.pattern().isEmpty()) {
       throw new UnusableManifest(
@@ -172,16 +172,16 @@ public final class ExternalRoutes implements Rule.OfSet {
         .toList();
   }
 
-  /** What the files do not show of TLS and an enforced login; empty if they show both. */
+  /** What the files do not show of TLS and enforced authentication; empty if they show both. */
   public static Optional<Diagnostic> lacks(DeclaredSet set) {
     return lacks(set.member());
   }
 
   /** The same for the options of a mongod. */
-  public static Optional<Diagnostic> lacks(Mongod mongod) {
+  public static Optional<Diagnostic> lacks(MongodSpec mongod) {
     boolean tls = mongod.tlsMode() != TlsMode.DISABLED;
-    boolean login = mongod.loginMode() == AuthMode.REQUIRED;
-    return new Protection(login, tls, Set.of()).lack();
+    boolean auth = mongod.authMode() == AuthMode.REQUIRED;
+    return new Protection(auth, tls, Set.of()).lack();
   }
 
   private static void require(

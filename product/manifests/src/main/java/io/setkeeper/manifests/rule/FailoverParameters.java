@@ -5,7 +5,7 @@ import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.ModernizeOptions;
 import io.setkeeper.manifests.model.Step;
 import io.setkeeper.manifests.option.OptionEditor;
-import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.MongodSpec;
 import java.util.stream.Stream;
 
 /**
@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 final class FailoverParameters implements Rule.OfSet {
   @Override
   public Stream<Step> due(DeclaredSet set, Bundle bundle, ModernizeOptions options) {
-    Mongod mongod = set.member();
+    MongodSpec mongod = set.member();
     if (!mongod.gaps().isEmpty() || mongod.version().filter(v -> !v.isSince(5, 0)).isPresent()) {
       return Stream.empty();
     }

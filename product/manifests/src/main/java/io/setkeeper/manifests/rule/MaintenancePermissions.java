@@ -193,17 +193,17 @@ public final class MaintenancePermissions implements Rule.OfSet {
   }
 
   private static String volumeRules(DeclaredSet set) {
-    List<String> claims =
-        set.claims().stream()
+    List<String> pvcs =
+        set.pvcs().stream()
             .flatMap(
-                claim ->
+                pvc ->
                     ResourceNames.pods(set.item().tree()).stream()
-                        .map(pod -> Json.name(claim) + "-" + pod))
+                        .map(pod -> Json.name(pvc) + "-" + pod))
             .toList();
     if (!Meta.annotation(set.item().tree(), MaintenanceAnnotations.REBUILD).equals("true")) {
-      return ResourceNames.item("", "persistentvolumeclaims", claims, "patch");
+      return ResourceNames.item("", "persistentvolumeclaims", pvcs, "patch");
     }
-    return ResourceNames.item("", "persistentvolumeclaims", claims, "patch, delete")
+    return ResourceNames.item("", "persistentvolumeclaims", pvcs, "patch, delete")
         + """
         # Before a rebuild, a dry run checks that a new PVC would be accepted.
         - apiGroups: [""]

@@ -32,8 +32,9 @@ public final class PvcStorageClasses implements Rule.OfSet {
     return options.storageClass().stream()
         .flatMap(
             wanted ->
-                IntStream.range(0, set.claims().size())
-                    .mapToObj(i -> step(set.item(), PodPaths.CLAIMS.appendIndex(i), wanted))
+                IntStream.range(0, set.pvcs().size())
+                    .mapToObj(
+                        i -> step(set.item(), PodPaths.CLAIM_TEMPLATES.appendIndex(i), wanted))
                     .flatMap(Optional::stream));
   }
 
@@ -41,11 +42,11 @@ public final class PvcStorageClasses implements Rule.OfSet {
    * The StorageClass that a PVC names; empty for the cluster's default. The annotation wins over
    * the field. An empty name means a volume without a class.
    */
-  public static Optional<String> of(JsonNode claim) {
+  public static Optional<String> of(JsonNode pvc) {
     for (JsonNode named :
         List.of(
-            Json.at(claim, "metadata", "annotations", WellKnownKeys.BETA_STORAGE_CLASS),
-            Json.at(claim, "spec", FIELD))) {
+            Json.at(pvc, "metadata", "annotations", WellKnownKeys.BETA_STORAGE_CLASS),
+            Json.at(pvc, "spec", FIELD))) {
       if (named.isString()) {
         return Optional.of(named.asString());
       }
@@ -54,12 +55,12 @@ public final class PvcStorageClasses implements Rule.OfSet {
   }
 
   private static Optional<Step> step(Item item, JsonPointer at, String wanted) {
-    JsonNode claim = item.tree().at(at);
+    JsonNode pvc = item.tree().at(at);
     List<Edit> edits = new ArrayList<>();
     AnnotationRemoval.remove(item, at.appendProperty("metadata"), WellKnownKeys.BETA_STORAGE_CLASS)
         .ifPresent(edits::add);
-    if (!wanted.equals(Json.text(claim, "spec", FIELD))) {
-      edits.add(set(at.appendProperty("spec"), claim, wanted));
+    if (!wanted.equals(Json.text(pvc, "spec", FIELD))) {
+      edits.add(set(at.appendProperty("spec"), pvc, wanted));
     }
     return edits.isEmpty()
         ? Optional.empty()
@@ -67,16 +68,16 @@ public final class PvcStorageClasses implements Rule.OfSet {
             new Step(
                 item,
                 edits,
-                "PVC template %s: %s %s".formatted(Json.name(claim), FIELD, wanted),
+                "PVC template %s: %s %s".formatted(Json.name(pvc), FIELD, wanted),
                 "requested with --storage-class"
-                    + of(claim)
+                    + of(pvc)
                         .filter(now -> !now.equals(wanted))
                         .map(now -> ", in place of " + now)
                         .orElse("")));
   }
 
-  private static Edit set(JsonPointer spec, JsonNode claim, String name) {
-    return Json.has(claim, "spec", FIELD)
+  private static Edit set(JsonPointer spec, JsonNode pvc, String name) {
+    return Json.has(pvc, "spec", FIELD)
         ? new Edit.Replace(spec.appendProperty(FIELD), StringNode.valueOf(name))
         : new Edit.Put(spec, FIELD + ": " + Scalars.text(name), Optional.of("resources"));
   }

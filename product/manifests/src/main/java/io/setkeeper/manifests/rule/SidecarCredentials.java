@@ -4,16 +4,16 @@ import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.SidecarContract;
 import java.util.List;
 
-/** What the sidecar has to connect to mongods with a login or with TLS. */
+/** What the sidecar has to connect to mongods with authentication or with TLS. */
 public final class SidecarCredentials {
-  private static final List<String> LOGIN =
+  private static final List<String> CREDENTIALS =
       List.of("MONGODB_USERNAME", "MONGO_USERNAME", "SETKEEPER_KEY_FILE", "MONGO_AUTH_MECHANISM");
 
   private SidecarCredentials() {}
 
-  /** Whether the sidecar has, or may have, a login. */
-  public static boolean hasLogin(Container sidecar) {
-    return sidecar.mayHaveMoreVariables() || LOGIN.stream().anyMatch(sidecar::hasVariable);
+  /** Whether the sidecar has, or may have, credentials. */
+  public static boolean hasCredentials(Container sidecar) {
+    return sidecar.mayHaveMoreVariables() || CREDENTIALS.stream().anyMatch(sidecar::hasVariable);
   }
 
   /** Whether the sidecar uses, or may use, TLS. */

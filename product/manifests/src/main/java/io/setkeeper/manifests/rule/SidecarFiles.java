@@ -8,7 +8,7 @@ import io.setkeeper.manifests.model.ModernizeOptions;
 import io.setkeeper.manifests.model.Step;
 import io.setkeeper.manifests.pod.PodEditor;
 import io.setkeeper.manifests.template.Container;
-import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.MongodSpec;
 import io.setkeeper.manifests.template.PodPaths;
 import io.setkeeper.manifests.template.SidecarContract;
 import io.setkeeper.manifests.text.Edit;
@@ -20,15 +20,15 @@ import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The rule that gives the sidecar the files that it needs to connect to a mongod with a login or
- * with TLS. They are in Secrets that mongod's container mounts.
+ * The rule that gives the sidecar the files that it needs to connect to a mongod with
+ * authentication or with TLS. They are in Secrets that mongod's container mounts.
  *
  * <p>The sidecar gets a volume of its own for each Secret. mongod wants a key file that only its
  * owner can read, and the sidecar runs as another user.
  */
 final class SidecarFiles implements Rule.OfSet {
 
-  private static final String FOLDER = "/etc/setkeeper";
+  private static final String DIRECTORY = "/etc/setkeeper";
 
   /**
    * A file that the sidecar needs.
@@ -50,8 +50,8 @@ final class SidecarFiles implements Rule.OfSet {
 
   private static Stream<Needed> needed(DeclaredSet set, Container sidecar) {
     List<Needed> files = new ArrayList<>();
-    Mongod member = set.member();
-    if (member.demandsLogin()) {
+    MongodSpec member = set.member();
+    if (member.requiresAuth()) {
       member
           .value("--keyFile")
           .ifPresent(
@@ -90,7 +90,8 @@ final class SidecarFiles implements Rule.OfSet {
         .map(mount -> step(set, sidecar, file, mount));
   }
 
-  private static Step step(DeclaredSet set, Container sidecar, Needed file, Mongod.Mount mount) {
+  private static Step step(
+      DeclaredSet set, Container sidecar, Needed file, MongodSpec.Mount mount) {
     String secret = Json.text(mount.volume(), "secret", "secretName");
     String volume = "setkeeper-" + Json.text(mount.volume(), "name");
     Optional<String> mounted =
@@ -98,7 +99,7 @@ final class SidecarFiles implements Rule.OfSet {
             .filter(m -> Json.text(m, "name").equals(volume))
             .map(m -> Json.text(m, "mountPath"))
             .findFirst();
-    String folder = mounted.orElseGet(() -> prefix(sidecar) + Json.text(mount.volume(), "name"));
+    String directory = mounted.orElseGet(() -> prefix(sidecar) + Json.text(mount.volume(), "name"));
     List<Edit> edits = new ArrayList<>();
     if (set.template().volume(volume).isEmpty()) {
       ObjectNode added = PodEditor.secretVolume(volume, secret, Optional.of(0444));
@@ -111,12 +112,12 @@ final class SidecarFiles implements Rule.OfSet {
       edits.add(new Edit.Append(PodPaths.POD.appendProperty("volumes"), Yaml.block(added)));
     }
     if (mounted.isEmpty()) {
-      String entry = "name: %s\nmountPath: %s\nreadOnly: true".formatted(volume, folder);
+      String entry = "name: %s\nmountPath: %s\nreadOnly: true".formatted(volume, directory);
       edits.add(new VariableSteps(set, sidecar).append(PodPaths.MOUNTS, entry));
     }
     edits.add(
         new VariableSteps(set, sidecar)
-            .add(file.variable(), folder + "/" + mount.inVolume(file.path())));
+            .add(file.variable(), directory + "/" + mount.inVolume(file.path())));
     return new Step(
         set.item(),
         edits,
@@ -126,6 +127,7 @@ final class SidecarFiles implements Rule.OfSet {
 
   /** The start of a new mount's path. Inside a mount of the user's, it could hide a file. */
   private static String prefix(Container sidecar) {
-    return FOLDER + (sidecar.mountPaths().anyMatch(it -> it.matches(FOLDER + "/?")) ? "-" : "/");
+    return DIRECTORY
+        + (sidecar.mountPaths().anyMatch(it -> it.matches(DIRECTORY + "/?")) ? "-" : "/");
   }
 }

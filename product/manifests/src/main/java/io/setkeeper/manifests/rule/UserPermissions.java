@@ -33,7 +33,7 @@ final class UserPermissions implements Rule.OfSet {
     UserAnnotations declared =
         UserAnnotations.of(Fields.strings(set.item().tree(), "metadata", "annotations"));
     UserObjects objects = new UserObjects(set.item().namespace(), set.name());
-    String name = objects.rightsName();
+    String name = objects.roleName();
     List<Step> steps = new ArrayList<>();
     Optional<Item> role = bundle.find("Role", name, set.item());
     role.flatMap(it -> update(it, objects, declared)).ifPresent(steps::add);

@@ -8,14 +8,14 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.ConfigDb;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.template.ConfigMaps;
-import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.MongodSpec;
 import io.setkeeper.manifests.template.PodTemplate;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The StatefulSets of a sharded cluster, derived from that of a replica set: with its images, port,
- * login, TLS and backups. {@link PartFile} adds the objects around each. Pure.
+ * authentication, TLS and backups. {@link PartFile} adds the objects around each. Pure.
  *
  * <p>Each method throws {@link UnusableManifest} if the model can't be copied safely.
  *
@@ -80,8 +80,8 @@ public record ClusterParts(
   }
 
   /** The mongod in a copy of the model's pod. A change of its container changes that pod. */
-  Mongod mongodIn(JsonNode pod) {
-    Mongod mongod =
+  MongodSpec mongodIn(JsonNode pod) {
+    MongodSpec mongod =
         new PodTemplate(pod, configMaps)
             .member()
             .orElseThrow(

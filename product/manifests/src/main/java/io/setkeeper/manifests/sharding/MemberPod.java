@@ -9,7 +9,7 @@ import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.pod.BackupContainer;
 import io.setkeeper.manifests.pod.PodEditor;
 import io.setkeeper.manifests.template.Container;
-import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.MongodSpec;
 import io.setkeeper.manifests.template.PodPaths;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.SidecarContract;
@@ -38,7 +38,7 @@ record MemberPod(ClusterParts parts, ClusterRole role) {
 
   ObjectNode fill(ObjectNode part, String setName) {
     ObjectNode pod = (ObjectNode) part.at(PodPaths.POD);
-    Mongod mongod = parts.mongodIn(pod);
+    MongodSpec mongod = parts.mongodIn(pod);
     requireOwnVolume(pod, mongod);
     // The model's config file stays in use, and sizes in it need the model's resources.
     boolean isSmall =
@@ -49,13 +49,13 @@ record MemberPod(ClusterParts parts, ClusterRole role) {
     ObjectNode container = mongod.container().tree().asObject();
     setOptions(editor, mongod, setName, isSmall);
     dropInitialData(editor, container);
-    List<ObjectNode> claims =
+    List<ObjectNode> pvcs =
         new StatefulSetObject(parts.model())
-            .claimTemplates().stream().map(MemberPod::emptyClaim).toList();
-    claims.forEach(claim -> Json.list(Json.with(part, "spec"), "volumeClaimTemplates").add(claim));
+            .claimTemplates().stream().map(MemberPod::emptyPvc).toList();
+    pvcs.forEach(pvc -> Json.list(Json.with(part, "spec"), "volumeClaimTemplates").add(pvc));
     if (isSmall) {
       SmallParts.capResources(container);
-      claims.forEach(SmallParts::capStorage);
+      pvcs.forEach(SmallParts::capStorage);
     }
     Fields.optional(parts.model(), "spec", "podManagementPolicy")
         .ifPresent(policy -> Json.with(part, "spec").put("podManagementPolicy", policy));
@@ -73,10 +73,10 @@ record MemberPod(ClusterParts parts, ClusterRole role) {
     return part;
   }
 
-  private void requireOwnVolume(JsonNode pod, Mongod mongod) {
+  private void requireOwnVolume(JsonNode pod, MongodSpec mongod) {
     if (mongod
-        .mount(pod, mongod.dataFolder())
-        .map(Mongod.Mount::volume)
+        .mount(pod, mongod.dataDirectory())
+        .map(MongodSpec.Mount::volume)
         .filter(it -> !it.isMissingNode() && !it.has("emptyDir") && !it.has("ephemeral"))
         .isPresent()) {
       throw parts.unusable(
@@ -89,7 +89,7 @@ record MemberPod(ClusterParts parts, ClusterRole role) {
    * Port and directory are pinned, because a role changes their defaults. These options win over a
    * config file.
    */
-  private void setOptions(PodEditor editor, Mongod mongod, String name, boolean isSmall) {
+  private void setOptions(PodEditor editor, MongodSpec mongod, String name, boolean isSmall) {
     if (mongod.options().stream()
         .anyMatch(it -> !it.known() && List.of("--port", "--dbpath").contains(it.flag()))) {
       throw parts.hiddenOptions("mongod's port or data directory is known only at run time");
@@ -99,7 +99,7 @@ record MemberPod(ClusterParts parts, ClusterRole role) {
             List.of("--replSet", name),
             List.of(role == ClusterRole.CONFIG ? "--configsvr" : "--shardsvr"),
             List.of("--port", Integer.toString(mongod.port())),
-            List.of("--dbpath", mongod.dataFolder()));
+            List.of("--dbpath", mongod.dataDirectory()));
     if (!editor.replaceOptions(
         flag -> IDENTITY.contains(flag) || (isSmall && SIZES.contains(flag)), options, Set.of())) {
       throw parts.hiddenOptions("a script that can't be edited safely starts mongod");
@@ -120,11 +120,11 @@ record MemberPod(ClusterParts parts, ClusterRole role) {
         .forEach(mongod::remove);
   }
 
-  private static ObjectNode emptyClaim(ObjectNode model) {
-    ObjectNode claim = model.deepCopy().retain("metadata", "spec");
-    Json.with(claim, "metadata").retain("name", "annotations");
-    Json.with(claim, "spec").remove(List.of("dataSource", "dataSourceRef", "volumeName"));
-    return claim;
+  private static ObjectNode emptyPvc(ObjectNode model) {
+    ObjectNode pvc = model.deepCopy().retain("metadata", "spec");
+    Json.with(pvc, "metadata").retain("name", "annotations");
+    Json.with(pvc, "spec").remove(List.of("dataSource", "dataSourceRef", "volumeName"));
+    return pvc;
   }
 
   private void setVariables(StatefulSetObject part) {

@@ -6,8 +6,8 @@ import io.setkeeper.manifests.pod.PodEditor;
 import io.setkeeper.manifests.pod.ServiceAccountToken;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.KnownImages;
-import io.setkeeper.manifests.template.Mongod;
 import io.setkeeper.manifests.template.MongodOption;
+import io.setkeeper.manifests.template.MongodSpec;
 import io.setkeeper.manifests.template.Origin;
 import io.setkeeper.manifests.template.PodTemplate;
 import java.util.LinkedHashMap;
@@ -26,8 +26,8 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The changes that turn a copy of the model's pod into a router. Only the files for login and TLS
- * stay, with the init containers that prepare them.
+ * The changes that turn a copy of the model's pod into a router. Only the files for authentication
+ * and TLS stay, with the init containers that prepare them.
  *
  * <p>A mongos opens no port until it reaches the config servers, so it has no liveness probe. After
  * SIGTERM it serves its clients for 15 more seconds.
@@ -45,7 +45,7 @@ record RouterPod(ClusterParts parts, String configDb) {
   ObjectNode fill(ObjectNode part) {
     PodEditor editor = PodEditor.of(part);
     ObjectNode pod = editor.spec();
-    Mongod mongod = parts.mongodIn(pod);
+    MongodSpec mongod = parts.mongodIn(pod);
     List<MongodOption> options = RouterOptions.of(mongod);
     ObjectNode mongos = container(mongod, options);
     PodEditor.mounts(mongos).set(mounts(pod, mongod, options)).omitIfEmpty();
@@ -65,7 +65,7 @@ record RouterPod(ClusterParts parts, String configDb) {
     return part;
   }
 
-  private ObjectNode container(Mongod mongod, List<MongodOption> options) {
+  private ObjectNode container(MongodSpec mongod, List<MongodOption> options) {
     ObjectNode model = (ObjectNode) mongod.container().tree();
     ObjectNode mongos =
         Json.object().put("name", "mongos").put("image", mongod.container().image());
@@ -100,9 +100,9 @@ record RouterPod(ClusterParts parts, String configDb) {
             .retain("imagePullPolicy", "securityContext", "resources", "terminationMessagePolicy"));
     mongod
         .container()
-        .variable(Mongod.TUNABLES)
-        .ifPresent(it -> PodEditor.env(mongos).put(PodEditor.variable(Mongod.TUNABLES, it)));
-    // mongos ignores it. The verbs build the routers' names from it.
+        .variable(MongodSpec.TUNABLES)
+        .ifPresent(it -> PodEditor.env(mongos).put(PodEditor.variable(MongodSpec.TUNABLES, it)));
+    // mongos ignores it. The commands build the routers' names from it.
     String domain = new StatefulSetObject(parts.model()).domain();
     PodEditor.env(mongos).add(PodEditor.variable("KUBERNETES_CLUSTER_DOMAIN", domain));
     SmallParts.capResources(mongos);
@@ -110,10 +110,10 @@ record RouterPod(ClusterParts parts, String configDb) {
   }
 
   /** The mounts with the files that the options name, and the one for the Unix socket. */
-  private List<JsonNode> mounts(JsonNode pod, Mongod mongod, List<MongodOption> options) {
+  private List<JsonNode> mounts(JsonNode pod, MongodSpec mongod, List<MongodOption> options) {
     Set<JsonNode> mounts = new LinkedHashSet<>();
     for (MongodOption option : options.stream().filter(it -> it.flag().endsWith("File")).toList()) {
-      Optional<Mongod.Mount> mount =
+      Optional<MongodSpec.Mount> mount =
           mongod.mount(pod, option.value()).filter(it -> !it.volume().isMissingNode());
       if (mount.isEmpty() || !mongod.mayFind(pod, option.value())) {
         throw parts.unusable(
@@ -147,7 +147,10 @@ record RouterPod(ClusterParts parts, String configDb) {
     editor.volumes().set(mounted.distinct().map(volume).toList()).omitIfEmpty();
   }
 
-  /** The options of a mongod that its routers need too: those for login, TLS and the network. */
+  /**
+   * The options of a mongod that its routers need too: those for authentication, TLS and the
+   * network.
+   */
   private static final class RouterOptions {
     private static final Pattern SHARED =
         Pattern.compile(
@@ -158,7 +161,7 @@ record RouterPod(ClusterParts parts, String configDb) {
     private static final Pattern TLS_ENTRY = Pattern.compile("net\\.(tls|ssl)\\.(\\w)(\\w+)");
 
     /** The options for a command line. Each is there once, although a config file may repeat it. */
-    static List<MongodOption> of(Mongod mongod) {
+    static List<MongodOption> of(MongodSpec mongod) {
       Map<String, MongodOption> options = new LinkedHashMap<>();
       for (MongodOption option : mongod.options().stream().map(RouterOptions::asFlag).toList()) {
         Matcher parameter = PARAMETER.matcher(option.value());

@@ -17,8 +17,8 @@ final class SmallParts {
   }
 
   /** At most a volume of 20Gi. */
-  static void capStorage(JsonNode claim) {
-    cap(Json.at(claim, "spec", "resources", "requests"), "storage", "20Gi");
+  static void capStorage(JsonNode pvc) {
+    cap(Json.at(pvc, "spec", "resources", "requests"), "storage", "20Gi");
   }
 
   private static void cap(JsonNode amounts, String resource, String most) {

@@ -93,7 +93,7 @@ record StatefulSetSkeleton(ClusterParts parts, String name) {
   }
 
   /**
-   * An account of the user's stays: it may pull the images, or be the login at the backups'
+   * A ServiceAccount of the user's stays: it may pull the images, or authenticate to the backups'
    * storage.
    */
   private void dropOwnAccount(ObjectNode pod) {

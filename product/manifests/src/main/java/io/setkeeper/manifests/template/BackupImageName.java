@@ -15,7 +15,7 @@ public final class BackupImageName {
 
   private BackupImageName() {}
 
-  /** The image beside a sidecar's; empty if that is no {@code FOLDER/keeper}, or has no tag. */
+  /** The image beside a sidecar's; empty if that is no {@code DIRECTORY/keeper}, or has no tag. */
   public static Optional<String> beside(String sidecar) {
     // A digest is that of the sidecar's image.
     String tagged = sidecar.replaceFirst("(:[^/@]+)@.*$", "$1");

@@ -17,8 +17,8 @@ public final class BackupSupport {
    *
    * @param pod the pod's spec
    */
-  public static Optional<String> obstacle(JsonNode pod, Mongod member) {
-    if (member.mount(pod, member.dataFolder()).isEmpty()) {
+  public static Optional<String> obstacle(JsonNode pod, MongodSpec member) {
+    if (member.mount(pod, member.dataDirectory()).isEmpty()) {
       return Optional.of("its mongods do not store their data on a volume");
     }
     return UNUSUAL_FILES.stream()
@@ -28,7 +28,7 @@ public final class BackupSupport {
   }
 
   /** Whether a mongod has an option. In a config file, it can be false. */
-  private static boolean isOn(Mongod member, String flag) {
+  private static boolean isOn(MongodSpec member, String flag) {
     return member.option(flag).filter(option -> !option.value().equals("false")).isPresent();
   }
 }

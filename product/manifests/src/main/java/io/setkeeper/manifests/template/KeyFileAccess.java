@@ -13,7 +13,7 @@ import tools.jackson.databind.JsonNode;
  *
  * @param pod the pod's spec
  */
-public record KeyFileAccess(JsonNode pod, Mongod mongod) {
+public record KeyFileAccess(JsonNode pod, MongodSpec mongod) {
   private static final int DEFAULT_MODE = 0644;
   private static final int GROUP_READS = 0040;
   private static final int NOT_THE_OWNER = 0077;
@@ -38,7 +38,7 @@ public record KeyFileAccess(JsonNode pod, Mongod mongod) {
     return Optional.of(CheckCode.KEY_FILE.error(problem, remedy));
   }
 
-  private Optional<Diagnostic> ofFile(Mongod.Mount mount, String path) {
+  private Optional<Diagnostic> ofFile(MongodSpec.Mount mount, String path) {
     Optional<JsonNode> source =
         Stream.of("secret", "configMap", "projected")
             .map(mount.volume()::path)

@@ -35,8 +35,8 @@ record MountedFiles(JsonNode pod, Container container, ConfigMaps configMaps)
   /** The mount that holds a path: the one with the longest matching path. */
   Optional<JsonNode> mount(String path) {
     return container.mounts().stream()
-        .filter(mount -> holds(folder(mount), path))
-        .max(Comparator.comparingInt(mount -> folder(mount).length()))
+        .filter(mount -> holds(directory(mount), path))
+        .max(Comparator.comparingInt(mount -> directory(mount).length()))
         .map(mount -> mount);
   }
 
@@ -48,18 +48,18 @@ record MountedFiles(JsonNode pod, Container container, ConfigMaps configMaps)
         .orElseGet(MissingNode::getInstance);
   }
 
-  private static boolean holds(String folder, String path) {
-    return path.equals(folder) || path.startsWith(folder.equals("/") ? "/" : folder + "/");
+  private static boolean holds(String directory, String path) {
+    return path.equals(directory) || path.startsWith(directory.equals("/") ? "/" : directory + "/");
   }
 
-  private static String folder(JsonNode mount) {
+  private static String directory(JsonNode mount) {
     String path = Json.text(mount, "mountPath");
     return path.length() > 1 && path.endsWith("/") ? path.substring(0, path.length() - 1) : path;
   }
 
   /** The path within the volume. */
   static String relative(JsonNode mount, String path) {
-    String below = path.substring(folder(mount).length()).replaceFirst("^/", "");
+    String below = path.substring(directory(mount).length()).replaceFirst("^/", "");
     String sub = Json.text(mount, "subPath");
     return sub.isEmpty() ? below : below.isEmpty() ? sub : sub + "/" + below;
   }

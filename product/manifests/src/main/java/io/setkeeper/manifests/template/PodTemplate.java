@@ -12,7 +12,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * What the pods of a template run. This is the only reader of a mongod's command line: sidecar,
- * sandbox, verbs, checks and {@code modernize} use it.
+ * sandbox, commands, checks and {@code modernize} use it.
  *
  * @param spec the pod's spec
  */
@@ -43,9 +43,11 @@ public record PodTemplate(JsonNode spec, ConfigMaps configMaps) {
   }
 
   /** The mount that holds a path of a container. */
-  public Optional<Mongod.Mount> mount(Container container, String path) {
+  public Optional<MongodSpec.Mount> mount(Container container, String path) {
     MountedFiles files = new MountedFiles(spec, container, configMaps);
-    return files.mount(path).map(it -> new Mongod.Mount(it, files.volume(Json.text(it, "name"))));
+    return files
+        .mount(path)
+        .map(it -> new MongodSpec.Mount(it, files.volume(Json.text(it, "name"))));
   }
 
   /** The Secret entry behind the file that one of these options of the server names. */
@@ -87,32 +89,34 @@ public record PodTemplate(JsonNode spec, ConfigMaps configMaps) {
    * The mongod of a replica set's member. Without a sidecar in the pod, it counts only if the
    * manifests show that it is one.
    */
-  public Optional<Mongod> member() {
+  public Optional<MongodSpec> member() {
     boolean managed = allContainers().stream().anyMatch(Container::isSidecar);
     return mongods()
-        .filter(mongod -> mongod.has("--replSet") || mongod.container().hasVariable(Mongod.BITNAMI))
+        .filter(
+            mongod -> mongod.has("--replSet") || mongod.container().hasVariable(MongodSpec.BITNAMI))
         .findFirst()
         .or(() -> mongods().filter(mongod -> managed && mongod.mayBeMember()).findFirst())
         .or(() -> managed ? mongod() : Optional.empty());
   }
 
   /** The first mongod, whether it is a member of a replica set or not. */
-  public Optional<Mongod> mongod() {
+  public Optional<MongodSpec> mongod() {
     return mongods().findFirst();
   }
 
   /** The first mongos. */
-  public Optional<Mongod> router() {
+  public Optional<MongodSpec> router() {
     return containers().stream()
         .filter(container -> !container.isSidecar() && !container.isBackup())
         .flatMap(
             container ->
-                Mongod.routerOf(container, new MountedFiles(spec, container, configMaps)).stream())
+                MongodSpec.routerOf(container, new MountedFiles(spec, container, configMaps))
+                    .stream())
         .findFirst();
   }
 
   /** The process that clients reach: the member, or else the router. */
-  public Optional<Mongod> server() {
+  public Optional<MongodSpec> server() {
     return member().or(this::router);
   }
 
@@ -121,7 +125,7 @@ public record PodTemplate(JsonNode spec, ConfigMaps configMaps) {
    * can open the files of a backup.
    */
   public List<Container> withServerImage() {
-    return server().map(Mongod::container).stream()
+    return server().map(MongodSpec::container).stream()
         .flatMap(
             server ->
                 Stream.concat(
@@ -137,7 +141,7 @@ public record PodTemplate(JsonNode spec, ConfigMaps configMaps) {
 
   /** What the pods are in a sharded cluster; empty for a plain replica set, and for other pods. */
   public Optional<ClusterRole> role() {
-    Optional<Mongod> member = member();
+    Optional<MongodSpec> member = member();
     if (member.isEmpty()) {
       return router().map(_ -> ClusterRole.ROUTER);
     }
@@ -146,10 +150,10 @@ public record PodTemplate(JsonNode spec, ConfigMaps configMaps) {
         .map(it -> it.flag().equals("--configsvr") ? ClusterRole.CONFIG : ClusterRole.SHARD);
   }
 
-  private Stream<Mongod> mongods() {
+  private Stream<MongodSpec> mongods() {
     return containers().stream()
         .filter(container -> !container.isSidecar() && !container.isBackup())
-        .flatMap(container -> Mongod.of(spec, container, configMaps).stream());
+        .flatMap(container -> MongodSpec.of(spec, container, configMaps).stream());
   }
 
   /**

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 /** The names and numbers on which manifests and the sidecar agree. */
 public final class SidecarContract {
 
-  /** The capability to drain the writes before a step-down between two login modes. */
+  /** The capability to drain the writes before a step-down between two authentication modes. */
   public static final String DRAINS_WRITES = "drain-writes";
 
   /** The capability to keep a drained shard until the user allows its removal. */

@@ -1,6 +1,6 @@
 package io.setkeeper.manifests.text;
 
-/** A stretch of a file's text. All parts, one after the other, are the whole text. */
+/** A range of a file's text. All parts, one after the other, are the whole text. */
 sealed interface Part permits Part.Between, ObjectText {
   String text();
 

@@ -47,7 +47,7 @@ public record UserObjects(String namespace, String statefulSet) {
   }
 
   /** The name of the Role and of the RoleBinding. */
-  public String rightsName() {
+  public String roleName() {
     return statefulSet + "-users";
   }
 
@@ -60,12 +60,12 @@ public record UserObjects(String namespace, String statefulSet) {
 
   /** The Role that allows the sidecars these Secrets, and no others. */
   public String role(UserAnnotations declared) {
-    return labelled(RBAC, "Role", rightsName()) + rules(declared);
+    return labelled(RBAC, "Role", roleName()) + rules(declared);
   }
 
   /** The RoleBinding, up to its metadata. */
   public String bindingHead() {
-    return labelled(RBAC, "RoleBinding", rightsName());
+    return labelled(RBAC, "RoleBinding", roleName());
   }
 
   /** The Role's field {@code rules}. */

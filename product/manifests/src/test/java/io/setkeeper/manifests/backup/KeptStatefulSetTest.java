@@ -35,7 +35,7 @@ class KeptStatefulSetTest {
   }
 
   @Test
-  void aSetThatIsScaledAwayIsNotKept() {
+  void aSetThatIsScaledToZeroIsNotKept() {
     assertThat(KeptStatefulSet.of(live(1, 0, "A", "b"))).isEmpty();
   }
 

@@ -92,18 +92,18 @@ class SnapshotObjectsTest {
   }
 
   @Test
-  void theClaimHasTheMembersClassAndIsLargerOnlyIfTheProofNeedsIt() {
-    ObjectNode claim = objects.claim(SOURCE, Json.object(), 1);
+  void thePvcHasTheMembersClassAndIsLargerOnlyIfTheRestoreTestNeedsIt() {
+    ObjectNode pvc = objects.pvc(SOURCE, Json.object(), 1);
 
-    assertThat(claim.at("/spec/storageClassName").asString()).isEqualTo("fast");
-    assertThat(claim.path("spec").has("volumeName")).isFalse();
-    assertThat(claim.findValuesAsString("storage")).containsExactly("100Gi");
-    assertThat(objects.claim(SOURCE, Json.object(), 150L << 30).findValuesAsString("storage"))
+    assertThat(pvc.at("/spec/storageClassName").asString()).isEqualTo("fast");
+    assertThat(pvc.path("spec").has("volumeName")).isFalse();
+    assertThat(pvc.findValuesAsString("storage")).containsExactly("100Gi");
+    assertThat(objects.pvc(SOURCE, Json.object(), 150L << 30).findValuesAsString("storage"))
         .containsExactly("150Gi");
   }
 
   @Test
-  void theSnapshotIsOfTheClaimWithTheData() {
+  void theSnapshotIsOfThePvcWithTheData() {
     assertThat(objects.snapshot("c").at("/spec/source/persistentVolumeClaimName").asString())
         .isEqualTo("data-mongo-2");
   }

@@ -72,7 +72,7 @@ class BroughtFilesTest {
     return new Bundle(List.of(ParsedFile.of("db.yaml", text)), "default");
   }
 
-  /** The findings of the verb check, each as one text. */
+  /** The findings of the command check, each as one text. */
   private static List<String> check(String text) {
     Requirements.checkSets(bundle(text));
     return Checks.run(Scope.ofFiles(bundle(text), Optional.empty())).stream()
@@ -323,7 +323,7 @@ class BroughtFilesTest {
   }
 
   @Test
-  void aSecretWithoutEntriesMayGetTheLoginLater() {
+  void aSecretWithoutEntriesMayGetTheCredentialsLater() {
     String text =
         KEYED
             .replace(", {name: MONGODB_USERNAME, value: a}", "")

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Small manifests that people have, what the checks find in them, and what modernize leaves. */
 class CasesTest {
-  private static final Path FOLDER =
+  private static final Path DIRECTORY =
       Path.of("src/test/resources/io/setkeeper/manifests/cases").toAbsolutePath();
   private static final ModernizeOptions OPTIONS =
       new ModernizeOptions(
@@ -56,7 +56,7 @@ class CasesTest {
         "no-volume | no-volume | no-volume"
       })
   void theCauseIsFoundAndFixedOrNamed(String file, String before, String after) throws IOException {
-    String text = Files.readString(FOLDER.resolve(file + ".yaml"));
+    String text = Files.readString(DIRECTORY.resolve(file + ".yaml"));
     Bundle objects = new Bundle(List.of(ParsedFile.of(file, text)), "default");
     assertThat(names(Checks.run(Scope.ofFiles(objects, Optional.empty()))))
         .isEqualTo(words(before));

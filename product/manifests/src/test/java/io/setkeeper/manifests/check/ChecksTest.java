@@ -90,7 +90,7 @@ class ChecksTest {
   }
 
   @Test
-  void theBackupProcessMustKnowTheSizeLimitOfItsWorkFolder() {
+  void theBackupProcessMustKnowTheSizeLimitOfItsWorkDirectory() {
     String backup =
         """
               - name: backup

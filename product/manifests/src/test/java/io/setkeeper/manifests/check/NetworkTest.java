@@ -354,7 +354,7 @@ class NetworkTest {
         "annotations: {linkerd.io/inject: enabled} |"
             + " config.beta.linkerd.io/proxy-enable-native-sidecar | linkerd.io/inject: disabled"
       })
-  void aProxyThatMayStopBeforeTheHandOverIsNamedWithItsAnnotation(
+  void aProxyThatMayStopBeforeTheSwitchoverIsNamedWithItsAnnotation(
       String marks, String remedy, String alternative) {
     String text = SET + namespace(marks);
 

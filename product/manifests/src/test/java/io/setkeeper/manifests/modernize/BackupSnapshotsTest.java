@@ -44,7 +44,7 @@ class BackupSnapshotsTest {
   }
 
   @Test
-  void theRightsAreThoseOfTheOverlay() throws IOException {
+  void thePermissionsAreThoseOfTheOverlay() throws IOException {
     String overlay =
         Files.readString(Path.of("../../deploy/overlays/backup-snapshots/access.yaml"));
 

@@ -62,24 +62,24 @@ class ChangesTest {
 
   @Test
   void aSidecarWithAUserGetsTheKeyFileTooBecauseNewMembersKnowNoUser() {
-    String withLogin =
+    String withAuth =
         with(
                 "rs0]",
                 "rs0, --keyFile, /keys/key]\n        volumeMounts: [{name: keys, mountPath: /keys}]")
             + "        - {name: MONGODB_USERNAME, value: root}\n"
             + "      volumes:\n      - {name: keys, secret: {secretName: keys}}\n";
 
-    assertThat(Runs.text(withLogin)).contains("SETKEEPER_KEY_FILE", "/etc/setkeeper/keys/key");
+    assertThat(Runs.text(withAuth)).contains("SETKEEPER_KEY_FILE", "/etc/setkeeper/keys/key");
     assertThat(
             Runs.text(
-                withLogin.replace(
+                withAuth.replace(
                     "env:",
                     "volumeMounts:\n        - {name: keys, mountPath: /etc/setkeeper}\n        env:")))
         .as("beside a folder that the sidecar has mounted")
         .contains("/etc/setkeeper-keys/key");
     assertThat(
             Runs.text(
-                withLogin.replace(
+                withAuth.replace(
                     "env:",
                     "volumeMounts:\n        - {name: setkeeper-keys, mountPath: /mine}\n        env:")))
         .as("where the sidecar has mounted it already")
@@ -479,7 +479,7 @@ class ChangesTest {
   }
 
   @Test
-  void anExistingRoleGetsTheVerbsThatItLacks() throws IOException {
+  void anExistingRoleGetsThePermissionsThatItLacks() throws IOException {
     String older = Golden.read("recipe/after.yaml").replace("[get, create, patch]", "[create]");
 
     Result result = Runs.of(older);

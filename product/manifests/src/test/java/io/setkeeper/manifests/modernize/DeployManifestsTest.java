@@ -27,7 +27,7 @@ import tools.jackson.databind.node.ObjectNode;
  * files and with comments that give the reasons.
  */
 class DeployManifestsTest {
-  private static final Path FOLDER = Path.of("../../deploy/manifests");
+  private static final Path DIRECTORY = Path.of("../../deploy/manifests");
 
   /**
    * An introspector that writes only the fields that a model knows, without those that it merely
@@ -43,7 +43,7 @@ class DeployManifestsTest {
   }
 
   private static List<Path> files() throws IOException {
-    try (Stream<Path> files = Files.list(FOLDER)) {
+    try (Stream<Path> files = Files.list(DIRECTORY)) {
       return files.filter(f -> !f.endsWith("kustomization.yaml")).sorted().toList();
     }
   }
@@ -155,10 +155,10 @@ class DeployManifestsTest {
     for (JsonNode object : Manifest.objects(deployed())) {
       Object typed = models.unmarshal(object.toString());
       JsonNode again = known.readTree(known.writeValueAsString(typed));
-      // The model adds fields to claims that their place already implies.
+      // The model adds fields to PVCs that their place already implies.
       again
           .at("/spec/volumeClaimTemplates")
-          .forEach(claim -> ((ObjectNode) claim).remove(List.of("apiVersion", "kind")));
+          .forEach(pvc -> ((ObjectNode) pvc).remove(List.of("apiVersion", "kind")));
       assertThat(again).as(typed.getClass().getSimpleName()).isEqualTo(object);
     }
   }

@@ -10,16 +10,16 @@ import java.nio.file.Path;
  * commit it.
  */
 final class Golden {
-  private static final Path FOLDER =
+  private static final Path DIRECTORY =
       Path.of("src/test/resources/io/setkeeper/manifests/modernize").toAbsolutePath();
 
   private Golden() {}
 
   static String read(String name) throws IOException {
-    return Files.readString(FOLDER.resolve(name));
+    return Files.readString(DIRECTORY.resolve(name));
   }
 
   static void check(String name, String text) {
-    ExpectedFile.check(FOLDER.resolve(name), text);
+    ExpectedFile.check(DIRECTORY.resolve(name), text);
   }
 }

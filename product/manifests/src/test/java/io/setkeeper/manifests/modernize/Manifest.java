@@ -30,7 +30,7 @@ record Manifest(
     ObjectNode template = spec.putObject("template");
     template.putObject("metadata").putObject("labels").put("app", "db").put("on", "yes");
     pod(template.putObject("spec"));
-    claim(spec.putArray("volumeClaimTemplates").addObject());
+    pvc(spec.putArray("volumeClaimTemplates").addObject());
     return set;
   }
 
@@ -56,9 +56,9 @@ record Manifest(
     }
   }
 
-  private void claim(ObjectNode claim) {
-    ObjectNode metadata = claim.putObject("metadata").put("name", "data");
-    ObjectNode spec = claim.putObject("spec");
+  private void pvc(ObjectNode pvc) {
+    ObjectNode metadata = pvc.putObject("metadata").put("name", "data");
+    ObjectNode spec = pvc.putObject("spec");
     spec.putArray("accessModes").add("ReadWriteOnce");
     spec.putObject("resources").putObject("requests").put("storage", "1Gi");
     if (annotated) {

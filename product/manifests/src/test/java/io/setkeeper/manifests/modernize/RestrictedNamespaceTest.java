@@ -69,7 +69,7 @@ class RestrictedNamespaceTest {
   }
 
   @Test
-  void aMongodThatRanAsRootIsToldToGiveItsFilesAway() {
+  void aMongodThatRanAsRootIsToldToChangeTheOwnerOfItsFiles() {
     String root = FILES.formatted("mongo:8.0") + "        securityContext: {runAsUser: 0}\n";
 
     assertThat(Runs.of(root, Runs.PLAIN).notes().toString()).contains("chown -R 999:999");

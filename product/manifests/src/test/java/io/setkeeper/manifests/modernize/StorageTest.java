@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The changes to claims and StorageClasses. */
+/** The changes to PVCs and StorageClasses. */
 class StorageTest {
   private static final String SET =
       """
@@ -41,7 +41,7 @@ class StorageTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"fast", "\"\""})
-  void anAnnotationStaysBecauseAChangedClaimWouldMeanToCreateTheStatefulSetAgain(String name) {
+  void anAnnotationStaysBecauseAChangedPvcWouldMeanToCreateTheStatefulSetAgain(String name) {
     String given = set("volume.beta.kubernetes.io/storage-class: " + name);
     assertThat(Runs.text(given)).contains(given.substring(given.indexOf("  volumeClaimTemplates")));
   }

@@ -11,7 +11,7 @@ import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.Container;
-import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.MongodSpec;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.text.ParsedFile;
 import java.util.Optional;
@@ -91,11 +91,11 @@ class ClusterPartsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {PLAIN, WITH_FILE, "[sh, -c, 'exec mongod --replSet rs0 --shardsvr']"})
-  void configServersGetTheirNameAndRoleAndKeepTheFolderOfTheVolume(String command) {
+  void configServersGetTheirNameAndRoleAndKeepTheDirectoryOfTheVolume(String command) {
     PodTemplate pod = pod(parts(command).configServers(5));
 
     assertThat(pod.role()).contains(ClusterRole.CONFIG);
-    assertThat(pod.member().flatMap(Mongod::setName)).contains("mongo-config");
+    assertThat(pod.member().flatMap(MongodSpec::setName)).contains("mongo-config");
     assertThat(pod.member().flatMap(it -> it.value("--dbpath"))).contains("/data/db");
     assertThat(pod.sidecars().getFirst().variable("CONFIG_SVR")).contains("true");
   }
@@ -132,7 +132,7 @@ class ClusterPartsTest {
   }
 
   @Test
-  void routersGetLoginAndTlsFromAConfigFileAndOnlyTheirVolumes() {
+  void routersGetAuthenticationAndTlsFromAConfigFileAndOnlyTheirVolumes() {
     ClusterParts parts = parts(WITH_FILE);
 
     PodTemplate pod = pod(parts.routers(parts.configServers(1), 2));
@@ -149,7 +149,7 @@ class ClusterPartsTest {
   }
 
   @Test
-  void anAccountOfTheUsersGetsTheRightsAndIsNotWrittenAgain() {
+  void anAccountOfTheUsersGetsThePermissionsAndIsNotWrittenAgain() {
     PartFile file = PartFile.of(parts(PLAIN).shard(1, 3));
 
     assertThat(file.objects())

@@ -14,7 +14,7 @@ class BackupImageNameTest {
     "ghcr.io/acme/keeper:1@sha256:ab, ghcr.io/acme/backup:1",
     "r.example:5000/keeper@sha256:ab, r.example:5000/backup:9"
   })
-  void itIsInTheFolderOfTheSidecarsImage(String sidecar, String backup) {
+  void itIsInTheDirectoryOfTheSidecarsImage(String sidecar, String backup) {
     assertThat(BackupImageName.beside(sidecar, "9")).hasValue(backup);
   }
 

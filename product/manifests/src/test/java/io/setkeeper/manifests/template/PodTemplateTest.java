@@ -17,7 +17,7 @@ class PodTemplateTest {
     return YAMLMapper.shared().readTree(text);
   }
 
-  private static Optional<Mongod> member(String image, String command, String more) {
+  private static Optional<MongodSpec> member(String image, String command, String more) {
     String pod =
         """
         containers:
@@ -30,7 +30,7 @@ class PodTemplateTest {
     return new PodTemplate(yaml(pod), ConfigMaps.NONE).member();
   }
 
-  private static Mongod member(String command) {
+  private static MongodSpec member(String command) {
     return member("mongo:7.0", command, "").orElseThrow();
   }
 
@@ -69,7 +69,7 @@ class PodTemplateTest {
 
   @Test
   void aNameThatOnlyTheRunningPodKnowsIsUnknown() {
-    Mongod member =
+    MongodSpec member =
         member(
             "command: [mongod, --replSet, $(RS)]\n"
                 + "  env: [{name: RS, valueFrom: {secretKeyRef: {name: a, key: b}}}]");
@@ -106,7 +106,7 @@ class PodTemplateTest {
       setParameter: {failIndexKeyTooLong: false}
       """;
 
-  private static Mongod configured(String volume, String path, String config) {
+  private static MongodSpec configured(String volume, String path, String config) {
     JsonNode pod =
         yaml(
             """
@@ -140,12 +140,12 @@ class PodTemplateTest {
         "emptyDir: {} | /etc/mongo/mongod.conf"
       })
   void theConfigFileOfAConfigMapIsRead(String volume, String path) {
-    Mongod member = configured(volume, path, CONFIG);
+    MongodSpec member = configured(volume, path, CONFIG);
 
     assertThat(member.gaps()).isEmpty();
     assertThat(member.setName()).contains("rs0");
     assertThat(member.port()).isEqualTo(27117);
-    assertThat(member.demandsLogin()).isTrue();
+    assertThat(member.requiresAuth()).isTrue();
     assertThat(member.listensForOthers()).isFalse();
     assertThat(member.value("--setParameter")).contains("failIndexKeyTooLong=false");
     assertThat(member.option("--journal").orElseThrow().origin())
@@ -154,19 +154,19 @@ class PodTemplateTest {
 
   @Test
   void aConfigFileFromBeforeYamlIsRead() {
-    Mongod member =
+    MongodSpec member =
         configured(
             "configMap: {name: db-conf}",
             "/etc/mongo/mongod.conf",
             "# old\nreplSet = rs0\nport=27117\nauth = false\nbind_ip = 0.0.0.0\n");
     assertThat(member.setName()).contains("rs0");
     assertThat(member.port()).isEqualTo(27117);
-    assertThat(member.demandsLogin()).isFalse();
+    assertThat(member.requiresAuth()).isFalse();
   }
 
   @Test
   void aConfigFileThatNobodyShowsIsAGap() {
-    Mongod member = configured("secret: {secretName: conf}", "/etc/mongo/mongod.conf", CONFIG);
+    MongodSpec member = configured("secret: {secretName: conf}", "/etc/mongo/mongod.conf", CONFIG);
     assertThat(member.gaps()).singleElement().asString().contains("/etc/mongo/mongod.conf");
     assertThat(member.mayBeMember()).isTrue();
   }
@@ -193,14 +193,14 @@ class PodTemplateTest {
       })
   void argumentsThatOnlyTheRunningPodKnowsAreAGap(String command) {
     String sidecar = "- {name: side, image: cvallance/mongo-k8s-sidecar}";
-    Mongod member = member("mongo:7.0", command, sidecar).orElseThrow();
+    MongodSpec member = member("mongo:7.0", command, sidecar).orElseThrow();
     assertThat(member.gaps()).singleElement().asString().contains("known only at run time");
     assertThat(member.listensForOthers()).isTrue();
   }
 
   @Test
   void aVariableMadeOfAnUnknownOneIsUnknown() {
-    Mongod member =
+    MongodSpec member =
         member(
             "command: [mongod, --replSet, $(RS)]\n"
                 + "  env: [{name: NS, valueFrom: {fieldRef: {fieldPath: a}}},"
@@ -210,7 +210,7 @@ class PodTemplateTest {
 
   @Test
   void aMongodWithTheSidecarsVariablesIsNoSidecar() {
-    Mongod member =
+    MongodSpec member =
         member(
             "args: [--replSet, rs0]\n"
                 + "  env: [{name: MONGO_SIDECAR_POD_LABELS, value: app=db}]");

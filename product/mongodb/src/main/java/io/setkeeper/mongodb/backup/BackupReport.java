@@ -24,16 +24,16 @@ import org.bson.json.JsonParseException;
  *
  * @param at when it was reported
  * @param windows the seconds that can be restored, in order
- * @param copied the time of the newest copy
- * @param proof the last proof
- * @param trouble what keeps the next copy from being made; empty if nothing does
+ * @param copied the time of the newest base backup
+ * @param restoreTest the last restore test
+ * @param trouble what keeps the next base backup from being made; empty if nothing does
  * @param earlier the earlier replica sets that can be restored, in order. A sidecar that does not
  *     know this field drops it.
- * @param snapshotFault why the last copy could not be taken from a VolumeSnapshot; empty if it
- *     could, or if none is wanted
+ * @param snapshotFault why the last base backup could not be taken from a VolumeSnapshot; empty if
+ *     it could, or if none is wanted
  * @param period the time of which every second is kept; empty if the process or its sidecar does
  *     not say it
- * @param progress how far the present copy has come
+ * @param progress how far the present base backup has come
  * @param topology that of the sharded cluster, if the set is its config servers
  * @param maintenanceFaults why old backups can't be deleted, or the list of shards can't be saved
  */
@@ -42,7 +42,7 @@ public record BackupReport(
     Instant at,
     List<Window> windows,
     Optional<Instant> copied,
-    Optional<RestoreTestResult> proof,
+    Optional<RestoreTestResult> restoreTest,
     String trouble,
     List<EarlierSet> earlier,
     String snapshotFault,
@@ -79,13 +79,13 @@ public record BackupReport(
       Instant at,
       List<Window> windows,
       Optional<Instant> copied,
-      Optional<RestoreTestResult> proof,
+      Optional<RestoreTestResult> restoreTest,
       String trouble) {
     this(
         at,
         windows,
         copied,
-        proof,
+        restoreTest,
         trouble,
         List.of(),
         "",
@@ -194,7 +194,7 @@ public record BackupReport(
     BsonArray all = new BsonArray(windows.stream().map(BackupReport::document).toList());
     BsonDocument json = new BsonDocument("at", seconds(at)).append("windows", all);
     copied.ifPresent(time -> json.append("copied", seconds(time)));
-    proof.ifPresent(
+    restoreTest.ifPresent(
         p ->
             json.append(
                 "proof",

@@ -7,9 +7,9 @@ import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
 /**
- * The request to make a copy of a time or later. It is an annotation of the StatefulSet, and such a
- * base backup fulfils it. So nobody has to remove it, and it outlasts the process that makes the
- * backups.
+ * The request to make a base backup of a time or later. It is an annotation of the StatefulSet, and
+ * such a base backup fulfils it. So nobody has to remove it, and it outlasts the process that makes
+ * the backups.
  */
 public final class BackupRequest {
 

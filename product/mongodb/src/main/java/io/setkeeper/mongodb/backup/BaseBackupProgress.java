@@ -43,7 +43,7 @@ public record BaseBackupProgress(String step, Optional<Lock> lock, Optional<Fail
     }
   }
 
-  /** Why the copy of an order was not made. */
+  /** Why the base backup of a request was not made. */
   public record Failure(Instant order, String why) {}
 
   public BaseBackupProgress with(Lock next) {

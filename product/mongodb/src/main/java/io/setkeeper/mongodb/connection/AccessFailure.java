@@ -4,10 +4,12 @@ import io.setkeeper.core.state.Mongod;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The causes of a failed command that only another login or other TLS settings end. Pure. */
+/**
+ * The causes of a failed command that only other credentials or other TLS settings resolve. Pure.
+ */
 public final class AccessFailure {
-  static final String NO_LOGIN = "it requires authentication";
-  static final String WRONG_LOGIN = "it rejects the credentials";
+  static final String NO_CREDENTIALS = "it requires authentication";
+  static final String WRONG_CREDENTIALS = "it rejects the credentials";
   static final String NO_ROLE = "the user needs the role root";
   static final String WRONG_CERTIFICATE = "its certificate is not accepted";
 
@@ -46,7 +48,7 @@ public final class AccessFailure {
     return Optional.of(Kind.AUTHENTICATION)
         .filter(
             _ ->
-                Stream.of(WRONG_LOGIN, WRONG_KEY, WRONG_USER_AND_KEY, KEY_INSTEAD)
+                Stream.of(WRONG_CREDENTIALS, WRONG_KEY, WRONG_USER_AND_KEY, KEY_INSTEAD)
                     .anyMatch(why::contains));
   }
 
@@ -57,6 +59,7 @@ public final class AccessFailure {
 
   /** Whether this is why the state of a mongod is unknown. */
   public static boolean isIn(String why) {
-    return Stream.of(NO_LOGIN, WRONG_LOGIN, NO_ROLE, WRONG_CERTIFICATE).anyMatch(why::contains);
+    return Stream.of(NO_CREDENTIALS, WRONG_CREDENTIALS, NO_ROLE, WRONG_CERTIFICATE)
+        .anyMatch(why::contains);
   }
 }

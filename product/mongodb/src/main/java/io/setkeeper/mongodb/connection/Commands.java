@@ -61,22 +61,24 @@ public interface Commands {
   }
 
   /**
-   * Whether commands are sent without a login, under the localhost exception, because the mongod
-   * does not know the user. It has no user at all then.
+   * Whether commands are sent without authentication, under the localhost exception, because the
+   * mongod does not know the user. It has no user at all then.
    */
   default boolean isGuest() {
     return false;
   }
 
   /**
-   * Whether commands are sent with the login of the set's key file, because the mongod does not
-   * know the user.
+   * Whether commands are sent with the credentials of the set's key file, because the mongod does
+   * not know the user.
    */
   default boolean isPeer() {
     return false;
   }
 
-  /** Whether the mongod said in its last hello that it is an arbiter. This needs no login. */
+  /**
+   * Whether the mongod said in its last hello that it is an arbiter. This needs no authentication.
+   */
   default boolean isArbiter() {
     return false;
   }

@@ -31,14 +31,14 @@ import org.jspecify.annotations.Nullable;
  * A direct connection to one mongod. The driver's own heartbeat reports when the mongod changes.
  * From 4.4 on, the server pushes each change at once.
  *
- * <p>If a mongod on loopback does not know the user yet, commands are sent without a login.
+ * <p>If a mongod on loopback does not know the user yet, commands are sent without authentication.
  * MongoDB's localhost exception allows a few of them as long as there is no user at all (manual:
  * localhost exception; recorded: with_keyfile). The first command that it refuses is sent again
- * with the login, so the exception is no longer used as soon as there is a user.
+ * with the credentials, so the exception is no longer used as soon as there is a user.
  *
- * <p>If the set's key file is given, it is the login for a mongod that does not know the user, at
- * any address and for every command. When such a mongod reports a change in its set, it may know
- * the user by now. So the user's login is tried again.
+ * <p>If the set's key file is given, it is used to authenticate to a mongod that does not know the
+ * user, at any address and for every command. When such a mongod reports a change in its set, it
+ * may know the user by now. So the user's credentials are tried again.
  *
  * <p>If nothing gives access, the answer stands for a while ({@link RejectedCredentials}).
  */
@@ -49,7 +49,7 @@ public final class Connection implements Commands, AutoCloseable {
   private final Session session;
   private final boolean hasUser;
   private final Optional<PeerAuthentication> key;
-  private final RejectedCredentials refusedLogin;
+  private final RejectedCredentials rejectedCredentials;
   private final ReplyCache replyCache = new ReplyCache();
   private volatile @Nullable Session guest;
   private volatile boolean usesKey;
@@ -57,7 +57,7 @@ public final class Connection implements Commands, AutoCloseable {
   private volatile boolean connected;
   private volatile boolean inNoSet;
   private volatile boolean arbiter;
-  private volatile boolean lacksLogin;
+  private volatile boolean lacksCredentials;
   private volatile @Nullable Throwable lastError;
 
   /**
@@ -78,9 +78,9 @@ public final class Connection implements Commands, AutoCloseable {
     this.timeouts = timeouts;
     this.tls = tls;
     this.hasUser = credentials.isPresent();
-    this.key = keyFile.map(file -> new PeerAuthentication(file, login -> open(Optional.of(login))));
+    this.key = keyFile.map(file -> new PeerAuthentication(file, ofKey -> open(Optional.of(ofKey))));
     this.usesKey = !hasUser;
-    this.refusedLogin = new RejectedCredentials(keyFile, System::nanoTime);
+    this.rejectedCredentials = new RejectedCredentials(keyFile, System::nanoTime);
     this.session =
         new Session(
             ClientFactory.open(target, timeouts, credentials, tls, listener(onChange)),
@@ -159,19 +159,19 @@ public final class Connection implements Commands, AutoCloseable {
     return arbiter;
   }
 
-  /** Tries the user's login again, because the user was created. */
+  /** Tries the user's credentials again, because the user was created. */
   public void userIsCreated() {
     userMayBeKnown = true;
   }
 
-  /** Why the mongod refuses the login, as of the last attempt; empty if it accepts it. */
-  public Optional<String> loginRefusal() {
-    return refusedLogin.answer().map(answer -> Failures.words(explained(answer)));
+  /** Why the mongod refuses the credentials, as of the last attempt; empty if it accepts them. */
+  public Optional<String> authRefusal() {
+    return rejectedCredentials.answer().map(answer -> Failures.words(explained(answer)));
   }
 
-  /** Whether the mongod requires a login, and none was given. */
-  public boolean lacksLogin() {
-    return lacksLogin;
+  /** Whether the mongod requires authentication, and no credentials were given. */
+  public boolean lacksCredentials() {
+    return lacksCredentials;
   }
 
   /** Whether the driver's last heartbeat was answered. */
@@ -198,13 +198,13 @@ public final class Connection implements Commands, AutoCloseable {
     try {
       if (userMayBeKnown) {
         userMayBeKnown = false;
-        refusedLogin.forget();
-        lacksLogin = false;
+        rejectedCredentials.forget();
+        lacksCredentials = false;
         if (hasUser) {
           leaveAsPeer();
         }
       }
-      Optional<MongoSecurityException> refused = refusedLogin.standing();
+      Optional<MongoSecurityException> refused = rejectedCredentials.standing();
       if (refused.isPresent()) {
         throw explained(refused.get());
       }
@@ -214,7 +214,7 @@ public final class Connection implements Commands, AutoCloseable {
       Session without = guest;
       return without == null ? asUser(command) : asGuest(without, command);
     } catch (MongoCommandException e) {
-      lacksLogin = !hasUser && key.isEmpty() && Failures.demandsLogin(e);
+      lacksCredentials = !hasUser && key.isEmpty() && Failures.requiresAuth(e);
       throw e;
     } catch (MongoTimeoutException e) {
       // The driver's message lists its whole view of the server. The error of its heartbeat says
@@ -229,18 +229,18 @@ public final class Connection implements Commands, AutoCloseable {
   private <T> T asUser(Function<MongoClient, T> command) {
     try {
       T reply = session.run(command);
-      refusedLogin.forget();
+      rejectedCredentials.forget();
       return reply;
     } catch (MongoSecurityException e) {
-      if (Failures.isWrongLogin(e) && key.isPresent()) {
+      if (Failures.isAuthFailure(e) && key.isPresent()) {
         usesKey = true;
         return asPeer(key.get(), command);
       }
-      if (!Failures.isWrongLogin(e)) {
+      if (!Failures.isAuthFailure(e)) {
         throw e;
       }
       if (!isLoopback()) {
-        refusedLogin.add(e);
+        rejectedCredentials.add(e);
         throw explained(e);
       }
       Session without = open(Optional.empty());
@@ -249,22 +249,22 @@ public final class Connection implements Commands, AutoCloseable {
     }
   }
 
-  /** Runs a command with the login of the key file. */
+  /** Runs a command with the credentials of the key file. */
   private <T> T asPeer(PeerAuthentication byKey, Function<MongoClient, T> command) {
     try {
       T reply = byKey.run(command);
-      refusedLogin.forget();
+      rejectedCredentials.forget();
       return reply;
     } catch (MongoSecurityException e) {
       boolean isUnusable = e.getCause() == null;
-      if (isUnusable || Failures.isWrongLogin(e)) {
+      if (isUnusable || Failures.isAuthFailure(e)) {
         leaveAsPeer();
       }
-      if (!Failures.isWrongLogin(e)) {
+      if (!Failures.isAuthFailure(e)) {
         throw e;
       }
       MongoSecurityException neither = byKey.refused(hasUser);
-      refusedLogin.add(neither);
+      rejectedCredentials.add(neither);
       throw neither;
     }
   }
@@ -276,11 +276,13 @@ public final class Connection implements Commands, AutoCloseable {
   }
 
   /**
-   * Adds the remedy to a failed login if the mongod is in no set: it has no config, or is not a
-   * member of the one that it has. Its hello says so, which needs no login.
+   * Adds the remedy to a failed authentication if the mongod is in no set: it has no config, or is
+   * not a member of the one that it has. Its hello says so, which needs no authentication.
    */
-  private MongoSecurityException explained(MongoSecurityException wrongLogin) {
-    return inNoSet && Failures.isWrongLogin(wrongLogin) ? KeyFile.missing(wrongLogin) : wrongLogin;
+  private MongoSecurityException explained(MongoSecurityException authFailure) {
+    return inNoSet && Failures.isAuthFailure(authFailure)
+        ? KeyFile.missing(authFailure)
+        : authFailure;
   }
 
   private void leaveAsPeer() {
@@ -290,7 +292,7 @@ public final class Connection implements Commands, AutoCloseable {
 
   /**
    * Runs a command under the localhost exception. A mongod that answers with code 13 has done
-   * nothing, so the same command can be sent again with the login.
+   * nothing, so the same command can be sent again with the credentials.
    */
   private <T> T asGuest(Session without, Function<MongoClient, T> command) {
     try {
@@ -302,15 +304,15 @@ public final class Connection implements Commands, AutoCloseable {
       try {
         T reply = session.run(command);
         leaveAsGuest();
-        refusedLogin.forget();
+        rejectedCredentials.forget();
         return reply;
-      } catch (MongoSecurityException wrongLogin) {
-        if (Failures.demandsLogin(refused)) {
+      } catch (MongoSecurityException authFailure) {
+        if (Failures.requiresAuth(refused)) {
           leaveAsGuest();
-          if (Failures.isWrongLogin(wrongLogin)) {
-            refusedLogin.add(wrongLogin);
+          if (Failures.isAuthFailure(authFailure)) {
+            rejectedCredentials.add(authFailure);
           }
-          throw explained(wrongLogin);
+          throw explained(authFailure);
         }
         throw refused;
       }
@@ -348,8 +350,9 @@ public final class Connection implements Commands, AutoCloseable {
   }
 
   /**
-   * When a mongod refuses a login, the driver takes it for unreachable until its next heartbeat.
-   * That is no change of the mongod: a pass that began for it would only try the login again.
+   * When a mongod refuses credentials, the driver takes it for unreachable until its next
+   * heartbeat. That is no change of the mongod: a pass that began for it would only try to
+   * authenticate again.
    */
   private ServerListener listener(Runnable onChange) {
     return new ServerListener() {

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The login of a MongoDB user.
+ * The credentials of a MongoDB user.
  *
  * @param password never printed; empty for MONGODB-X509
  * @param authSource the database that the user is in, admin by default
@@ -42,9 +42,11 @@ public record Credentials(
     return new Credentials(user, password, DEFAULT_SOURCE, Optional.empty());
   }
 
-  /** The login of the members themselves, with a key of their key file. It allows everything. */
+  /**
+   * The credentials of the members themselves, with a key of their key file. It allows everything.
+   */
   public static Credentials ofMembers(String key) {
-    return KeyFile.login(key);
+    return KeyFile.credentials(key);
   }
 
   /**

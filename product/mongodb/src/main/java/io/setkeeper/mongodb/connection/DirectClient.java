@@ -22,7 +22,7 @@ public final class DirectClient {
   /**
    * Opens a client.
    *
-   * @param access login and TLS; the key file is the login if there is no user
+   * @param access authentication and TLS; the key file is used to authenticate if there is no user
    * @param name the application name of its connections
    * @param timeout the time for which a command waits until the mongod can be reached
    * @throws IllegalArgumentException if the key file or one of the TLS settings is invalid; the
@@ -80,7 +80,8 @@ public final class DirectClient {
                         .hosts(List.of(new ServerAddress(mongod.host(), mongod.port())))
                         .serverSelectionTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS))
             .applyToServerSettings(s -> s.minHeartbeatFrequency(50, TimeUnit.MILLISECONDS));
-    Optional<Credentials> key = access.keyFile().map(file -> KeyFile.logins(file).getFirst());
+    Optional<Credentials> key =
+        access.keyFile().map(file -> KeyFile.readCredentials(file).getFirst());
     access.credentials().or(() -> key).ifPresent(user -> settings.credential(user.forDriver()));
     access
         .tls()

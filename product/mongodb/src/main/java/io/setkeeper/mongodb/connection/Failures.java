@@ -81,7 +81,7 @@ public final class Failures {
   }
 
   /** Whether the server does not know the user, or rejects the password. */
-  public static boolean isWrongLogin(MongoException e) {
+  public static boolean isAuthFailure(MongoException e) {
     return e instanceof MongoSecurityException
         && e.getCause() instanceof MongoCommandException command
         && (command.getErrorCode() == ErrorCodes.AUTHENTICATION_FAILED
@@ -91,7 +91,7 @@ public final class Failures {
   /**
    * Whether the server does nothing for a client that has not logged in (recorded: with_keyfile).
    */
-  static boolean demandsLogin(MongoException e) {
+  static boolean requiresAuth(MongoException e) {
     return e instanceof MongoCommandException command
         && command.getErrorCode() == ErrorCodes.UNAUTHORIZED
         && command.getErrorMessage().contains("requires authentication");
@@ -117,10 +117,10 @@ public final class Failures {
       return "it is shutting down";
     }
     if (e instanceof MongoSecurityException) {
-      return login(e);
+      return authFailure(e);
     }
-    if (demandsLogin(e)) {
-      return AccessFailure.NO_LOGIN
+    if (requiresAuth(e)) {
+      return AccessFailure.NO_CREDENTIALS
           + " ("
           + reply(e)
           + "): set MONGODB_USERNAME and MONGODB_PASSWORD";
@@ -157,9 +157,9 @@ public final class Failures {
     return false;
   }
 
-  private static String login(MongoException e) {
+  private static String authFailure(MongoException e) {
     return e.getCause() instanceof MongoCommandException refused
-        ? AccessFailure.WRONG_LOGIN
+        ? AccessFailure.WRONG_CREDENTIALS
             + " (%s): check MONGODB_USERNAME, MONGODB_PASSWORD and".formatted(reply(refused))
             + " the user's database, MONGODB_DATABASE"
         // The driver's message names the user and hides the password.

@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stream of what one mongod reports about its set in hello. This needs no login. From 4.4 on, the
- * server pushes each change at once. Before 4.4, it is asked every two seconds.
+ * A stream of what one mongod reports about its set in hello. This needs no authentication. From
+ * 4.4 on, the server pushes each change at once. Before 4.4, it is asked every two seconds.
  */
 public final class HelloStream implements AutoCloseable {
   private static final Duration EVERY = Duration.ofSeconds(2);
@@ -59,7 +59,7 @@ public final class HelloStream implements AutoCloseable {
    *
    * @param address its address, as seen from here
    * @param name the host name that its certificate must have, if it uses TLS
-   * @param access TLS for the mongod; the login is not used
+   * @param access TLS for the mongod; the credentials are not used
    * @param onNews called from any thread when the mongod reports a change, stops answering, or
    *     answers again
    * @throws IllegalArgumentException if one of the TLS settings is invalid

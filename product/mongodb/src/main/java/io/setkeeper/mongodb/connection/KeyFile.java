@@ -21,41 +21,41 @@ public final class KeyFile {
   private KeyFile() {}
 
   /**
-   * The login with each key in the file, of which there is at least one. A key is changed by a file
-   * with the old and the new one, and a mongod may know only one of them.
+   * The credentials for each key in the file, of which there is at least one. A key is changed by a
+   * file with the old and the new one, and a mongod may know only one of them.
    *
    * @throws IllegalArgumentException if the file can't be read or holds no key
    */
-  public static List<Credentials> logins(Path file) {
+  public static List<Credentials> readCredentials(Path file) {
     try {
       List<String> keys = MemberKeys.parse(Files.readString(file)).keys();
       if (keys.isEmpty()) {
         throw new IllegalArgumentException(file + " holds no key: it must be mongod's --keyFile");
       }
-      return keys.stream().map(KeyFile::login).toList();
+      return keys.stream().map(KeyFile::credentials).toList();
     } catch (IOException e) {
       throw new IllegalArgumentException(file + " can't be read: " + e.getMessage(), e);
     }
   }
 
-  /** The login with a key. */
-  static Credentials login(String key) {
+  /** The credentials for a key. */
+  static Credentials credentials(String key) {
     return new Credentials(USER, key, DATABASE, Optional.empty());
   }
 
-  /** A failed login with a reason of its own, in place of the server's answer. */
+  /** A failed authentication with a reason of its own, in place of the server's answer. */
   static MongoSecurityException unusable(String why) {
     return new MongoSecurityException(
         MongoCredential.createCredential(USER, DATABASE, new char[0]), why);
   }
 
-  /** A failed login on a mongod that only accepts the key file. */
-  static MongoSecurityException missing(MongoSecurityException wrongLogin) {
+  /** A failed authentication on a mongod that only accepts the key file. */
+  static MongoSecurityException missing(MongoSecurityException authFailure) {
     return new MongoSecurityException(
-        wrongLogin.getCredential(),
+        authFailure.getCredential(),
         "it is in no set and does not know the sidecar's user, so the sidecar can't check whether"
             + " it is empty; give every sidecar the mongods' key file (SETKEEPER_KEY_FILE), or"
             + " empty the volume if it has data of another set",
-        wrongLogin);
+        authFailure);
   }
 }

@@ -5,16 +5,16 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Login and TLS for the set's mongods.
+ * Authentication and TLS for the set's mongods.
  *
- * @param credentials the login; empty if the mongods require none
+ * @param credentials empty if the mongods require none
  * @param tls the TLS settings; empty if the mongods do not use TLS
- * @param keyFile the mongods' own key file ({@code --keyFile}), which is a login for a mongod that
- *     does not know the user yet; empty if it is not given
+ * @param keyFile the mongods' own key file ({@code --keyFile}), which is used to authenticate to a
+ *     mongod that does not know the user yet; empty if it is not given
  */
 public record MongodAccess(
     Optional<Credentials> credentials, Optional<TlsSettings> tls, Optional<Path> keyFile) {
-  /** Neither login nor TLS. */
+  /** Neither authentication nor TLS. */
   public static final MongodAccess OPEN = new MongodAccess(Optional.empty(), Optional.empty());
 
   /** Without the mongods' key file. */

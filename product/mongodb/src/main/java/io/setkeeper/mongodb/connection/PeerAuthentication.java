@@ -9,11 +9,11 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The login with the set's key file at one mongod. It tries each key in the file until the mongod
- * accepts one. The file is read again for each round, because keys are changed. Thread-safe.
+ * Authentication to one mongod with the set's key file. It tries each key in the file until the
+ * mongod accepts one. The file is read again for each round, because keys are changed. Thread-safe.
  *
- * <p>A session is kept even if no answer came in time: on a busy node a login can take longer than
- * a command may take, and goes on meanwhile.
+ * <p>A session is kept even if no answer came in time: on a busy node authentication can take
+ * longer than a command may take, and continues meanwhile.
  */
 final class PeerAuthentication implements AutoCloseable {
   private final Path file;
@@ -22,7 +22,7 @@ final class PeerAuthentication implements AutoCloseable {
   private Optional<Session> session = Optional.empty();
 
   /**
-   * @param open opens a session with a login
+   * @param open opens an authenticated session
    */
   PeerAuthentication(Path file, Function<Credentials, Session> open) {
     this.file = file;
@@ -41,7 +41,7 @@ final class PeerAuthentication implements AutoCloseable {
       try {
         return byKey.run(command);
       } catch (MongoSecurityException e) {
-        if (!Failures.isWrongLogin(e) || !isAnotherLeft(byKey)) {
+        if (!Failures.isAuthFailure(e) || !isAnotherLeft(byKey)) {
           throw e;
         }
       }
@@ -50,16 +50,16 @@ final class PeerAuthentication implements AutoCloseable {
 
   private synchronized Session session() {
     if (session.isEmpty()) {
-      List<Credentials> keys = untried.isEmpty() ? logins() : untried;
+      List<Credentials> keys = untried.isEmpty() ? credentials() : untried;
       session = Optional.of(open.apply(keys.getFirst()));
       untried = keys.subList(1, keys.size());
     }
     return session.get();
   }
 
-  private List<Credentials> logins() {
+  private List<Credentials> credentials() {
     try {
-      return KeyFile.logins(file);
+      return KeyFile.readCredentials(file);
     } catch (IllegalArgumentException e) {
       throw KeyFile.unusable(String.valueOf(e.getMessage()));
     }

@@ -9,9 +9,9 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * The memory of a login that a mongod has refused. It refuses the same login again until a person
- * corrects it, and each attempt is a line in its log. So the pause between two attempts grows.
- * Another key file ends it at once. Thread-safe.
+ * The memory of credentials that a mongod has refused. It refuses the same credentials again until
+ * a person corrects them, and each attempt is a line in its log. So the pause between two attempts
+ * grows. Another key file ends it at once. Thread-safe.
  */
 final class RejectedCredentials {
   static final Duration SHORTEST = Duration.ofSeconds(1);
@@ -46,12 +46,15 @@ final class RejectedCredentials {
     return twice.compareTo(LONGEST) > 0 ? LONGEST : twice;
   }
 
-  /** Forgets it, because the login was accepted, or because the mongod or its set has changed. */
+  /**
+   * Forgets them, because the credentials were accepted, or because the mongod or its set has
+   * changed.
+   */
   synchronized void forget() {
     last = Optional.empty();
   }
 
-  /** The last answer; empty if the login was accepted, or was never tried. */
+  /** The last answer; empty if the credentials were accepted, or were never tried. */
   synchronized Optional<MongoSecurityException> answer() {
     return last.map(Refusal::answer);
   }

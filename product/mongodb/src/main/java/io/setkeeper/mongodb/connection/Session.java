@@ -17,10 +17,10 @@ import org.bson.BsonInt32;
 /**
  * The driver's client for one mongod, with a connection that is opened only once.
  *
- * <p>On a busy node, TLS and the login take longer than a command may take. The driver drops a
- * connection whose command has timed out. Each command would then start TLS and the login again,
- * and none would ever be answered. So the connection is opened on a thread of its own. Commands
- * wait for it within their time limit, and the next command finds it further on.
+ * <p>On a busy node, TLS and authentication take longer than a command may take. The driver drops a
+ * connection whose command has timed out. Each command would then start TLS and authentication
+ * again, and none would ever be answered. So the connection is opened on a thread of its own.
+ * Commands wait for it within their time limit, and the next command finds it further on.
  */
 final class Session implements AutoCloseable {
   private static final BsonDocument PING = new BsonDocument("ping", new BsonInt32(1));

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The reader of the settings for login and TLS. */
+/** The reader of the settings for authentication and TLS. */
 public final class AccessSettings {
   private static final String X509 = "MONGODB-X509";
 
@@ -47,8 +47,8 @@ public final class AccessSettings {
         reader.credentials(), reader.tls(), environment.read(AccessVariables.KEY_FILE));
   }
 
-  /** Reads only the user's login. Empty if there is none, or if it has a fault. */
-  public static Optional<Credentials> login(Map<String, String> variables) {
+  /** Reads only the user's credentials. Empty if there is none, or if it has a fault. */
+  public static Optional<Credentials> credentials(Map<String, String> variables) {
     CheckedEnvironment environment = new CheckedEnvironment(variables);
     return new AccessSettings(environment, new ArrayList<>())
         .credentials()

@@ -6,7 +6,9 @@ import io.setkeeper.mongodb.connection.Credentials;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The variables for login and TLS, with the names that the older sidecars have for them. */
+/**
+ * The variables for authentication and TLS, with the names that the older sidecars have for them.
+ */
 public final class AccessVariables {
   private AccessVariables() {}
 

@@ -48,7 +48,7 @@ public record Values<T>(String words, boolean secret, Function<String, Optional<
           text -> Optional.of(Path.of(text)).filter(Files::isReadable));
 
   /** A directory, which is checked later. */
-  public static final Values<Path> FOLDER =
+  public static final Values<Path> DIRECTORY =
       new Values<>("a directory", false, t -> Optional.of(Path.of(t)));
 
   /** Labels that must all match. Blanks are ignored. */

@@ -15,7 +15,7 @@ import org.bson.BsonDocument;
  * @param parsed as {@code getCmdLineOpts} reports them
  */
 public record StartupOptions(BsonDocument parsed) {
-  public AuthMode loginMode() {
+  public AuthMode authMode() {
     BsonDocument security = section("security");
     if (Replies.flag(security, "transitionToAuth")) {
       return AuthMode.TRANSITION;

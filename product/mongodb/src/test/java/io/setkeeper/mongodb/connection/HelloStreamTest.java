@@ -55,7 +55,7 @@ class HelloStreamTest {
   }
 
   @Test
-  void theStreamNeedsNoLogin() {
+  void theStreamNeedsNoAuthentication() {
     List<News> news = new CopyOnWriteArrayList<>();
     MongodAccess access =
         new MongodAccess(

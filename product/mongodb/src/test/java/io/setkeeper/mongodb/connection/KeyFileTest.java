@@ -42,18 +42,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests of a set whose mongods require a login, over real sockets and with real logins. They check
- * what is decided from the answers that a sidecar gets with the key file.
+ * Tests of a set whose mongods require authentication, over real sockets and with real
+ * authentication. They check what is decided from the answers that a sidecar gets with the key
+ * file.
  */
 class KeyFileTest {
   private static final String PASSWORD = "correct horse";
   private final List<FakeMongod> mongods = new ArrayList<>();
-  @TempDir private Path folder;
+  @TempDir private Path directory;
   private Path keyFile = Path.of("key");
 
   @BeforeEach
   void writeTheKey() throws IOException {
-    keyFile = Files.writeString(folder.resolve("key"), KeyfileMongod.KEY);
+    keyFile = Files.writeString(directory.resolve("key"), KeyfileMongod.KEY);
   }
 
   @AfterEach
@@ -147,7 +148,7 @@ class KeyFileTest {
   }
 
   @Test
-  void theKeyFileCreatesTheFirstUserWhoseLoginIsUsedFromThenOn() {
+  void theKeyFileCreatesTheFirstUserWhoseCredentialsAreUsedFromThenOn() {
     KeyfileMongod primary = new KeyfileMongod(false).initiated();
     start(primary);
     try (Mongods connections = connections(Optional.of(keyFile))) {
@@ -252,7 +253,7 @@ class KeyFileTest {
         .until(() -> decide(connections, record), it -> it.reason().toString().contains("no set"));
   }
 
-  /** What a mongod answers. On a busy machine, a login can take longer than the time-out. */
+  /** What a mongod answers. On a busy machine, authentication can take longer than the time-out. */
   private static Mongod answer(FakeMongod mongod, Mongods connections) {
     return await()
         .atMost(Duration.ofMinutes(1))
@@ -264,7 +265,7 @@ class KeyFileTest {
   private Decision decide(Mongods connections, PersistedState record) {
     Map<String, Mongod> answers = new HashMap<>();
     List<Pod> pods = new ArrayList<>();
-    List<Pvc> claims = new ArrayList<>();
+    List<Pvc> pvcs = new ArrayList<>();
     for (int i = 0; i < mongods.size(); i++) {
       answers.put("mongo-" + i, answer(mongods.get(i), connections));
       pods.add(
@@ -277,7 +278,7 @@ class KeyFileTest {
               true,
               Optional.empty(),
               Optional.empty()));
-      claims.add(claim(i));
+      pvcs.add(pvc(i));
     }
     Snapshot snapshot =
         new Snapshot(
@@ -285,7 +286,7 @@ class KeyFileTest {
             new StatefulSetView.Known(
                 "default", "mongo", mongods.size(), 0, false, true, AnnotationSpec.NONE),
             pods,
-            claims,
+            pvcs,
             record,
             new LeaseView.Free(),
             answers);
@@ -305,14 +306,14 @@ class KeyFileTest {
   }
 
   private List<String> claimUids() {
-    return mongods.stream().map(m -> claim(mongods.indexOf(m)).uid()).toList();
+    return mongods.stream().map(m -> pvc(mongods.indexOf(m)).uid()).toList();
   }
 
   private static HostPort host(int ordinal) {
     return HostPort.parse("mongo-%d.mongo.default.svc.cluster.local:27017".formatted(ordinal));
   }
 
-  private static Pvc claim(int ordinal) {
+  private static Pvc pvc(int ordinal) {
     return new Pvc("data-mongo-" + ordinal, ordinal, "claim-" + ordinal);
   }
 }

@@ -15,7 +15,7 @@ class RejectedCredentialsTest {
   private final MongoSecurityException answer = KeyFile.unusable("wrong password");
 
   private long nanos;
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   private boolean standsFor(RejectedCredentials refused, Duration time) {
     nanos += time.toNanos();
@@ -37,7 +37,7 @@ class RejectedCredentialsTest {
 
   @Test
   void anotherKeyIsTriedAtOnce() throws IOException {
-    Path file = Files.writeString(folder.resolve("key"), "old");
+    Path file = Files.writeString(directory.resolve("key"), "old");
     RejectedCredentials refused = new RejectedCredentials(Optional.of(file), () -> nanos);
     refused.add(answer);
     assertThat(refused.standing()).isPresent();

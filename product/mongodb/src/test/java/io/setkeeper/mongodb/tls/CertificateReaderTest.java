@@ -25,7 +25,7 @@ class CertificateReaderTest {
   private static final Authority OURS = Authority.named("our-ca");
   private static final Authority THEIRS = Authority.named("their-ca");
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   private Optional<CertificateView> inFile(TestCertificate certificate) {
     return CertificateReader.inFile(settings(certificate));
@@ -33,8 +33,8 @@ class CertificateReaderTest {
 
   private TlsSettings settings(TestCertificate certificate) {
     return new TlsSettings(
-        Optional.of(OURS.ca(folder)),
-        Optional.of(certificate.write(folder.resolve("tls.pem"))),
+        Optional.of(OURS.ca(directory)),
+        Optional.of(certificate.write(directory.resolve("tls.pem"))),
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
@@ -85,7 +85,7 @@ class CertificateReaderTest {
   @Test
   void aFileWithoutCertificateHasNone() throws IOException {
     TlsSettings settings = settings(OURS.issue("mongo", HOST));
-    Files.writeString(folder.resolve("tls.pem"), "");
+    Files.writeString(directory.resolve("tls.pem"), "");
     assertThat(CertificateReader.inFile(settings)).isEmpty();
   }
 }

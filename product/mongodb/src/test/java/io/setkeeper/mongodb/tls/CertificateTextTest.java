@@ -17,14 +17,14 @@ class CertificateTextTest {
   private static final Authority OURS = Authority.named("our-ca");
   private static final Authority THEIRS = Authority.named("their-ca");
 
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   private static CertificateText text(Path file) throws IOException {
     return new CertificateText("tls.pem", Files.readString(file));
   }
 
   private CertificateText signed(TestCertificate certificate) throws IOException {
-    return text(certificate.write(folder.resolve("tls.pem")));
+    return text(certificate.write(directory.resolve("tls.pem")));
   }
 
   @Test
@@ -39,7 +39,7 @@ class CertificateTextTest {
 
   @Test
   void aCertificateWithoutKeyIsNamed() throws IOException {
-    Path file = Files.writeString(folder.resolve("tls.pem"), OURS.issue("mongo", HOST).pem());
+    Path file = Files.writeString(directory.resolve("tls.pem"), OURS.issue("mongo", HOST).pem());
 
     assertThatThrownBy(text(file)::checkKey).hasMessageContaining("has no private key");
   }
@@ -48,14 +48,14 @@ class CertificateTextTest {
   void theCaThatHasSignedItIsFound() throws IOException {
     CertificateText certificate = signed(OURS.issue("mongo", HOST));
 
-    assertThat(certificate.view(text(OURS.ca(folder))).authority()).isPresent();
-    assertThat(certificate.view(text(THEIRS.ca(folder))).authority()).isEmpty();
+    assertThat(certificate.view(text(OURS.ca(directory))).authority()).isPresent();
+    assertThat(certificate.view(text(THEIRS.ca(directory))).authority()).isEmpty();
   }
 
   @Test
   void twoFilesOfCasAreJoined() throws IOException {
-    CertificateText ours = text(OURS.ca(folder));
-    CertificateText both = ours.with(text(THEIRS.ca(folder))).with(ours);
+    CertificateText ours = text(OURS.ca(directory));
+    CertificateText both = ours.with(text(THEIRS.ca(directory))).with(ours);
 
     assertThat(both.contains(ours)).isTrue();
     assertThat(ours.contains(both)).isFalse();

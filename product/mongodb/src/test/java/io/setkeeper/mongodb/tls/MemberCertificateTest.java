@@ -23,15 +23,15 @@ class MemberCertificateTest {
   private static final Authority OURS = Authority.named("our-ca");
   private static final Authority THEIRS = Authority.named("their-ca");
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   private List<String> faults(TestCertificate certificate) {
-    return faults(certificate.write(folder.resolve("tls.pem")));
+    return faults(certificate.write(directory.resolve("tls.pem")));
   }
 
   private List<String> faults(Path certificate) {
     return MemberCertificate.faults(
-        text(certificate), text(OURS.ca(folder)), MEMBERS, Instant.now());
+        text(certificate), text(OURS.ca(directory)), MEMBERS, Instant.now());
   }
 
   private static CertificateText text(Path file) {
@@ -105,7 +105,7 @@ class MemberCertificateTest {
 
   @Test
   void aFileWithoutAKeyIsNamed() {
-    Path file = OURS.ca(folder);
+    Path file = OURS.ca(directory);
 
     assertThat(faults(file)).containsExactly(file + " has no private key");
   }

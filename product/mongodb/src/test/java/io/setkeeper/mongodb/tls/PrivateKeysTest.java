@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class PrivateKeysTest {
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   @ParameterizedTest
   @ValueSource(strings = {"RSA", "EC", "Ed25519"})
@@ -64,7 +64,7 @@ class PrivateKeysTest {
 
   @Test
   void aFileWithoutAKeyIsReported() throws IOException {
-    Path file = Files.writeString(folder.resolve("key.pem"), "nothing");
+    Path file = Files.writeString(directory.resolve("key.pem"), "nothing");
     assertThatThrownBy(() -> PrivateKeys.read(file, Optional.empty()))
         .hasMessage(file + " has no private key");
   }
@@ -80,7 +80,7 @@ class PrivateKeysTest {
   }
 
   private Path write(Object object) throws IOException {
-    return Files.writeString(folder.resolve("key.pem"), TestCertificate.pemOf(object));
+    return Files.writeString(directory.resolve("key.pem"), TestCertificate.pemOf(object));
   }
 
   private static PrivateKey key(String algorithm) throws GeneralSecurityException {

@@ -20,7 +20,7 @@ class TlsSocketsTest {
   private static final String HOST = "mongo-0.mongo.default.svc.cluster.local";
   private static final Authority OURS = Authority.named("our-ca");
 
-  @TempDir Path folder;
+  @TempDir Path directory;
   @AutoClose private ServerSocket mongod = closed();
 
   private static ServerSocket closed() {
@@ -48,7 +48,7 @@ class TlsSocketsTest {
   }
 
   private TlsSockets sockets() {
-    return new TlsSockets(TlsSettings.trusting(OURS.ca(folder)));
+    return new TlsSockets(TlsSettings.trusting(OURS.ca(directory)));
   }
 
   @Test

@@ -233,12 +233,12 @@ public final class BackupProcedure implements Procedure<List<JsonNode>> {
   }
 
   /**
-   * What a report says about an ordered copy. Pure.
+   * What a report says about a requested base backup. Pure.
    *
-   * @param order the time that the copy must have reached
+   * @param order the time that the base backup must have reached
    */
   record BackupOutcome(Instant order, ReportText text) {
-    /** A process sees an order within seconds, unless it is deleting old backups or starting. */
+    /** A process sees a request within seconds, unless it is deleting old backups or starting. */
     private static final Duration TROUBLE_COUNTS = Duration.ofSeconds(20);
 
     private static final Duration ANSWERS_WITHIN = Duration.ofMinutes(3);
@@ -246,12 +246,12 @@ public final class BackupProcedure implements Procedure<List<JsonNode>> {
     /**
      * Judges a report.
      *
-     * @param idle for how long the reports have shown no copy in progress
+     * @param idle for how long the reports have shown no base backup in progress
      */
     StepResult of(BackupReport report, Duration idle) {
       BaseBackupProgress progress = report.progress();
       if (!progress.step().isEmpty()) {
-        return new StepResult.Waiting(BackupReason.UNDER_WAY.with(progress.step()));
+        return new StepResult.Waiting(BackupReason.IN_PROGRESS.with(progress.step()));
       }
       Optional<BaseBackupProgress.Failure> failure =
           progress.failure().filter(it -> !it.order().isBefore(order));
@@ -271,10 +271,11 @@ public final class BackupProcedure implements Procedure<List<JsonNode>> {
     }
 
     private StepResult made(BackupReport report, Instant copied) {
-      Optional<RestoreTestResult> proof = report.proof().filter(it -> !it.ended().isBefore(copied));
-      if (proof.filter(it -> !it.fault().isEmpty()).isPresent()) {
+      Optional<RestoreTestResult> restoreTest =
+          report.restoreTest().filter(it -> !it.ended().isBefore(copied));
+      if (restoreTest.filter(it -> !it.fault().isEmpty()).isPresent()) {
         return StepResult.Blocked.unhealthy(
-            BackupReason.PROOF_FAILED.with(text.words(copied), proof.get().fault()));
+            BackupReason.RESTORE_TEST_FAILED.with(text.words(copied), restoreTest.get().fault()));
       }
       if (report.window().filter(it -> it.has(copied.getEpochSecond())).isEmpty()) {
         return new StepResult.Waiting(BackupReason.NOT_ARCHIVED.with());
@@ -282,9 +283,9 @@ public final class BackupProcedure implements Procedure<List<JsonNode>> {
       return new StepResult.Done(
           List.of(
               BackupReason.COPIED.with(text.words(copied)),
-              proof
-                  .map(it -> BackupReason.PROVED.with(it.took()))
-                  .orElse(BackupReason.NO_PROOF.with())));
+              restoreTest
+                  .map(it -> BackupReason.VERIFIED.with(it.took()))
+                  .orElse(BackupReason.NO_RESTORE_TEST.with())));
     }
   }
 }

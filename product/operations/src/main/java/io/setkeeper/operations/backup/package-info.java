@@ -1,4 +1,4 @@
-/** The copy that a user orders, with its proof. */
+/** The base backup that a user requests, with its restore test. */
 @NullMarked
 package io.setkeeper.operations.backup;
 

@@ -10,7 +10,7 @@ import io.setkeeper.engine.progress.OperationProgress;
 import io.setkeeper.engine.progress.ProgressReason;
 import io.setkeeper.engine.progress.TemplateChange;
 import io.setkeeper.manifests.model.StatefulSetObject;
-import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.MongodSpec;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -28,7 +28,7 @@ final class AccessProgress {
   /** The changes that a set shows. A part of a sharded cluster gets the cluster's command. */
   static Stream<OperationProgress> of(TemplateChange change) {
     Optional<String> cluster = change.set().view().cluster();
-    return Stream.concat(tls(change).stream(), login(change).stream())
+    return Stream.concat(tls(change).stream(), auth(change).stream())
         .map(
             it ->
                 cluster
@@ -45,11 +45,11 @@ final class AccessProgress {
 
   private static Optional<OperationProgress> tls(TemplateChange change) {
     return change
-        .present(Mongod::tlsMode)
+        .present(MongodSpec::tlsMode)
         .flatMap(
             mode ->
                 change
-                    .former(Mongod::tlsMode)
+                    .former(MongodSpec::tlsMode)
                     .map(former -> tls(former, mode))
                     .or(() -> tlsAtRest(mode, change.set().view())));
   }
@@ -96,9 +96,9 @@ final class AccessProgress {
     return modes.stream().map(ProgressReason.PODS_WITH_TLS::with).toList();
   }
 
-  private static Optional<OperationProgress> login(TemplateChange change) {
-    AuthMode mode = change.present(Mongod::loginMode).orElse(AuthMode.OFF);
-    Optional<AuthMode> former = change.former(Mongod::loginMode);
+  private static Optional<OperationProgress> auth(TemplateChange change) {
+    AuthMode mode = change.present(MongodSpec::authMode).orElse(AuthMode.OFF);
+    Optional<AuthMode> former = change.former(MongodSpec::authMode);
     boolean isHalfway = mode == AuthMode.TRANSITION;
     if (former.isEmpty() && !isHalfway) {
       return Optional.empty();
@@ -110,8 +110,8 @@ final class AccessProgress {
             OperationKind.AUTHENTICATION,
             (former.isEmpty() ? ProgressReason.AUTH_HALFWAY : direction).with(),
             List.of(
-                ProgressReason.PODS_ACCEPT_LOGIN.with(),
-                (isOn ? ProgressReason.PODS_REQUIRE_LOGIN : ProgressReason.PODS_WITHOUT_LOGIN)
+                ProgressReason.PODS_ACCEPT_AUTH.with(),
+                (isOn ? ProgressReason.PODS_REQUIRE_AUTH : ProgressReason.PODS_WITHOUT_AUTH)
                     .with()),
             isHalfway && former.isPresent() ? 0 : 1,
             former.isPresent());

@@ -83,7 +83,7 @@ public final class OperationInventory {
                 of(
                     new ObservedSet(
                         it.statefulSet(), set.container(), reader.snapshot(), status, it.pods()),
-                    it.claims()))
+                    it.pvcs()))
         .orElse(List.of());
   }
 
@@ -100,14 +100,14 @@ public final class OperationInventory {
 
   private static Stream<UnfinishedOperation> ofSet(
       MongoDeployment deployment, MongoSet set, StatusReader reader, SetStatus status) {
-    Wording words = new Wording(deployment.place(), set);
+    Wording words = new Wording(deployment.runtime(), set);
     return read(set, reader, status).stream()
         .map(it -> new UnfinishedOperation(List.of(set), it, words));
   }
 
   private static Stream<UnfinishedOperation> ofCluster(
       MongoDeployment deployment, ClusterStatusReader reader, ClusterStatus status) {
-    Wording words = Wording.ofCluster(deployment.place(), status.cluster());
+    Wording words = Wording.ofCluster(deployment.runtime(), status.cluster());
     return Stream.concat(
         read(deployment.kube(), reader, status).stream()
             .map(it -> new UnfinishedOperation(deployment.replicaSets(), it, words)),
@@ -136,22 +136,22 @@ public final class OperationInventory {
   }
 
   /** The operations that a set and the PVCs of its namespace show. Pure. */
-  public static List<OperationProgress> of(ObservedSet set, List<JsonNode> claims) {
-    return of(set, claims, _ -> true);
+  public static List<OperationProgress> of(ObservedSet set, List<JsonNode> pvcs) {
+    return of(set, pvcs, _ -> true);
   }
 
   /** The same, with the replacements of only some ordinals. */
   public static List<OperationProgress> of(
-      ObservedSet set, List<JsonNode> claims, IntPredicate replaced) {
+      ObservedSet set, List<JsonNode> pvcs, IntPredicate replaced) {
     TemplateChange change = new TemplateChange(set);
     // An upgrade or a rotation belongs to the sharded cluster, not to its parts.
     boolean isAlone = set.view().cluster().isEmpty();
     List<OperationProgress> all =
         Stream.of(
                 ConversionProgress.of(set).stream(),
-                DrainProcedure.underWay(set).stream(),
-                ReplaceProgress.of(set, claims, replaced).stream(),
-                ResizeProgress.of(set, claims).stream(),
+                DrainProcedure.inProgress(set).stream(),
+                ReplaceProgress.of(set, pvcs, replaced).stream(),
+                ResizeProgress.of(set, pvcs).stream(),
                 UpgradeProgress.of(change).stream().filter(_ -> isAlone),
                 AccessProgress.of(change),
                 RotationProgress.of(change).stream().filter(_ -> isAlone))

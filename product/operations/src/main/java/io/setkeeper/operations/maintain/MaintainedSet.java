@@ -42,14 +42,14 @@ import tools.jackson.databind.JsonNode;
 /**
  * What a maintenance run has read about one replica set. Pure.
  *
- * @param claims the PVCs of the namespace
+ * @param pvcs the PVCs of the namespace
  * @param claimTemplate the one with mongod's data; empty if the data is on no PVC of its own
  * @param disks by pod, for the mongods that answer
  * @param isRestoring whether an in-place restore is preparing other volumes
  */
 record MaintainedSet(
     ObservedSet set,
-    List<JsonNode> claims,
+    List<JsonNode> pvcs,
     Optional<String> claimTemplate,
     Map<String, DiskUse> disks,
     boolean isRestoring) {
@@ -61,7 +61,7 @@ record MaintainedSet(
         set.name(),
         policy(),
         isPaused(set.statefulSet()),
-        operation(it -> new RebuildAnnotations(set, it).stage(claims) == RebuildStage.NONE),
+        operation(it -> new RebuildAnnotations(set, it).stage(pvcs) == RebuildStage.NONE),
         set.status().primary().flatMap(this::pod).map(it -> DiskGrowth.of(it).orElse(0)).orElse(0L),
         replicas());
   }
@@ -106,8 +106,8 @@ record MaintainedSet(
     return new Quantity(size.toString(), size.bytes());
   }
 
-  Optional<PvcExpansion> claim(String name) {
-    return claims.stream()
+  Optional<PvcExpansion> pvc(String name) {
+    return pvcs.stream()
         .filter(it -> Json.name(it).equals(name))
         .findFirst()
         .map(PvcExpansion::new);
@@ -128,7 +128,7 @@ record MaintainedSet(
     return Stream.of(
             running(OperationKind.IN_PLACE_RESTORE, RunReason.IN_PLACE_RESTORE, isRestoring),
             running(OperationKind.MIGRATION, RunReason.MIGRATION, isMigrating),
-            OperationInventory.of(set, claims, replaced))
+            OperationInventory.of(set, pvcs, replaced))
         .flatMap(List::stream)
         .filter(it -> it.blocks(OperationKind.MAINTENANCE))
         .map(OperationProgress::what)
@@ -164,10 +164,10 @@ record MaintainedSet(
             .filter(it -> pod(pod).map(Json::uid).equals(Optional.of(it.podUid())))
             .findFirst(),
         claimTemplate
-            .flatMap(it -> claim(it + "-" + pod))
+            .flatMap(it -> pvc(it + "-" + pod))
             .filter(PvcExpansion::isPossible)
             .map(it -> it.forMaintenance(pod(pod), Optional.ofNullable(disks.get(pod)))),
-        rebuild.stage(claims),
+        rebuild.stage(pvcs),
         rebuild.begunAt(),
         RollbackAnnotation.of(set.podObjects(), pod).lastWithFiles().map(RolledBackWrites::at));
   }

@@ -45,7 +45,7 @@ final class MaintenanceReader implements AutoCloseable {
   MaintainedSet read(MongoSet set) {
     SetClient client = clients.computeIfAbsent(set.name(), _ -> open(targets.apply(set)));
     ObservedSet seen = client.read();
-    List<JsonNode> claims = client.kube().list(Kind.PERSISTENT_VOLUME_CLAIM, set.namespace());
+    List<JsonNode> pvcs = client.kube().list(Kind.PERSISTENT_VOLUME_CLAIM, set.namespace());
     Map<String, DiskUse> disks = new HashMap<>();
     for (Pod pod : seen.snapshot().pods()) {
       if (seen.snapshot().mongod(pod.name()) instanceof Mongod.InSet) {
@@ -58,10 +58,10 @@ final class MaintenanceReader implements AutoCloseable {
     PodTemplate template = client.template(seen);
     return new MaintainedSet(
         seen,
-        claims,
+        pvcs,
         template
             .member()
-            .flatMap(it -> template.mount(it.container(), it.dataFolder()))
+            .flatMap(it -> template.mount(it.container(), it.dataDirectory()))
             .map(it -> Json.text(it.mount(), "name"))
             .filter(set.claimTemplates()::contains),
         disks,

@@ -264,9 +264,9 @@ public final class MaintenanceRun implements AutoCloseable {
         kube.deleteIfSame(Ref.to(Kind.POD, deployment.namespace(), pod).path(), seen.pod(pod));
         done(task, "Pod restarted", why);
       }
-      case MaintenanceTask.Expand(String set, String claim, StorageSize size, StepReason why) -> {
+      case MaintenanceTask.Expand(String set, String pvc, StorageSize size, StepReason why) -> {
         seen.set(set)
-            .claim(claim)
+            .pvc(pvc)
             .orElseThrow()
             .request(kube, deployment.namespace(), MaintainedSet.quantity(size), clock.instant());
         done(task, "Volume expanded", why);
@@ -342,7 +342,7 @@ public final class MaintenanceRun implements AutoCloseable {
       case MaintenanceTask.Renew renew -> renew.why().toString();
       case MaintenanceTask.Report report -> report.why().toString();
       case MaintenanceTask.Restart restart -> "restart " + restart.pod();
-      case MaintenanceTask.Expand expand -> "expand " + expand.claim() + " " + expand.size();
+      case MaintenanceTask.Expand expand -> "expand " + expand.pvc() + " " + expand.size();
       case MaintenanceTask.Rebuild rebuild ->
           "rebuild " + task.statefulSet() + " " + rebuild.ordinal();
       case MaintenanceTask.CancelRebuild cancel ->
@@ -371,7 +371,7 @@ public final class MaintenanceRun implements AutoCloseable {
     RuntimeException worded =
         switch (e) {
           case BlockedException it -> wording(statefulSet).refusal(it.blocked());
-          case ApiException it -> deployment.place().refusal(it, PERMISSIONS);
+          case ApiException it -> deployment.runtime().refusal(it, PERMISSIONS);
           default -> e;
         };
     return new Failure(
@@ -386,7 +386,7 @@ public final class MaintenanceRun implements AutoCloseable {
   }
 
   private Wording wording(String statefulSet) {
-    return new Wording(deployment.place(), set(statefulSet), deployment.clusterName(), "");
+    return new Wording(deployment.runtime(), set(statefulSet), deployment.clusterName(), "");
   }
 
   private MongoSet set(String name) {
@@ -397,7 +397,7 @@ public final class MaintenanceRun implements AutoCloseable {
   }
 
   private OperationTarget target(MongoSet set) {
-    return new OperationTarget(deployment.kube(), deployment.place(), set, credentials, clock);
+    return new OperationTarget(deployment.kube(), deployment.runtime(), set, credentials, clock);
   }
 
   @Override

@@ -52,7 +52,7 @@ interface MigrateClient extends AutoCloseable {
       Optional<Pod> pod = seen.snapshot().pod(member.host());
       if (pod.isPresent()) {
         return client
-            .send(pod.get(), (mongods, at) -> mongods.logins(at).clients())
+            .send(pod.get(), (mongods, at) -> mongods.authCommands(at).clients())
             .orElseThrow(() -> new IOException("it does not answer $currentOp"));
       }
       String sidecar = MigrationMembers.activePod(seen.snapshot());

@@ -81,7 +81,7 @@ public final class MigrateProcedure implements SetProcedure {
           return new MigrateProcedure(
               new MigrateClient.Live(target.openAsUser(target.access())),
               target.patches(),
-              target.place().kubectlOptions(),
+              target.runtime().kubectlOptions(),
               target.clock(),
               request);
         });

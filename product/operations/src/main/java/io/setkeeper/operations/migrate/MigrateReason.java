@@ -47,13 +47,13 @@ public enum MigrateReason implements StepReason.Code {
   COPY_SECRETS("sourceNamespace"),
   SCALE_DOWN("workloads sourceNamespace"),
   STAYS_PAUSED(""),
-  CLAIM_IS_DELETED("claims"),
+  PVC_IS_DELETED("claims"),
   UNINSTALL("release sourceNamespace helmOptions"),
   DELETE_OWNER("kind name sourceNamespace"),
   DELETE_WORKLOAD("workloads sourceNamespace"),
   DELETE_POLICIES("policies sourceNamespace"),
   DELETE_STATE("configMap sourceNamespace"),
-  DELETE_CLAIMS("claims sourceNamespace");
+  DELETE_PVCS("claims sourceNamespace");
 
   private final String facts;
 

@@ -28,7 +28,7 @@ record RestoreTestCheck(BackupReport report) {
 
   /** Empty if the last restore test has passed. */
   Optional<StepResult> obstacle() {
-    Optional<String> fault = report.proof().map(RestoreTestResult::fault);
+    Optional<String> fault = report.restoreTest().map(RestoreTestResult::fault);
     if (fault.filter(String::isEmpty).isPresent()) {
       return Optional.empty();
     }
@@ -48,7 +48,7 @@ record RestoreTestCheck(BackupReport report) {
   Optional<Instant> secondBackup() {
     return report
         .copied()
-        .filter(_ -> report.proof().isEmpty() && running().isEmpty())
+        .filter(_ -> report.restoreTest().isEmpty() && running().isEmpty())
         .map(it -> it.plusSeconds(1));
   }
 }

@@ -32,14 +32,14 @@ import tools.jackson.databind.node.ObjectNode;
  * there.
  *
  * @param companions the StatefulSets of its arbiter and its hidden members
- * @param claims the names of their PVCs and the workload's
+ * @param pvcs the names of their PVCs and the workload's
  * @param policies the names of the NetworkPolicies that admit the new members
  */
 record SourceInstallation(
     JoinAddress.Workload address,
     JsonNode workload,
     List<String> companions,
-    List<String> claims,
+    List<String> pvcs,
     List<String> policies) {
   /** The steps for a source outside Kubernetes, or for one that can't be read. */
   static final List<StepReason> UNKNOWN =
@@ -103,15 +103,13 @@ record SourceInstallation(
   }
 
   /** A PVC that all pods of a StatefulSet mount is not a member's data. It may hold the backups. */
-  private static boolean owns(JsonNode workload, String claim) {
+  private static boolean owns(JsonNode workload, String pvc) {
     StatefulSetObject set = new StatefulSetObject(workload);
     return set.claimTemplates().isEmpty()
-        ? !isSetkeeper(workload)
-            && new PodObject(set.templateTree()).claims().equals(List.of(claim))
+        ? !isSetkeeper(workload) && new PodObject(set.templateTree()).pvcs().equals(List.of(pvc))
         : set.claimTemplates().stream()
             .anyMatch(
-                it ->
-                    StatefulSetObject.ordinal(claim, Json.name(it) + "-" + set.name()).isPresent());
+                it -> StatefulSetObject.ordinal(pvc, Json.name(it) + "-" + set.name()).isPresent());
   }
 
   private static boolean isSetkeeper(JsonNode workload) {
@@ -145,8 +143,8 @@ record SourceInstallation(
     if (isSetkeeper(workload)) {
       steps.add(MigrateReason.STAYS_PAUSED.with());
     }
-    if (!claimsAtRisk().isEmpty()) {
-      steps.add(MigrateReason.CLAIM_IS_DELETED.with(refs("pvc", claimsAtRisk())));
+    if (!pvcsAtRisk().isEmpty()) {
+      steps.add(MigrateReason.PVC_IS_DELETED.with(refs("pvc", pvcsAtRisk())));
     }
     if (owner.isPresent()) {
       steps.add(
@@ -165,8 +163,8 @@ record SourceInstallation(
     if (!policies.isEmpty()) {
       steps.add(MigrateReason.DELETE_POLICIES.with(refs("networkpolicy", policies), namespace));
     }
-    if (!claims.isEmpty()) {
-      steps.add(MigrateReason.DELETE_CLAIMS.with(refs("pvc", claims), namespace));
+    if (!pvcs.isEmpty()) {
+      steps.add(MigrateReason.DELETE_PVCS.with(refs("pvc", pvcs), namespace));
     }
     if (isSetkeeper(workload)) {
       steps.add(MigrateReason.DELETE_STATE.with(DeclaredSet.recordName(address.name()), namespace));
@@ -177,16 +175,16 @@ record SourceInstallation(
   /**
    * A standalone's PVCs are among its manifests, and a retention policy can delete a StatefulSet's.
    */
-  private List<String> claimsAtRisk() {
+  private List<String> pvcsAtRisk() {
     StatefulSetObject set = new StatefulSetObject(workload);
     if (set.claimTemplates().isEmpty()) {
-      return new PodObject(set.templateTree()).claims();
+      return new PodObject(set.templateTree()).pvcs();
     }
     boolean areDeleted =
         Meta.controller(workload).isPresent()
             || Fields.strings(workload, "spec", "persistentVolumeClaimRetentionPolicy")
                 .containsValue("Delete");
-    return areDeleted ? claims : List.of();
+    return areDeleted ? pvcs : List.of();
   }
 
   private static String refs(String kind, List<String> names) {

@@ -115,7 +115,7 @@ final class ClusterUpgradeClient implements AutoCloseable {
   /**
    * Reads the hold and the balancer.
    *
-   * @throws BlockedException if somebody has taken this command's hold away
+   * @throws BlockedException if somebody has removed this command's hold
    */
   ClusterHold hold() {
     Optional<String> present = config().annotation(Annotations.CLUSTER_HOLD);

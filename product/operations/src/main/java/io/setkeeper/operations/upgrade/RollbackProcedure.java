@@ -48,7 +48,7 @@ record RollbackProcedure(UpgradeClient client, Optional<String> named) implement
         () -> summary(set));
   }
 
-  /** What keeps the replacement of the pods from beginning. One that has begun goes on. */
+  /** What keeps the replacement of the pods from beginning. One that has begun continues. */
   private static Optional<StepReason> obstacle(Rollback rollback, ObservedSet set) {
     return RollOutChecks.severalAtATime(set).filter(_ -> !rollback.image().equals(set.image()));
   }

@@ -47,7 +47,7 @@ public record TargetVersion(
 
   /**
    * A release for which the user has named an image, but that the set will not run. Those that the
-   * set has passed do not count, so the same command can go on after an interruption.
+   * set has passed do not count, so the same command can resume after an interruption.
    */
   Optional<MongoVersion> offTheWay(MongoVersion running) {
     return via.keySet().stream()

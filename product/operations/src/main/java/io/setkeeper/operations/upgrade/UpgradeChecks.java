@@ -35,7 +35,7 @@ record UpgradeChecks(
     return new UpgradeChecks(
         set,
         MongoSet.template(target.kube(), set.statefulSet()),
-        target.place().isLocal(),
+        target.runtime().isLocal(),
         common,
         NodeKernels.of(target.kube(), set));
   }

@@ -90,7 +90,7 @@ final class UpgradeProcedure implements SetProcedure {
 
   @Override
   public List<StepReason> begin(ObservedSet set) {
-    // During a rollout, the primary may hand over after the plan was read. The steps wait for that.
+    // During a rollout, the primary may step down after the plan was read. The steps wait for that.
     if (!isChecked || set.primary().isPresent()) {
       check(set);
     }
@@ -161,7 +161,7 @@ final class UpgradeProcedure implements SetProcedure {
     request.provide().accept(by, target(set));
     Map<String, Optional<String>> notes = new HashMap<>(UpgradeAnnotations.of(set));
     if (set.view().cluster().isPresent()) {
-      // An order from before the set became a shard would contradict the cluster's next FCV.
+      // A request from before the set became a shard would contradict the cluster's next FCV.
       notes.put(Annotations.COMPATIBILITY, Optional.empty());
     }
     client.patches().replacePods(set, set.imagePatch(image), notes);

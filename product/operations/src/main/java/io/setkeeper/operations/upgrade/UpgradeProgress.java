@@ -7,7 +7,7 @@ import io.setkeeper.engine.OperationKind;
 import io.setkeeper.engine.progress.OperationProgress;
 import io.setkeeper.engine.progress.ProgressReason;
 import io.setkeeper.engine.progress.TemplateChange;
-import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.MongodSpec;
 import java.util.List;
 import java.util.Optional;
 
@@ -33,7 +33,7 @@ public final class UpgradeProgress {
     StepReason what = ProgressReason.UPGRADE.with(set.image());
     List<StepReason> steps = List.of(pods, ProgressReason.RAISE_FEATURES.with());
     if (replacesPods) {
-      Optional<MongoVersion> release = change.present(Mongod::version).flatMap(it -> it);
+      Optional<MongoVersion> release = change.present(MongodSpec::version).flatMap(it -> it);
       boolean keepsFeatures =
           release.flatMap(to -> set.versions().filter(it -> it.isAt(to))).isPresent();
       OperationProgress progress =
@@ -63,7 +63,7 @@ public final class UpgradeProgress {
   }
 
   /** An admission webhook may give a pod's image another registry, or a digest. */
-  private static String nameAndTag(Mongod mongod) {
+  private static String nameAndTag(MongodSpec mongod) {
     return nameAndTag(mongod.container().image());
   }
 

@@ -67,7 +67,7 @@ public final class EditedFiles implements ManifestSync {
     return ManifestFiles.read(
         paths,
         live.namespace(),
-        !live.place().isLocal() && live.aspects().stream().anyMatch(Aspect::isSecret));
+        !live.runtime().isLocal() && live.aspects().stream().anyMatch(Aspect::isSecret));
   }
 
   /** For a rotation, the files need only have the Secrets. */
@@ -154,7 +154,7 @@ public final class EditedFiles implements ManifestSync {
   }
 
   private String options() {
-    return live.place().options(live.namespace());
+    return live.runtime().options(live.namespace());
   }
 
   /** The command that copies the live values into files. */

@@ -23,7 +23,7 @@ public record LiveComparison(KubeSession at, List<String> paths) {
 
   /** What an apply of the files would undo or break. */
   public List<Diagnostic> findings(Bundle files) {
-    String fix = EditedFiles.fixCommand(paths, at.place().options(at.namespace()));
+    String fix = EditedFiles.fixCommand(paths, at.runtime().options(at.namespace()));
     return new ApplyCheck(files, this::namespace, fix).findings();
   }
 
@@ -34,7 +34,7 @@ public record LiveComparison(KubeSession at, List<String> paths) {
   public Set<String> storageClasses(Bundle files) {
     if (files
         .sets()
-        .flatMap(set -> set.claims().stream())
+        .flatMap(set -> set.pvcs().stream())
         .allMatch(it -> PvcStorageClasses.of(it).isEmpty())) {
       return Set.of();
     }

@@ -10,8 +10,8 @@ import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
-import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.remote.cluster.RuntimeTarget;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -26,16 +26,17 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public record LiveSets(
     Kube kube,
-    Place place,
+    RuntimeTarget runtime,
     String namespace,
     List<Aspect> aspects,
     Supplier<List<ObjectNode>> reader)
     implements LiveNamespace {
   /** Sets of one namespace. */
-  public static LiveSets of(Kube kube, Place place, List<MongoSet> sets, List<Aspect> aspects) {
+  public static LiveSets of(
+      Kube kube, RuntimeTarget runtime, List<MongoSet> sets, List<Aspect> aspects) {
     return new LiveSets(
         kube,
-        place,
+        runtime,
         sets.getFirst().namespace(),
         aspects,
         () -> sets.stream().flatMap(it -> kube.find(it.ref()).stream()).toList());

@@ -105,11 +105,11 @@ public final class PrintedChange implements ManifestSync {
     List<String> lines =
         new ArrayList<>(
             List.of("Set these fields in your manifests before the next apply:", documents));
-    if (!live.place().isLocal()) {
+    if (!live.runtime().isLocal()) {
       lines.add(
           "Or let Setkeeper edit the files: "
               + EditedFiles.fixCommand(
-                  List.of("DIRECTORY"), live.place().options(live.namespace())));
+                  List.of("DIRECTORY"), live.runtime().options(live.namespace())));
     }
     return lines;
   }

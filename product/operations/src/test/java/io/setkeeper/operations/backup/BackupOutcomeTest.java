@@ -22,13 +22,13 @@ class BackupOutcomeTest {
   private static final BackupOutcome OUTCOME =
       new BackupOutcome(ORDER, new ReportText(ORDER, ZoneOffset.UTC));
 
-  private static BackupReport report(long copied, long proved, String fault, String trouble) {
+  private static BackupReport report(long copied, long verified, String fault, String trouble) {
     return new BackupReport(
         ORDER,
         List.of(new Window(0, 1010)),
         Optional.of(Instant.ofEpochSecond(copied)),
         Optional.of(
-            new RestoreTestResult(Instant.ofEpochSecond(proved), Duration.ofSeconds(7), fault)),
+            new RestoreTestResult(Instant.ofEpochSecond(verified), Duration.ofSeconds(7), fault)),
         trouble);
   }
 
@@ -48,28 +48,29 @@ class BackupOutcomeTest {
   }
 
   @Test
-  void theCopyAndTheProofOfBeforeTheOrderDoNotCount() {
+  void theBackupAndTheRestoreTestOfBeforeTheRequestDoNotCount() {
     assertThat(said(report(999, 1005, "", ""), 0)).isEqualTo("waits: NOT_BEGUN");
-    assertThat(said(report(1000, 999, "old fault", ""), 0)).isEqualTo("done: [COPIED, NO_PROOF]");
+    assertThat(said(report(1000, 999, "old fault", ""), 0))
+        .isEqualTo("done: [COPIED, NO_RESTORE_TEST]");
   }
 
   @Test
-  void aSavedCopyIsNotDoneBeforeItsProofAndItsOplog() {
+  void aSavedBackupIsNotDoneBeforeItsRestoreTestAndItsOplog() {
     BackupReport saved = report(1002, 900, "", "");
 
     assertThat(
             said(
                 saved.withProgress(BaseBackupProgress.NONE.withStep("Running the restore test")),
                 0))
-        .isEqualTo("waits: UNDER_WAY");
+        .isEqualTo("waits: IN_PROGRESS");
     assertThat(said(report(1020, 1030, "", ""), 0)).isEqualTo("waits: NOT_ARCHIVED");
-    assertThat(said(report(1002, 1030, "", ""), 0)).isEqualTo("done: [COPIED, PROVED]");
+    assertThat(said(report(1002, 1030, "", ""), 0)).isEqualTo("done: [COPIED, VERIFIED]");
   }
 
   @Test
-  void aProofThatFailsIsAFailure() {
+  void aRestoreTestThatFailsIsAFailure() {
     assertThat(said(report(1002, 1030, "shop.orders differ", ""), 0))
-        .isEqualTo("fails: PROOF_FAILED");
+        .isEqualTo("fails: RESTORE_TEST_FAILED");
   }
 
   @Test

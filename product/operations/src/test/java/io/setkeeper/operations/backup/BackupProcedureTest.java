@@ -42,8 +42,10 @@ class BackupProcedureTest {
     fixture.store("prod", CLUSTER);
     cluster =
         new MongoDeployment.Sharded(
-            session.kube(), session.place(), ShardedCluster.in(session.kube(), "prod").getFirst());
-    wording = new Wording(session.place(), cluster.replicaSets().getFirst());
+            session.kube(),
+            session.runtime(),
+            ShardedCluster.in(session.kube(), "prod").getFirst());
+    wording = new Wording(session.runtime(), cluster.replicaSets().getFirst());
   }
 
   @Test

@@ -34,23 +34,23 @@ class OperationInventoryTest {
   private final ObjectNode set = example.statefulSet();
   private final SetStatus healthy = example.status();
   private final List<JsonNode> pods = new ArrayList<>();
-  private final List<JsonNode> claims = new ArrayList<>();
+  private final List<JsonNode> pvcs = new ArrayList<>();
   private Snapshot snapshot = example.snapshot();
 
   OperationInventoryTest() {
     set.withObject("/spec")
         .put("replicas", 3)
         .withArray("volumeClaimTemplates")
-        .add(claim("data", "1Gi", "1Gi"));
-    IntStream.range(0, 3).forEach(i -> claims.add(claim("data-db-" + i, "1Gi", "1Gi")));
+        .add(pvc("data", "1Gi", "1Gi"));
+    IntStream.range(0, 3).forEach(i -> pvcs.add(pvc("data-db-" + i, "1Gi", "1Gi")));
     endRollout();
   }
 
-  private static ObjectNode claim(String name, String wanted, String has) {
-    ObjectNode claim = Meta.create("v1", "PersistentVolumeClaim", "shop", name);
-    claim.withObject("/spec/resources/requests").put("storage", wanted);
-    claim.withObject("/status/capacity").put("storage", has);
-    return claim;
+  private static ObjectNode pvc(String name, String wanted, String has) {
+    ObjectNode pvc = Meta.create("v1", "PersistentVolumeClaim", "shop", name);
+    pvc.withObject("/spec/resources/requests").put("storage", wanted);
+    pvc.withObject("/status/capacity").put("storage", has);
+    return pvc;
   }
 
   private void endRollout() {
@@ -76,8 +76,8 @@ class OperationInventoryTest {
     Stream.of(("mongod --replSet rs0 " + options).split(" ", -1)).forEach(command::add);
   }
 
-  private String underWay() {
-    return OperationInventory.of(new ObservedSet(set, "mongo", snapshot, healthy, pods), claims)
+  private String inProgress() {
+    return OperationInventory.of(new ObservedSet(set, "mongo", snapshot, healthy, pods), pvcs)
         .stream()
         .map(
             it ->
@@ -96,7 +96,7 @@ class OperationInventoryTest {
   }
 
   private boolean preventsRestore() {
-    return OperationInventory.of(new ObservedSet(set, "mongo", snapshot, healthy, pods), claims)
+    return OperationInventory.of(new ObservedSet(set, "mongo", snapshot, healthy, pods), pvcs)
         .stream()
         .anyMatch(it -> it.blocks(OperationKind.IN_PLACE_RESTORE));
   }
@@ -108,7 +108,7 @@ class OperationInventoryTest {
     assertThat(preventsRestore()).isTrue();
 
     endRollout();
-    assertThat(underWay()).contains("HALFWAY");
+    assertThat(inProgress()).contains("HALFWAY");
     assertThat(preventsRestore()).isFalse();
   }
 
@@ -139,7 +139,7 @@ class OperationInventoryTest {
     snapshot =
         snapshot.withMongods(Map.of("db-0", ((Mongod.InSet) snapshot.ownMongod()).with(versions)));
 
-    assertThat(underWay()).startsWith("UPGRADE");
+    assertThat(inProgress()).startsWith("UPGRADE");
     assertThat(preventsRestore()).isFalse();
   }
 
@@ -147,7 +147,7 @@ class OperationInventoryTest {
   void aDrainDoesNotPreventAnInPlaceRestore() {
     set.withObject("/metadata/annotations").put(Annotations.DRAIN, "true");
 
-    assertThat(underWay()).endsWith("drain shard");
+    assertThat(inProgress()).endsWith("drain shard");
     assertThat(preventsRestore()).isFalse();
   }
 
@@ -163,26 +163,26 @@ class OperationInventoryTest {
   void aSetThatOnlyGrowsHasNoOperation() {
     set.withObject("/spec").put("replicas", 5);
 
-    assertThat(underWay()).isEmpty();
+    assertThat(inProgress()).isEmpty();
   }
 
   @Test
   void aConversionLastsUntilTheClientsHaveMoved() {
     ObjectNode annotations =
         set.withObject("/metadata/annotations").put(Annotations.CONVERSION, "2");
-    assertThat(underWay()).isEqualTo("UNDER_WAY [LEFT, LEFT, LEFT, LEFT] shard");
+    assertThat(inProgress()).isEqualTo("IN_PROGRESS [LEFT, LEFT, LEFT, LEFT] shard");
     annotations.put(Annotations.DIRECT_CLIENTS, "true");
     rollOutOptions("--shardsvr");
-    assertThat(underWay()).isEqualTo("UNDER_WAY [DONE, CURRENT, LEFT, LEFT] shard");
+    assertThat(inProgress()).isEqualTo("IN_PROGRESS [DONE, CURRENT, LEFT, LEFT] shard");
     endRollout();
     annotations.remove(Annotations.CONVERSION);
-    assertThat(underWay()).isEqualTo("UNDER_WAY [DONE, DONE, DONE, LEFT] shard --finish");
+    assertThat(inProgress()).isEqualTo("IN_PROGRESS [DONE, DONE, DONE, LEFT] shard --finish");
   }
 
   @Test
   void anUpgradeLastsUntilItIsFinished() {
     rollOut("/spec/containers/0").put("image", "mongo:6.0");
-    assertThat(underWay())
+    assertThat(inProgress())
         .isEqualTo("UPGRADE [CURRENT, LEFT] upgrade --to 6.0 --mongodb-image mongo:6.0");
 
     endRollout();
@@ -193,11 +193,11 @@ class OperationInventoryTest {
                 ((Mongod.InSet) snapshot.ownMongod())
                     .with(
                         new Compatibility(new MongoVersion(6, 0), new MongoVersion(5, 0), false))));
-    assertThat(underWay()).isEqualTo("UPGRADE [DONE, LEFT] upgrade --finish");
+    assertThat(inProgress()).isEqualTo("UPGRADE [DONE, LEFT] upgrade --finish");
 
     set.withObject("/metadata/annotations").put("upgrade.setkeeper.io/former-image", "mongo:5.0");
     rollOut("/spec/containers/0").put("image", "mongo:5.0");
-    assertThat(underWay()).isEqualTo("ROLLBACK [CURRENT, LEFT] upgrade --back");
+    assertThat(inProgress()).isEqualTo("ROLLBACK [CURRENT, LEFT] upgrade --back");
   }
 
   @ParameterizedTest
@@ -218,29 +218,29 @@ class OperationInventoryTest {
     endRollout();
     rollOutOptions(next);
 
-    assertThat(underWay()).isEqualTo(expected);
+    assertThat(inProgress()).isEqualTo(expected);
   }
 
   @Test
   void aRotationOffersItsCommandOnlyWhileThatBeginsNoNewOne() {
     rollOut("/metadata/annotations").put(Annotations.KEY_FILE_MARK, "b-and-former");
     endRollout();
-    assertThat(underWay()).isEqualTo("KEY_ROTATION [DONE, DONE, LEFT, LEFT] rotate key-file");
+    assertThat(inProgress()).isEqualTo("KEY_ROTATION [DONE, DONE, LEFT, LEFT] rotate key-file");
 
     rollOut("/metadata/annotations")
         .put(Annotations.KEY_FILE_MARK, "b")
         .put("rotate.setkeeper.io/password", "now");
-    assertThat(underWay())
+    assertThat(inProgress())
         .isEqualTo("KEY_ROTATION [DONE, DONE, DONE, CURRENT]; PASSWORD_ROTATION [DONE, CURRENT]");
   }
 
   @Test
   void volumesThatOnlyDifferGetNoCommand() {
-    claims.set(0, claim("data-db-0", "2Gi", "2Gi"));
-    assertThat(underWay()).isEqualTo("UNEQUAL_VOLUMES []");
+    pvcs.set(0, pvc("data-db-0", "2Gi", "2Gi"));
+    assertThat(inProgress()).isEqualTo("UNEQUAL_VOLUMES []");
 
-    claims.set(1, claim("data-db-1", "2Gi", "1Gi"));
-    assertThat(underWay())
+    pvcs.set(1, pvc("data-db-1", "2Gi", "1Gi"));
+    assertThat(inProgress())
         .isEqualTo("GROWTH [DONE, CURRENT, LEFT, LEFT] resize --storage 2Gi --claim data");
   }
 
@@ -248,10 +248,10 @@ class OperationInventoryTest {
   void aHeldVoteIsAMoveUnlessTheMemberIsReplaced() {
     set.withObject("/spec/volumeClaimTemplates/0/spec/resources/requests").put("storage", "2Gi");
     set.withObject("/metadata/annotations").put(Annotations.HELD_MEMBER + 2, "none");
-    assertThat(underWay())
+    assertThat(inProgress())
         .isEqualTo("RENEWAL [CURRENT, LEFT, LEFT] resize --new-volumes --storage 2Gi");
 
     set.withObject("/metadata/annotations").put(Annotations.REPLACED_MEMBER + 2, "gone");
-    assertThat(underWay()).isEqualTo("REPLACEMENT [DONE, DONE, CURRENT] db-2");
+    assertThat(inProgress()).isEqualTo("REPLACEMENT [DONE, DONE, CURRENT] db-2");
   }
 }

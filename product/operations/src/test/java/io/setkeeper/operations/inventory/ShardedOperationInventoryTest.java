@@ -35,7 +35,7 @@ class ShardedOperationInventoryTest {
   }
 
   /** Each operation as the states of its steps, and its command. */
-  private List<String> underWay() {
+  private List<String> inProgress() {
     ShardedCluster cluster =
         ShardedCluster.among(
                 List.of(config, shard, router),
@@ -57,7 +57,7 @@ class ShardedOperationInventoryTest {
         .put(Annotations.CLUSTER_HOLD, "upgrade --to 8.3 --finish");
     ((ObjectNode) config.at("/spec/template/spec/containers/0")).put("image", "mongo:8.3");
 
-    assertThat(underWay()).containsExactly("[DONE, LEFT, LEFT] upgrade --to 8.3 --finish");
+    assertThat(inProgress()).containsExactly("[DONE, LEFT, LEFT] upgrade --to 8.3 --finish");
   }
 
   @Test
@@ -66,14 +66,14 @@ class ShardedOperationInventoryTest {
     mark(shard, "key-file", "b");
     mark(router, "key-file", "b-and-former");
 
-    assertThat(underWay()).containsExactly("[DONE, DONE, LEFT] rotate key-file");
+    assertThat(inProgress()).containsExactly("[DONE, DONE, LEFT] rotate key-file");
   }
 
   @Test
   void aPasswordRotationLeavesTheRoutersOut() {
     mark(config, "password", "2026-02-01T00:00:00Z");
 
-    assertThat(underWay()).containsExactly("[DONE, LEFT] rotate password");
+    assertThat(inProgress()).containsExactly("[DONE, LEFT] rotate password");
   }
 
   @Test
@@ -84,7 +84,7 @@ class ShardedOperationInventoryTest {
     mark(router, "certificates", "ca.2");
     Json.with(shard, "metadata").put("creationTimestamp", "2026-03-01T00:00:00Z");
 
-    assertThat(underWay()).isEmpty();
+    assertThat(inProgress()).isEmpty();
   }
 
   @Test
@@ -92,6 +92,6 @@ class ShardedOperationInventoryTest {
     Json.with(config, "metadata", "annotations").put(Annotations.CLUSTER_HOLD, "upgrade --to 8.3");
     Json.with(shard, "metadata", "annotations").put(Annotations.DRAIN, "true");
 
-    assertThat(underWay()).containsExactly("[LEFT, LEFT] upgrade --to 8.3");
+    assertThat(inProgress()).containsExactly("[LEFT, LEFT] upgrade --to 8.3");
   }
 }

@@ -175,7 +175,7 @@ class MaintenanceRunTest {
   private List<MaintenanceRun.Failure> run(boolean isDryRun) {
     try (MaintenanceRun run =
         new MaintenanceRun(
-            new MongoDeployment.ReplicaSet(kube, session.place(), set),
+            new MongoDeployment.ReplicaSet(kube, session.runtime(), set),
             () -> MongodAccess.OPEN,
             () -> now,
             isDryRun,
@@ -189,7 +189,7 @@ class MaintenanceRunTest {
 
   private Instant expiry() {
     return SelfIssuedCertificate.read(
-            new OperationTarget(kube, session.place(), set, () -> MongodAccess.OPEN, () -> now))
+            new OperationTarget(kube, session.runtime(), set, () -> MongodAccess.OPEN, () -> now))
         .orElseThrow()
         .view()
         .until();

@@ -143,7 +143,7 @@ class MigrateProcedureTest {
   }
 
   @Test
-  void aHelmReleaseIsStoppedWithItsArbiterBeforeOnlyItsOwnClaimsAreDeleted() {
+  void aHelmReleaseIsStoppedWithItsArbiterBeforeOnlyItsOwnPvcsAreDeleted() {
     fixture.create(
         Kind.STATEFUL_SET,
         "legacy",
@@ -165,7 +165,7 @@ class MigrateProcedureTest {
             "COPY_SECRETS",
             "workloads=statefulset/old statefulset/old-arbiter",
             "UNINSTALL{helmOptions= --kube-context prod, release=mongodb",
-            "DELETE_CLAIMS{claims=pvc/datadir-old-0,");
+            "DELETE_PVCS{claims=pvc/datadir-old-0,");
   }
 
   @Test

@@ -33,8 +33,8 @@ class SourceInstallationTest {
   private final JoinedSet set = new JoinedSet(kube);
 
   SourceInstallationTest() {
-    for (String claim : List.of("data-old-0", "data", "config", "backups")) {
-      fixture.create(Kind.PERSISTENT_VOLUME_CLAIM, "legacy", claim, "{}");
+    for (String pvc : List.of("data-old-0", "data", "config", "backups")) {
+      fixture.create(Kind.PERSISTENT_VOLUME_CLAIM, "legacy", pvc, "{}");
     }
   }
 
@@ -44,19 +44,19 @@ class SourceInstallationTest {
     kube.patch(JoinedSet.REF, patch);
   }
 
-  private static String volumes(List<String> claims) {
-    return claims.stream()
+  private static String volumes(List<String> pvcs) {
+    return pvcs.stream()
         .map(it -> "{'persistentVolumeClaim': {'claimName': '%s'}}".formatted(it))
         .collect(Collectors.joining(", ", "'volumes': [", "]"));
   }
 
-  private void standalone(List<String> claims) {
+  private void standalone(List<String> pvcs) {
     annotate("source", "legacy/deployment/old");
     var _ =
         api.with(
             "GET /apis/apps/v1/namespaces/legacy/deployments/old",
             "{%s, 'spec': {'template': {'spec': {%s}}}}"
-                .formatted(HELM, volumes(claims))
+                .formatted(HELM, volumes(pvcs))
                 .replace('\'', '"'));
   }
 
@@ -71,7 +71,7 @@ class SourceInstallationTest {
             new MigrateRequest(Goal.FINISH, false, false));
     StepResult.Done done = (StepResult.Done) ProcedureFixture.results(procedure).getLast();
     return done.summary().stream()
-        .map(new Wording(fixture.place(), SET)::of)
+        .map(new Wording(fixture.runtime(), SET)::of)
         .collect(Collectors.joining("\n"));
   }
 
@@ -88,13 +88,13 @@ class SourceInstallationTest {
   }
 
   @Test
-  void aStatefulSetIsStoppedBeforeItsClaimsAndOnlyTheMigrationsPolicyIsDeleted() {
+  void aStatefulSetIsStoppedBeforeItsPvcsAndOnlyTheMigrationsPolicyIsDeleted() {
     fixture.create(Kind.STATEFUL_SET, "legacy", "old", "{'spec': {%s}}".formatted(TEMPLATES));
     String policy =
         "{'spec': {'ingress': [{'from': [{'podSelector': {'matchLabels': {'app': 'db'}}}]}]}}";
     fixture.create(Kind.NETWORK_POLICY, "legacy", "db-join-old", policy);
     fixture.create(Kind.NETWORK_POLICY, "legacy", "old", policy);
-    String where = " -n legacy" + fixture.place().kubectlOptions() + "\n";
+    String where = " -n legacy" + fixture.runtime().kubectlOptions() + "\n";
 
     assertThat(finish())
         .containsSubsequence(
@@ -135,7 +135,7 @@ class SourceInstallationTest {
   }
 
   @Test
-  void aRetentionPolicyThatDeletesClaimsGetsAWarningFirst() {
+  void aRetentionPolicyThatDeletesPvcsGetsAWarningFirst() {
     fixture.create(
         Kind.STATEFUL_SET,
         "legacy",
@@ -148,7 +148,7 @@ class SourceInstallationTest {
   }
 
   @Test
-  void aStandalonesSecretsAndClaimAreSavedBeforeTheUninstall() {
+  void aStandalonesSecretsAndPvcAreSavedBeforeTheUninstall() {
     standalone(List.of("data"));
 
     assertThat(finish())
@@ -161,7 +161,7 @@ class SourceInstallationTest {
   }
 
   @Test
-  void aStandaloneWithSeveralClaimsGetsTheWarningButNoCommandToDeleteThem() {
+  void aStandaloneWithSeveralPvcsGetsTheWarningButNoCommandToDeleteThem() {
     standalone(List.of("data", "config"));
 
     assertThat(finish())
@@ -187,7 +187,7 @@ class SourceInstallationTest {
   }
 
   @Test
-  void aSetkeeperSourceStaysPausedAndKeepsTheClaimOfItsBackups() {
+  void aSetkeeperSourceStaysPausedAndKeepsThePvcOfItsBackups() {
     fixture.create(
         Kind.STATEFUL_SET,
         "legacy",

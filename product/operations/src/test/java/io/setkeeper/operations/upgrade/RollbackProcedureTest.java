@@ -58,7 +58,7 @@ class RollbackProcedureTest {
   }
 
   @Test
-  void noPodIsDeletedWhileAnotherOneIsAway() {
+  void noPodIsDeletedWhileAnotherOneIsUnavailable() {
     stopAtTheFirstPod();
     set.pod(1).remove("status");
 

@@ -8,18 +8,18 @@ import io.setkeeper.remote.Environment;
 import java.util.function.Supplier;
 
 /**
- * The login and TLS settings for a set's mongods. They come from the sidecar's variables in the
- * command's environment.
+ * The credentials and TLS settings for a set's mongods. They come from the sidecar's variables in
+ * the command's environment.
  *
- * <p>The {@link Place} adds what they lack, from the Secrets of the set. The variables come first,
- * because the user need not be allowed to read those, and may log in with another account.
+ * <p>The {@link RuntimeTarget} adds what they lack, from the Secrets of the set. The variables come
+ * first, because the user need not be allowed to read those, and may log in with another account.
  */
 public final class Access {
   private Access() {}
 
   /** The settings for the mongods of a set, as far as its place uses them. */
-  public static MongodAccess at(Place place, MongoSet set, Environment environment) {
-    return place.access(set, () -> of(environment));
+  public static MongodAccess at(RuntimeTarget runtime, MongoSet set, Environment environment) {
+    return runtime.access(set, () -> of(environment));
   }
 
   /**

@@ -88,7 +88,7 @@ public record DeploymentSelector(
             ? name.value().map(this::requireCluster)
             : cluster(name.value()).filter(_ -> !name.isStatefulSet());
     return cluster.isPresent()
-        ? new MongoDeployment.Sharded(at.kube(), at.place(), cluster.get())
+        ? new MongoDeployment.Sharded(at.kube(), at.runtime(), cluster.get())
         : replicaSet(name);
   }
 
@@ -97,7 +97,7 @@ public record DeploymentSelector(
     if (name.isCluster()) {
       throw oneSetOnly(requireCluster(name.value().orElseThrow()));
     }
-    return new MongoDeployment.ReplicaSet(at.kube(), at.place(), set(name.value()));
+    return new MongoDeployment.ReplicaSet(at.kube(), at.runtime(), set(name.value()));
   }
 
   /** The cluster of a name. Without a name, it is the one that all sets belong to. */
@@ -186,9 +186,9 @@ public record DeploymentSelector(
   }
 
   private String remedy() {
-    return at.place().isLocal()
+    return at.runtime().isLocal()
         ? "Create one: setkeeper up; or specify its namespace: -n NAMESPACE"
         : "Specify its namespace: -n NAMESPACE; to list all replica sets: setkeeper status -A"
-            + at.place().kubectlOptions();
+            + at.runtime().kubectlOptions();
   }
 }

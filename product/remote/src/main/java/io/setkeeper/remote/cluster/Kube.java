@@ -210,7 +210,7 @@ public final class Kube implements AutoCloseable {
 
   /**
    * Deletes an object without those that it owns, if it is unchanged since it was read. A
-   * StatefulSet leaves its pods behind, and they go on.
+   * StatefulSet leaves its pods behind, and they keep running.
    */
   public void deleteAlone(Ref ref, JsonNode seen) {
     ObjectNode options = ApiRequests.deleteOptions(seen).put("propagationPolicy", "Orphan");

@@ -10,7 +10,8 @@ import java.util.function.Consumer;
  *
  * @param namespace the given namespace, or else the default
  */
-public record KubeSession(Kube kube, Place place, String namespace) implements AutoCloseable {
+public record KubeSession(Kube kube, RuntimeTarget runtime, String namespace)
+    implements AutoCloseable {
   /** Work that needs an API server. */
   @FunctionalInterface
   public interface Work<T> {
@@ -21,7 +22,7 @@ public record KubeSession(Kube kube, Place place, String namespace) implements A
   public static KubeSession open(KubeContext context, String namespace) {
     Kube kube = context.open();
     return new KubeSession(
-        kube, new ClusterPlace(context, Optional.of(new SidecarSecrets(kube))), namespace);
+        kube, new KubernetesTarget(context, Optional.of(new SidecarSecrets(kube))), namespace);
   }
 
   /**
@@ -34,7 +35,7 @@ public record KubeSession(Kube kube, Place place, String namespace) implements A
     try {
       return work.with(this);
     } catch (ApiException e) {
-      throw place.refusal(e, permissions);
+      throw runtime.refusal(e, permissions);
     }
   }
 

@@ -13,19 +13,20 @@ import java.util.function.Function;
  */
 public sealed interface MongoDeployment {
   /** A replica set, which may be a part of a sharded cluster. */
-  record ReplicaSet(Kube kube, Place place, MongoSet set) implements MongoDeployment {
+  record ReplicaSet(Kube kube, RuntimeTarget runtime, MongoSet set) implements MongoDeployment {
     /** The credentials and TLS settings from this process's environment and the set's Secrets. */
     public MongodAccess access() {
-      return Access.at(place, set, Environment.ofProcess());
+      return Access.at(runtime, set, Environment.ofProcess());
     }
   }
 
   /** A whole sharded cluster. */
-  record Sharded(Kube kube, Place place, ShardedCluster cluster) implements MongoDeployment {}
+  record Sharded(Kube kube, RuntimeTarget runtime, ShardedCluster cluster)
+      implements MongoDeployment {}
 
   Kube kube();
 
-  Place place();
+  RuntimeTarget runtime();
 
   default String namespace() {
     return select(MongoSet::namespace, ShardedCluster::namespace);
@@ -83,7 +84,7 @@ public sealed interface MongoDeployment {
 
   /** One of its replica sets as a deployment of its own. */
   default ReplicaSet open(MongoSet set) {
-    return new ReplicaSet(kube(), place(), set);
+    return new ReplicaSet(kube(), runtime(), set);
   }
 
   /** The result of the function that fits this kind of deployment. */

@@ -8,7 +8,7 @@ import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.template.ConfigMaps;
-import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.MongodSpec;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.remote.CommandException;
 import java.util.List;
@@ -27,7 +27,7 @@ import tools.jackson.databind.JsonNode;
  * @param container the container that runs mongod
  * @param port the port that mongod listens on
  * @param demandsTls whether mongod's flags make it refuse connections without TLS
- * @param demandsLogin whether they make it require a login
+ * @param requiresAuth whether they make it require authentication
  * @param claimTemplates the names of the StatefulSet's volumeClaimTemplates
  */
 public record MongoSet(
@@ -41,7 +41,7 @@ public record MongoSet(
     String container,
     int port,
     boolean demandsTls,
-    boolean demandsLogin,
+    boolean requiresAuth,
     List<String> claimTemplates) {
 
   public MongoSet {
@@ -68,11 +68,11 @@ public record MongoSet(
   public static Optional<MongoSet> of(JsonNode statefulSet, PodTemplate template) {
     return template
         .member()
-        .filter(Mongod::mayBeMember)
+        .filter(MongodSpec::mayBeMember)
         .map(member -> of(new StatefulSetObject(statefulSet), member));
   }
 
-  static MongoSet of(StatefulSetObject statefulSet, Mongod member) {
+  static MongoSet of(StatefulSetObject statefulSet, MongodSpec member) {
     SetScope scope = SetScopes.of(statefulSet);
     return new MongoSet(
         scope.namespace(),
@@ -85,7 +85,7 @@ public record MongoSet(
         member.container().name(),
         member.port(),
         member.demandsTls(),
-        member.demandsLogin(),
+        member.requiresAuth(),
         statefulSet.claimTemplates().stream().map(Json::name).toList());
   }
 
@@ -99,7 +99,7 @@ public record MongoSet(
    * @param configMaps those of the pod's namespace; mongod's config file may be in one
    */
   public static Optional<Integer> portOf(JsonNode pod, ConfigMaps configMaps) {
-    return new PodObject(pod).template(configMaps).server().map(Mongod::port);
+    return new PodObject(pod).template(configMaps).server().map(MongodSpec::port);
   }
 
   /** The replica sets in a namespace. */
@@ -179,9 +179,9 @@ public record MongoSet(
    * Whether a PersistentVolumeClaim belongs to a pod of this set. Its name is made of the
    * template's and the pod's.
    */
-  public boolean ownsClaim(String claim) {
+  public boolean ownsPvc(String pvc) {
     return claimTemplates.stream()
-        .anyMatch(t -> claim.startsWith(t + "-") && owns(claim.substring(t.length() + 1)));
+        .anyMatch(t -> pvc.startsWith(t + "-") && owns(pvc.substring(t.length() + 1)));
   }
 
   /** The host of a pod's member in the replica set's config, as {@code host:port}. */
@@ -209,22 +209,22 @@ public record MongoSet(
 
   /** The same set for a client that uses TLS, even if mongod only prefers it. */
   public MongoSet demandingTls() {
-    return requiring(true, demandsLogin);
+    return requiring(true, requiresAuth);
   }
 
   /** The same set for a client that never logs in, and so needs neither password nor key. */
-  public MongoSet withoutLogin() {
+  public MongoSet withoutAuth() {
     return requiring(demandsTls, false);
   }
 
   /** The same set in a Kubernetes cluster with this domain. */
   public MongoSet inDomain(String other) {
-    return with(namespace, other, demandsTls, demandsLogin);
+    return with(namespace, other, demandsTls, requiresAuth);
   }
 
   /** A set of the same name in another namespace. */
   public MongoSet inNamespace(String other) {
-    return with(other, domain, demandsTls, demandsLogin);
+    return with(other, domain, demandsTls, requiresAuth);
   }
 
   private MongoSet requiring(boolean tls, boolean authentication) {

@@ -5,7 +5,7 @@ import io.setkeeper.manifests.model.ContainerVariables;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.template.ActiveTlsSecret;
 import io.setkeeper.manifests.template.Container;
-import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.MongodSpec;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.SecretEntry;
 import io.setkeeper.mongodb.connection.Credentials;
@@ -22,7 +22,7 @@ import java.util.Optional;
 public record SetCredentials(Optional<Credentials> user, Optional<Credentials> key) {
   private static final SetCredentials NONE = new SetCredentials(Optional.empty(), Optional.empty());
 
-  /** Reads the logins of a set. */
+  /** Reads the credentials of a set. */
   public static SetCredentials of(Kube kube, MongoSet set) {
     return kube.find(set.ref())
         .map(
@@ -33,7 +33,7 @@ public record SetCredentials(Optional<Credentials> user, Optional<Credentials> k
         .orElse(NONE);
   }
 
-  /** Finds the logins of a pod template in the Secrets and ConfigMaps of its namespace. */
+  /** Finds the credentials of a pod template in the Secrets and ConfigMaps of its namespace. */
   public static SetCredentials of(PodTemplate template, ContainerVariables.Sources sources) {
     return new SetCredentials(
         template.sidecars().stream().findFirst().flatMap(sidecar -> userOf(sidecar, sources)),
@@ -48,13 +48,13 @@ public record SetCredentials(Optional<Credentials> user, Optional<Credentials> k
   /** The user and password in a container's variables. */
   public static Optional<Credentials> userOf(
       Container sidecar, ContainerVariables.Sources sources) {
-    return AccessSettings.login(
+    return AccessSettings.credentials(
             ContainerVariables.of(sidecar.tree(), sources).values(Map.of(), _ -> Optional.empty()))
-        .filter(login -> !login.isCertificate());
+        .filter(credentials -> !credentials.isCertificate());
   }
 
   private static Optional<Credentials> keyOf(
-      PodTemplate template, Mongod mongod, ContainerVariables.Sources sources) {
+      PodTemplate template, MongodSpec mongod, ContainerVariables.Sources sources) {
     return fileOf(template, mongod, sources, "--keyFile")
         .filter(_ -> !mongod.value("--clusterAuthMode").equals(Optional.of("x509")))
         .flatMap(text -> MemberKeys.parse(text).keys().stream().findFirst())
@@ -63,7 +63,10 @@ public record SetCredentials(Optional<Credentials> user, Optional<Credentials> k
 
   /** The text of the file that an option of mongod names, if it is from a Secret. */
   static Optional<String> fileOf(
-      PodTemplate template, Mongod mongod, ContainerVariables.Sources sources, String... flags) {
+      PodTemplate template,
+      MongodSpec mongod,
+      ContainerVariables.Sources sources,
+      String... flags) {
     return mongod
         .value(flags)
         .flatMap(path -> SecretEntry.ofFile(template.spec(), mongod.container(), path))

@@ -52,13 +52,14 @@ public final class SetReader implements AutoCloseable {
    * Opens a reader. It sends no request to the members yet.
    *
    * @param kube is not closed before this reader
-   * @param access the login and TLS settings for the mongods
+   * @param access the credentials and TLS settings for the mongods
    * @throws CommandException if the StatefulSet no longer exists, or if the API server does not
    *     answer
    * @throws IllegalArgumentException if a file that {@code access} names is not valid
    */
-  public static SetReader open(Kube kube, Place place, MongoSet set, MongodAccess access) {
-    if (place.isLocal()) {
+  public static SetReader open(
+      Kube kube, RuntimeTarget runtime, MongoSet set, MongodAccess access) {
+    if (runtime.isLocal()) {
       return new SetReader(
           set, reader(kube, set, access, List.of(TO_THE_SANDBOX)), Optional.empty());
     }
@@ -129,9 +130,9 @@ public final class SetReader implements AutoCloseable {
     return reader.send(pod, request);
   }
 
-  /** Whether a mongod requires a login, and the command has none. */
-  public boolean lacksLogin() {
-    return reader.lacksLogin();
+  /** Whether a mongod requires authentication, and the command has no credentials. */
+  public boolean lacksCredentials() {
+    return reader.lacksCredentials();
   }
 
   /**

@@ -32,8 +32,8 @@ public record ShardedCluster(String namespace, String name, List<Part> parts) {
   /**
    * A StatefulSet of a cluster.
    *
-   * @param set its names, port, login and TLS. Routers form no replica set: their {@code setName}
-   *     means nothing
+   * @param set its names, port, authentication and TLS. Routers form no replica set: their {@code
+   *     setName} means nothing
    * @param statefulSet the object as it was read
    */
   public record Part(ClusterRole role, MongoSet set, JsonNode statefulSet) {
@@ -50,7 +50,7 @@ public record ShardedCluster(String namespace, String name, List<Part> parts) {
                       statefulSet));
     }
 
-    /** Whether it has the order to drain, which a removed shard keeps. */
+    /** Whether it has the request to drain, which a removed shard keeps. */
     public boolean isLeaving() {
       return ClusterRequests.of(Fields.strings(statefulSet, "metadata", "annotations")).drain();
     }
@@ -70,7 +70,7 @@ public record ShardedCluster(String namespace, String name, List<Part> parts) {
     return among(kube.list(Kind.STATEFUL_SET, namespace), it -> MongoSet.template(kube, it));
   }
 
-  /** The shards without the order to drain. */
+  /** The shards without the request to drain. */
   public List<Part> stayingShards() {
     return parts(ClusterRole.SHARD).stream().filter(it -> !it.isLeaving()).toList();
   }

@@ -1,7 +1,7 @@
 package io.setkeeper.remote.cluster;
 
 import io.setkeeper.manifests.model.ContainerVariables;
-import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.MongodSpec;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.mongodb.tls.TlsSettings;
@@ -14,8 +14,8 @@ import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The login and the files for TLS that the pods of a set have from Secrets, as far as the caller
- * may read those. Thread-safe.
+ * The credentials and the files for TLS that the pods of a set have from Secrets, as far as the
+ * caller may read those. Thread-safe.
  *
  * <p>The caller gains no right by this: kubectl would show the same Secrets. They go only to the
  * pods that have them already.
@@ -36,11 +36,11 @@ public final class SidecarSecrets {
 
   /** Adds what the mongods require and the user's settings lack. Nothing else is read. */
   public MongodAccess complete(MongoSet set, MongodAccess given) {
-    boolean lacksLogin =
-        set.demandsLogin() && given.credentials().isEmpty() && given.keyFile().isEmpty();
+    boolean lacksCredentials =
+        set.requiresAuth() && given.credentials().isEmpty() && given.keyFile().isEmpty();
     boolean lacksTls = set.demandsTls() && given.tls().isEmpty();
     Optional<ObjectNode> found =
-        lacksLogin || lacksTls ? kube.findIfAllowed(set.ref()) : Optional.empty();
+        lacksCredentials || lacksTls ? kube.findIfAllowed(set.ref()) : Optional.empty();
     if (found.isEmpty()) {
       return given;
     }
@@ -50,7 +50,7 @@ public final class SidecarSecrets {
         lacksTls
             ? template.member().flatMap(mongod -> tls(template, mongod, sources))
             : given.tls();
-    if (!lacksLogin) {
+    if (!lacksCredentials) {
       return new MongodAccess(given.credentials(), tls, given.keyFile());
     }
     return new MongodAccess(
@@ -58,7 +58,8 @@ public final class SidecarSecrets {
   }
 
   /**
-   * A copy of the key file. As for the sidecar, it is the login at a mongod that has no user yet.
+   * A copy of the key file. As for the sidecar, it is used to authenticate to a mongod that has no
+   * user yet.
    */
   public Optional<Path> keyFile(MongoSet set) {
     return kube.findIfAllowed(set.ref())
@@ -72,11 +73,11 @@ public final class SidecarSecrets {
   }
 
   /**
-   * The members' certificate is taken only if clients need one. It is never taken if it is the
-   * members' login, because each client of {@code connect} could then log in with it.
+   * The members' certificate is taken only if clients need one. It is never taken if the members
+   * authenticate with it, because each client of {@code connect} could then authenticate with it.
    */
   private Optional<TlsSettings> tls(
-      PodTemplate template, Mongod mongod, ContainerVariables.Sources sources) {
+      PodTemplate template, MongodSpec mongod, ContainerVariables.Sources sources) {
     Optional<Path> certificate = Optional.empty();
     if (!mongod.has(
         "--tlsAllowConnectionsWithoutCertificates", "--sslAllowConnectionsWithoutCertificates")) {
@@ -132,7 +133,7 @@ public final class SidecarSecrets {
       try {
         if (!files.containsKey(text)) {
           Path file = Files.createTempFile("setkeeper-", ".secret");
-          // Not deleteOnExit: a verb that runs a user's command halts the JVM before that.
+          // Not deleteOnExit: a subcommand that runs a user's command halts the JVM before that.
           Runtime.getRuntime().addShutdownHook(new Thread(file.toFile()::delete, "secret"));
           files.put(text, Files.writeString(file, text));
         }

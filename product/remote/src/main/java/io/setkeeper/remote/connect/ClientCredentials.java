@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** The login in the connection strings that the command gives to clients. */
+/** The credentials in the connection strings that the command gives to clients. */
 public final class ClientCredentials {
   /** The built-in roles that give no access to documents outside their own database. */
   private static final Set<String> LIMITED_ROLES =
@@ -47,15 +47,15 @@ public final class ClientCredentials {
       String uri, MongoDeployment.ReplicaSet opened, Optional<String> database) {
     Optional<Credentials> declared = ofApplication(opened.kube(), opened.set(), database);
     if (declared.isPresent()) {
-      return ClientUri.withLogin(withDatabaseOf(declared.get(), uri), declared.get());
+      return ClientUri.withCredentials(withDatabaseOf(declared.get(), uri), declared.get());
     }
     Environment environment = Environment.ofProcess();
     MongodAccess access =
-        opened.place().isLocal()
-            ? Access.at(opened.place(), opened.set(), environment)
+        opened.runtime().isLocal()
+            ? Access.at(opened.runtime(), opened.set(), environment)
             : Access.of(environment);
     Optional<Credentials> user = access.credentials().filter(it -> !it.isCertificate());
-    if (user.isEmpty() && opened.set().demandsLogin()) {
+    if (user.isEmpty() && opened.set().requiresAuth()) {
       throw new CommandException(
           ofApplication(opened.kube(), opened.set(), Optional.empty())
               .flatMap(
@@ -67,7 +67,7 @@ public final class ClientCredentials {
               .orElse("--login finds no password for " + opened.set().setName()),
           "Set MONGODB_USERNAME and MONGODB_PASSWORD in this command's environment");
     }
-    return user.map(it -> ClientUri.withLogin(uri, it)).orElse(uri);
+    return user.map(it -> ClientUri.withCredentials(uri, it)).orElse(uri);
   }
 
   /**
@@ -76,7 +76,7 @@ public final class ClientCredentials {
    */
   public static Optional<Credentials> ofApplication(
       Kube kube, MongoSet set, Optional<String> database) {
-    if (!set.demandsLogin() || Access.of(Environment.ofProcess()).credentials().isPresent()) {
+    if (!set.requiresAuth() || Access.of(Environment.ofProcess()).credentials().isPresent()) {
       return Optional.empty();
     }
     return firstSecret(kube, set)

@@ -11,7 +11,7 @@ import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
-import io.setkeeper.remote.cluster.Place;
+import io.setkeeper.remote.cluster.RuntimeTarget;
 import io.setkeeper.remote.cluster.ShardedCluster;
 import io.setkeeper.remote.cluster.UnfinishedMigration;
 import java.net.URLEncoder;
@@ -33,21 +33,23 @@ public final class ClientUri {
    * @param inside whether it is for pods; otherwise it names a sandbox's proxies
    */
   public static String of(MongoDeployment deployment, boolean inside) {
-    Place place = deployment.place();
+    RuntimeTarget runtime = deployment.runtime();
     return deployment.select(
         set -> {
           List<String> pods = set.pods(deployment.kube()).stream().map(Json::name).toList();
           return inside
               ? inside(set, pods)
-              : place.connection(set, pods).orElseThrow(() -> noPods(set));
+              : runtime.connection(set, pods).orElseThrow(() -> noPods(set));
         },
         cluster ->
-            (inside ? inside(cluster) : place.connection(cluster)).orElseThrow(cluster::noRouter));
+            (inside ? inside(cluster) : runtime.connection(cluster))
+                .orElseThrow(cluster::noRouter));
   }
 
   /** The warning for a command that leads clients to one set of a sharded cluster. */
   public static Optional<String> bypassWarning(MongoDeployment deployment, String command) {
-    if (!(deployment instanceof MongoDeployment.ReplicaSet(Kube kube, Place place, MongoSet set))) {
+    if (!(deployment
+        instanceof MongoDeployment.ReplicaSet(Kube kube, RuntimeTarget runtime, MongoSet set))) {
       return Optional.empty();
     }
     return ShardedCluster.of(kube, set)
@@ -60,7 +62,7 @@ public final class ClientUri {
                         cluster,
                         command,
                         cluster,
-                        place.options(set.namespace())));
+                        runtime.options(set.namespace())));
   }
 
   /** The note for a set whose clients still work with the source of a migration. */
@@ -86,17 +88,17 @@ public final class ClientUri {
         : uri.replace("/?", "/" + encoded(database) + "?");
   }
 
-  /** Adds a login to a connection string. The result is not for logs. */
-  public static String withLogin(String uri, Credentials login) {
+  /** Adds credentials to a connection string. The result is not for logs. */
+  public static String withCredentials(String uri, Credentials credentials) {
     return "%s%s:%s@%s%sauthSource=%s%s"
         .formatted(
             SCHEME,
-            encoded(login.user()),
-            encoded(login.password()),
+            encoded(credentials.user()),
+            encoded(credentials.password()),
             uri.substring(SCHEME.length()),
             uri.contains("?") ? "&" : "?",
-            encoded(login.authSource()),
-            login.mechanism().map(name -> "&authMechanism=" + name).orElse(""));
+            encoded(credentials.authSource()),
+            credentials.mechanism().map(name -> "&authMechanism=" + name).orElse(""));
   }
 
   /** The string for clients inside the Kubernetes cluster, with these pods as its seeds. */

@@ -71,7 +71,7 @@ public final class Connect implements AutoCloseable {
    *
    * @param deployment a replica set, or a sharded cluster whose routers are used. Its client is not
    *     closed before this object
-   * @param access the TLS settings; its login is not used
+   * @param access the TLS settings; its credentials are not used
    * @param ports the ports for the proxies
    * @throws CommandException if the StatefulSet no longer exists, or if the API server does not
    *     answer
@@ -148,7 +148,7 @@ public final class Connect implements AutoCloseable {
     return new ProxiesSnapshot(
         membership,
         new TreeMap<>(proxies.ports()),
-        missingPods.of(pods, heard, membership, before.away()),
+        missingPods.of(pods, heard, membership, before.unavailable()),
         watch.trouble());
   }
 
@@ -211,9 +211,10 @@ public final class Connect implements AutoCloseable {
 
   private CommandException tooLate(Duration timeout) {
     String why =
-        view.away().isEmpty()
+        view.unavailable().isEmpty()
             ? "there is no pod"
-            : String.join("; ", view.away().entrySet().stream().map(Object::toString).toList());
+            : String.join(
+                "; ", view.unavailable().entrySet().stream().map(Object::toString).toList());
     return CommandException.notHealthy(
         cluster.isPresent()
             ? "No router of statefulset/%s answered within %d s: %s"

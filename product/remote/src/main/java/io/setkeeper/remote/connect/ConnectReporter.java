@@ -79,7 +79,7 @@ public final class ConnectReporter {
               ObjectNode each = members.addObject().put("host", member.toString());
               each.put("pod", pod.orElse(null));
               each.put("port", view.proxies().get(member));
-              each.put("away", pod.map(view.away()::containsKey).orElse(false));
+              each.put("away", pod.map(view.unavailable()::containsKey).orElse(false));
             });
     return json;
   }

@@ -63,20 +63,20 @@ final class ConnectText {
   }
 
   private static void pods(ProxiesSnapshot before, ProxiesSnapshot now, List<String> lines) {
-    now.away()
+    now.unavailable()
         .forEach(
             (pod, why) -> {
-              if (!before.away().containsKey(pod)) {
+              if (!before.unavailable().containsKey(pod)) {
                 lines.add("%s is unavailable: %s".formatted(pod, why));
               }
             });
     before
-        .away()
+        .unavailable()
         .keySet()
         .forEach(
             pod -> {
               boolean isMember = now.membership().map(m -> m.member(pod).isPresent()).orElse(true);
-              if (!now.away().containsKey(pod) && isMember) {
+              if (!now.unavailable().containsKey(pod) && isMember) {
                 lines.add("%s is back".formatted(pod));
               }
             });

@@ -29,17 +29,18 @@ record MissingPods(BinaryOperator<String> failure, boolean areRouters) {
       Map<String, News> heard,
       Optional<Membership> membership,
       Map<String, String> before) {
-    NavigableMap<String, String> away = new TreeMap<>();
+    NavigableMap<String, String> unavailable = new TreeMap<>();
     membership.stream()
         .flatMap(known -> known.pods().values().stream())
         .flatMap(Optional::stream)
-        .forEach(pod -> away.put(pod, "it is not there"));
+        .forEach(pod -> unavailable.put(pod, "it is not there"));
     for (Pod pod : pods) {
       boolean matters = membership.map(m -> m.member(pod.name()).isPresent()).orElse(true);
       Optional<String> why = matters ? why(pod, heard, before) : Optional.empty();
-      why.ifPresentOrElse(words -> away.put(pod.name(), words), () -> away.remove(pod.name()));
+      why.ifPresentOrElse(
+          words -> unavailable.put(pod.name(), words), () -> unavailable.remove(pod.name()));
     }
-    return away;
+    return unavailable;
   }
 
   private Optional<String> why(Pod pod, Map<String, News> heard, Map<String, String> before) {

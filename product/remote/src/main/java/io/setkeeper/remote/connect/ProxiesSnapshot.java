@@ -11,13 +11,13 @@ import java.util.TreeMap;
  *
  * @param membership empty while no mongod has reported a replica set
  * @param proxies each member's port on 127.0.0.1
- * @param away the reason why a pod's mongod can't be reached, by pod
+ * @param unavailable the reason why a pod's mongod can't be reached, by pod
  * @param trouble why the API server's changes can't be received; empty if they can
  */
 record ProxiesSnapshot(
     Optional<Membership> membership,
     NavigableMap<MemberAddress, Integer> proxies,
-    NavigableMap<String, String> away,
+    NavigableMap<String, String> unavailable,
     Optional<String> trouble) {
 
   /** The view before anything is known. */

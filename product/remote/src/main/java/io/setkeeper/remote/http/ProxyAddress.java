@@ -18,9 +18,9 @@ import java.util.Optional;
 /**
  * The address of a proxy.
  *
- * @param login the user's name and password, separated by a colon; never printed
+ * @param credentials the user's name and password, separated by a colon; never printed
  */
-public record ProxyAddress(Kind kind, HostPort host, Optional<String> login) {
+public record ProxyAddress(Kind kind, HostPort host, Optional<String> credentials) {
   /** The protocol that a proxy speaks. */
   enum Kind {
     HTTP(80),
@@ -52,15 +52,15 @@ public record ProxyAddress(Kind kind, HostPort host, Optional<String> login) {
                 throw new IllegalArgumentException(
                     "the proxy's scheme must be http, https or socks5");
           };
-      Optional<String> login = Optional.ofNullable(uri.getUserInfo());
+      Optional<String> credentials = Optional.ofNullable(uri.getUserInfo());
       if (uri.getHost() == null) {
         throw new IllegalArgumentException("the proxy's address names no host");
       }
-      if (kind == Kind.SOCKS5 && login.isPresent()) {
+      if (kind == Kind.SOCKS5 && credentials.isPresent()) {
         throw new IllegalArgumentException("a SOCKS proxy with a password is not supported");
       }
       int port = uri.getPort() < 0 ? kind.port : uri.getPort();
-      return new ProxyAddress(kind, new HostPort(uri.getHost(), port), login);
+      return new ProxyAddress(kind, new HostPort(uri.getHost(), port), credentials);
     } catch (URISyntaxException e) {
       throw new IllegalArgumentException("the proxy's address is not a URL", e);
     }
@@ -94,7 +94,7 @@ public record ProxyAddress(Kind kind, HostPort host, Optional<String> login) {
 
   private Socket askForTunnel(Socket socket, HostPort server) throws IOException {
     String authorization =
-        login
+        credentials
             .map(text -> Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8)))
             .map(encoded -> "Proxy-Authorization: Basic " + encoded + "\r\n")
             .orElse("");

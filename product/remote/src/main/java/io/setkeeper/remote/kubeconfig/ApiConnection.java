@@ -41,12 +41,13 @@ public record ApiConnection(KubernetesClient client, Optional<Tunnel> tunnel, Ap
    * @throws CommandException if the user's credentials are not available
    */
   public static ApiConnection open(KubeconfigContext context, Environment environment) {
-    Authorization login = Authorization.of(context, environment);
+    Authorization authorization = Authorization.of(context, environment);
     Optional<Tunnel> tunnel = tunnel(context, environment);
     HttpClient http =
-        login.certificate().isPresent()
-            ? new RenewedHttpClient(login, own -> http(config(context, own), tunnel, login))
-            : http(config(context, Optional.empty()), tunnel, login);
+        authorization.certificate().isPresent()
+            ? new RenewedHttpClient(
+                authorization, own -> http(config(context, own), tunnel, authorization))
+            : http(config(context, Optional.empty()), tunnel, authorization);
     ApiOutage outage = new ApiOutage(InstantSource.system());
     return new ApiConnection(
         new KubernetesClientImpl(
@@ -69,13 +70,14 @@ public record ApiConnection(KubernetesClient client, Optional<Tunnel> tunnel, Ap
     return config;
   }
 
-  private static HttpClient http(Config config, Optional<Tunnel> tunnel, Authorization login) {
+  private static HttpClient http(
+      Config config, Optional<Tunnel> tunnel, Authorization authorization) {
     HttpClient.Builder http = HttpClients.builder(config);
     tunnel.ifPresentOrElse(
         way -> http.proxyAddress(way.address()), () -> http.proxyType(HttpClient.ProxyType.DIRECT));
     if (config.getAuthProvider() == null) {
       http.addOrReplaceInterceptor(
-          TokenRefreshInterceptor.NAME, new AuthorizationInterceptor(login));
+          TokenRefreshInterceptor.NAME, new AuthorizationInterceptor(authorization));
     }
     return http.build();
   }
@@ -131,11 +133,11 @@ public record ApiConnection(KubernetesClient client, Optional<Tunnel> tunnel, Ap
 
   /**
    * An HTTP client whose certificate is renewed by a credential plugin. Java's client keeps its
-   * certificate for ever, so a new certificate needs a new client. Connections of the old one go
-   * on.
+   * certificate for ever, so a new certificate needs a new client. Connections of the old one stay
+   * open.
    */
   private static final class RenewedHttpClient implements HttpClient {
-    private final Authorization login;
+    private final Authorization authorization;
     private final Function<Optional<PluginCredential.Certificate>, HttpClient> maker;
     private Optional<PluginCredential.Certificate> certificate;
     private HttpClient client;
@@ -146,15 +148,16 @@ public record ApiConnection(KubernetesClient client, Optional<Tunnel> tunnel, Ap
      * @param maker creates a client with a certificate
      */
     RenewedHttpClient(
-        Authorization login, Function<Optional<PluginCredential.Certificate>, HttpClient> maker) {
-      this.login = login;
+        Authorization authorization,
+        Function<Optional<PluginCredential.Certificate>, HttpClient> maker) {
+      this.authorization = authorization;
       this.maker = maker;
-      this.certificate = login.certificate();
+      this.certificate = authorization.certificate();
       this.client = maker.apply(certificate);
     }
 
     private synchronized HttpClient current() {
-      Optional<PluginCredential.Certificate> now = login.certificate();
+      Optional<PluginCredential.Certificate> now = authorization.certificate();
       if (!now.equals(certificate)) {
         client = maker.apply(now);
         certificate = now;

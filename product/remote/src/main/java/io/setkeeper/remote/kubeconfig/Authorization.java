@@ -55,8 +55,9 @@ interface Authorization {
   }
 
   private static String basic(String name, String password) {
-    String login = name + ":" + password;
-    return "Basic " + Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8));
+    String credentials = name + ":" + password;
+    return "Basic "
+        + Base64.getEncoder().encodeToString(credentials.getBytes(StandardCharsets.UTF_8));
   }
 
   /**

@@ -60,7 +60,9 @@ final class ClientConfig {
     return config;
   }
 
-  /** Settings without anything but the login through an OpenID provider, which fabric8 does. */
+  /**
+   * Settings without anything but authentication through an OpenID provider, which fabric8 does.
+   */
   private static Config empty(KubeconfigContext context) {
     Optional<Section> provider = context.credentials().section("auth-provider");
     if (provider.isEmpty()) {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ForwardsTest {
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   private static Pod pod(boolean running) {
     return new Pod(
@@ -38,7 +38,7 @@ class ForwardsTest {
         clusters: [{name: c, cluster: {server: '%s'}}]
         """
             .formatted(server.url());
-    return Kube.open(Files.writeString(folder.resolve("kubeconfig"), kubeconfig));
+    return Kube.open(Files.writeString(directory.resolve("kubeconfig"), kubeconfig));
   }
 
   private static void send(HostPort address, String text) throws IOException {

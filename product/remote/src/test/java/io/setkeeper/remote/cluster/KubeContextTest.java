@@ -33,7 +33,7 @@ class KubeContextTest {
   private static final String EXEC_VERSION = "client.authentication.k8s.io/v1";
   private final Map<String, String> environment = new HashMap<>();
   @AutoClose private TlsApi api = start(headers -> true);
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   private static TlsApi start(java.util.function.Predicate<Headers> accepted) {
     try {
@@ -45,7 +45,7 @@ class KubeContextTest {
 
   @BeforeEach
   void writeAuthority() throws Exception {
-    Files.writeString(folder.resolve("ca.pem"), api.authority());
+    Files.writeString(directory.resolve("ca.pem"), api.authority());
   }
 
   /** Uses another server, which refuses some requests. */
@@ -58,7 +58,7 @@ class KubeContextTest {
   private Kube open(String cluster, String user) throws IOException {
     Path file =
         Files.writeString(
-            folder.resolve("config"),
+            directory.resolve("config"),
             """
             apiVersion: v1
             kind: Config
@@ -96,8 +96,8 @@ class KubeContextTest {
   private void plugin(String script) throws IOException {
     Path file =
         Files.writeString(
-            Files.createDirectories(folder.resolve("bin")).resolve("login"),
-            "#!/bin/sh\ncd '%s'\n%s\n".formatted(folder, script));
+            Files.createDirectories(directory.resolve("bin")).resolve("login"),
+            "#!/bin/sh\ncd '%s'\n%s\n".formatted(directory, script));
     assertThat(file.toFile().setExecutable(true)).isTrue();
   }
 
@@ -118,10 +118,10 @@ class KubeContextTest {
 
   @Test
   void aTokenFileIsReadAgainWhenItChanges() throws IOException {
-    Files.writeString(folder.resolve("token"), "first\n");
+    Files.writeString(directory.resolve("token"), "first\n");
     try (Kube kube = open(direct(), "{tokenFile: token, token: other}")) {
       ask(kube);
-      Files.writeString(folder.resolve("token"), "second\n");
+      Files.writeString(directory.resolve("token"), "second\n");
       ask(kube);
     }
     assertThat(api.requests())
@@ -133,7 +133,7 @@ class KubeContextTest {
   void aTokenFileThatDoesNotExistIsNamed() {
     assertThatThrownBy(() -> request(direct(), "{tokenFile: gone}"))
         .isInstanceOf(CommandException.class)
-        .hasMessageContainingAll(folder.resolve("gone").toString(), "tokenFile");
+        .hasMessageContainingAll(directory.resolve("gone").toString(), "tokenFile");
   }
 
   @Test
@@ -169,7 +169,7 @@ class KubeContextTest {
   @Test
   void aTokenOfAnOpenIdProviderMayBeInAFileOfItsOwn() throws IOException {
     Files.writeString(
-        folder.resolve("users"),
+        directory.resolve("users"),
         """
         current-context: test
         contexts: [{name: test, context: {cluster: c, user: bob}}]
@@ -178,9 +178,9 @@ class KubeContextTest {
         - {name: ann, user: {auth-provider: {name: oidc, config: {id-token: t3}}}}
         """);
     open(direct(), "{}").close();
-    Path config = folder.resolve("config");
+    Path config = directory.resolve("config");
     Files.writeString(config, Files.readString(config).replaceAll("(?s)users:.*", ""));
-    environment.put("KUBECONFIG", config + ":" + folder.resolve("users"));
+    environment.put("KUBECONFIG", config + ":" + directory.resolve("users"));
     try (Kube kube =
         KubeContext.read(Optional.empty(), Optional.empty(), new Environment(environment)).open()) {
       ask(kube);
@@ -225,7 +225,7 @@ class KubeContextTest {
 
     request(direct() + ", " + settings, exec(", provideClusterInfo: true"));
 
-    var spec = Json.parse(Files.readString(folder.resolve("info"))).path("spec");
+    var spec = Json.parse(Files.readString(directory.resolve("info"))).path("spec");
     assertThat(spec.path("interactive").asBoolean()).isFalse();
     assertThat(Json.text(spec, "cluster", "server")).isEqualTo("https://127.0.0.1:" + api.port());
     assertThat(Json.text(spec, "cluster", "tls-server-name")).isEqualTo(TlsApi.NAME);
@@ -239,9 +239,9 @@ class KubeContextTest {
         "echo >>runs\n"
             + credential("\"token\": \"t\", \"expirationTimestamp\": \"2020-01-01T00:00:00Z\""));
     try (Kube kube = open(direct(), exec(""))) {
-      long before = Files.size(folder.resolve("runs"));
+      long before = Files.size(directory.resolve("runs"));
       ask(kube);
-      assertThat(Files.size(folder.resolve("runs"))).isGreaterThan(before);
+      assertThat(Files.size(directory.resolve("runs"))).isGreaterThan(before);
     }
   }
 
@@ -252,7 +252,7 @@ class KubeContextTest {
       ask(kube);
       ask(kube);
     }
-    assertThat(Files.size(folder.resolve("runs"))).isEqualTo(1);
+    assertThat(Files.size(directory.resolve("runs"))).isEqualTo(1);
   }
 
   @Test
@@ -296,14 +296,14 @@ class KubeContextTest {
         .put("clientCertificateData", certificate.pem())
         .put("clientKeyData", certificate.keyPem())
         .put("expirationTimestamp", expires);
-    Files.writeString(folder.resolve("answer"), answer.toString());
+    Files.writeString(directory.resolve("answer"), answer.toString());
   }
 
   @Test
   void aClientCertificateInFilesBesideTheKubeconfigLogsIn() throws Exception {
     TestCertificate ann = TestCertificate.of("ann");
-    Files.writeString(folder.resolve("ann.pem"), ann.pem());
-    Files.writeString(folder.resolve("ann.key"), ann.keyPem());
+    Files.writeString(directory.resolve("ann.pem"), ann.pem());
+    Files.writeString(directory.resolve("ann.key"), ann.keyPem());
 
     assertThat(
             request(direct(), "{client-certificate: ann.pem, client-key: ann.key}").certificate())
@@ -344,7 +344,7 @@ class KubeContextTest {
     assertThatThrownBy(() -> open(direct(), user))
         .isInstanceOf(CommandException.class)
         .hasMessageContaining("needs a terminal");
-    assertThat(folder.resolve("runs")).doesNotExist();
+    assertThat(directory.resolve("runs")).doesNotExist();
   }
 
   @Test
@@ -423,12 +423,12 @@ class KubeContextTest {
     plugin("echo >>runs");
     try (FakeApi plain = new FakeApi()) {
       String server =
-          Files.readString(plain.kubeconfig(folder)).replaceAll("(?s).*\"(http.*?)\".*", "$1");
+          Files.readString(plain.kubeconfig(directory)).replaceAll("(?s).*\"(http.*?)\".*", "$1");
       try (Kube kube = open("server: '%s'".formatted(server), exec(""))) {
         ask(kube);
       }
     }
-    assertThat(folder.resolve("runs")).doesNotExist();
+    assertThat(directory.resolve("runs")).doesNotExist();
   }
 
   @Test
@@ -444,7 +444,7 @@ class KubeContextTest {
 
   @Test
   void aServerIsNotTrustedByAnotherAuthority() throws IOException {
-    Files.writeString(folder.resolve("ca.pem"), TestCertificate.of("other", TlsApi.NAME).pem());
+    Files.writeString(directory.resolve("ca.pem"), TestCertificate.of("other", TlsApi.NAME).pem());
 
     assertThatThrownBy(() -> request(direct(), "{token: t}")).isInstanceOf(ApiException.class);
     assertThat(api.requests()).isEmpty();
@@ -454,7 +454,8 @@ class KubeContextTest {
   void eachAuthorityOfABundleWithCommentsCounts() throws IOException {
     String old = TestCertificate.of("old", TlsApi.NAME).pem();
     Files.writeString(
-        folder.resolve("ca.pem"), "# old\n%s\n# new\n%s\n# end\n".formatted(old, api.authority()));
+        directory.resolve("ca.pem"),
+        "# old\n%s\n# new\n%s\n# end\n".formatted(old, api.authority()));
 
     assertThat(request(direct(), "{token: t}").header("Authorization")).isEqualTo("Bearer t");
   }

@@ -37,13 +37,13 @@ class MongoSetTest {
   }
 
   @Test
-  void aClaimBelongsToTheSetOfItsPod() {
-    assertThat(MONGO.ownsClaim("data-mongo-2")).isTrue();
+  void aPvcBelongsToTheSetOfItsPod() {
+    assertThat(MONGO.ownsPvc("data-mongo-2")).isTrue();
   }
 
   @Test
-  void aClaimOfASetWithALongerNameBelongsToThatOne() {
-    assertThat(MONGO.ownsClaim("data-my-mongo-0")).isFalse();
-    assertThat(MONGO.ownsClaim("data-mongo-arbiter-0")).isFalse();
+  void aPvcOfASetWithALongerNameBelongsToThatOne() {
+    assertThat(MONGO.ownsPvc("data-my-mongo-0")).isFalse();
+    assertThat(MONGO.ownsPvc("data-mongo-arbiter-0")).isFalse();
   }
 }

@@ -28,8 +28,8 @@ class ObjectCreationTest {
   @AutoClose private final Kube kube;
   private final List<String> said = new ArrayList<>();
 
-  ObjectCreationTest(@TempDir Path folder) throws IOException {
-    kube = Kube.open(api.kubeconfig(folder));
+  ObjectCreationTest(@TempDir Path directory) throws IOException {
+    kube = Kube.open(api.kubeconfig(directory));
   }
 
   private void create(ObjectNode... objects) {

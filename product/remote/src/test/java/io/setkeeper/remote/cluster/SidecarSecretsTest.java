@@ -32,7 +32,7 @@ class SidecarSecretsTest {
       """;
 
   @AutoClose private final FakeApi api;
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   SidecarSecretsTest() throws IOException {
     api =
@@ -47,13 +47,13 @@ class SidecarSecretsTest {
   private MongodAccess complete(String option, MongodAccess given) throws IOException {
     String set = SET.replace("OPTION", option);
     api.with("GET /apis/apps/v1/namespaces/shop/statefulsets/db", set);
-    try (Kube kube = Kube.open(api.kubeconfig(folder))) {
+    try (Kube kube = Kube.open(api.kubeconfig(directory))) {
       return new SidecarSecrets(kube).complete(MongoSet.of(Json.parse(set)).orElseThrow(), given);
     }
   }
 
   @Test
-  void aCallerWithoutVariablesGetsLoginAndCaInPrivateFiles() throws IOException {
+  void aCallerWithoutVariablesGetsCredentialsAndCaInPrivateFiles() throws IOException {
     MongodAccess access = complete(ANY_CLIENT, MongodAccess.OPEN);
 
     assertThat(access.credentials()).contains(Credentials.of("keeper", "its"));
@@ -64,7 +64,7 @@ class SidecarSecretsTest {
   }
 
   @Test
-  void theMembersCertificateIsTakenIfClientsNeedOneUnlessItIsALogin() throws IOException {
+  void theMembersCertificateIsTakenIfClientsNeedOneUnlessItAuthenticates() throws IOException {
     assertThat(
             complete("--quiet", MongodAccess.OPEN)
                 .tls()
@@ -78,8 +78,8 @@ class SidecarSecretsTest {
   void aClientThatNeverLogsInGetsOnlyTls() throws IOException {
     String text = SET.replace("OPTION", ANY_CLIENT);
     api.with("GET /apis/apps/v1/namespaces/shop/statefulsets/db", text);
-    MongoSet set = MongoSet.of(Json.parse(text)).orElseThrow().withoutLogin();
-    try (Kube kube = Kube.open(api.kubeconfig(folder))) {
+    MongoSet set = MongoSet.of(Json.parse(text)).orElseThrow().withoutAuth();
+    try (Kube kube = Kube.open(api.kubeconfig(directory))) {
       MongodAccess access = new SidecarSecrets(kube).complete(set, MongodAccess.OPEN);
 
       assertThat(access.tls()).isPresent();
@@ -106,7 +106,7 @@ class SidecarSecretsTest {
   }
 
   @Test
-  void aCallerWhoMayNotReadTheSecretGoesOnWithoutIt() throws IOException {
+  void aCallerWhoMayNotReadTheSecretContinuesWithoutIt() throws IOException {
     api.forbidding(SECRET, "ann cannot get secrets");
 
     assertThat(complete(ANY_CLIENT, MongodAccess.OPEN)).isEqualTo(MongodAccess.OPEN);

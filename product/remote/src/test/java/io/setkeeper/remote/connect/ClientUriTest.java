@@ -7,10 +7,11 @@ import org.junit.jupiter.api.Test;
 
 class ClientUriTest {
   @Test
-  void aStringWithoutOptionsGetsItsFirstDatabaseAndALogin() {
+  void aStringWithoutOptionsGetsItsFirstDatabaseAndCredentials() {
     String shop = ClientUri.withDatabase("mongodb://a:1,b:2/", "shop");
     assertThat(
-            ClientUri.withLogin(ClientUri.withDatabase(shop, "other"), Credentials.of("me", "a?b")))
+            ClientUri.withCredentials(
+                ClientUri.withDatabase(shop, "other"), Credentials.of("me", "a?b")))
         .isEqualTo("mongodb://me:a%3Fb@a:1,b:2/shop?authSource=admin");
   }
 }

@@ -19,7 +19,7 @@ class ConnectTextTest {
   }
 
   private static ProxiesSnapshot view(
-      Optional<Integer> primary, Map<String, String> away, int... ordinals) {
+      Optional<Integer> primary, Map<String, String> unavailable, int... ordinals) {
     NavigableMap<MemberAddress, Optional<String>> pods = new TreeMap<>();
     NavigableMap<MemberAddress, Integer> proxies = new TreeMap<>();
     Arrays.stream(ordinals)
@@ -31,7 +31,7 @@ class ConnectTextTest {
     return new ProxiesSnapshot(
         Optional.of(new Membership("rs0", pods, primary.map(ConnectTextTest::member))),
         proxies,
-        new TreeMap<>(away),
+        new TreeMap<>(unavailable),
         Optional.empty());
   }
 
@@ -80,10 +80,11 @@ class ConnectTextTest {
   }
 
   @Test
-  void aMemberRemovedWhileAwayIsNotReportedAsBack() {
-    ProxiesSnapshot away = view(Optional.of(0), Map.of("mongo-2", "it is not there"), 0, 1, 2);
+  void aMemberRemovedWhileUnavailableIsNotReportedAsBack() {
+    ProxiesSnapshot unavailable =
+        view(Optional.of(0), Map.of("mongo-2", "it is not there"), 0, 1, 2);
 
-    assertThat(ConnectText.between(away, view(Optional.of(0), Map.of(), 0, 1)))
+    assertThat(ConnectText.between(unavailable, view(Optional.of(0), Map.of(), 0, 1)))
         .containsExactly("mongo-2.db:27017 is no longer a member: 127.0.0.1:27219 is closed");
   }
 
@@ -110,7 +111,7 @@ class ConnectTextTest {
   void theApiServersAbsenceAndReturnAreReported() {
     ProxiesSnapshot blind =
         new ProxiesSnapshot(
-            THREE.membership(), THREE.proxies(), THREE.away(), Optional.of("refused"));
+            THREE.membership(), THREE.proxies(), THREE.unavailable(), Optional.of("refused"));
 
     assertThat(ConnectText.between(THREE, blind))
         .isEqualTo(List.of("The API server does not answer, and is retried: refused"));

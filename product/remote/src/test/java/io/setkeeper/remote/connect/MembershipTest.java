@@ -64,7 +64,7 @@ class MembershipTest {
   }
 
   @Test
-  void routersKeepTheirPlaceWhileTheirPodsAreAway() {
+  void routersKeepTheirPlaceWhileTheirPodsAreUnavailable() {
     Map<String, News> heard =
         Map.of(
             "mongo-0",

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ClientKeyTest {
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   private static String pem(String algorithm) throws Exception {
     KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
@@ -42,7 +42,7 @@ class ClientKeyTest {
   @Test
   void anEllipticPkcs8KeyInAFileIsRecognized() throws Exception {
     Config config = Config.empty();
-    config.setClientKeyFile(Files.writeString(folder.resolve("key.pem"), pem("EC")).toString());
+    config.setClientKeyFile(Files.writeString(directory.resolve("key.pem"), pem("EC")).toString());
 
     assertThat(kind(config)).isEqualTo("EC");
   }
@@ -51,7 +51,7 @@ class ClientKeyTest {
   void otherKeysAreLeftToFabric8() throws Exception {
     Config config = Config.empty();
     String before = config.getClientKeyAlgo();
-    config.setClientKeyFile(Files.writeString(folder.resolve("key.pem"), pem("RSA")).toString());
+    config.setClientKeyFile(Files.writeString(directory.resolve("key.pem"), pem("RSA")).toString());
 
     assertThat(kind(config)).isEqualTo(before);
     assertThat(ClientKey.isElliptic("no key at all")).isFalse();

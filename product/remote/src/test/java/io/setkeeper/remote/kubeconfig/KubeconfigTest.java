@@ -25,11 +25,11 @@ class KubeconfigTest {
       contexts: [{name: prod, context: {cluster: c, user: ann, namespace: shop}}]
       clusters: [{name: c, cluster: {server: 'https://one.example', proxy-url: 'http://p:1'}}]
       """;
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   private void write(String file, String text) throws IOException {
     Files.writeString(
-        Files.createDirectories(folder.resolve(file).getParent())
+        Files.createDirectories(directory.resolve(file).getParent())
             .resolve(Path.of(file).getFileName()),
         text);
   }
@@ -38,7 +38,7 @@ class KubeconfigTest {
   private Kubeconfig read(String... files) {
     String variable =
         Arrays.stream(files)
-            .map(file -> folder.resolve(file).toString())
+            .map(file -> directory.resolve(file).toString())
             .collect(Collectors.joining(File.pathSeparator));
     return Kubeconfig.read(
         Optional.empty(), new Environment(Map.of("KUBECONFIG", variable, "HOME", "/nowhere")));
@@ -74,13 +74,13 @@ class KubeconfigTest {
 
     assertThat(context.user().text("token")).hasValue("t");
     assertThat(context.cluster().path("certificate-authority"))
-        .hasValue(folder.resolve("team/ca.pem"));
+        .hasValue(directory.resolve("team/ca.pem"));
   }
 
   @Test
-  void withoutTheVariableTheFileInTheHomeFolderCounts() throws IOException {
+  void withoutTheVariableTheFileInTheHomeDirectoryCounts() throws IOException {
     write(".kube/config", "current-context: prod\n" + PROD);
-    Environment home = new Environment(Map.of("HOME", folder.toString()));
+    Environment home = new Environment(Map.of("HOME", directory.toString()));
 
     assertThat(current(Kubeconfig.read(Optional.empty(), home)).name()).isEqualTo("prod");
   }
@@ -148,7 +148,7 @@ class KubeconfigTest {
     write("bad", text);
     assertThatThrownBy(() -> read("good", "bad"))
         .isInstanceOf(CommandException.class)
-        .hasMessageContaining(folder.resolve("bad") + " can't be read");
+        .hasMessageContaining(directory.resolve("bad") + " can't be read");
   }
 
   @Test

@@ -9,31 +9,31 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The archived oplog of one replica set, indexed: that of a year has thousands of stretches. */
+/** The archived oplog of one replica set, indexed: that of a year has thousands of segments. */
 final class Archive {
-  /** The stretches that are within no other, by their first entry. Their ends ascend, too. */
+  /** The segments that are within no other, by their first entry. Their ends ascend, too. */
   private final NavigableMap<OpTime, OplogSegment> needed = new TreeMap<>();
 
   /** The first and the last entry of each part without a gap. */
   private final NavigableMap<OpTime, OpTime> whole = new TreeMap<>();
 
-  Archive(List<OplogSegment> stretches) {
-    List<OplogSegment> sorted = new ArrayList<>(stretches);
+  Archive(List<OplogSegment> segments) {
+    List<OplogSegment> sorted = new ArrayList<>(segments);
     sorted.sort(
         Comparator.comparing(OplogSegment::from)
             .thenComparing(OplogSegment::to, Comparator.reverseOrder())
             .thenComparing(OplogSegment::completeThrough, Comparator.reverseOrder()));
-    for (OplogSegment stretch : sorted) {
-      if (needed.isEmpty() || !stretch.isWithin(needed.lastEntry().getValue())) {
-        needed.put(stretch.from(), stretch);
+    for (OplogSegment segment : sorted) {
+      if (needed.isEmpty() || !segment.isWithin(needed.lastEntry().getValue())) {
+        needed.put(segment.from(), segment);
         boolean isConnected =
-            !whole.isEmpty() && stretch.from().compareTo(whole.lastEntry().getValue()) <= 0;
-        whole.put(isConnected ? whole.lastKey() : stretch.from(), stretch.to());
+            !whole.isEmpty() && segment.from().compareTo(whole.lastEntry().getValue()) <= 0;
+        whole.put(isConnected ? whole.lastKey() : segment.from(), segment.to());
       }
     }
   }
 
-  /** The stretches that are within no other, the oldest first. */
+  /** The segments that are within no other, the oldest first. */
   List<OplogSegment> needed() {
     return List.copyOf(needed.values());
   }
@@ -56,7 +56,7 @@ final class Archive {
         .orElse(end.seconds() - 1);
   }
 
-  /** The plan that brings a copy to a later time; empty if there is a gap before that. */
+  /** The plan that brings a base backup to a later time; empty if there is a gap before that. */
   Optional<RecoveryPlan> plan(BaseBackup copy, Limit limit) {
     OpTime end = reach(copy.at());
     if (!limit.isReachedBy(end)) {
@@ -65,7 +65,7 @@ final class Archive {
     }
     List<OplogSegment> used = new ArrayList<>();
     for (OpTime reached = copy.at(); !limit.isReachedBy(reached); reached = used.getLast().to()) {
-      // Of those that have this entry, it goes on the furthest.
+      // Of those that have this entry, it reaches the furthest.
       used.add(needed.headMap(reached, true).lastEntry().getValue());
     }
     return Optional.of(new RecoveryPlan(copy, used, limit));

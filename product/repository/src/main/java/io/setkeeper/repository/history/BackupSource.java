@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  *
  * <p>Its process archives the oplog, which needs nothing but a secondary. It also copies the files.
  * The member is locked meanwhile, and neither votes nor acknowledges a write (measured). So there
- * is a copy only if the set has a majority without the member:
+ * is a base backup only if the set has a majority without the member:
  *
  * <pre>
  *   {0* 1 2}   → 2, because 0 and 1 are a majority

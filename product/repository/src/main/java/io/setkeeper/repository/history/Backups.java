@@ -25,64 +25,68 @@ import java.util.stream.Stream;
  * Everything that the repository has of one StatefulSet. It can have had several replica sets, one
  * after the other.
  *
- * <p>A copy can be brought to any later time as far as the archive has every entry since. Two
- * stretches are connected only if the later one begins with an entry that the earlier one has, too.
- * Whether an entry is missing between two others can't be seen otherwise.
+ * <p>A base backup can be brought to any later time as far as the archive has every entry since.
+ * Two segments are connected only if the later one begins with an entry that the earlier one has,
+ * too. Whether an entry is missing between two others can't be seen otherwise.
  *
  * <pre>
- *   copy at 3:     3
+ *   backup at 3:   3
  *   archive:      2──────7      9────12
  *                        7──8
  *   restorable:    3 … 8
  * </pre>
  */
 public record Backups(
-    List<BaseBackup> copies, List<OplogSegment> stretches, List<Verification> proofs) {
+    List<BaseBackup> copies, List<OplogSegment> segments, List<Verification> restoreTests) {
   private static final Comparator<BaseBackup> BY_TIME =
       Comparator.comparingLong(c -> c.at().seconds());
 
-  /** The most plans for a second. A restore takes a further one only if a copy is damaged. */
+  /**
+   * The most plans for a second. A restore takes a further one only if a base backup is damaged.
+   */
   private static final int MOST_PLANS = 30;
 
   /** An empty repository. */
   public static final Backups NONE = new Backups(List.of(), List.of());
 
-  /** Backups without a proof. */
-  public Backups(List<BaseBackup> copies, List<OplogSegment> stretches) {
-    this(copies, stretches, List.of());
+  /** Backups without a restore test. */
+  public Backups(List<BaseBackup> copies, List<OplogSegment> segments) {
+    this(copies, segments, List.of());
   }
 
   public Backups {
     copies = copies.stream().sorted(BY_TIME.thenComparing(BaseBackup::at)).toList();
-    stretches = List.copyOf(stretches);
-    proofs = proofs.stream().sorted(Comparator.comparing(p -> p.result().ended())).toList();
+    segments = List.copyOf(segments);
+    restoreTests =
+        restoreTests.stream().sorted(Comparator.comparing(p -> p.result().ended())).toList();
   }
 
-  /** These backups and one more copy. */
+  /** These backups and one more base backup. */
   public Backups plus(BaseBackup copy) {
-    return new Backups(Stream.concat(copies.stream(), Stream.of(copy)).toList(), stretches, proofs);
+    return new Backups(
+        Stream.concat(copies.stream(), Stream.of(copy)).toList(), segments, restoreTests);
   }
 
-  /** These backups and one more stretch. Of the replaced ones, a {@link Listing} keeps some. */
-  public Backups plus(OplogSegment stretch) {
-    List<OplogSegment> all = Stream.concat(stretches.stream(), Stream.of(stretch)).toList();
+  /** These backups and one more segment. Of the replaced ones, a {@link Listing} keeps some. */
+  public Backups plus(OplogSegment segment) {
+    List<OplogSegment> all = Stream.concat(segments.stream(), Stream.of(segment)).toList();
     if (all.size() <= Listing.MOST_REPLACED) {
-      return new Backups(copies, all, proofs);
+      return new Backups(copies, all, restoreTests);
     }
     Listing listing = new Listing();
     all.forEach(listing::add);
-    return new Backups(copies, listing.backups().stretches(), proofs);
+    return new Backups(copies, listing.backups().segments(), restoreTests);
   }
 
-  /** These backups and one more proof. */
-  public Backups plus(Verification proof) {
+  /** These backups and one more restore test. */
+  public Backups plus(Verification restoreTest) {
     return new Backups(
-        copies, stretches, Stream.concat(proofs.stream(), Stream.of(proof)).toList());
+        copies, segments, Stream.concat(restoreTests.stream(), Stream.of(restoreTest)).toList());
   }
 
-  /** The result of the last proof. */
-  public Optional<RestoreTestResult> lastProof() {
-    return proofs.isEmpty() ? Optional.empty() : Optional.of(proofs.getLast().result());
+  /** The result of the last restore test. */
+  public Optional<RestoreTestResult> lastRestoreTest() {
+    return restoreTests.isEmpty() ? Optional.empty() : Optional.of(restoreTests.getLast().result());
   }
 
   /** The backups of one replica set. */
@@ -93,24 +97,24 @@ public record Backups(
   private Backups ofSets(Predicate<String> wanted) {
     return new Backups(
         copies.stream().filter(copy -> wanted.test(copy.set())).toList(),
-        stretches.stream().filter(stretch -> wanted.test(stretch.set())).toList(),
-        proofs.stream().filter(proof -> wanted.test(proof.set())).toList());
+        segments.stream().filter(segment -> wanted.test(segment.set())).toList(),
+        restoreTests.stream().filter(restoreTest -> wanted.test(restoreTest.set())).toList());
   }
 
   /** These backups and those of the others that they lack. */
   public Backups union(Backups others) {
     return new Backups(
         Stream.concat(copies.stream(), others.copies.stream()).distinct().toList(),
-        Stream.concat(stretches.stream(), others.stretches.stream()).distinct().toList(),
-        Stream.concat(proofs.stream(), others.proofs.stream()).distinct().toList());
+        Stream.concat(segments.stream(), others.segments.stream()).distinct().toList(),
+        Stream.concat(restoreTests.stream(), others.restoreTests.stream()).distinct().toList());
   }
 
   /** The IDs of all snapshots. The result of a restore test that was not saved has none. */
   public List<String> ids() {
     return Stream.of(
             copies.stream().map(BaseBackup::id),
-            stretches.stream().map(OplogSegment::id),
-            proofs.stream().map(Verification::id))
+            segments.stream().map(OplogSegment::id),
+            restoreTests.stream().map(Verification::id))
         .flatMap(Function.identity())
         .filter(id -> !id.isEmpty())
         .toList();
@@ -139,13 +143,13 @@ public record Backups(
     Set<String> ids = new HashSet<>(names);
     return new Backups(
         copies.stream().filter(copy -> !ids.contains(copy.id())).toList(),
-        stretches.stream().filter(stretch -> !ids.contains(stretch.id())).toList(),
-        proofs.stream().filter(proof -> !ids.contains(proof.id())).toList());
+        segments.stream().filter(segment -> !ids.contains(segment.id())).toList(),
+        restoreTests.stream().filter(restoreTest -> !ids.contains(restoreTest.id())).toList());
   }
 
   /**
-   * The plans that restore everything up to the end of a second, the one with the newest copy
-   * first. There is none if the second is not available.
+   * The plans that restore everything up to the end of a second, the one with the newest base
+   * backup first. There is none if the second is not available.
    */
   public List<RecoveryPlan> plans(long second) {
     return plans(Limit.endOf(second));
@@ -167,12 +171,14 @@ public record Backups(
         .toList();
   }
 
-  /** The plan that brings a copy to a later time; empty if the archive has a gap before that. */
+  /**
+   * The plan that brings a base backup to a later time; empty if the archive has a gap before that.
+   */
   public Optional<RecoveryPlan> plan(BaseBackup copy, Limit limit) {
     return archive(copy.set()).plan(copy, limit);
   }
 
-  /** The last entry to which the archive can bring a copy. */
+  /** The last entry to which the archive can bring a base backup. */
   public OpTime reach(BaseBackup copy) {
     return archive(copy.set()).reach(copy.at());
   }
@@ -186,14 +192,14 @@ public record Backups(
     return new Archive(of(set).toList());
   }
 
-  /** The archive of each copy's set, which is indexed only once. */
+  /** The archive of each base backup's set, which is indexed only once. */
   private Function<BaseBackup, Archive> archives() {
     Map<String, Archive> known = new HashMap<>();
     return copy -> known.computeIfAbsent(copy.set(), this::archive);
   }
 
   private Stream<OplogSegment> of(String set) {
-    return stretches.stream().filter(stretch -> stretch.set().equals(set));
+    return segments.stream().filter(segment -> segment.set().equals(set));
   }
 
   /** The seconds that can be restored. The last second of an oplog may not be complete. */
@@ -217,13 +223,13 @@ public record Backups(
     return archive(set).needed();
   }
 
-  /** The newest copy of a set. */
+  /** The newest base backup of a set. */
   public Optional<BaseBackup> newest(String set) {
     return copies.reversed().stream().filter(copy -> copy.set().equals(set)).findFirst();
   }
 
-  /** The plan that brings the copy before this one to the same state. */
-  public Optional<RecoveryPlan> proofOf(BaseBackup copy) {
+  /** The plan that brings the base backup before this one to the same state. */
+  public Optional<RecoveryPlan> restoreTestOf(BaseBackup copy) {
     Archive archive = archive(copy.set());
     return copies.reversed().stream()
         .filter(other -> other.set().equals(copy.set()) && other.at().compareTo(copy.at()) < 0)
@@ -232,30 +238,30 @@ public record Backups(
   }
 
   /**
-   * The plans of the proofs that were due since the last successful one, the oldest first.
+   * The plans of the restore tests that were due since the last successful one, the oldest first.
    *
-   * @param upTo the last copy that counts
+   * @param upTo the last base backup that counts
    */
-  public List<RecoveryPlan> unproved(BaseBackup upTo) {
+  public List<RecoveryPlan> unverified(BaseBackup upTo) {
     Backups own = only(upTo.set());
-    long proved =
+    long verified =
         own.lastSuccess()
             .map(Verification::result)
             .map(it -> it.ended().minus(it.took()).getEpochSecond())
             .orElse(0L);
     return own.copies.stream()
-        .filter(copy -> copy.at().seconds() > proved && copy.at().compareTo(upTo.at()) <= 0)
-        .flatMap(copy -> proofOf(copy).stream())
+        .filter(copy -> copy.at().seconds() > verified && copy.at().compareTo(upTo.at()) <= 0)
+        .flatMap(copy -> restoreTestOf(copy).stream())
         .toList();
   }
 
   private Optional<Verification> lastSuccess() {
-    return proofs.reversed().stream().filter(Verification::foundSound).findFirst();
+    return restoreTests.reversed().stream().filter(Verification::foundSound).findFirst();
   }
 
   /**
    * The names of what can be deleted without losing a second that is kept: see {@link Expiry}. Of
-   * the proofs, only the last one and the last successful one stay.
+   * the restore tests, only the last one and the last successful one stay.
    *
    * <p>Nothing of another replica set is ever among them. A new backup replaces an old one only if
    * it has the same data. A StatefulSet that was lost and created again has an empty set, so the
@@ -271,7 +277,7 @@ public record Backups(
     long begin = now.minus(kept.period()).getEpochSecond();
     return Stream.concat(
             new Expiry(own, begin, kept, zone, isSharded).ids().stream(),
-            own.proofs.reversed().stream()
+            own.restoreTests.reversed().stream()
                 .skip(1)
                 .filter(it -> !own.lastSuccess().equals(Optional.of(it)))
                 .map(Verification::id))
@@ -283,7 +289,7 @@ public record Backups(
     return dispensable(current, now, kept, zone, false);
   }
 
-  /** The same if no copy is kept beyond a period. */
+  /** The same if no base backup is kept beyond a period. */
   public List<String> dispensable(String current, Instant now, Duration kept) {
     return dispensable(current, now, new Retention(kept, 0, 0, 0), ZoneOffset.UTC);
   }

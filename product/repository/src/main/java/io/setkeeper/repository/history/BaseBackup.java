@@ -13,14 +13,14 @@ import java.util.Optional;
  * @param features the featureCompatibilityVersion of the files; empty if it is not known
  */
 public record BaseBackup(String id, String set, OpTime at, Optional<MongoVersion> features) {
-  /** A copy whose featureCompatibilityVersion is not known. */
+  /** A base backup whose featureCompatibilityVersion is not known. */
   public BaseBackup(String id, String set, OpTime at) {
     this(id, set, at, Optional.empty());
   }
 
   /**
    * The release that is needed to open the files; empty if this one can. Of two that can, it is the
-   * newer one, because the oplog after the copy may raise the featureCompatibilityVersion.
+   * newer one, because the oplog after the base backup may raise the featureCompatibilityVersion.
    */
   public Optional<MongoVersion> needsInsteadOf(MongoVersion release) {
     return features

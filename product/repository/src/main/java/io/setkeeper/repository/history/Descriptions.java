@@ -44,9 +44,10 @@ public record Descriptions(List<Description> all) {
 
   /**
    * The {@code since} with which a description must be saved now; empty if the repository has it.
-   * One that has not changed is saved again after each copy, so each copy has a recent one.
+   * One that has not changed is saved again after each base backup, so each base backup has a
+   * recent one.
    *
-   * @param copied the second of the newest copy
+   * @param copied the second of the newest base backup
    */
   public Optional<Long> due(String digest, long copied, long now) {
     Optional<Description> same = last().filter(it -> it.digest().equals(digest));
@@ -71,7 +72,7 @@ public record Descriptions(List<Description> all) {
     }
     Set<Description> kept = new HashSet<>();
     all.reversed().stream().filter(needed::contains).limit(MOST).forEach(kept::add);
-    // Later changes must not displace the description of a weekly or monthly copy.
+    // Later changes must not displace the description of a weekly or monthly base backup.
     windows.reversed().stream().skip(1).forEach(older -> at(older.from()).ifPresent(kept::add));
     return all.stream().filter(it -> !kept.contains(it)).map(Description::id).toList();
   }

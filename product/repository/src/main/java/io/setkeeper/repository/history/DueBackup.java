@@ -5,24 +5,24 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/** The decision whether a copy is due. Pure. */
+/** The decision whether a base backup is due. Pure. */
 public final class DueBackup {
   /**
-   * The time after which the first copy is followed by a second one. A proof compares two, and a
-   * new set should not wait a day for it.
+   * The time after which the first base backup is followed by a second one. A restore test compares
+   * two, and a new set should not wait a day for it.
    */
-  static final Duration FIRST_PROOF = Duration.ofMinutes(5);
+  static final Duration FIRST_RESTORE_TEST = Duration.ofMinutes(5);
 
   /**
-   * The age that the newest entry of an idle set's oplog can have. A copy made at 03:00 is then
-   * dated a little earlier.
+   * The age that the newest entry of an idle set's oplog can have. A base backup made at 03:00 is
+   * then dated a little earlier.
    */
   private static final Duration IDLE = Duration.ofSeconds(30);
 
   private DueBackup() {}
 
   /**
-   * Why a copy of a set is due now; empty if none is.
+   * Why a base backup of a set is due now; empty if none is.
    *
    * @param set its {@code replicaSetId}
    */
@@ -39,19 +39,19 @@ public final class DueBackup {
     if (taken.plus(IDLE).isBefore(schedule.latest(now))) {
       return Optional.of("the last one dates from " + taken);
     }
-    return backups.proofOf(copy).isEmpty() && !taken.plus(FIRST_PROOF).isAfter(now)
+    return backups.restoreTestOf(copy).isEmpty() && !taken.plus(FIRST_RESTORE_TEST).isAfter(now)
         ? Optional.of("the first restore test needs a second one")
         : Optional.empty();
   }
 
-  /** Whether the order for a copy of a time or later is still to be fulfilled. */
+  /** Whether the request for a base backup of a time or later is still to be fulfilled. */
   public static boolean isOpen(Backups backups, String set, Instant order) {
     return backups.newest(set).filter(it -> it.at().seconds() >= order.getEpochSecond()).isEmpty();
   }
 
   /**
-   * Why a copy is due after an upgrade; empty if none is. The next release could not open the last
-   * one.
+   * Why a base backup is due after an upgrade; empty if none is. The next release could not open
+   * the last one.
    *
    * @param features the featureCompatibilityVersion that the set has now
    */

@@ -15,32 +15,34 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * The copies and stretches of one replica set that a {@link Retention} does not keep. Pure.
+ * The base backups and segments of one replica set that a {@link Retention} does not keep. Pure.
  *
- * <p>Every second of the period needs the last copy before the period, and everything after it. The
- * last two copies stay at any age, because one can be damaged. The newest stretch stays, because
- * the archive goes on from it.
+ * <p>Every second of the period needs the last base backup before the period, and everything after
+ * it. The last two base backups stay at any age, because one can be damaged. The newest segment
+ * stays, because the archive continues from it.
  *
- * <p>A restore ends with a whole second, and a copy ends within one. So an older copy stays
- * together with the stretch that completes its second. Only a copy that has such a stretch counts
- * as the one of its day, week or month.
+ * <p>A restore ends with a whole second, and a base backup ends within one. So an older base backup
+ * stays together with the segment that completes its second. Only a base backup that has such a
+ * segment counts as the one of its day, week or month.
  *
  * <pre>
- *   copies:    1     2     3     4     5
+ *   backups:   1     2     3     4     5
  *   period:                         ──────────
  *   kept:            2─          4─────5──────     if 2 is the last of its week
  * </pre>
  *
  * <p>The sets of a sharded cluster are copied at different seconds, and restored to one. So their
- * older copies stay with the oplog up to the end of their day.
+ * older base backups stay with the oplog up to the end of their day.
  *
  * @param own the backups of the set
  * @param begin the first second of the period
  */
 record Expiry(Backups own, long begin, Retention retention, ZoneId zone, boolean isSharded) {
-  /** The names of what can be deleted. Copies come first: none must stay without its oplog. */
+  /**
+   * The names of what can be deleted. Base backups come first: none must stay without its oplog.
+   */
   List<String> ids() {
-    Archive archive = new Archive(own.stretches());
+    Archive archive = new Archive(own.segments());
     Optional<BaseBackup> first =
         own.copies().reversed().stream()
             .skip(1)
@@ -51,20 +53,22 @@ record Expiry(Backups own, long begin, Retention retention, ZoneId zone, boolean
         chosen(own.copies().stream().filter(copy -> ownSecond(archive, copy).isPresent()).toList());
     Set<OplogSegment> staying = new HashSet<>();
     older.forEach(
-        copy -> kept(archive, copy).map(RecoveryPlan::stretches).ifPresent(staying::addAll));
+        copy -> kept(archive, copy).map(RecoveryPlan::segments).ifPresent(staying::addAll));
     List<OplogSegment> needed = archive.needed();
-    needed.stream().filter(stretch -> !isOld(stretch, first)).forEach(staying::add);
+    needed.stream().filter(segment -> !isOld(segment, first)).forEach(staying::add);
     needed.reversed().stream().limit(1).forEach(staying::add);
     return Stream.concat(
             own.copies().stream()
                 .takeWhile(copy -> !first.equals(Optional.of(copy)))
                 .filter(copy -> !older.contains(copy))
                 .map(BaseBackup::id),
-            own.stretches().stream().filter(it -> !staying.contains(it)).map(OplogSegment::id))
+            own.segments().stream().filter(it -> !staying.contains(it)).map(OplogSegment::id))
         .toList();
   }
 
-  /** The daily, weekly and monthly ones among these copies, of which the oldest comes first. */
+  /**
+   * The daily, weekly and monthly ones among these base backups, of which the oldest comes first.
+   */
   private Set<BaseBackup> chosen(List<BaseBackup> copies) {
     Set<BaseBackup> chosen = new HashSet<>();
     chosen.addAll(lastOfEach(copies, retention.daily(), day -> day));
@@ -101,9 +105,9 @@ record Expiry(Backups own, long begin, Retention retention, ZoneId zone, boolean
     return archive.plan(copy, Limit.endOf(copy.at().seconds()));
   }
 
-  private boolean isOld(OplogSegment stretch, Optional<BaseBackup> first) {
+  private boolean isOld(OplogSegment segment, Optional<BaseBackup> first) {
     return first
-        .map(copy -> stretch.to().compareTo(copy.at()) <= 0)
-        .orElse(stretch.to().seconds() < begin);
+        .map(copy -> segment.to().compareTo(copy.at()) <= 0)
+        .orElse(segment.to().seconds() < begin);
   }
 }

@@ -11,12 +11,12 @@ import java.util.stream.Stream;
 /**
  * The backups of a list that is being read.
  *
- * <p>A stretch is saved every minute, and each save replaces the one before it. If the replaced
+ * <p>A segment is saved every minute, and each save replaces the one before it. If the replaced
  * ones can't be deleted, they become millions. No restore needs them, so only some are kept here.
  * The others are found again when the repository is read after those were deleted.
  */
 public final class Listing {
-  /** The most replaced stretches in memory: the saves of two days. */
+  /** The most replaced segments in memory: the saves of two days. */
   static final int MOST_REPLACED = 3000;
 
   private record Beginning(String set, OpTime from) {}
@@ -24,21 +24,21 @@ public final class Listing {
   private final List<BaseBackup> copies = new ArrayList<>();
   private final Map<Beginning, OplogSegment> longest = new LinkedHashMap<>();
   private final Map<String, List<OplogSegment>> replaced = new HashMap<>();
-  private final List<Verification> proofs = new ArrayList<>();
+  private final List<Verification> restoreTests = new ArrayList<>();
 
-  /** Adds a copy. */
+  /** Adds a base backup. */
   public void add(BaseBackup copy) {
     copies.add(copy);
   }
 
-  /** Adds a stretch. */
-  public void add(OplogSegment stretch) {
-    longest.merge(new Beginning(stretch.set(), stretch.from()), stretch, this::longer);
+  /** Adds a segment. */
+  public void add(OplogSegment segment) {
+    longest.merge(new Beginning(segment.set(), segment.from()), segment, this::longer);
   }
 
-  /** Adds a proof. */
-  public void add(Verification proof) {
-    proofs.add(proof);
+  /** Adds a restore test. */
+  public void add(Verification restoreTest) {
+    restoreTests.add(restoreTest);
   }
 
   private OplogSegment longer(OplogSegment known, OplogSegment other) {
@@ -54,6 +54,6 @@ public final class Listing {
   public Backups backups() {
     Stream<OplogSegment> dispensable = replaced.values().stream().flatMap(List::stream);
     return new Backups(
-        copies, Stream.concat(longest.values().stream(), dispensable).toList(), proofs);
+        copies, Stream.concat(longest.values().stream(), dispensable).toList(), restoreTests);
   }
 }

@@ -3,7 +3,7 @@ package io.setkeeper.repository.history;
 import io.setkeeper.core.state.OpTime;
 
 /**
- * A part of the archived oplog that has no gap. A majority had all of its entries, so two stretches
+ * A part of the archived oplog that has no gap. A majority had all of its entries, so two segments
  * of a set that overlap have the same entries there.
  *
  * @param id its name in the repository
@@ -20,7 +20,7 @@ public record OplogSegment(String id, String set, OpTime from, OpTime to, long c
     this(id, set, from, to, to.seconds() - 1);
   }
 
-  /** Whether everything in this stretch is in the other one too. */
+  /** Whether everything in this segment is in the other one too. */
   public boolean isWithin(OplogSegment other) {
     return set.equals(other.set)
         && from.compareTo(other.from) >= 0

@@ -7,7 +7,7 @@ import java.time.ZoneId;
 import java.time.ZonedDateTime;
 
 /**
- * The times at which a copy is due: 03:00, and from then on after each period.
+ * The times at which a base backup is due: 03:00, and from then on after each period.
  *
  * @param every the period, at most a day
  */

@@ -38,7 +38,7 @@ public record StoredSet(
   public List<String> sets() {
     return Stream.of(
             backups.copies().stream().map(BaseBackup::set),
-            backups.stretches().stream().map(OplogSegment::set),
+            backups.segments().stream().map(OplogSegment::set),
             descriptions.stream().map(Description::set))
         .flatMap(ids -> ids)
         .distinct()
@@ -50,7 +50,7 @@ public record StoredSet(
     return new Descriptions(descriptions.stream().filter(it -> it.set().equals(set)).toList());
   }
 
-  /** The copy from which a second is restored; empty if it can't be. */
+  /** The base backup from which a second is restored; empty if it can't be. */
   public Optional<BaseBackup> copyFor(long second) {
     return backups.plans(second).stream().findFirst().map(RecoveryPlan::copy);
   }
@@ -65,7 +65,9 @@ public record StoredSet(
         .or(() -> new Descriptions(descriptions).at(second));
   }
 
-  /** A release of mongod that opens the copy for a second; empty if nothing says which does. */
+  /**
+   * A release of mongod that opens the base backup for a second; empty if nothing says which does.
+   */
   public Optional<MongoVersion> releaseFor(long second, Optional<MongoVersion> ofImage) {
     Optional<BaseBackup> copy = copyFor(second);
     return descriptionFor(second)

@@ -3,7 +3,7 @@ package io.setkeeper.repository.history;
 import io.setkeeper.mongodb.backup.RestoreTestResult;
 
 /**
- * The saved result of a proof. It outlives the process that made the proof.
+ * The saved result of a restore test. It outlives the process that made the restore test.
  *
  * @param id its name in the repository
  * @param set the {@code replicaSetId}

@@ -1,4 +1,7 @@
-/** What the repository has, which seconds can be restored from it, and which copy is due. Pure. */
+/**
+ * What the repository has, which seconds can be restored from it, and which base backup is due.
+ * Pure.
+ */
 @NullMarked
 package io.setkeeper.repository.history;
 

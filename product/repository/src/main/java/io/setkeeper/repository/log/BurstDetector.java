@@ -26,7 +26,7 @@ final class BurstDetector {
   /** The milliseconds without a new peak that end a run. */
   static final long PAUSE = 5_000;
 
-  /** Writes of single documents that go on for longer are an application's traffic. */
+  /** Writes of single documents that continue for longer are an application's traffic. */
   private static final long LONGEST_SCRIPT = 15 * 60_000;
 
   /** The documents per second below which even a small run is out of the ordinary. */

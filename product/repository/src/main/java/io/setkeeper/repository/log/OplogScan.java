@@ -73,7 +73,7 @@ public final class OplogScan {
       Repository repository, Backups backups, Recent recent, LogQuery query, LogReceiver out)
       throws InterruptedException {
     List<String> sets =
-        backups.stretches().stream()
+        backups.segments().stream()
             .map(OplogSegment::set)
             .distinct()
             .sorted(Comparator.comparingLong(it -> backups.archived(it).orElseThrow().seconds()))

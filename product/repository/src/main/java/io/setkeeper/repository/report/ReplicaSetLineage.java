@@ -79,7 +79,7 @@ public record ReplicaSetLineage(EarlierSet earlier, EarlierSet newest, long bega
   /**
    * What to type instead.
    *
-   * @param isToRead whether the verb is {@code at}
+   * @param isToRead whether the command is {@code at}
    */
   public String choice(ReportText text, boolean isToRead) {
     return ("Specify the end of the earlier one: %s; or of the new one: %s. To see all: setkeeper"

@@ -29,7 +29,7 @@ public record ReportText(Instant now, ZoneId zone) {
 
   private static final int MOST_EARLIER = 3;
 
-  /** Each daily, weekly and monthly copy is a window of its own. */
+  /** Each daily, weekly and monthly base backup is a window of its own. */
   private static final int MOST_WINDOWS = 4;
 
   private static final DateTimeFormatter DAY =
@@ -37,7 +37,7 @@ public record ReportText(Instant now, ZoneId zone) {
   private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss");
 
   /**
-   * What can be restored, and what the last proof said.
+   * What can be restored, and what the last restore test said.
    *
    * @param set the replica set's name
    */
@@ -49,13 +49,13 @@ public record ReportText(Instant now, ZoneId zone) {
       String why =
           report.trouble().isEmpty() ? "the first base backup has not finished" : report.trouble();
       return "%s can't be restored yet: %s.%s%s"
-          .formatted(set, why, withoutSnapshot(report), underWay(report));
+          .formatted(set, why, withoutSnapshot(report), inProgress(report));
     }
     return "%s can be restored to any point in time %s.%s%s%s%s"
         .formatted(
             set,
             seconds(report.window().get()),
-            proof(report),
+            restoreTest(report),
             gap(report),
             trouble(report),
             earlier(report.earlier()));
@@ -68,7 +68,9 @@ public record ReportText(Instant now, ZoneId zone) {
             set,
             report
                 .window()
-                .map(it -> "It is backed up " + seconds(it) + "." + proof(report) + gap(report))
+                .map(
+                    it ->
+                        "It is backed up " + seconds(it) + "." + restoreTest(report) + gap(report))
                 .orElse("It has no complete backup yet."),
             trouble(report));
   }
@@ -76,11 +78,11 @@ public record ReportText(Instant now, ZoneId zone) {
   private String trouble(BackupReport report) {
     return (report.trouble().isEmpty() ? "" : " Backup problem: %s.".formatted(report.trouble()))
         + withoutSnapshot(report)
-        + underWay(report);
+        + inProgress(report);
   }
 
-  /** The step of the present copy, and what its lock holds up. */
-  private String underWay(BackupReport report) {
+  /** The step of the present base backup, and what its lock holds up. */
+  private String inProgress(BackupReport report) {
     String step = report.progress().step();
     return step.isEmpty() || report.at().plus(SILENCE).isBefore(now)
         ? ""
@@ -117,28 +119,30 @@ public record ReportText(Instant now, ZoneId zone) {
         : "since " + words(Instant.ofEpochSecond(window.from()));
   }
 
-  private String proof(BackupReport report) {
+  private String restoreTest(BackupReport report) {
     return report
-        .proof()
+        .restoreTest()
         .map(
-            proof ->
+            restoreTest ->
                 " Last restore test: %s, in %s, %s."
                     .formatted(
-                        words(proof.ended()),
-                        DurationText.exact(proof.took()),
-                        proof.fault().isEmpty() ? "identical" : "FAILED: " + proof.fault()))
+                        words(restoreTest.ended()),
+                        DurationText.exact(restoreTest.took()),
+                        restoreTest.fault().isEmpty()
+                            ? "identical"
+                            : "FAILED: " + restoreTest.fault()))
         .orElse(" No restore test yet: it runs after the second base backup.");
   }
 
   /**
-   * For how long a restore will still run, judged by the last proof.
+   * For how long a restore will still run, judged by the last restore test.
    *
    * @param passed the time since the restore began
    */
-  public static String estimate(Optional<RestoreTestResult> proof, Duration passed) {
+  public static String estimate(Optional<RestoreTestResult> restoreTest, Duration passed) {
     String soFar = passed.isZero() ? "" : DurationText.exact(passed) + " so far. ";
     return soFar
-        + proof
+        + restoreTest
             .filter(it -> it.fault().isEmpty())
             .map(it -> it.took().minus(passed))
             .map(
@@ -181,7 +185,7 @@ public record ReportText(Instant now, ZoneId zone) {
         .orElse("");
   }
 
-  /** How far the copies of this replica set go back beyond the latest window. */
+  /** How far the base backups of this replica set go back beyond the latest window. */
   private String olderCopies(BackupReport report) {
     long earlierUntil =
         report.earlier().stream().mapToLong(set -> set.seconds().to()).max().orElse(Long.MIN_VALUE);

@@ -36,11 +36,11 @@ public final class Contents {
   }
 
   /** The tag for the files in a directory. */
-  static String tag(Path folder) {
-    try (Stream<Path> files = Files.walk(folder)) {
+  static String tag(Path directory) {
+    try (Stream<Path> files = Files.walk(directory)) {
       return BYTES + files.filter(Files::isRegularFile).mapToLong(it -> it.toFile().length()).sum();
     } catch (IOException | UncheckedIOException e) {
-      throw new BackupFailure("the directory %s can't be read: %s".formatted(folder, e), e);
+      throw new BackupFailure("the directory %s can't be read: %s".formatted(directory, e), e);
     }
   }
 
@@ -107,7 +107,7 @@ public final class Contents {
     return files;
   }
 
-  /** Writes some files of a stretch into a directory, which is created. */
+  /** Writes some files of a segment into a directory, which is created. */
   public void restore(String id, List<Item> files, Path to) throws InterruptedException {
     List<String> arguments =
         new ArrayList<>(List.of("restore", id, "--json", "--target", to.toString()));

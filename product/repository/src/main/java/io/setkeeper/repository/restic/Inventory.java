@@ -57,9 +57,10 @@ public record Inventory(Repository repository) {
   }
 
   /** Saves a topology. The directory must be empty. */
-  public void saveTopology(Path folder, String set, Topology topology) throws InterruptedException {
-    write(folder, TOPOLOGY_FILE, topology.document().toJson());
-    var _ = repository.save(folder, set, TOPOLOGY + Instant.now().toEpochMilli());
+  public void saveTopology(Path directory, String set, Topology topology)
+      throws InterruptedException {
+    write(directory, TOPOLOGY_FILE, topology.document().toJson());
+    var _ = repository.save(directory, set, TOPOLOGY + Instant.now().toEpochMilli());
   }
 
   private String dump(String id, String file) throws InterruptedException {
@@ -71,14 +72,14 @@ public record Inventory(Repository repository) {
   /**
    * Saves a description.
    *
-   * @param folder an empty directory
+   * @param directory an empty directory
    * @param unsaved the description without a name
    */
-  public Description save(Path folder, Description unsaved, String content)
+  public Description save(Path directory, Description unsaved, String content)
       throws InterruptedException {
-    write(folder, FILE, content);
+    write(directory, FILE, content);
     return new Description(
-        repository.save(folder, unsaved.set(), tags(unsaved)),
+        repository.save(directory, unsaved.set(), tags(unsaved)),
         unsaved.set(),
         unsaved.since(),
         unsaved.saved(),
@@ -86,11 +87,11 @@ public record Inventory(Repository repository) {
         unsaved.release());
   }
 
-  private static void write(Path folder, String file, String content) {
+  private static void write(Path directory, String file, String content) {
     try {
-      Files.writeString(folder.resolve(file), content);
+      Files.writeString(directory.resolve(file), content);
     } catch (IOException e) {
-      throw new BackupFailure("the directory %s can't be used: %s".formatted(folder, e), e);
+      throw new BackupFailure("the directory %s can't be used: %s".formatted(directory, e), e);
     }
   }
 

@@ -23,8 +23,8 @@ import java.util.regex.Pattern;
 import org.bson.BsonDocument;
 
 /**
- * The repository with the backups of one StatefulSet. It may have others, too. Each copy, each
- * stretch of the oplog, and the result of each proof is a snapshot of restic's.
+ * The repository with the backups of one StatefulSet. It may have others, too. Each base backup,
+ * each segment of the oplog, and the result of each restore test is a snapshot of restic's.
  */
 public final class Repository {
   /** The words in a failure if the repository, or the directory that is restored into, is full. */
@@ -41,8 +41,9 @@ public final class Repository {
   private static final int AT_ONCE = 2000;
 
   /**
-   * How long a copy waits for a lock. The sets of a cluster are copied at once, and the first that
-   * is done prunes the data of all. A copy that gave up would lock its member again.
+   * How long a base backup waits for a lock. The sets of a cluster are copied at once, and the
+   * first that is done prunes the data of all. A base backup that gave up would lock its member
+   * again.
    */
   private static final Duration COPY_WAIT = Duration.ofHours(1);
 
@@ -54,34 +55,34 @@ public final class Repository {
 
   private final Restic restic;
   private final String of;
-  private final Path folder;
+  private final Path directory;
 
   /**
    * Names a repository.
    *
    * @param environment the environment for restic, with the repository's address and password
    * @param of the StatefulSet, as {@code namespace/name}
-   * @param folder a directory for restic's cache and temporary files, which is created
+   * @param directory a directory for restic's cache and temporary files, which is created
    */
-  public Repository(Map<String, String> environment, String of, Path folder) {
+  public Repository(Map<String, String> environment, String of, Path directory) {
     Map<String, String> all = new HashMap<>(environment);
-    all.putIfAbsent("RESTIC_CACHE_DIR", folder.resolve("cache").toString());
+    all.putIfAbsent("RESTIC_CACHE_DIR", directory.resolve("cache").toString());
     // A container may be unable to write to /tmp.
-    all.putIfAbsent("TMPDIR", folder.toString());
+    all.putIfAbsent("TMPDIR", directory.toString());
     this.restic = new Restic(ResticProgram.OF_PROCESS, all, !Installation.isInContainer());
     this.of = of;
-    this.folder = folder;
+    this.directory = directory;
   }
 
-  private Repository(Restic restic, String of, Path folder) {
+  private Repository(Restic restic, String of, Path directory) {
     this.restic = restic;
     this.of = of;
-    this.folder = folder;
+    this.directory = directory;
   }
 
   /** The same repository, whose progress and delays go to a listener instead of the log. */
   public Repository telling(Listener listener) {
-    return new Repository(restic.telling(listener), of, folder);
+    return new Repository(restic.telling(listener), of, directory);
   }
 
   /**
@@ -89,7 +90,7 @@ public final class Repository {
    * lead to a deletion must come from here. A restore uses whatever is still readable.
    */
   public Repository withStrictListings() {
-    return new Repository(restic.withStrictListings(), of, folder);
+    return new Repository(restic.withStrictListings(), of, directory);
   }
 
   /** The StatefulSet, as {@code namespace/name}. */
@@ -99,7 +100,7 @@ public final class Repository {
 
   /** Creates the repository. */
   public void create() throws InterruptedException {
-    var _ = run(folder, List.of("init"));
+    var _ = run(directory, List.of("init"));
   }
 
   /** Everything that it has of the StatefulSet. A repository that does not exist is created. */
@@ -107,7 +108,7 @@ public final class Repository {
     try {
       return list();
     } catch (BackupFailure e) {
-      if (restic.createIfMissing(folder)) {
+      if (restic.createIfMissing(directory)) {
         return list();
       }
       throw e;
@@ -127,7 +128,7 @@ public final class Repository {
 
   /** Checks that something can be saved: restic writes a lock for this command. */
   public void checkWritable() throws InterruptedException {
-    var _ = run(folder, List.of("cat", "config"));
+    var _ = run(directory, List.of("cat", "config"));
   }
 
   /** Saves a copy of a member's files. */
@@ -137,7 +138,7 @@ public final class Repository {
         save(files, set, Snapshots.copy(at, features), COPY_WAIT), set, at, features);
   }
 
-  /** Saves a stretch of the oplog. */
+  /** Saves a segment of the oplog. */
   public OplogSegment save(Path files, String set, OpTime from, OpTime to)
       throws InterruptedException {
     return new OplogSegment(save(files, set, Snapshots.oplog(from, to)), set, from, to);
@@ -155,9 +156,9 @@ public final class Repository {
         completeThrough);
   }
 
-  /** Saves the result of a proof. */
+  /** Saves the result of a restore test. */
   public Verification save(String set, RestoreTestResult result) throws InterruptedException {
-    Path files = folder.resolve("proof");
+    Path files = directory.resolve("proof");
     try {
       Files.createDirectories(files);
       // The tags have everything, but restic saves no empty directory.
@@ -165,7 +166,7 @@ public final class Repository {
     } catch (IOException e) {
       throw new BackupFailure("the directory %s can't be used: %s".formatted(files, e), e);
     }
-    return new Verification(save(files, set, Snapshots.proof(result)), set, result);
+    return new Verification(save(files, set, Snapshots.restoreTest(result)), set, result);
   }
 
   String save(Path files, String set, String what) throws InterruptedException {
@@ -202,7 +203,7 @@ public final class Repository {
     return new Contents(restic, home(), of);
   }
 
-  /** Writes the files of a copy or a stretch into a directory, which is created. */
+  /** Writes the files of a base backup or a segment into a directory, which is created. */
   public void restore(String id, Path to) throws InterruptedException {
     var _ = restic.read(home(), List.of("restore", id, "--json", "--target", to.toString()));
   }
@@ -253,9 +254,9 @@ public final class Repository {
 
   private Path home() {
     try {
-      return Files.createDirectories(folder);
+      return Files.createDirectories(directory);
     } catch (IOException e) {
-      throw new BackupFailure("the directory %s can't be created: %s".formatted(folder, e), e);
+      throw new BackupFailure("the directory %s can't be created: %s".formatted(directory, e), e);
     }
   }
 
@@ -272,9 +273,9 @@ public final class Repository {
         beside(Path.of(System.getProperty("java.home")).resolveSibling("restic"));
 
     /** The command of the restic in a directory, or that on the PATH if there is none. */
-    static List<String> beside(Path folder) {
-      Path program = folder.resolve("restic");
-      Path libraries = folder.resolve("lib");
+    static List<String> beside(Path directory) {
+      Path program = directory.resolve("restic");
+      Path libraries = directory.resolve("lib");
       Path loader = libraries.resolve("loader");
       if (!Files.isExecutable(program)) {
         return List.of("restic");

@@ -80,30 +80,30 @@ record Restic(
   /**
    * Runs a command. If another process has locked the repository, it tries again for two minutes.
    *
-   * @param folder the working directory
+   * @param directory the working directory
    * @return the last lines of the standard output, without those on the progress
    * @throws BackupFailure if restic fails, with its own reason
    */
-  String run(Path folder, List<String> arguments) throws InterruptedException {
-    return run(folder, arguments, LOCK_WAIT);
+  String run(Path directory, List<String> arguments) throws InterruptedException {
+    return run(directory, arguments, LOCK_WAIT);
   }
 
   /** The same with another wait for a lock. */
-  String run(Path folder, List<String> arguments, Duration wait) throws InterruptedException {
-    return output(folder, whenUnlocked(folder, arguments, ResticRun::text, wait));
+  String run(Path directory, List<String> arguments, Duration wait) throws InterruptedException {
+    return output(directory, whenUnlocked(directory, arguments, ResticRun::text, wait));
   }
 
   /**
    * Runs a command that must be able to delete files. restic only warns if the storage refuses
    * that.
    */
-  String delete(Path folder, List<String> arguments) throws InterruptedException {
-    Result<String> result = whenUnlocked(folder, arguments, ResticRun::text, LOCK_WAIT);
+  String delete(Path directory, List<String> arguments) throws InterruptedException {
+    Result<String> result = whenUnlocked(directory, arguments, ResticRun::text, LOCK_WAIT);
     if (ResticErrors.isDeletionRefused(result.errors())) {
       throw new BackupFailure(
           "the storage refuses to delete files, so the repository keeps growing and slowing down. Allow deletions, such as s3:DeleteObject (docs/backup/configure.md#retention)");
     }
-    return output(folder, result);
+    return output(directory, result);
   }
 
   /** The same program with another listener. */
@@ -122,13 +122,13 @@ record Restic(
    * <p>Why this is safe: restic checks all that it reads against its hash. A prune can make the
    * read fail, but can't change its result. Then the read is repeated with a lock.
    */
-  String read(Path folder, List<String> arguments) throws InterruptedException {
-    return readWith(folder, arguments, ResticRun::text);
+  String read(Path directory, List<String> arguments) throws InterruptedException {
+    return readWith(directory, arguments, ResticRun::text);
   }
 
   /** Runs a command that only reads, and whose output can have any size. */
-  <T> T read(Path folder, List<String> arguments, Output<T> reader) throws InterruptedException {
-    return readWith(folder, arguments, run -> checkSkipped(run.stream(reader)));
+  <T> T read(Path directory, List<String> arguments, Output<T> reader) throws InterruptedException {
+    return readWith(directory, arguments, run -> checkSkipped(run.stream(reader)));
   }
 
   /** restic exits with code 0 even if it can't load a snapshot, or the list of snapshots. */
@@ -144,39 +144,39 @@ record Restic(
     return result;
   }
 
-  private <T> T readWith(Path folder, List<String> arguments, Reading<T> reading)
+  private <T> T readWith(Path directory, List<String> arguments, Reading<T> reading)
       throws InterruptedException {
     List<String> unlocked = Stream.concat(arguments.stream(), Stream.of("--no-lock")).toList();
     if (Boolean.parseBoolean(environment.get(Repository.READ_ONLY))) {
       // The lock of a laptop that falls asleep would keep the owner from deleting old data.
-      return output(folder, reading.of(start(folder, unlocked)));
+      return output(directory, reading.of(start(directory, unlocked)));
     }
-    Result<T> result = reading.of(start(folder, arguments));
+    Result<T> result = reading.of(start(directory, arguments));
     boolean isLocked = isLocked(result);
     if (isLocked || (result.exitCode() != 0 && result.errors().contains(ResticErrors.NO_LOCK))) {
-      result = reading.of(start(folder, unlocked));
+      result = reading.of(start(directory, unlocked));
     }
     return output(
-        folder,
+        directory,
         result.exitCode() != 0 && isLocked
-            ? whenUnlocked(folder, arguments, reading, LOCK_WAIT)
+            ? whenUnlocked(directory, arguments, reading, LOCK_WAIT)
             : result);
   }
 
   private <T> Result<T> whenUnlocked(
-      Path folder, List<String> arguments, Reading<T> reading, Duration wait)
+      Path directory, List<String> arguments, Reading<T> reading, Duration wait)
       throws InterruptedException {
-    Result<T> result = reading.of(start(folder, arguments));
+    Result<T> result = reading.of(start(directory, arguments));
     for (long i = 1; i < wait.dividedBy(PAUSE) && isLocked(result); i++) {
       if (i == ATTEMPTS_TO_TELL) {
         listener.delay().accept("another process has locked it, such as one that deletes old data");
       }
-      if (seesAll || areLocksAbandoned(folder)) {
+      if (seesAll || areLocksAbandoned(directory)) {
         // This removes only the locks of processes that were killed.
-        var _ = once(folder, List.of("unlock"));
+        var _ = once(directory, List.of("unlock"));
       }
       Thread.sleep(i == 1 ? Duration.ZERO : PAUSE);
-      result = reading.of(start(folder, arguments));
+      result = reading.of(start(directory, arguments));
     }
     return result;
   }
@@ -185,7 +185,7 @@ record Restic(
     return result.exitCode() != 0 && result.errors().contains(LOCKED);
   }
 
-  private <T> T output(Path folder, Result<T> result) throws InterruptedException {
+  private <T> T output(Path directory, Result<T> result) throws InterruptedException {
     if (result.output().isPresent()) {
       return result.output().get();
     }
@@ -193,7 +193,7 @@ record Restic(
     ResticVariables variables = new ResticVariables(environment);
     Optional<String> tooOld =
         variables.dependOnRelease()
-            ? once(folder, List.of("version")).output().flatMap(variables::tooOld)
+            ? once(directory, List.of("version")).output().flatMap(variables::tooOld)
             : Optional.empty();
     String reason = ResticErrors.reason(result.errors(), result.exitCode());
     throw new BackupFailure(
@@ -206,11 +206,11 @@ record Restic(
    * name of this host and the number of a process that is not here. But pods of two namespaces can
    * have the same name, and then it would be the lock of a process that runs.
    */
-  private boolean areLocksAbandoned(Path folder) throws InterruptedException {
+  private boolean areLocksAbandoned(Path directory) throws InterruptedException {
     List<String> ids =
-        once(folder, List.of("list", "locks", "--no-lock")).output().orElse("").lines().toList();
+        once(directory, List.of("list", "locks", "--no-lock")).output().orElse("").lines().toList();
     for (String id : ids) {
-      Result<String> lock = once(folder, List.of("cat", "lock", id, "--no-lock"));
+      Result<String> lock = once(directory, List.of("cat", "lock", id, "--no-lock"));
       if (lock.output().filter(Restic::isAbandoned).isEmpty()) {
         return false;
       }
@@ -234,34 +234,34 @@ record Restic(
    * @return whether it exists now, and did not before
    * @throws BackupFailure if it can't be created
    */
-  boolean createIfMissing(Path folder) throws InterruptedException {
-    Result<String> seen = once(folder, List.of("cat", "config"));
+  boolean createIfMissing(Path directory) throws InterruptedException {
+    Result<String> seen = once(directory, List.of("cat", "config"));
     if (seen.exitCode() != NO_REPOSITORY
         && !seen.errors().contains(NOT_OPENED)
         && !seen.errors().contains(NO_BUCKET)) {
       return false;
     }
-    Result<String> created = once(folder, List.of("init"));
+    Result<String> created = once(directory, List.of("init"));
     if (!EXISTS.matcher(created.errors()).find()) {
-      var _ = output(folder, created);
+      var _ = output(directory, created);
     }
     if (created.exitCode() == 0) {
       Thread.sleep(StrayKeys.OTHER_CREATION);
-      new StrayKeys(this, folder).remove();
+      new StrayKeys(this, directory).remove();
     }
     return created.exitCode() == 0;
   }
 
   /** Runs a command once. Any exit code is a result. */
-  Result<String> once(Path folder, List<String> arguments) throws InterruptedException {
-    return start(folder, arguments).text();
+  Result<String> once(Path directory, List<String> arguments) throws InterruptedException {
+    return start(directory, arguments).text();
   }
 
-  private ResticRun start(Path folder, List<String> arguments) {
+  private ResticRun start(Path directory, List<String> arguments) {
     List<String> command = new ArrayList<>(program);
     command.addAll(arguments);
     command.addAll(new ResticVariables(environment).options());
-    ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
+    ProcessBuilder builder = new ProcessBuilder(command).directory(directory.toFile());
     builder.environment().clear();
     builder.environment().putAll(environment);
     builder.environment().keySet().removeAll(ResticVariables.OPTIONS.keySet());

@@ -21,7 +21,7 @@ final class ResticErrors {
   /** restic names a temporary file then, which is another one each time. */
   private static final String FULL = Repository.FULL;
 
-  /** A restore goes on after a damaged file, and only counts these lines in the end. */
+  /** A restore continues after a damaged file, and only counts these lines in the end. */
   private static final Pattern UNRESTORED = Pattern.compile("ignoring error for /?(.+?): (.+)");
 
   /** A frame of a stack trace of Go: a function, and its file in the next line. */

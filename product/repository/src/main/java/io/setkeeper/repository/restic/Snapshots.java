@@ -26,7 +26,7 @@ final class Snapshots {
   private static final String SET = "set=";
   private static final String COPY = "copy=";
   private static final String OPLOG = "oplog=";
-  private static final String PROOF = "proof=";
+  private static final String RESTORE_TEST = "proof=";
   private static final String COMPLETE = "complete=";
   private static final String FEATURES = "fcv=";
 
@@ -55,10 +55,10 @@ final class Snapshots {
   }
 
   /** A fault names collections, which can have any character. */
-  static String proof(RestoreTestResult result) {
+  static String restoreTest(RestoreTestResult result) {
     return "%s%d.%d.%s"
         .formatted(
-            PROOF,
+            RESTORE_TEST,
             result.ended().getEpochSecond(),
             result.took().toSeconds(),
             Base64.getUrlEncoder().encodeToString(result.fault().getBytes(StandardCharsets.UTF_8)));
@@ -78,7 +78,7 @@ final class Snapshots {
     return ids;
   }
 
-  /** Adds one of restic's snapshots, if it is a copy, a stretch or a proof. */
+  /** Adds one of restic's snapshots, if it is a base backup, a segment or a restore test. */
   static void add(BsonDocument snapshot, Listing to) {
     String id = snapshot.getString("id").getValue();
     List<String> tags =
@@ -89,7 +89,7 @@ final class Snapshots {
     String set = tag(tags, SET).intern();
     String copy = tag(tags, COPY);
     String[] oplog = tag(tags, OPLOG).split("-", 2);
-    String proof = tag(tags, PROOF);
+    String restoreTest = tag(tags, RESTORE_TEST);
     if (!copy.isEmpty()) {
       to.add(new BaseBackup(id, set, position(copy), MongoVersion.parse(tag(tags, FEATURES))));
     } else if (oplog.length == 2) {
@@ -102,8 +102,8 @@ final class Snapshots {
               position(oplog[0]),
               last,
               complete.matches("[0-9]{1,18}") ? Long.parseLong(complete) : last.seconds() - 1));
-    } else if (!proof.isEmpty()) {
-      to.add(new Verification(id, set, result(proof)));
+    } else if (!restoreTest.isEmpty()) {
+      to.add(new Verification(id, set, result(restoreTest)));
     }
   }
 

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * anything. It removes a key only if that key fits the password and does not open the config, and
  * restic removes it only with a key that does.
  */
-record StrayKeys(Restic restic, Path folder) {
+record StrayKeys(Restic restic, Path directory) {
   private static final Logger LOG = LoggerFactory.getLogger(StrayKeys.class);
 
   /** The time in which a creation that has begun beside this one writes its key and its config. */
@@ -63,7 +63,7 @@ record StrayKeys(Restic restic, Path folder) {
     for (String key : keys.size() > 1 ? keys : List.<String>of()) {
       if (ResticErrors.strayKey(keys(key).errors()).filter(key::startsWith).isPresent()) {
         try {
-          var _ = restic.run(folder, List.of("key", "remove", key, "--key-hint=" + hint));
+          var _ = restic.run(directory, List.of("key", "remove", key, "--key-hint=" + hint));
           LOG.info("Two processes have created the repository at once. Removed the key {}", key);
         } catch (BackupFailure e) {
           LOG.info("The key {} was not removed by this process: {}", key, e.getMessage());
@@ -73,6 +73,6 @@ record StrayKeys(Restic restic, Path folder) {
   }
 
   private Result<String> keys(String hint) throws InterruptedException {
-    return restic.once(folder, List.of("list", "keys", "--no-lock", "--key-hint=" + hint));
+    return restic.once(directory, List.of("list", "keys", "--no-lock", "--key-hint=" + hint));
   }
 }

@@ -29,8 +29,8 @@ import java.util.stream.Stream;
  * @param sets by the name of their StatefulSet
  */
 public record ClusterBackups(String config, Topology topology, Map<String, Saved> sets) {
-  /** The seconds of one set, and its last proof. */
-  public record Saved(List<Window> windows, Optional<RestoreTestResult> proof) {
+  /** The seconds of one set, and its last restore test. */
+  public record Saved(List<Window> windows, Optional<RestoreTestResult> restoreTest) {
     static final Saved NOTHING = new Saved(List.of(), Optional.empty());
   }
 
@@ -48,7 +48,7 @@ public record ClusterBackups(String config, Topology topology, Map<String, Saved
             .collect(
                 Collectors.toMap(
                     StoredSet::name,
-                    it -> new Saved(it.backups().windows(), it.backups().lastProof()))));
+                    it -> new Saved(it.backups().windows(), it.backups().lastRestoreTest()))));
   }
 
   /** The seconds that can be restored, in order. */
@@ -123,29 +123,29 @@ public record ClusterBackups(String config, Topology topology, Map<String, Saved
   }
 
   /**
-   * The proofs of the present sets as one: the first that has failed, or else the oldest. Empty
-   * while a set has none.
+   * The restore tests of the present sets as one: the first that has failed, or else the oldest.
+   * Empty while a set has none.
    */
-  public Optional<RestoreTestResult> proof() {
+  public Optional<RestoreTestResult> restoreTest() {
     Optional<RestoreTestResult> failed =
         present()
             .flatMap(
                 name ->
-                    saved(name).proof().stream()
+                    saved(name).restoreTest().stream()
                         .filter(it -> !it.fault().isEmpty())
                         .map(
                             it ->
                                 new RestoreTestResult(
                                     it.ended(), it.took(), name + ": " + it.fault())))
             .findFirst();
-    return failed.isPresent() || !unproved().isEmpty()
+    return failed.isPresent() || !unverified().isEmpty()
         ? failed
         : present()
-            .flatMap(name -> saved(name).proof().stream())
+            .flatMap(name -> saved(name).restoreTest().stream())
             .min(Comparator.comparing(RestoreTestResult::ended));
   }
 
-  /** What can be restored, and what the proofs have said. */
+  /** What can be restored, and what the restore tests have said. */
   public String sentence(ReportText text) {
     List<Window> windows = windows();
     List<String> behind = behind(text.now().minus(ReportText.SILENCE).getEpochSecond());
@@ -164,18 +164,18 @@ public record ClusterBackups(String config, Topology topology, Map<String, Saved
             topology.cluster(),
             text.words(windows.getLast()),
             trouble.map(", but not to a later time: "::concat).orElse(""),
-            proof()
+            restoreTest()
                 .map(
                     it ->
                         it.fault().isEmpty()
                             ? "The last restore test of every replica set found identical data; the oldest ran "
                                 + text.words(it.ended())
                             : "A restore test FAILED: " + it.fault())
-                .orElse("No restore test yet for " + String.join(", ", unproved())));
+                .orElse("No restore test yet for " + String.join(", ", unverified())));
   }
 
-  private List<String> unproved() {
-    return present().filter(name -> saved(name).proof().isEmpty()).toList();
+  private List<String> unverified() {
+    return present().filter(name -> saved(name).restoreTest().isEmpty()).toList();
   }
 
   private Stream<String> present() {

@@ -38,8 +38,8 @@ public record ClusterMetadata(MongoClient mongod, ReadConcern concern) {
   /**
    * The change in progress that a restored cluster could not finish; empty if there is none.
    *
-   * <p>Resharding reads the donors' past data and oplog, which a copy does not keep. A change of
-   * the featureCompatibilityVersion leaves open which release each set needs.
+   * <p>Resharding reads the donors' past data and oplog, which a base backup does not keep. A
+   * change of the featureCompatibilityVersion leaves open which release each set needs.
    */
   public Optional<String> change() {
     if (has("config", "reshardingOperations", Filters.nin("state", "done", "quiesced"))) {
@@ -53,7 +53,7 @@ public record ClusterMetadata(MongoClient mongod, ReadConcern concern) {
 
   /**
    * The same for restored files, which also show the records that not even root may read. A
-   * recorded addition or removal of a shard would go on, with a set that is not restored.
+   * recorded addition or removal of a shard would continue, with a set that is not restored.
    */
   public Optional<String> changeInFiles() {
     return has(

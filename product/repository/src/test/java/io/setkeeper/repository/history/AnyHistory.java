@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The oplog of a replica set with some copies and some archived stretches. Entries are numbered.
- * Two are written in each second, and the term changes now and then.
+ * The oplog of a replica set with some base backups and some archived segments. Entries are
+ * numbered. Two are written in each second, and the term changes now and then.
  *
  * @param copies the last entry of each
- * @param stretches the first and the last entry of each
+ * @param segments the first and the last entry of each
  */
-record AnyHistory(List<Integer> copies, List<Range> stretches) {
+record AnyHistory(List<Integer> copies, List<Range> segments) {
   static final int ENTRIES = 24;
   static final String SET = "6b06ee4c1e690628ad44c896";
   private static final long BEGIN = 1_797_000_000L;
@@ -45,7 +45,7 @@ record AnyHistory(List<Integer> copies, List<Range> stretches) {
     List<BaseBackup> saved = new ArrayList<>();
     copies.forEach(at -> saved.add(new BaseBackup("copy-" + saved.size(), SET, position(at))));
     List<OplogSegment> archived = new ArrayList<>();
-    stretches.forEach(
+    segments.forEach(
         range ->
             archived.add(
                 new OplogSegment(
@@ -54,15 +54,15 @@ record AnyHistory(List<Integer> copies, List<Range> stretches) {
   }
 
   /**
-   * Whether the archive shows that nothing is missing between two entries: some stretch has each
+   * Whether the archive shows that nothing is missing between two entries: some segment has each
    * entry together with the next one.
    */
   boolean isWhole(int from, int to) {
     return IntStream.range(from, to)
-        .allMatch(i -> stretches.stream().anyMatch(range -> range.from <= i && i < range.to));
+        .allMatch(i -> segments.stream().anyMatch(range -> range.from <= i && i < range.to));
   }
 
-  /** Whether a second can be restored: a copy is old enough, and the archive goes beyond. */
+  /** Whether a second can be restored: a base backup is old enough, and the archive goes beyond. */
   boolean isRestorable(long second) {
     int next = (int) (second - BEGIN + 1) * 2; // the first entry of the next second
     return next < ENTRIES

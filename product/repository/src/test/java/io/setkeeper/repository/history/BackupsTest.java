@@ -63,10 +63,10 @@ class BackupsTest {
 
   private static void assertConnected(RecoveryPlan plan) {
     OpTime last = plan.copy().at();
-    for (OplogSegment stretch : plan.stretches()) {
-      assertThat(stretch.from()).isLessThanOrEqualTo(last);
-      assertThat(stretch.to()).isGreaterThan(last);
-      last = stretch.to();
+    for (OplogSegment segment : plan.segments()) {
+      assertThat(segment.from()).isLessThanOrEqualTo(last);
+      assertThat(segment.to()).isGreaterThan(last);
+      last = segment.to();
     }
   }
 
@@ -149,16 +149,17 @@ class BackupsTest {
   }
 
   @Test
-  void onlyTheLastProofStays() {
+  void onlyTheLastRestoreTestStays() {
     Instant now = Instant.ofEpochSecond(second(ENTRIES));
-    Backups backups = Backups.NONE.plus(proof("new", now)).plus(proof("old", now.minusSeconds(60)));
+    Backups backups =
+        Backups.NONE.plus(restoreTest("new", now)).plus(restoreTest("old", now.minusSeconds(60)));
 
-    assertThat(backups.lastProof().map(RestoreTestResult::ended)).contains(now);
+    assertThat(backups.lastRestoreTest().map(RestoreTestResult::ended)).contains(now);
     assertThat(backups.dispensable(SET, now, Duration.ofDays(14))).containsExactly("old");
   }
 
   @Test
-  void whatFollowsTheLastSuccessfulProofStaysUnprovedAfterATidying() {
+  void whatFollowsTheLastSuccessfulRestoreTestStaysUnverifiedAfterATidying() {
     List<BaseBackup> copies =
         LongStream.of(100, 200, 300, 400)
             .mapToObj(at -> new BaseBackup("copy-" + at, SET, new OpTime(1, at, 1)))
@@ -168,21 +169,24 @@ class BackupsTest {
     Instant now = Instant.ofEpochSecond(420);
     Backups all =
         new Backups(copies, List.of(oplog))
-            .plus(proof("green", Instant.ofEpochSecond(220)))
+            .plus(restoreTest("green", Instant.ofEpochSecond(220)))
             .plus(
                 new Verification("red", SET, new RestoreTestResult(now, Duration.ZERO, "damaged")));
 
     Backups tidied = all.without(all.dispensable(SET, now, Duration.ofDays(14)));
 
-    assertThat(tidied.unproved(copies.getLast()))
+    assertThat(tidied.unverified(copies.getLast()))
         .extracting(plan -> plan.copy().id())
         .containsExactly("copy-200", "copy-300");
-    assertThat(tidied.plus(proof("green again", now.plusSeconds(1))).unproved(copies.getLast()))
+    assertThat(
+            tidied
+                .plus(restoreTest("green again", now.plusSeconds(1)))
+                .unverified(copies.getLast()))
         .isEmpty();
   }
 
   @Test
-  void aVolumeThatIsTooSmallLeavesNoBackupUnproved() {
+  void aVolumeThatIsTooSmallLeavesNoBackupUnverified() {
     BaseBackup last = new BaseBackup("last", SET, position(200));
     Backups backups =
         new Backups(
@@ -194,11 +198,11 @@ class BackupsTest {
             Duration.ZERO,
             Verification.ONLY_SPACE + "no room");
 
-    assertThat(backups.unproved(last)).hasSize(1);
-    assertThat(backups.plus(new Verification("small", SET, small)).unproved(last)).isEmpty();
+    assertThat(backups.unverified(last)).hasSize(1);
+    assertThat(backups.plus(new Verification("small", SET, small)).unverified(last)).isEmpty();
   }
 
-  private static Verification proof(String id, Instant ended) {
+  private static Verification restoreTest(String id, Instant ended) {
     return new Verification(id, SET, new RestoreTestResult(ended, Duration.ofSeconds(7), ""));
   }
 

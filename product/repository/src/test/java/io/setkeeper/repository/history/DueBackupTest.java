@@ -22,7 +22,7 @@ class DueBackupTest {
   }
 
   @Test
-  void theSecondCopyFollowsSoonForTheFirstProof() {
+  void theSecondBackupFollowsSoonForTheFirstRestoreTest() {
     Backups one = new Backups(List.of(FIRST), List.of(archive("11:59:00", "12:04:00")));
 
     assertThat(DueBackup.why(one, SET, DAILY, Instant.parse("2026-12-17T12:04:59Z"))).isEmpty();

@@ -27,7 +27,7 @@ class ExpiryTest {
     return new OpTime(1, second, 1);
   }
 
-  /** Adds the copies of these nights with the oplog around them, and tidies after each. */
+  /** Adds the base backups of these nights with the oplog around them, and tidies after each. */
   private static Backups nights(
       Backups before, String set, String first, String last, String keep, ZoneId zone) {
     Backups backups = before;
@@ -77,11 +77,11 @@ class ExpiryTest {
   }
 
   @Test
-  void anOlderCopyKeepsOnlyTheStretchThatCompletesItsSecond() {
+  void anOlderBackupKeepsOnlyTheSegmentThatCompletesItsSecond() {
     Backups backups = nights("2026-01-20", "2026-02-10", "1d,monthly=2");
     long january = night(LocalDate.parse("2026-01-31"));
 
-    assertThat(backups.stretches())
+    assertThat(backups.segments())
         .extracting(OplogSegment::id)
         .containsExactly(
             "night of 2026-01-31",

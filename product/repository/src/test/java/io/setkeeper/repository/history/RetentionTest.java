@@ -25,7 +25,9 @@ class RetentionTest {
     return new OpTime(1, day(day).getEpochSecond(), 1);
   }
 
-  /** Adds a set that is copied and proved on each of these days, and ends a day after the last. */
+  /**
+   * Adds a set that is backed up and verified on each of these days, and ends a day after the last.
+   */
   private static Backups lives(Backups before, String set, int firstDay, int lastDay) {
     Backups backups = before;
     for (int i = firstDay; i <= lastDay; i++) {
@@ -47,11 +49,11 @@ class RetentionTest {
 
   @ParameterizedTest
   @ValueSource(ints = {22, 30, 36, 4000})
-  void aNewSetDeletesNothingOfTheLostOne(int createdAnew) {
+  void aNewSetDeletesNothingOfTheLostOne(int recreated) {
     Backups lost = lives(Backups.NONE, "lost", 0, 20);
 
-    assertThat(lost.dispensable("new", day(createdAnew), KEPT)).isEmpty();
-    assertThat(lives(lost, "new", createdAnew, createdAnew + 30).only("lost")).isEqualTo(lost);
+    assertThat(lost.dispensable("new", day(recreated), KEPT)).isEmpty();
+    assertThat(lives(lost, "new", recreated, recreated + 30).only("lost")).isEqualTo(lost);
   }
 
   @Test

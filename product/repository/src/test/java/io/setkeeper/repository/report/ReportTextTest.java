@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class ReportTextTest {
   private static final Instant NOW = Instant.parse("2026-12-17T09:00:00Z");
   private static final ReportText TEXT = new ReportText(NOW, ZoneOffset.UTC);
-  private static final BackupReport PROVED =
+  private static final BackupReport VERIFIED =
       new BackupReport(
           NOW,
           List.of(
@@ -37,21 +37,21 @@ class ReportTextTest {
   }
 
   @Test
-  void provedBackups() {
-    assertThat(TEXT.of("rs0", PROVED))
+  void verifiedBackups() {
+    assertThat(TEXT.of("rs0", VERIFIED))
         .isEqualTo(
             "rs0 can be restored to any point in time since 10 December 2026 03:00:12 UTC. Last restore test: today 03:41:00 UTC, in 4 min 12 s, identical.");
   }
 
   @Test
-  void aCopyThatIsUnderWaySaysWhatItsLockHoldsUpUntilItsProcessIsSilent() {
+  void aBackupThatIsInProgressSaysWhatItsLockHoldsUpUntilItsProcessIsSilent() {
     BaseBackupProgress progress =
         BaseBackupProgress.NONE
             .withStep("Copying the files")
             .with(
                 new BaseBackupProgress.Lock(
                     "mongo-2", NOW.minusSeconds(60), NOW, true, "shop.orders"));
-    BackupReport report = BackupReport.parse(PROVED.withProgress(progress).json()).orElseThrow();
+    BackupReport report = BackupReport.parse(VERIFIED.withProgress(progress).json()).orElseThrow();
 
     assertThat(TEXT.of("rs0", report))
         .endsWith(
@@ -61,12 +61,12 @@ class ReportTextTest {
   }
 
   @Test
-  void aFailedProof() {
+  void aFailedRestoreTest() {
     BackupReport failed =
         new BackupReport(
             NOW,
-            PROVED.windows(),
-            PROVED.copied(),
+            VERIFIED.windows(),
+            VERIFIED.copied(),
             Optional.of(new RestoreTestResult(NOW, Duration.ofSeconds(9), "shop.orders differ")),
             "");
 
@@ -78,7 +78,7 @@ class ReportTextTest {
   void anArchiveThatHasStopped() {
     ReportText later = new ReportText(NOW.plusSeconds(600), ZoneOffset.UTC);
 
-    assertThat(later.of("rs0", PROVED))
+    assertThat(later.of("rs0", VERIFIED))
         .startsWith(
             "rs0 can be restored to any point in time from 10 December 2026 03:00:12 UTC to today 08:59:20 UTC; oplog archiving stopped at that time.");
   }
@@ -99,9 +99,12 @@ class ReportTextTest {
 
   @Test
   void aGapInTheArchiveIsTold() {
-    List<Window> windows = List.of(new Window(0, 7), PROVED.windows().getFirst());
+    List<Window> windows = List.of(new Window(0, 7), VERIFIED.windows().getFirst());
 
-    assertThat(TEXT.of("rs0", new BackupReport(NOW, windows, PROVED.copied(), PROVED.proof(), "")))
+    assertThat(
+            TEXT.of(
+                "rs0",
+                new BackupReport(NOW, windows, VERIFIED.copied(), VERIFIED.restoreTest(), "")))
         .endsWith("identical. The archive has a gap after 1 January 1970 00:00:07 UTC.");
   }
 
@@ -111,9 +114,10 @@ class ReportTextTest {
             .mapToObj(i -> new EarlierSet("set" + i, new Window(10L * i, 10L * i + 7)))
             .toList();
     List<Window> windows =
-        Stream.concat(earlier.stream().map(EarlierSet::seconds), PROVED.windows().stream())
+        Stream.concat(earlier.stream().map(EarlierSet::seconds), VERIFIED.windows().stream())
             .toList();
-    return new BackupReport(NOW, windows, PROVED.copied(), PROVED.proof(), "").withEarlier(earlier);
+    return new BackupReport(NOW, windows, VERIFIED.copied(), VERIFIED.restoreTest(), "")
+        .withEarlier(earlier);
   }
 
   @Test
@@ -133,19 +137,19 @@ class ReportTextTest {
   }
 
   @Test
-  void aRestoreIsExpectedToTakeAsLongAsTheLastProof() {
-    assertThat(ReportText.estimate(PROVED.proof(), Duration.ofSeconds(30)))
+  void aRestoreIsExpectedToTakeAsLongAsTheLastRestoreTest() {
+    assertThat(ReportText.estimate(VERIFIED.restoreTest(), Duration.ofSeconds(30)))
         .isEqualTo("30 s so far. About 3 min 42 s left, based on the last restore test");
-    assertThat(ReportText.estimate(PROVED.proof(), Duration.ofMinutes(5)))
+    assertThat(ReportText.estimate(VERIFIED.restoreTest(), Duration.ofMinutes(5)))
         .endsWith("longer than the last restore test");
   }
 
   /** The text for a report that has passed through the sidecar. */
   private static String keeping(int days, Window older, List<EarlierSet> earlier) {
-    List<Window> windows = List.of(older, PROVED.windows().getFirst());
+    List<Window> windows = List.of(older, VERIFIED.windows().getFirst());
     Optional<Duration> period = Optional.of(Duration.ofDays(days));
     BackupReport sent =
-        new BackupReport(NOW, windows, PROVED.copied(), PROVED.proof(), "")
+        new BackupReport(NOW, windows, VERIFIED.copied(), VERIFIED.restoreTest(), "")
             .withEarlier(earlier)
             .withPeriod(period);
     return TEXT.of("rs0", BackupReport.parse(sent.withAt(NOW).json()).orElseThrow());

@@ -30,15 +30,15 @@ class DeletionIT {
   private static final int MEGABYTE = 1024 * 1024;
   private static final OpTime AT = new OpTime(1, 1, 1);
 
-  private final Path folder;
+  private final Path directory;
   private final Path storage;
   private final Path files;
   private final Repository local;
 
-  DeletionIT(@TempDir Path folder) throws Exception {
-    this.folder = folder;
-    storage = folder.resolve("repository");
-    files = Files.createDirectories(folder.resolve("files"));
+  DeletionIT(@TempDir Path directory) throws Exception {
+    this.directory = directory;
+    storage = directory.resolve("repository");
+    files = Files.createDirectories(directory.resolve("files"));
     local = repository(storage.toString());
     local.create();
   }
@@ -47,7 +47,7 @@ class DeletionIT {
     return new Repository(
         Map.of("RESTIC_REPOSITORY", address, "RESTIC_PASSWORD", "secret"),
         "shop/mongo",
-        folder.resolve("work"));
+        directory.resolve("work"));
   }
 
   @Test

@@ -49,7 +49,7 @@ class InventoryTest {
   }
 
   @Test
-  void aDescriptionIsNoCopyNoOplogAndNoProof() throws IOException {
+  void aDescriptionIsNoBackupNoOplogAndNoRestoreTest() throws IOException {
     assertThat(Snapshots.parse(list(description()))).isEqualTo(Backups.NONE);
   }
 

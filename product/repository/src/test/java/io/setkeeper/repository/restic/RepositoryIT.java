@@ -31,39 +31,40 @@ class RepositoryIT {
   private static final String SET = "6b06ee4c1e690628ad44c896";
   private static final OpTime FROM = new OpTime(1, 1_797_000_000L, 1);
   private static final OpTime TO = new OpTime(2, 1_797_000_060L, 7);
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   private Repository repository(String of, String password) {
     Map<String, String> environment = new HashMap<>(System.getenv());
-    environment.put("RESTIC_REPOSITORY", folder.resolve("repository").toString());
+    environment.put("RESTIC_REPOSITORY", directory.resolve("repository").toString());
     environment.put("RESTIC_PASSWORD", password);
-    environment.put("RESTIC_CACHE_DIR", folder.resolve("cache").toString());
-    return new Repository(environment, of, folder.resolve("work"));
+    environment.put("RESTIC_CACHE_DIR", directory.resolve("cache").toString());
+    return new Repository(environment, of, directory.resolve("work"));
   }
 
   @Test
   void whatWasSavedIsListedRestoredAndDeleted() throws Exception {
-    Path files = Files.createDirectories(folder.resolve("files/sub"));
+    Path files = Files.createDirectories(directory.resolve("files/sub"));
     Files.writeString(files.resolve("data"), "hello");
     Repository repository = repository("default/mongo", "secret");
     repository.create();
 
-    BaseBackup copy = repository.save(folder.resolve("files"), SET, TO, MongoVersion.parse("8.0"));
-    OplogSegment stretch = repository.save(folder.resolve("files"), SET, FROM, TO);
+    BaseBackup copy =
+        repository.save(directory.resolve("files"), SET, TO, MongoVersion.parse("8.0"));
+    OplogSegment segment = repository.save(directory.resolve("files"), SET, FROM, TO);
 
-    assertThat(repository.list()).isEqualTo(new Backups(List.of(copy), List.of(stretch)));
+    assertThat(repository.list()).isEqualTo(new Backups(List.of(copy), List.of(segment)));
     assertThat(repository("default/other", "secret").list()).isEqualTo(Backups.NONE);
 
-    repository.restore(copy.id(), folder.resolve("restored"));
-    assertThat(folder.resolve("restored/sub/data")).hasContent("hello");
+    repository.restore(copy.id(), directory.resolve("restored"));
+    assertThat(directory.resolve("restored/sub/data")).hasContent("hello");
 
     repository.delete(List.of(copy.id()));
     var _ = repository.prune();
-    assertThat(repository.list()).isEqualTo(new Backups(List.of(), List.of(stretch)));
+    assertThat(repository.list()).isEqualTo(new Backups(List.of(), List.of(segment)));
   }
 
   @Test
-  void theResultOfAProofOutlivesItsProcess() throws Exception {
+  void theResultOfARestoreTestOutlivesItsProcess() throws Exception {
     Repository repository = repository("default/mongo", "secret");
     repository.create();
     RestoreTestResult result =
@@ -75,7 +76,7 @@ class RepositoryIT {
     Verification saved = repository.save(SET, result);
 
     assertThat(repository.list()).isEqualTo(new Backups(List.of(), List.of(), List.of(saved)));
-    assertThat(repository.list().lastProof()).contains(result);
+    assertThat(repository.list().lastRestoreTest()).contains(result);
   }
 
   @Test
@@ -101,12 +102,12 @@ class RepositoryIT {
 
   @Test
   void aDamagedFileIsAnError() throws Exception {
-    Path files = Files.createDirectories(folder.resolve("files"));
+    Path files = Files.createDirectories(directory.resolve("files"));
     Files.writeString(files.resolve("data"), "hello");
     Repository repository = repository("default/mongo", "secret");
     repository.create();
     BaseBackup copy = repository.save(files, SET, TO, Optional.empty());
-    try (Stream<Path> packs = Files.walk(folder.resolve("repository/data"))) {
+    try (Stream<Path> packs = Files.walk(directory.resolve("repository/data"))) {
       for (Path pack : packs.filter(Files::isRegularFile).toList()) {
         byte[] bytes = Files.readAllBytes(pack);
         bytes[20] ^= 1;
@@ -115,7 +116,7 @@ class RepositoryIT {
       }
     }
 
-    assertThatThrownBy(() -> repository.restore(copy.id(), folder.resolve("restored")))
+    assertThatThrownBy(() -> repository.restore(copy.id(), directory.resolve("restored")))
         .isInstanceOf(BackupFailure.class);
   }
 }

@@ -21,7 +21,7 @@ import org.slf4j.Logger;
 
 /** A script in the place of restic prints more than twice the heap of the JVM that reads it. */
 class ResticOutputIT {
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   /** Runs a command of the script, and prints the result. */
   static final class SmallHeap {
@@ -58,7 +58,7 @@ class ResticOutputIT {
   }
 
   private String result(String command, String script) throws Exception {
-    Files.writeString(folder.resolve("restic"), script);
+    Files.writeString(directory.resolve("restic"), script);
     Subprocess.Result result =
         new Subprocess(
                 List.of(
@@ -69,7 +69,7 @@ class ResticOutputIT {
                     classPath(),
                     SmallHeap.class.getName(),
                     command))
-            .in(folder)
+            .in(directory)
             .separateErrors()
             .timeout(Duration.ofMinutes(3))
             .run();

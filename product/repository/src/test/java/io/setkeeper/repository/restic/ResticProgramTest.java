@@ -10,19 +10,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ResticProgramTest {
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   @Test
   void theOneBesideTheJavaRuntimeIsRunWithItsOwnLibraries() throws IOException {
-    assertThat(ResticProgram.beside(folder)).containsExactly("restic");
+    assertThat(ResticProgram.beside(directory)).containsExactly("restic");
 
-    Path restic = Files.createFile(folder.resolve("restic"));
+    Path restic = Files.createFile(directory.resolve("restic"));
     assertThat(restic.toFile().setExecutable(true)).isTrue();
-    assertThat(ResticProgram.beside(folder)).containsExactly(restic.toString());
+    assertThat(ResticProgram.beside(directory)).containsExactly(restic.toString());
 
-    Path libraries = Files.createDirectory(folder.resolve("lib"));
+    Path libraries = Files.createDirectory(directory.resolve("lib"));
     Path loader = Files.createFile(libraries.resolve("loader"));
-    assertThat(ResticProgram.beside(folder))
+    assertThat(ResticProgram.beside(directory))
         .containsExactly(
             loader.toString(), "--library-path", libraries.toString(), restic.toString());
   }

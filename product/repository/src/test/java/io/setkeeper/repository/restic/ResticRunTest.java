@@ -22,10 +22,10 @@ class ResticRunTest {
   private static final Duration NEVER = Duration.ofHours(1);
   private final List<String> progress = new CopyOnWriteArrayList<>();
   private final List<String> delays = new CopyOnWriteArrayList<>();
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   private String run(ResticTimeouts patience, String script) throws InterruptedException {
-    return restic(patience, script).run(folder, List.of("backup"));
+    return restic(patience, script).run(directory, List.of("backup"));
   }
 
   private Restic restic(ResticTimeouts patience, String script) {
@@ -52,7 +52,7 @@ class ResticRunTest {
     assertThatThrownBy(() -> run(new ResticTimeouts(Duration.ofSeconds(1), NEVER, NEVER), script))
         .isInstanceOf(BackupFailure.class)
         .hasMessageContaining("restic backup made no progress");
-    long pid = Long.parseLong(Files.readString(folder.resolve("pid")).strip());
+    long pid = Long.parseLong(Files.readString(directory.resolve("pid")).strip());
     await().until(() -> ProcessHandle.of(pid).filter(ProcessHandle::isAlive).isEmpty());
   }
 
@@ -108,7 +108,7 @@ class ResticRunTest {
 
     assertThat(
             restic(new ResticTimeouts(NEVER, SHORT, NEVER), script)
-                .read(folder, List.of("snapshots")))
+                .read(directory, List.of("snapshots")))
         .isEqualTo("listed\n");
   }
 }

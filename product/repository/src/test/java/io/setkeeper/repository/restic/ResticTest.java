@@ -15,11 +15,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The locks of a repository, with a script in the place of restic. */
 class ResticTest {
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   /** The repository is locked until {@code unlock}, or until somebody has asked for the locks. */
   private Restic restic(Duration age) throws IOException {
-    Path script = folder.resolve("restic");
+    Path script = directory.resolve("restic");
     Files.writeString(
         script,
         """
@@ -38,39 +38,39 @@ class ResticTest {
 
   @Test
   void theLockOfAnotherPodIsLeftAlone() throws Exception {
-    var _ = restic(Duration.ofMinutes(4)).run(folder, List.of("snapshots"));
+    var _ = restic(Duration.ofMinutes(4)).run(directory, List.of("snapshots"));
 
-    assertThat(folder.resolve("unlocked")).doesNotExist();
+    assertThat(directory.resolve("unlocked")).doesNotExist();
   }
 
   @Test
   void aRestoreDoesNotWaitForTheLockOfAPrune() throws Exception {
-    assertThat(restic(Duration.ofMinutes(4)).read(folder, List.of("restore", "whole")))
+    assertThat(restic(Duration.ofMinutes(4)).read(directory, List.of("restore", "whole")))
         .contains("restored");
 
-    assertThat(folder.resolve("released")).doesNotExist();
+    assertThat(directory.resolve("released")).doesNotExist();
   }
 
   @Test
   void aRestoreThatFailsDuringAPruneIsRepeatedAfterIt() throws Exception {
-    var _ = restic(Duration.ofMinutes(4)).read(folder, List.of("restore", "repacked"));
+    var _ = restic(Duration.ofMinutes(4)).read(directory, List.of("restore", "repacked"));
 
-    assertThat(folder.resolve("released")).exists();
+    assertThat(directory.resolve("released")).exists();
   }
 
   @Test
   void aCommandWaitsForALockAsLongAsItsCallerSays() throws Exception {
     Restic restic = restic(Duration.ofMinutes(4));
 
-    assertThatThrownBy(() -> restic.run(folder, List.of("backup"), Duration.ZERO))
+    assertThatThrownBy(() -> restic.run(directory, List.of("backup"), Duration.ZERO))
         .hasMessageContaining("locked");
-    assertThat(restic.run(folder, List.of("backup"), Duration.ofHours(1))).isBlank();
+    assertThat(restic.run(directory, List.of("backup"), Duration.ofHours(1))).isBlank();
   }
 
   @Test
   void aLockThatNobodyRenewsIsRemoved() throws Exception {
-    var _ = restic(Duration.ofMinutes(31)).run(folder, List.of("snapshots"));
+    var _ = restic(Duration.ofMinutes(31)).run(directory, List.of("snapshots"));
 
-    assertThat(folder.resolve("unlocked")).exists();
+    assertThat(directory.resolve("unlocked")).exists();
   }
 }

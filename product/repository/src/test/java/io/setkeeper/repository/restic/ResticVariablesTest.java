@@ -17,11 +17,11 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 class ResticVariablesTest {
   private static final String POD_IDENTITY = "AWS_CONTAINER_AUTHORIZATION_TOKEN_FILE";
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   private String run(String script, Map<String, String> variables) throws InterruptedException {
     return new Restic(List.of("/bin/sh", "-c", script, "restic"), variables, false)
-        .run(folder, List.of("snapshots"));
+        .run(directory, List.of("snapshots"));
   }
 
   private Throwable failure(String release, String address, String... names) {

@@ -25,20 +25,20 @@ import org.junit.jupiter.api.io.TempDir;
 class S3RepositoryIT {
   private static final String SET = "6b06ee4c1e690628ad44c896";
   private static final OpTime AT = new OpTime(1, 1_797_000_000L, 1);
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   private Repository repository(Map<String, String> storage, Map<String, String> more) {
     Map<String, String> environment = new HashMap<>(storage);
     environment.put("RESTIC_PASSWORD", "secret");
     environment.putAll(more);
-    return new Repository(environment, "shop/mongo", folder.resolve("work"));
+    return new Repository(environment, "shop/mongo", directory.resolve("work"));
   }
 
   @Test
   void aBucketBehindAPrivateAuthorityTakesACopyAndGivesItBack() throws Exception {
     Authority authority = Authority.named("company");
-    Map<String, String> trust = Map.of("RESTIC_CACERT", authority.ca(folder).toString());
-    Path files = Files.createDirectories(folder.resolve("files"));
+    Map<String, String> trust = Map.of("RESTIC_CACERT", authority.ca(directory).toString());
+    Path files = Files.createDirectories(directory.resolve("files"));
     Files.writeString(files.resolve("data"), "hello");
     try (S3Server s3 = S3Server.startWithTls(authority)) {
       Repository repository = repository(s3.variables("shop"), trust);
@@ -46,8 +46,8 @@ class S3RepositoryIT {
       BaseBackup copy = repository.save(files, SET, AT, Optional.empty());
 
       assertThat(repository.list().copies()).containsExactly(copy);
-      repository.restore(copy.id(), folder.resolve("restored"));
-      assertThat(folder.resolve("restored/data")).hasContent("hello");
+      repository.restore(copy.id(), directory.resolve("restored"));
+      assertThat(directory.resolve("restored/data")).hasContent("hello");
       assertThatThrownBy(() -> repository(s3.variables("shop"), Map.of()).list())
           .hasMessageContaining("unknown authority: set RESTIC_CACERT");
 

@@ -25,12 +25,12 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 @Needs({Need.RESTIC, Need.S3})
 class StrayKeysIT {
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   private Map<String, String> environment(Map<String, String> storage) {
     Map<String, String> all = new HashMap<>(storage);
     all.put("RESTIC_PASSWORD", "secret");
-    all.put("RESTIC_CACHE_DIR", folder.resolve("cache").toString());
+    all.put("RESTIC_CACHE_DIR", directory.resolve("cache").toString());
     return all;
   }
 
@@ -38,12 +38,12 @@ class StrayKeysIT {
     return new Restic(List.of("restic"), environment(storage), true);
   }
 
-  private Restic inFolder(String name) {
-    return restic(Map.of("RESTIC_REPOSITORY", folder.resolve(name).toString()));
+  private Restic inDirectory(String name) {
+    return restic(Map.of("RESTIC_REPOSITORY", directory.resolve(name).toString()));
   }
 
   private List<Path> keys(String name) throws Exception {
-    try (Stream<Path> keys = Files.list(folder.resolve(name).resolve("keys"))) {
+    try (Stream<Path> keys = Files.list(directory.resolve(name).resolve("keys"))) {
       return keys.toList();
     }
   }
@@ -51,15 +51,15 @@ class StrayKeysIT {
   /** Both get both keys, so restic is likely to try the wrong one first in one of them. */
   @Test
   void theKeyOfTheOtherCreationIsRemovedWhicheverComesFirst() throws Exception {
-    var _ = inFolder("one").run(folder, List.of("init"));
-    var _ = inFolder("two").run(folder, List.of("init"));
+    var _ = inDirectory("one").run(directory, List.of("init"));
+    var _ = inDirectory("two").run(directory, List.of("init"));
     Path one = keys("one").getFirst();
     Path two = keys("two").getFirst();
     Files.copy(one, two.resolveSibling(one.getFileName()));
     Files.copy(two, one.resolveSibling(two.getFileName()));
 
-    new StrayKeys(inFolder("one"), folder).remove();
-    new StrayKeys(inFolder("two"), folder).remove();
+    new StrayKeys(inDirectory("one"), directory).remove();
+    new StrayKeys(inDirectory("two"), directory).remove();
 
     assertThat(keys("one")).containsExactly(one);
     assertThat(keys("two")).containsExactly(two);
@@ -67,11 +67,12 @@ class StrayKeysIT {
 
   @Test
   void theKeyOfAnotherPasswordStays() throws Exception {
-    var _ = inFolder("one").run(folder, List.of("init"));
-    Path password = Files.writeString(folder.resolve("password"), "of a colleague");
-    var _ = inFolder("one").run(folder, List.of("key", "add", "--new-password-file=" + password));
+    var _ = inDirectory("one").run(directory, List.of("init"));
+    Path password = Files.writeString(directory.resolve("password"), "of a colleague");
+    var _ =
+        inDirectory("one").run(directory, List.of("key", "add", "--new-password-file=" + password));
 
-    new StrayKeys(inFolder("one"), folder).remove();
+    new StrayKeys(inDirectory("one"), directory).remove();
 
     assertThat(keys("one")).hasSize(2);
   }
@@ -81,9 +82,9 @@ class StrayKeysIT {
     try (S3Server s3 = S3Server.start();
         ExecutorService members = Executors.newFixedThreadPool(2)) {
       // This creates the bucket.
-      var _ = restic(s3.variables("shop/other")).run(folder, List.of("init"));
+      var _ = restic(s3.variables("shop/other")).run(directory, List.of("init"));
       Map<String, String> storage = s3.variables("shop/mongo");
-      Repository repository = new Repository(environment(storage), "shop/mongo", folder);
+      Repository repository = new Repository(environment(storage), "shop/mongo", directory);
       Callable<Boolean> opens =
           () -> {
             try {
@@ -97,8 +98,8 @@ class StrayKeysIT {
           .extracting(Future::resultNow)
           .contains(true);
 
-      assertThat(restic(storage).run(folder, List.of("list", "keys")).lines()).hasSize(1);
-      assertThat(restic(storage).run(folder, List.of("check"))).contains("no errors");
+      assertThat(restic(storage).run(directory, List.of("list", "keys")).lines()).hasSize(1);
+      assertThat(restic(storage).run(directory, List.of("check"))).contains("no errors");
     }
   }
 }

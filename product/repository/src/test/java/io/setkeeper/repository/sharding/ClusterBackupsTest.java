@@ -73,7 +73,7 @@ class ClusterBackupsTest {
   }
 
   @Test
-  void theProofsOfThePresentSetsSpeakForTheCluster() {
+  void theRestoreTestsOfThePresentSetsSpeakForTheCluster() {
     assertThat(sentence())
         .contains("The last restore test of every replica set found identical data");
     sets.put("b", saved(230, 990, "shop.orders differ"));

@@ -82,7 +82,7 @@ record CollectionPlanner(
                 .findFirst()
                 .orElseGet(sets::getLast);
         shardBytes +=
-            VolumeSizes.size(WorkerManifests.dataClaim(Original.read(deployment.kube(), model)))
+            VolumeSizes.size(WorkerManifests.dataPvc(Original.read(deployment.kube(), model)))
                 .bytes();
       }
     }

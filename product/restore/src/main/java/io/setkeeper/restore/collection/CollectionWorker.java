@@ -54,15 +54,17 @@ public record CollectionWorker(Kube kube, RestoreState state) {
       InstantSource clock) {
     DeploymentSelector all =
         DeploymentSelector.read(
-            new KubeSession(session.kube(), session.place(), state.namespace()));
+            new KubeSession(session.kube(), session.runtime(), state.namespace()));
     Optional<LiveCollections> live =
         Stream.<MongoDeployment>concat(
                 all.clusters().stream()
                     .filter(it -> it.name().equals(state.sourceName()))
-                    .map(it -> new MongoDeployment.Sharded(session.kube(), session.place(), it)),
+                    .map(it -> new MongoDeployment.Sharded(session.kube(), session.runtime(), it)),
                 all.sets().stream()
                     .filter(it -> it.name().equals(state.sourceName()))
-                    .map(it -> new MongoDeployment.ReplicaSet(session.kube(), session.place(), it)))
+                    .map(
+                        it ->
+                            new MongoDeployment.ReplicaSet(session.kube(), session.runtime(), it)))
             .findFirst()
             .map(it -> new LiveCollections.Remote(it, credentials, clock));
     return new CollectionWorker(session.kube(), state)

@@ -41,7 +41,7 @@ public interface LiveCollections {
     private <T> Optional<T> send(BiFunction<Mongods, HostPort, Optional<T>> request) {
       OperationTarget target =
           new OperationTarget(
-              deployment.kube(), deployment.place(), deployment.users(), credentials, clock);
+              deployment.kube(), deployment.runtime(), deployment.users(), credentials, clock);
       if (deployment instanceof MongoDeployment.Sharded sharded) {
         try (DeploymentClient client = DeploymentClient.asUser(target.of(sharded))) {
           // The first request also opens the connection, and can time out.

@@ -74,7 +74,7 @@ record WorkerManifests(
    *
    * @throws BlockedException if there is none, because the worker would mount the live files
    */
-  static ObjectNode dataClaim(Original set) {
+  static ObjectNode dataPvc(Original set) {
     Optional<String> volume = set.dataVolume();
     return new StatefulSetObject(set.statefulSet())
         .claimTemplates().stream()
@@ -86,7 +86,7 @@ record WorkerManifests(
 
   /** The PVCs, then the StatefulSet. */
   List<Manifest> at(RestorePoint point, ZoneId zone) {
-    ObjectNode data = dataClaim(original);
+    ObjectNode data = dataPvc(original);
     ObjectNode statefulSet = object(Kind.STATEFUL_SET, name(id));
     ObjectNode spec =
         Json.with(statefulSet, "spec").put("serviceName", name(id)).put("replicas", 1);
@@ -99,13 +99,12 @@ record WorkerManifests(
     List<Manifest> objects = new ArrayList<>();
     for (ObjectNode template : new StatefulSetObject(original.statefulSet()).claimTemplates()) {
       if (mounted.contains(Json.name(template))) {
-        ObjectNode claim = claim(template, template.equals(data));
+        ObjectNode pvc = pvc(template, template.equals(data));
         pod.volumes()
             .put(
                 PodEditor.named(Json.name(template))
-                    .set(
-                        "persistentVolumeClaim", Json.object().put("claimName", Json.name(claim))));
-        objects.add(Original.manifest(Kind.PERSISTENT_VOLUME_CLAIM, claim));
+                    .set("persistentVolumeClaim", Json.object().put("claimName", Json.name(pvc))));
+        objects.add(Original.manifest(Kind.PERSISTENT_VOLUME_CLAIM, pvc));
       }
     }
     objects.add(Original.manifest(Kind.STATEFUL_SET, statefulSet));
@@ -143,7 +142,7 @@ record WorkerManifests(
         new RestoringContainer(original, request.restore(), original.set().namespace())
             .of(point, zone);
     request.restore().image().ifPresent(it -> container.put("image", it));
-    String data = original.template().member().orElseThrow().dataFolder();
+    String data = original.template().member().orElseThrow().dataDirectory();
     PodEditor.mounts(container).removeIf(it -> Json.text(it, "mountPath").startsWith(data + "/"));
     PodEditor.env(container)
         .remove(OF_A_MEMBER::contains)
@@ -164,8 +163,8 @@ record WorkerManifests(
     return container;
   }
 
-  private ObjectNode claim(ObjectNode template, boolean isData) {
-    ObjectNode claim = object(Kind.PERSISTENT_VOLUME_CLAIM, Json.name(template) + "-" + name(id));
+  private ObjectNode pvc(ObjectNode template, boolean isData) {
+    ObjectNode pvc = object(Kind.PERSISTENT_VOLUME_CLAIM, Json.name(template) + "-" + name(id));
     ObjectNode spec =
         template
             .path("spec")
@@ -183,7 +182,7 @@ record WorkerManifests(
               .orElseGet(() -> quantity(VolumeSizes.size(template).bytes() + shardBytes));
       spec.putObject("resources").putObject("requests").put("storage", size);
     }
-    return claim.set("spec", spec);
+    return pvc.set("spec", spec);
   }
 
   private static String quantity(long bytes) {

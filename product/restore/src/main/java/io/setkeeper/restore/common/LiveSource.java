@@ -44,7 +44,7 @@ public record LiveSource(Kube kube, MongoSet set, Environment environment, Consu
   @Override
   public Original read() {
     ObjectNode statefulSet = statefulSet();
-    new VolumeSizes(statefulSet).growToClaims(claims());
+    new VolumeSizes(statefulSet).growToPvcs(pvcs());
     return withObjects(statefulSet);
   }
 
@@ -66,9 +66,9 @@ public record LiveSource(Kube kube, MongoSet set, Environment environment, Consu
   @Override
   public Archive archive() {
     List<JsonNode> pods = set.pods(kube);
-    Optional<BackupDirectory> folder = SetBackups.folder(statefulSet());
-    if (folder.isPresent()) {
-      Backups backups = backups(folder.get());
+    Optional<BackupDirectory> directory = SetBackups.directory(statefulSet());
+    if (directory.isPresent()) {
+      Backups backups = backups(directory.get());
       return new Archive(
           backups.windows(), true, !pods.isEmpty(), ReplicaSetLineage.of(backups.restorable()));
     }
@@ -76,11 +76,11 @@ public record LiveSource(Kube kube, MongoSet set, Environment environment, Consu
     return new Archive(report.windows(), false, !pods.isEmpty(), ReplicaSetLineage.of(report));
   }
 
-  private Backups backups(BackupDirectory folder) {
+  private Backups backups(BackupDirectory directory) {
     try {
-      return folder.repository(set.namespace() + "/" + set.name(), environment).list();
+      return directory.repository(set.namespace() + "/" + set.name(), environment).list();
     } catch (BackupFailure e) {
-      throw folder.refusal(e);
+      throw directory.refusal(e);
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw new BlockedException(RestoreReason.STOPPED.with());
@@ -88,16 +88,16 @@ public record LiveSource(Kube kube, MongoSet set, Environment environment, Consu
   }
 
   /** A user who may not list them gets the sizes of the templates. */
-  private List<JsonNode> claims() {
-    Optional<List<JsonNode>> claims =
+  private List<JsonNode> pvcs() {
+    Optional<List<JsonNode>> pvcs =
         kube.listIfAllowed(Kind.PERSISTENT_VOLUME_CLAIM, set.namespace());
-    if (claims.isEmpty()) {
+    if (pvcs.isEmpty()) {
       notes.accept(
           "The new PVCs get the size of the StatefulSet's template, because you lack permission"
               + " to list persistentvolumeclaims in namespace "
               + set.namespace());
     }
-    return claims.orElse(List.of());
+    return pvcs.orElse(List.of());
   }
 
   private ObjectNode statefulSet() {

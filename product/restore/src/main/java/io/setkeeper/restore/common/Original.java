@@ -9,7 +9,7 @@ import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.pod.BackupContainer;
-import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.MongodSpec;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Manifest;
@@ -55,7 +55,7 @@ public record Original(
   public static Original read(Kube kube, MongoSet set) {
     ObjectNode statefulSet = kube.find(set.ref()).orElseThrow(set::gone);
     new VolumeSizes(statefulSet)
-        .growToClaims(kube.list(Kind.PERSISTENT_VOLUME_CLAIM, set.namespace()));
+        .growToPvcs(kube.list(Kind.PERSISTENT_VOLUME_CLAIM, set.namespace()));
     return new Original(
         set,
         statefulSet,
@@ -142,21 +142,21 @@ public record Original(
    * A PVC gets a new volume in each namespace. A directory of a node or of a server is the same.
    */
   public void checkVolumes() {
-    Mongod member = template().member().orElseThrow();
-    List<String> claims =
+    MongodSpec member = template().member().orElseThrow();
+    List<String> pvcs =
         new StatefulSetObject(statefulSet).claimTemplates().stream().map(Json::name).toList();
-    String data = member.dataFolder();
+    String data = member.dataDirectory();
     Stream<String> below = member.container().mountPaths().filter(it -> it.startsWith(data + "/"));
     if (!Stream.concat(Stream.of(data), below)
         .flatMap(path -> volumeOf(path).stream())
-        .allMatch(claims::contains)) {
+        .allMatch(pvcs::contains)) {
       throw new BlockedException(RestoreReason.SHARED_VOLUME.with(set.name()));
     }
   }
 
   /** The name of the volume with the data directory. */
   public Optional<String> dataVolume() {
-    return volumeOf(template().member().orElseThrow().dataFolder());
+    return volumeOf(template().member().orElseThrow().dataDirectory());
   }
 
   private Optional<String> volumeOf(String path) {

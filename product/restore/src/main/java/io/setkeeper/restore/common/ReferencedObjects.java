@@ -115,7 +115,7 @@ public record ReferencedObjects(Kube kube, String namespace) {
       // Each namespace gets the account "default" by itself.
       return pod.serviceAccount().equals(object.name()) && !object.name().equals("default");
     }
-    // Any other Service would lead clients to the copy, or take a port of the nodes.
+    // Any other Service would lead clients to the restored set, or take a port of the nodes.
     return Json.text(original, "spec", "serviceName").equals(object.name());
   }
 }

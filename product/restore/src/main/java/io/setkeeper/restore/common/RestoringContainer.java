@@ -105,7 +105,7 @@ public record RestoringContainer(Original from, RestoreRequest request, String n
    */
   private String furtherMembers() {
     boolean areAdded =
-        !from.set().demandsLogin()
+        !from.set().requiresAuth()
             || from.template().sidecars().stream()
                 .allMatch(it -> it.hasVariable(SidecarContract.KEY_FILE));
     return IntStream.range(1, areAdded ? 1 : request.members(from.statefulSet()))
@@ -126,15 +126,15 @@ public record RestoringContainer(Original from, RestoreRequest request, String n
 
   /** The restore makes these credentials valid. The backups may have a user of their own. */
   private void useSidecarCredentials(ObjectNode restore) {
-    List<ObjectNode> login =
+    List<ObjectNode> credentials =
         from.template().sidecars().stream()
             .limit(1)
             .flatMap(sidecar -> sidecar.env().stream())
             .filter(RestoringContainer::isCredential)
             .map(ObjectNode::deepCopy)
             .toList();
-    if (login.stream().anyMatch(it -> Json.text(it, "name").endsWith("_USERNAME"))) {
-      login.forEach(PodEditor.env(restore).removeIf(RestoringContainer::isCredential)::add);
+    if (credentials.stream().anyMatch(it -> Json.text(it, "name").endsWith("_USERNAME"))) {
+      credentials.forEach(PodEditor.env(restore).removeIf(RestoringContainer::isCredential)::add);
     }
   }
 

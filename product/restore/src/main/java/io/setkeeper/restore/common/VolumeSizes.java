@@ -10,9 +10,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The sizes in the claim templates of a StatefulSet that is to be restored. A proof checks that
- * each second fits on the volume that a member has now, so a restore must not ask for a smaller
- * one.
+ * The sizes in the claim templates of a StatefulSet that is to be restored. A restore test checks
+ * that each second fits on the volume that a member has now, so a restore must not ask for a
+ * smaller one.
  */
 public record VolumeSizes(ObjectNode statefulSet) {
   /**
@@ -29,12 +29,12 @@ public record VolumeSizes(ObjectNode statefulSet) {
         .ifPresent(it -> it.annotate(statefulSet));
   }
 
-  /** Enlarges each template to the largest claim that was made from it. */
-  public void growToClaims(List<JsonNode> claims) {
+  /** Enlarges each template to the largest PVC that was made from it. */
+  public void growToPvcs(List<JsonNode> pvcs) {
     grow(
-        claims,
-        (template, claim) ->
-            StatefulSetObject.ordinal(claim, template + "-" + Json.name(statefulSet)).isPresent());
+        pvcs,
+        (template, pvc) ->
+            StatefulSetObject.ordinal(pvc, template + "-" + Json.name(statefulSet)).isPresent());
   }
 
   /** Gives the template of this name a size. */
@@ -42,12 +42,12 @@ public record VolumeSizes(ObjectNode statefulSet) {
     templates().stream().filter(it -> Json.name(it).equals(name)).forEach(it -> put(it, size));
   }
 
-  private void grow(List<? extends JsonNode> claims, BiPredicate<String, String> belongTogether) {
+  private void grow(List<? extends JsonNode> pvcs, BiPredicate<String, String> belongTogether) {
     for (ObjectNode template : templates()) {
-      for (JsonNode claim : claims) {
-        if (belongTogether.test(Json.name(template), Json.name(claim))
-            && size(claim).compareTo(size(template)) > 0) {
-          put(template, size(claim));
+      for (JsonNode pvc : pvcs) {
+        if (belongTogether.test(Json.name(template), Json.name(pvc))
+            && size(pvc).compareTo(size(template)) > 0) {
+          put(template, size(pvc));
         }
       }
     }
@@ -58,8 +58,8 @@ public record VolumeSizes(ObjectNode statefulSet) {
   }
 
   /** The size that a PVC or its template requests. */
-  public static Quantity size(JsonNode claim) {
-    return Quantity.parse(Json.text(claim, "spec", "resources", "requests", "storage"))
+  public static Quantity size(JsonNode pvc) {
+    return Quantity.parse(Json.text(pvc, "spec", "resources", "requests", "storage"))
         .orElse(Quantity.NONE);
   }
 

@@ -86,12 +86,12 @@ final class InPlaceClient {
     Consumer<String> read =
         name -> kube.find(ref(Kind.PERSISTENT_VOLUME, name)).ifPresent(it -> volumes.put(name, it));
     recorded.stream().map(Volume::name).forEach(read);
-    List<JsonNode> claims = kube.list(Kind.PERSISTENT_VOLUME_CLAIM, namespace);
-    claims.stream()
+    List<JsonNode> pvcs = kube.list(Kind.PERSISTENT_VOLUME_CLAIM, namespace);
+    pvcs.stream()
         .filter(
             it ->
                 Meta.labels(it).containsKey(InPlaceState.LABEL)
-                    || sets.stream().anyMatch(set -> set.ownsClaim(Json.name(it))))
+                    || sets.stream().anyMatch(set -> set.ownsPvc(Json.name(it))))
         .map(SwitchObjects::volumeName)
         .filter(name -> !name.isEmpty() && !volumes.containsKey(name))
         .forEach(read);
@@ -104,7 +104,7 @@ final class InPlaceClient {
                 .ifPresent(it -> maps.put(set.name(), it)));
     List<MongoSet> routers =
         deployment.statefulSets().stream().filter(it -> !sets.contains(it)).toList();
-    return new ObservedRestore(sets, routers, volumes, claims, statefulSets, pods, maps);
+    return new ObservedRestore(sets, routers, volumes, pvcs, statefulSets, pods, maps);
   }
 
   /** Carries a step out. After a write that finds its object changed, the next step reads again. */

@@ -98,8 +98,8 @@ public final class InPlaceProcedure implements Procedure<Optional<InPlaceState>>
   /** The messages about a deployment. */
   public static Wording wording(MongoDeployment deployment) {
     return deployment.select(
-        set -> new Wording(deployment.place(), set),
-        all -> Wording.ofCluster(deployment.place(), all));
+        set -> new Wording(deployment.runtime(), set),
+        all -> Wording.ofCluster(deployment.runtime(), all));
   }
 
   /** The request that confirms the time shown, if the operation has ended before a switch. */
@@ -141,7 +141,7 @@ public final class InPlaceProcedure implements Procedure<Optional<InPlaceState>>
       case AWAIT_HEALTH -> steps.add(InPlaceReason.PLAN_START.with());
       case DISCARD -> {
         SpareVolumes spare = spare(found.orElseThrow());
-        steps.add(InPlaceReason.PLAN_DISCARD.with(spare.claims()));
+        steps.add(InPlaceReason.PLAN_DISCARD.with(spare.pvcs()));
         notes.addAll(spare.rollbackFiles());
       }
       case NONE -> {}
@@ -363,7 +363,7 @@ public final class InPlaceProcedure implements Procedure<Optional<InPlaceState>>
         state.active() == Side.RESTORED ? InPlaceReason.ON_RESTORED : InPlaceReason.ON_PREVIOUS;
     return Stream.concat(
             servers.warning().stream(),
-            Stream.of(what.with(words(state.target().point()), spare(state).claims())))
+            Stream.of(what.with(words(state.target().point()), spare(state).pvcs())))
         .toList();
   }
 

@@ -101,7 +101,7 @@ record InPlaceState(
   }
 
   /** The name of the PVC to which a volume belongs. */
-  String claimOf(Volume volume) {
+  String pvcOf(Volume volume) {
     return volume.side() == active ? volume.claim() : volume.spareClaim();
   }
 

@@ -14,14 +14,14 @@ import tools.jackson.databind.JsonNode;
  *
  * @param sets the replica set, or the config servers and the shards
  * @param volumes the PVs of the members and of the restore, by name
- * @param claims all of the namespace, as are {@code statefulSets} and {@code pods}
+ * @param pvcs all of the namespace, as are {@code statefulSets} and {@code pods}
  * @param stateMaps the state ConfigMaps, by the name of their StatefulSet
  */
 record ObservedRestore(
     List<MongoSet> sets,
     List<MongoSet> routers,
     Map<String, JsonNode> volumes,
-    List<JsonNode> claims,
+    List<JsonNode> pvcs,
     List<JsonNode> statefulSets,
     List<JsonNode> pods,
     Map<String, JsonNode> stateMaps) {
@@ -38,13 +38,13 @@ record ObservedRestore(
     return new StatefulSetObject(named(statefulSets, set.name()).orElseThrow(set::gone));
   }
 
-  Optional<JsonNode> claim(String name) {
-    return named(claims, name);
+  Optional<JsonNode> pvc(String name) {
+    return named(pvcs, name);
   }
 
   /** The PVC of a name, unless it is terminating. */
-  Optional<JsonNode> liveClaim(String name) {
-    return claim(name).filter(it -> !Json.terminating(it));
+  Optional<JsonNode> livePvc(String name) {
+    return pvc(name).filter(it -> !Json.terminating(it));
   }
 
   Optional<JsonNode> volume(String name) {
@@ -52,18 +52,18 @@ record ObservedRestore(
   }
 
   /** The PV that a PVC is bound to. */
-  Optional<JsonNode> volumeOf(JsonNode claim) {
-    return volume(SwitchObjects.volumeName(claim))
-        .filter(it -> SwitchObjects.boundUid(it).equals(Json.uid(claim)));
+  Optional<JsonNode> volumeOf(JsonNode pvc) {
+    return volume(SwitchObjects.volumeName(pvc))
+        .filter(it -> SwitchObjects.boundUid(it).equals(Json.uid(pvc)));
   }
 
   /** The PVCs with a member's name, including those that a scale-down has left. */
-  Stream<JsonNode> memberClaims() {
-    return claims.stream().filter(this::isMemberClaim);
+  Stream<JsonNode> memberPvcs() {
+    return pvcs.stream().filter(this::isMemberPvc);
   }
 
-  boolean isMemberClaim(JsonNode claim) {
-    return sets.stream().anyMatch(it -> it.ownsClaim(Json.name(claim)));
+  boolean isMemberPvc(JsonNode pvc) {
+    return sets.stream().anyMatch(it -> it.ownsPvc(Json.name(pvc)));
   }
 
   Stream<JsonNode> podsOf(List<MongoSet> owners) {

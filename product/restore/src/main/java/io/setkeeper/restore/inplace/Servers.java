@@ -74,7 +74,7 @@ final class Servers implements AutoCloseable {
         .flatMap(it -> peer(first()).send(it.pod(), Mongods::registry))
         .map(
             it ->
-                new UnmanagedParts(it, deployment.statefulSets(), deployment.place().isLocal())
+                new UnmanagedParts(it, deployment.statefulSets(), deployment.runtime().isLocal())
                     .all())
         .orElse(List.of());
   }

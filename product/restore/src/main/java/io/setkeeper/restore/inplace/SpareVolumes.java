@@ -39,20 +39,20 @@ record SpareVolumes(InPlaceState state, ObservedRestore seen) {
       for (ObjectNode template : members.claimTemplates()) {
         for (String pod : StagingSet.pods(set, state)) {
           String name = Json.name(template) + "-" + pod;
-          Optional<JsonNode> volume = seen.liveClaim(name).flatMap(seen::volumeOf);
+          Optional<JsonNode> volume = seen.livePvc(name).flatMap(seen::volumeOf);
           if (volume.isEmpty()) {
-            return new InPlaceStep(InPlaceReason.CLAIMS_PENDING.with(name), List.of());
+            return new InPlaceStep(InPlaceReason.PVCS_PENDING.with(name), List.of());
           }
-          ObjectNode claim = seen.claim(name).orElseThrow().deepCopy().asObject();
+          ObjectNode pvc = seen.pvc(name).orElseThrow().deepCopy().asObject();
           ObjectNode metadata =
-              Json.with(claim, "metadata")
+              Json.with(pvc, "metadata")
                   .put(
                       "name",
                       Json.name(template) + "-" + set.name() + pod.substring(pod.lastIndexOf('-')));
           ObjectNode labels = metadata.putObject("labels");
           Meta.labels(template).forEach(labels::put);
           members.selector().forEach(labels::put);
-          volumes.add(SwitchObjects.describe(Side.RESTORED, state.id(), claim, volume.get()));
+          volumes.add(SwitchObjects.describe(Side.RESTORED, state.id(), pvc, volume.get()));
         }
       }
     }
@@ -72,13 +72,13 @@ record SpareVolumes(InPlaceState state, ObservedRestore seen) {
                     seen.pods().stream().filter(state::owns).map(Json::name)));
   }
 
-  List<String> claims() {
-    return own(seen.claims()).map(Json::name).toList();
+  List<String> pvcs() {
+    return own(seen.pvcs()).map(Json::name).toList();
   }
 
   /** The PVs that Kubernetes keeps when those PVCs are deleted. */
   List<String> retained() {
-    return own(seen.claims())
+    return own(seen.pvcs())
         .flatMap(it -> seen.volumeOf(it).stream())
         .filter(it -> SwitchObjects.reclaimPolicy(it).equals(SwitchObjects.RETAIN))
         .map(Json::name)
@@ -87,16 +87,16 @@ record SpareVolumes(InPlaceState state, ObservedRestore seen) {
 
   /** The notes about the rollback files on those PVCs. A member's PVCs share one. */
   List<StepReason> rollbackFiles() {
-    List<String> spare = claims();
-    Map<RolledBackWrites, List<String>> claims = new LinkedHashMap<>();
+    List<String> spare = pvcs();
+    Map<RolledBackWrites, List<String>> pvcs = new LinkedHashMap<>();
     for (Volume volume : state.volumes()) {
       RollbackAnnotation.parse(volume.annotations().getOrDefault(Annotations.ROLLBACKS, ""))
           .lastWithFiles()
-          .filter(_ -> spare.contains(state.claimOf(volume)))
+          .filter(_ -> spare.contains(state.pvcOf(volume)))
           .ifPresent(
-              it -> claims.computeIfAbsent(it, _ -> new ArrayList<>()).add(volume.spareClaim()));
+              it -> pvcs.computeIfAbsent(it, _ -> new ArrayList<>()).add(volume.spareClaim()));
     }
-    return claims.entrySet().stream()
+    return pvcs.entrySet().stream()
         .map(
             it ->
                 RollbackFilesReason.ON_SPARE_VOLUME.with(
@@ -116,8 +116,8 @@ record SpareVolumes(InPlaceState state, ObservedRestore seen) {
         .or(
             () ->
                 InPlaceStep.of(
-                    InPlaceReason.CLAIMS_DELETED.with(claims()),
-                    own(seen.claims()).map(SwitchObjects::delete)))
+                    InPlaceReason.PVCS_DELETED.with(pvcs()),
+                    own(seen.pvcs()).map(SwitchObjects::delete)))
         .orElse(
             new InPlaceStep(
                 InPlaceReason.FINISHED.with(state.active().word()), List.of(new Write.Forget())));

@@ -12,7 +12,7 @@ import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.pod.AuxiliaryPod;
 import io.setkeeper.manifests.pod.PodEditor;
 import io.setkeeper.manifests.template.Container;
-import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.MongodSpec;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.remote.cluster.MongoSet;
 import java.nio.file.Path;
@@ -52,18 +52,18 @@ record StagingSet(MongoSet set, JsonNode members, InPlaceState state) {
   /** Whether a staging pod, with its other name, may fill a directory that no member reads. */
   static boolean hasVariableDirectory(JsonNode members) {
     PodTemplate pod = PodTemplate.of(members);
-    List<String> claims =
+    List<String> pvcs =
         new StatefulSetObject(members).claimTemplates().stream().map(Json::name).toList();
     List<String> filled = pod.backup().stream().flatMap(Container::mountPaths).toList();
     return pod.containers().stream()
         .flatMap(it -> it.mounts().stream())
-        .filter(it -> claims.contains(Json.text(it, "name")))
+        .filter(it -> pvcs.contains(Json.text(it, "name")))
         .anyMatch(it -> it.has("subPathExpr") && filled.contains(Json.text(it, "mountPath")));
   }
 
   /** The claim templates without the data directory or its journal. No restore fills them. */
-  static List<String> otherClaimTemplates(JsonNode members, Mongod mongod) {
-    Path directory = Path.of(mongod.dataFolder());
+  static List<String> otherClaimTemplates(JsonNode members, MongodSpec mongod) {
+    Path directory = Path.of(mongod.dataDirectory());
     List<String> data =
         Stream.of(directory, directory.resolve("journal"))
             .flatMap(it -> volumeAt(it, mongod.container()).stream())

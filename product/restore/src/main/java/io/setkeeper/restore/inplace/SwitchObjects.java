@@ -26,8 +26,8 @@ final class SwitchObjects {
 
   private SwitchObjects() {}
 
-  static String volumeName(JsonNode claim) {
-    return Json.text(claim, "spec", "volumeName");
+  static String volumeName(JsonNode pvc) {
+    return Json.text(pvc, "spec", "volumeName");
   }
 
   /** The UID of a PV's PVC; empty if the PV is only reserved for a name. */
@@ -43,12 +43,12 @@ final class SwitchObjects {
     return Json.text(object, "status", "phase").equals(phase);
   }
 
-  static boolean hasFence(JsonNode claim) {
-    return Meta.finalizers(claim).contains(FENCE);
+  static boolean hasFence(JsonNode pvc) {
+    return Meta.finalizers(pvc).contains(FENCE);
   }
 
-  static String request(JsonNode claim) {
-    return Json.text(claim, "spec", "resources", "requests", "storage");
+  static String request(JsonNode pvc) {
+    return Json.text(pvc, "spec", "resources", "requests", "storage");
   }
 
   static boolean fits(String request, JsonNode volume) {
@@ -63,45 +63,44 @@ final class SwitchObjects {
   }
 
   /** Describes a PV with a member's PVC, without the annotations of their present binding. */
-  static Volume describe(Side side, String suffix, JsonNode claim, JsonNode volume) {
-    Map<String, String> annotations =
-        new TreeMap<>(Fields.strings(claim, "metadata", "annotations"));
+  static Volume describe(Side side, String suffix, JsonNode pvc, JsonNode volume) {
+    Map<String, String> annotations = new TreeMap<>(Fields.strings(pvc, "metadata", "annotations"));
     annotations
         .keySet()
         .removeIf(
             it -> it.startsWith("pv.kubernetes.io/") || it.equals(WellKnownKeys.SELECTED_NODE));
-    String name = Json.name(claim);
+    String name = Json.name(pvc);
     return new Volume(
         side,
         Json.name(volume),
         reclaimPolicy(volume),
         name,
         String.join("-", name, side.word(), suffix),
-        request(claim),
-        Meta.labels(claim),
+        request(pvc),
+        Meta.labels(pvc),
         annotations);
   }
 
   /** A spare PVC lacks the set's labels, so that no tool prunes it or deletes it with the set. */
   static Write create(String namespace, InPlaceState state, Volume of, JsonNode volume) {
-    ObjectNode claim = claim(namespace, state.claimOf(of), of, volume);
+    ObjectNode pvc = pvc(namespace, state.pvcOf(of), of, volume);
     if (of.side() == state.active()) {
-      of.labels().forEach(Json.with(claim, "metadata", "labels")::put);
-      of.annotations().forEach(Json.with(claim, "metadata", "annotations")::put);
+      of.labels().forEach(Json.with(pvc, "metadata", "labels")::put);
+      of.annotations().forEach(Json.with(pvc, "metadata", "annotations")::put);
     } else {
-      Json.with(claim, "metadata", "labels").put(InPlaceState.LABEL, state.id());
+      Json.with(pvc, "metadata", "labels").put(InPlaceState.LABEL, state.id());
     }
-    return new Write.Create(Kind.PERSISTENT_VOLUME_CLAIM, claim);
+    return new Write.Create(Kind.PERSISTENT_VOLUME_CLAIM, pvc);
   }
 
   /** A PVC that only occupies a member's name. It asks for a PV that does not exist. */
   static Write placeholder(String namespace, Volume of, JsonNode volume) {
-    ObjectNode claim = claim(namespace, of.claim(), of, volume);
-    Json.with(claim, "spec").put("storageClassName", "").put("volumeName", "setkeeper-placeholder");
-    return new Write.Create(Kind.PERSISTENT_VOLUME_CLAIM, claim);
+    ObjectNode pvc = pvc(namespace, of.claim(), of, volume);
+    Json.with(pvc, "spec").put("storageClassName", "").put("volumeName", "setkeeper-placeholder");
+    return new Write.Create(Kind.PERSISTENT_VOLUME_CLAIM, pvc);
   }
 
-  private static ObjectNode claim(String namespace, String name, Volume of, JsonNode volume) {
+  private static ObjectNode pvc(String namespace, String name, Volume of, JsonNode volume) {
     ObjectNode spec =
         volume
             .path("spec")
@@ -119,22 +118,22 @@ final class SwitchObjects {
         .set("spec", spec);
   }
 
-  static Write delete(JsonNode claim) {
-    return new Write.Delete(Kind.PERSISTENT_VOLUME_CLAIM, claim);
+  static Write delete(JsonNode pvc) {
+    return new Write.Delete(Kind.PERSISTENT_VOLUME_CLAIM, pvc);
   }
 
-  static Write addFence(JsonNode claim) {
-    return patchFinalizers(claim, "finalizers");
+  static Write addFence(JsonNode pvc) {
+    return patchFinalizers(pvc, "finalizers");
   }
 
-  static Write removeFence(JsonNode claim) {
-    return patchFinalizers(claim, "$deleteFromPrimitiveList/finalizers");
+  static Write removeFence(JsonNode pvc) {
+    return patchFinalizers(pvc, "$deleteFromPrimitiveList/finalizers");
   }
 
-  private static Write patchFinalizers(JsonNode claim, String field) {
-    ObjectNode patch = Kube.patchOf(claim);
+  private static Write patchFinalizers(JsonNode pvc, String field) {
+    ObjectNode patch = Kube.patchOf(pvc);
     Json.with(patch, "metadata").putArray(field).add(FENCE);
-    return new Write.Patch(Kind.PERSISTENT_VOLUME_CLAIM, Json.name(claim), patch);
+    return new Write.Patch(Kind.PERSISTENT_VOLUME_CLAIM, Json.name(pvc), patch);
   }
 
   static Write setReclaimPolicy(JsonNode volume, String policy) {
@@ -148,7 +147,7 @@ final class SwitchObjects {
    *
    * @param uid empty for the next PVC of this name
    */
-  static Write reserve(JsonNode volume, String namespace, String claim, Optional<String> uid) {
+  static Write reserve(JsonNode volume, String namespace, String pvc, Optional<String> uid) {
     ObjectNode patch = Kube.patchOf(volume);
     if (Json.has(volume, "metadata", "annotations")) {
       Json.with(patch, "metadata", "annotations").putNull(WellKnownKeys.BOUND_BY_CONTROLLER);
@@ -156,7 +155,7 @@ final class SwitchObjects {
     ObjectNode reference = Json.with(patch, "spec").put(POLICY, RETAIN).putObject("claimRef");
     reference
         .put("namespace", namespace)
-        .put("name", claim)
+        .put("name", pvc)
         .putNull("resourceVersion")
         .putNull("uid");
     uid.ifPresent(it -> reference.put("uid", it));

@@ -64,7 +64,7 @@ record VolumeSwitch(InPlaceState state, ObservedRestore seen) {
                                 it.replicas(),
                                 it.updateRevision(),
                                 Map.of())));
-    return InPlaceStep.awaiting(InPlaceReason.VOLUMES_MOUNTED, otherPodsOnClaims())
+    return InPlaceStep.awaiting(InPlaceReason.VOLUMES_MOUNTED, otherPodsOnPvcs())
         .orElse(InPlaceStep.saving(current.in(InPlacePhase.STOPPING), what));
   }
 
@@ -72,7 +72,7 @@ record VolumeSwitch(InPlaceState state, ObservedRestore seen) {
   private boolean hasOnlyRestoredData() {
     boolean hasUnrecorded =
         state.active() == Side.PREVIOUS
-            && seen.memberClaims().anyMatch(it -> seen.volumeOf(it).isPresent());
+            && seen.memberPvcs().anyMatch(it -> seen.volumeOf(it).isPresent());
     boolean isStuck =
         state.phase().isMovingVolumes()
             && state.volumesOf(Side.RESTORED).stream().anyMatch(this::isGone);
@@ -92,23 +92,25 @@ record VolumeSwitch(InPlaceState state, ObservedRestore seen) {
   }
 
   /** Any pod, even a completed one, keeps a PVC from being replaced, and so the set stopped. */
-  private Stream<String> otherPodsOnClaims() {
+  private Stream<String> otherPodsOnPvcs() {
     List<String> replaced =
-        Stream.concat(seen.memberClaims(), seen.claims().stream().filter(state::owns))
+        Stream.concat(seen.memberPvcs(), seen.pvcs().stream().filter(state::owns))
             .map(Json::name)
             .toList();
     return seen.pods().stream()
-        .filter(pod -> new PodObject(pod).claims().stream().anyMatch(replaced::contains))
+        .filter(pod -> new PodObject(pod).pvcs().stream().anyMatch(replaced::contains))
         .map(Json::name)
         .filter(name -> seen.parts().noneMatch(it -> it.owns(name)));
   }
 
-  /** Outside a switch, a PV that has lost its spare PVC may have been wiped or given away. */
+  /**
+   * Outside a switch, a PV that has lost its spare PVC may have been wiped or bound to another PVC.
+   */
   private void checkVolumes(Side side) {
     for (Volume volume : state.volumesOf(side)) {
       boolean isKept =
           state.phase().isMovingVolumes()
-              || seen.claims().stream()
+              || seen.pvcs().stream()
                   .filter(it -> state.owns(it) && !Json.terminating(it))
                   .flatMap(it -> seen.volumeOf(it).stream())
                   .anyMatch(it -> Json.name(it).equals(volume.name()));
@@ -129,7 +131,7 @@ record VolumeSwitch(InPlaceState state, ObservedRestore seen) {
         new SwitchPlan(
                 state.phase(),
                 existing().map(this::pv).toList(),
-                seen.claims().stream().map(this::pvc).toList(),
+                seen.pvcs().stream().map(this::pvc).toList(),
                 seen.parts().map(this::workload).toList())
             .next();
     return new InPlaceStep(reason(step), writes(step).toList());
@@ -140,7 +142,7 @@ record VolumeSwitch(InPlaceState state, ObservedRestore seen) {
     return new SwitchPlan.Pv(
         volume.name(),
         volume.claim(),
-        state.claimOf(volume),
+        state.pvcOf(volume),
         SwitchObjects.reclaimPolicy(object),
         volume.reclaimPolicy(),
         Json.text(object, "spec", "claimRef", "name"),
@@ -148,17 +150,17 @@ record VolumeSwitch(InPlaceState state, ObservedRestore seen) {
         SwitchObjects.isIn("Available", object));
   }
 
-  private SwitchPlan.Pvc pvc(JsonNode claim) {
-    SwitchPlan.Role other = state.owns(claim) ? SwitchPlan.Role.SPARE : SwitchPlan.Role.OTHER;
+  private SwitchPlan.Pvc pvc(JsonNode pvc) {
+    SwitchPlan.Role other = state.owns(pvc) ? SwitchPlan.Role.SPARE : SwitchPlan.Role.OTHER;
     return new SwitchPlan.Pvc(
-        Json.name(claim),
-        Json.uid(claim),
-        seen.isMemberClaim(claim) ? SwitchPlan.Role.MEMBER : other,
-        Json.text(claim, "status", "phase"),
-        SwitchObjects.volumeName(claim),
-        seen.volumeOf(claim).isPresent(),
-        Json.terminating(claim),
-        SwitchObjects.hasFence(claim));
+        Json.name(pvc),
+        Json.uid(pvc),
+        seen.isMemberPvc(pvc) ? SwitchPlan.Role.MEMBER : other,
+        Json.text(pvc, "status", "phase"),
+        SwitchObjects.volumeName(pvc),
+        seen.volumeOf(pvc).isPresent(),
+        Json.terminating(pvc),
+        SwitchObjects.hasFence(pvc));
   }
 
   private SwitchPlan.Workload workload(MongoSet set) {
@@ -178,11 +180,11 @@ record VolumeSwitch(InPlaceState state, ObservedRestore seen) {
     return switch (step.action()) {
       case RECORD_VOLUMES -> InPlaceReason.RECORDED.with();
       case RETAIN_VOLUMES -> InPlaceReason.RETAINED.with();
-      case CREATE_PLACEHOLDERS, FENCE_CLAIMS, DELETE_CLAIMS -> InPlaceReason.FENCING.with();
+      case CREATE_PLACEHOLDERS, FENCE_PVCS, DELETE_PVCS -> InPlaceReason.FENCING.with();
       case SCALE_DOWN -> stopping(it -> names.contains(it.name()));
       case DELETE_PODS -> stopping(it -> it.owns(names.getFirst()));
       case AWAIT_PODS -> InPlaceReason.PODS_TERMINATING.with(names);
-      case AWAIT_UNFENCED_CLAIMS -> InPlaceReason.CLAIMS_TERMINATING.with(names);
+      case AWAIT_UNFENCED_PVCS -> InPlaceReason.PVCS_TERMINATING.with(names);
       case END_STOPPING -> InPlaceReason.STOPPED.with();
       case REPLACE_STATE -> InPlaceReason.REPLACING_STATE.with();
       case RESERVE_VOLUMES ->
@@ -192,8 +194,8 @@ record VolumeSwitch(InPlaceState state, ObservedRestore seen) {
       case AWAIT_VOLUMES -> InPlaceReason.VOLUMES_PENDING.with(names);
       case END_RESERVING -> InPlaceReason.RESERVED.with();
       case STOP_AGAIN -> InPlaceReason.WRONG_VOLUME.with(names.getFirst());
-      case RELEASE_CLAIMS, BIND_VOLUMES -> InPlaceReason.BINDING.with();
-      case AWAIT_CLAIMS -> InPlaceReason.CLAIMS_PENDING.with(names);
+      case RELEASE_PVCS, BIND_VOLUMES -> InPlaceReason.BINDING.with();
+      case AWAIT_PVCS -> InPlaceReason.PVCS_PENDING.with(names);
       case RESET_POLICIES -> InPlaceReason.POLICIES_RESET.with();
       case SCALE_UP -> InPlaceReason.STARTING.with(names);
       case END_BINDING -> InPlaceReason.STARTED.with(state.active().word());
@@ -210,14 +212,14 @@ record VolumeSwitch(InPlaceState state, ObservedRestore seen) {
   private Stream<Write> writes(SwitchPlan.Step step) {
     List<String> names = step.names();
     Stream<Volume> volumes = existing().filter(it -> names.contains(it.name()));
-    Stream<JsonNode> claims = names.stream().flatMap(it -> seen.claim(it).stream());
+    Stream<JsonNode> pvcs = names.stream().flatMap(it -> seen.pvc(it).stream());
     return switch (step.action()) {
-      case RECORD_VOLUMES -> save(withVolumesOf(claims.toList()));
+      case RECORD_VOLUMES -> save(withVolumesOf(pvcs.toList()));
       case RETAIN_VOLUMES ->
           volumes.map(it -> SwitchObjects.setReclaimPolicy(object(it), SwitchObjects.RETAIN));
       case CREATE_PLACEHOLDERS -> names.stream().map(this::placeholder);
-      case FENCE_CLAIMS -> claims.map(SwitchObjects::addFence);
-      case DELETE_CLAIMS -> claims.map(SwitchObjects::delete);
+      case FENCE_PVCS -> pvcs.map(SwitchObjects::addFence);
+      case DELETE_PVCS -> pvcs.map(SwitchObjects::delete);
       case SCALE_DOWN -> names.stream().map(it -> new Write.Scale(it, 0));
       case DELETE_PODS ->
           seen.pods().stream()
@@ -229,19 +231,17 @@ record VolumeSwitch(InPlaceState state, ObservedRestore seen) {
       case RESERVE_VOLUMES -> volumes.map(this::reservation);
       case END_RESERVING -> save(state.in(InPlacePhase.BINDING));
       case STOP_AGAIN -> save(state.in(InPlacePhase.STOPPING));
-      case RELEASE_CLAIMS ->
-          claims.map(
+      case RELEASE_PVCS ->
+          pvcs.map(
               it ->
-                  seen.isMemberClaim(it)
-                      ? SwitchObjects.removeFence(it)
-                      : SwitchObjects.delete(it));
+                  seen.isMemberPvc(it) ? SwitchObjects.removeFence(it) : SwitchObjects.delete(it));
       case BIND_VOLUMES ->
           volumes.map(it -> SwitchObjects.create(seen.namespace(), state, it, object(it)));
       case RESET_POLICIES ->
           volumes.map(it -> SwitchObjects.setReclaimPolicy(object(it), it.reclaimPolicy()));
       case SCALE_UP -> names.stream().map(it -> new Write.Scale(it, state.replicas(it)));
       case END_BINDING -> save(state.in(InPlacePhase.STARTING));
-      case AWAIT_PODS, AWAIT_UNFENCED_CLAIMS, AWAIT_VOLUMES, AWAIT_CLAIMS -> Stream.empty();
+      case AWAIT_PODS, AWAIT_UNFENCED_PVCS, AWAIT_VOLUMES, AWAIT_PVCS -> Stream.empty();
     };
   }
 
@@ -249,38 +249,37 @@ record VolumeSwitch(InPlaceState state, ObservedRestore seen) {
     return Stream.of(new Write.Save(next));
   }
 
-  private InPlaceState withVolumesOf(List<JsonNode> claims) {
+  private InPlaceState withVolumesOf(List<JsonNode> pvcs) {
     List<Volume> all = new ArrayList<>(state.volumes());
-    for (JsonNode claim : claims) {
-      JsonNode volume = seen.volumeOf(claim).orElseThrow();
+    for (JsonNode pvc : pvcs) {
+      JsonNode volume = seen.volumeOf(pvc).orElseThrow();
       if (Json.terminating(volume)) {
         throw new BlockedException(
-            InPlaceReason.VOLUME_TERMINATING.with(
-                SwitchObjects.volumeName(claim), Json.name(claim)));
+            InPlaceReason.VOLUME_TERMINATING.with(SwitchObjects.volumeName(pvc), Json.name(pvc)));
       }
       boolean isSecond =
           state.volumesOf(state.active()).stream()
-              .anyMatch(it -> it.claim().equals(Json.name(claim)));
+              .anyMatch(it -> it.claim().equals(Json.name(pvc)));
       all.add(
           isSecond
-              ? SwitchObjects.describe(Side.UNEXPECTED, state.id() + all.size(), claim, volume)
-              : SwitchObjects.describe(state.active(), state.id(), withRollbacks(claim), volume));
+              ? SwitchObjects.describe(Side.UNEXPECTED, state.id() + all.size(), pvc, volume)
+              : SwitchObjects.describe(state.active(), state.id(), withRollbacks(pvc), volume));
     }
     return state.withVolumes(all);
   }
 
   /** A spare volume has no pod, so the report of its rollbacks is recorded with its PVC. */
-  private JsonNode withRollbacks(JsonNode claim) {
-    ObjectNode copy = claim.deepCopy().asObject();
+  private JsonNode withRollbacks(JsonNode pvc) {
+    ObjectNode copy = pvc.deepCopy().asObject();
     seen.podsOf(seen.sets())
-        .filter(pod -> new PodObject(pod).claims().contains(Json.name(claim)))
+        .filter(pod -> new PodObject(pod).pvcs().contains(Json.name(pvc)))
         .flatMap(pod -> RollbackAnnotation.text(RollbackAnnotation.of(pod)).stream())
         .forEach(it -> Json.with(copy, "metadata", "annotations").put(Annotations.ROLLBACKS, it));
     return copy;
   }
 
-  private Write placeholder(String claim) {
-    Volume volume = existing().filter(it -> it.claim().equals(claim)).toList().getLast();
+  private Write placeholder(String pvc) {
+    Volume volume = existing().filter(it -> it.claim().equals(pvc)).toList().getLast();
     return SwitchObjects.placeholder(seen.namespace(), volume, object(volume));
   }
 
@@ -313,9 +312,9 @@ record VolumeSwitch(InPlaceState state, ObservedRestore seen) {
   }
 
   private Write reservation(Volume volume) {
-    String name = state.claimOf(volume);
+    String name = state.pvcOf(volume);
     Optional<String> uid =
-        seen.liveClaim(name)
+        seen.livePvc(name)
             .filter(it -> SwitchObjects.volumeName(it).equals(volume.name()))
             .map(Json::uid);
     return SwitchObjects.reserve(object(volume), seen.namespace(), name, uid);

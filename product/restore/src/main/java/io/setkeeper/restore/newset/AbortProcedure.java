@@ -164,10 +164,10 @@ public final class AbortProcedure implements Procedure<AbortProcedure.Scope> {
   /** What stays when the StatefulSets are deleted. */
   private Map<Ref, JsonNode> caused(Scope scope) {
     Map<Ref, JsonNode> found = new LinkedHashMap<>();
-    List<JsonNode> claims = kube.list(Kind.PERSISTENT_VOLUME_CLAIM, state.namespace());
+    List<JsonNode> pvcs = kube.list(Kind.PERSISTENT_VOLUME_CLAIM, state.namespace());
     for (String set : scope.statefulSets()) {
-      claims.stream()
-          .filter(it -> restore.isClaimOf(set, Json.name(it)))
+      pvcs.stream()
+          .filter(it -> restore.isPvcOf(set, Json.name(it)))
           .forEach(it -> found.put(restore.ref(Kind.PERSISTENT_VOLUME_CLAIM, Json.name(it)), it));
       Ref map = restore.stateConfigMap(set);
       kube.find(map).ifPresent(it -> found.put(map, it));

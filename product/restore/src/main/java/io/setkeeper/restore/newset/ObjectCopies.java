@@ -52,11 +52,11 @@ public record ObjectCopies(JsonNode original, String namespace, Optional<String>
 
   ObjectNode statefulSet() {
     ObjectNode copy = copy(original, Kind.STATEFUL_SET);
-    for (ObjectNode claim : Fields.objects(copy, "spec", "volumeClaimTemplates")) {
+    for (ObjectNode pvc : Fields.objects(copy, "spec", "volumeClaimTemplates")) {
       // The templates are immutable, so the original's manifests must find them unchanged.
       if (!namespace.equals(Json.namespace(original))) {
-        dropMarks(claim, "labels");
-        dropMarks(claim, "annotations");
+        dropMarks(pvc, "labels");
+        dropMarks(pvc, "annotations");
       }
     }
     account.ifPresent(
@@ -67,7 +67,7 @@ public record ObjectCopies(JsonNode original, String namespace, Optional<String>
   /** The objects that the pods need. */
   List<Manifest> of(List<Manifest> around) {
     return around.stream()
-        // CompleteSet grants the permissions for Secrets, if the copy declares users.
+        // CompleteSet grants the permissions for Secrets, if the restored set declares users.
         .filter(
             it ->
                 it.ref().type() == Kind.SECRET
@@ -83,8 +83,8 @@ public record ObjectCopies(JsonNode original, String namespace, Optional<String>
   }
 
   /**
-   * A copy has neither the original's outside addresses nor its Services for them, and does not
-   * admit the source of a migration.
+   * A restored set has neither the original's outside addresses nor its Services for them, and does
+   * not admit the source of a migration.
    */
   private boolean opensToOutside(Manifest object) {
     return object.ref().type().equals(Kind.NETWORK_POLICY)

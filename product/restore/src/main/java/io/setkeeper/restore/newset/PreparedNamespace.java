@@ -139,7 +139,7 @@ final class PreparedNamespace {
   /** What stays when a StatefulSet is deleted. */
   private Stream<Manifest> state() {
     return Stream.concat(
-        named(Kind.PERSISTENT_VOLUME_CLAIM, set::ownsClaim),
+        named(Kind.PERSISTENT_VOLUME_CLAIM, set::ownsPvc),
         existing(Ref.to(Kind.CONFIG_MAP, name, DeclaredSet.recordName(set.name()))));
   }
 

@@ -43,7 +43,9 @@ record RestoreChecks(Destination destination, Original original, RestoreRequest 
         : List.of();
   }
 
-  /** A proof runs in the old pod. It does not show that a new one can open the repository. */
+  /**
+   * A restore test runs in the old pod. It does not show that a new one can open the repository.
+   */
   private void checkRepository() {
     ObjectNode statefulSet = original.statefulSet();
     if (request.serviceAccount().isEmpty()
@@ -87,7 +89,8 @@ record RestoreChecks(Destination destination, Original original, RestoreRequest 
 
   /**
    * The check that the restoring container gets the files that restic needs, such as a CA. A
-   * running pod keeps a file whose ConfigMap was deleted, so a proof does not show that. Pure.
+   * running pod keeps a file whose ConfigMap was deleted, so a restore test does not show that.
+   * Pure.
    *
    * <p>A file in no volume is in the image. An emptyDir is filled by an init container, and a node
    * or a server has the same files for every namespace.
@@ -128,9 +131,9 @@ record RestoreChecks(Destination destination, Original original, RestoreRequest 
 
     private Optional<String> lackingInVolume(JsonNode volume, String path) {
       if (volume.has("persistentVolumeClaim")) {
-        String claim = Json.text(volume, "persistentVolumeClaim", "claimName");
-        return Optional.of("persistentvolumeclaim/" + claim)
-            .filter(_ -> sources.find(Kind.PERSISTENT_VOLUME_CLAIM, claim).isEmpty());
+        String pvc = Json.text(volume, "persistentVolumeClaim", "claimName");
+        return Optional.of("persistentvolumeclaim/" + pvc)
+            .filter(_ -> sources.find(Kind.PERSISTENT_VOLUME_CLAIM, pvc).isEmpty());
       }
       List<? extends JsonNode> parts =
           volume.has("projected")

@@ -83,19 +83,19 @@ public record RestoreManifests(String namespace, ObjectNode statefulSet, List<Ma
         ExpandedStorage.of(from.statefulSet()).filter(_ -> request.storage().isEmpty());
     if (request.isPermanent(from.set().namespace())) {
       recordAsApplied(restored.statefulSet);
-      return expanded.map(restored::withClaims).orElse(restored);
+      return expanded.map(restored::withPvcs).orElse(restored);
     }
     expanded.ifPresent(it -> it.writeInto(restored.statefulSet));
     return restored;
   }
 
   /** The claim templates are immutable, so they keep the size that the user's manifests have. */
-  private RestoreManifests withClaims(ExpandedStorage storage) {
+  private RestoreManifests withPvcs(ExpandedStorage storage) {
     storage.annotate(statefulSet);
-    Stream<Manifest> claims =
-        storage.claims(statefulSet).map(it -> Original.manifest(Kind.PERSISTENT_VOLUME_CLAIM, it));
+    Stream<Manifest> pvcs =
+        storage.pvcs(statefulSet).map(it -> Original.manifest(Kind.PERSISTENT_VOLUME_CLAIM, it));
     return new RestoreManifests(
-        namespace, statefulSet, Stream.concat(others.stream(), claims).toList());
+        namespace, statefulSet, Stream.concat(others.stream(), pvcs).toList());
   }
 
   /**

@@ -8,7 +8,7 @@ import io.setkeeper.engine.StepResult;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
-import io.setkeeper.remote.cluster.Place;
+import io.setkeeper.remote.cluster.RuntimeTarget;
 import io.setkeeper.restore.common.RestoreReason;
 import io.setkeeper.restore.common.RestoreRequest;
 import io.setkeeper.restore.common.RestoreSource;
@@ -297,7 +297,7 @@ public final class RestoreProcedure implements Procedure<RestoreProcedure.Phase>
   }
 
   /** The result of a restore that is done. */
-  public RestoredDeployment result(Place place, MongodAccess access) {
-    return new RestoredDeployment(place, access, watch.orElseThrow());
+  public RestoredDeployment result(RuntimeTarget runtime, MongodAccess access) {
+    return new RestoredDeployment(runtime, access, watch.orElseThrow());
   }
 }

@@ -9,9 +9,9 @@ import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
-import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.remote.cluster.PodInfo;
 import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.remote.cluster.RuntimeTarget;
 import io.setkeeper.remote.cluster.ShardedCluster;
 import io.setkeeper.remote.connect.ClientUri;
 import io.setkeeper.remote.connect.Connect;
@@ -29,14 +29,14 @@ import java.util.function.Consumer;
 public final class RestoredDeployment {
 
   private final Kube kube;
-  private final Place place;
+  private final RuntimeTarget runtime;
   private final MongodAccess access;
   private final RestoreWatch watch;
   private final List<MongoSet> sets;
 
-  RestoredDeployment(Place place, MongodAccess access, RestoreWatch watch) {
+  RestoredDeployment(RuntimeTarget runtime, MongodAccess access, RestoreWatch watch) {
     this.kube = watch.restore().kube();
-    this.place = place;
+    this.runtime = runtime;
     this.access = access;
     this.watch = watch;
     this.sets = watch.restore().sets();
@@ -95,7 +95,7 @@ public final class RestoredDeployment {
   public List<String> summary(ShardedCluster cluster) {
     List<String> shards = cluster.shards().stream().map(MongoSet::name).toList();
     String healthy = cluster + " is healthy, with the shards " + String.join(", ", shards);
-    return place
+    return runtime
         .connection(cluster)
         .map(uri -> List.of(healthy, uri))
         .orElseGet(() -> List.of(healthy, connectHint(), ClientUri.inside(cluster).orElseThrow()));
@@ -146,7 +146,7 @@ public final class RestoredDeployment {
   }
 
   private Wording wording() {
-    return new Wording(place, set());
+    return new Wording(runtime, set());
   }
 
   /** Opens the proxies of the members, or of the routers. */
@@ -156,8 +156,8 @@ public final class RestoredDeployment {
 
   public MongoDeployment deployment() {
     return cluster()
-        .<MongoDeployment>map(it -> new MongoDeployment.Sharded(kube, place, it))
-        .orElseGet(() -> new MongoDeployment.ReplicaSet(kube, place, set()));
+        .<MongoDeployment>map(it -> new MongoDeployment.Sharded(kube, runtime, it))
+        .orElseGet(() -> new MongoDeployment.ReplicaSet(kube, runtime, set()));
   }
 
   public List<MongoDeployment.ReplicaSet> shards() {

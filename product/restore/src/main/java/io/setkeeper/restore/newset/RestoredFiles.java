@@ -57,9 +57,9 @@ public final class RestoredFiles {
         Json.with(object, "metadata").remove("labels");
       }
       annotations.remove(Annotations.APPLIED_VALUES);
-      for (ObjectNode claim : new StatefulSetObject(object).claimTemplates()) {
-        claim.retain("metadata", "spec");
-        PvcStorageClasses.of(claim).ifPresent(it -> annotations.put(Annotations.STORAGE_CLASS, it));
+      for (ObjectNode pvc : new StatefulSetObject(object).claimTemplates()) {
+        pvc.retain("metadata", "spec");
+        PvcStorageClasses.of(pvc).ifPresent(it -> annotations.put(Annotations.STORAGE_CLASS, it));
       }
       object
           .findParents("creationTimestamp")

@@ -109,7 +109,7 @@ public record RestoredService(MongoDeployment deployment, MongodAccess access) {
                 () ->
                     RestoreReason.WITHOUT_BACKUPS.with(
                         deployment.clusterName().isPresent() ? "cluster" : "replica set")));
-    if (!deployment.place().isLocal()
+    if (!deployment.runtime().isLocal()
         && pod.server().filter(it -> it.has("--tlsAllowInvalidHostnames")).isPresent()) {
       notes.add(RestoreReason.OLD_CERTIFICATE.with());
     }
@@ -158,6 +158,6 @@ public record RestoredService(MongoDeployment deployment, MongodAccess access) {
   }
 
   private String text(StepReason reason) {
-    return new Wording(deployment.place(), deployment.users()).of(reason);
+    return new Wording(deployment.runtime(), deployment.users()).of(reason);
   }
 }

@@ -8,7 +8,7 @@ import io.setkeeper.manifests.option.OptionEdit;
 import io.setkeeper.manifests.option.OptionEditor;
 import io.setkeeper.manifests.pod.PodEditor;
 import io.setkeeper.manifests.template.Container;
-import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.MongodSpec;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.remote.cluster.MongoSet;
@@ -53,7 +53,7 @@ record ServerOptions(ObjectNode statefulSet, Collection<Manifest> others) {
    * Adds an option, and verifies the result if the manifests show the whole command line. A script
    * inside the image is expected to pass its arguments on.
    */
-  private void add(String option, Predicate<Mongod> hasIt) {
+  private void add(String option, Predicate<MongodSpec> hasIt) {
     if (hasIt.test(server())) {
       return;
     }
@@ -73,7 +73,7 @@ record ServerOptions(ObjectNode statefulSet, Collection<Manifest> others) {
     change.edits().forEach(edit -> object.setAll((ObjectNode) edit.applied(object)));
   }
 
-  private Mongod server() {
+  private MongodSpec server() {
     return template().server().orElseThrow();
   }
 

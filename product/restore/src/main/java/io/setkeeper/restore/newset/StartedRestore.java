@@ -15,8 +15,8 @@ import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.remote.cluster.MongoSet;
-import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.remote.cluster.RuntimeTarget;
 import io.setkeeper.remote.cluster.SetCredentials;
 import io.setkeeper.remote.cluster.SidecarSecrets;
 import io.setkeeper.restore.common.RestorePoint;
@@ -124,9 +124,9 @@ public record StartedRestore(Kube kube, RestoreState state) {
   }
 
   /** Whether a PVC has the name of one that a StatefulSet creates. */
-  boolean isClaimOf(String statefulSet, String claim) {
+  boolean isPvcOf(String statefulSet, String pvc) {
     return state.names(CLAIM_TEMPLATES + statefulSet).stream()
-        .anyMatch(it -> withoutOrdinal(claim).equals(it + "-" + statefulSet));
+        .anyMatch(it -> withoutOrdinal(pvc).equals(it + "-" + statefulSet));
   }
 
   /** What precedes the ordinal in a name; empty if it has none. */
@@ -205,12 +205,12 @@ public record StartedRestore(Kube kube, RestoreState state) {
    * Authentication and TLS for the restored members, from their Secrets unless the user gives them.
    * The restoring container has the sidecar's credentials, also in a set without a sidecar.
    */
-  public MongodAccess access(Place place, MongodAccess given) {
+  public MongodAccess access(RuntimeTarget runtime, MongodAccess given) {
     MongoSet set = sets().getFirst();
-    MongodAccess found = place.access(set, () -> given);
+    MongodAccess found = runtime.access(set, () -> given);
     Optional<Credentials> user =
         kube.find(set.ref())
-            .filter(_ -> set.demandsLogin() && given.credentials().isEmpty())
+            .filter(_ -> set.requiresAuth() && given.credentials().isEmpty())
             .flatMap(StartedRestore::restoring)
             .flatMap(
                 it -> SetCredentials.userOf(it, SidecarSecrets.readable(kube, set.namespace())));

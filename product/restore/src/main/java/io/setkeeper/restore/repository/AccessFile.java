@@ -1,7 +1,7 @@
 package io.setkeeper.restore.repository;
 
 import io.setkeeper.manifests.template.Container;
-import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.MongodSpec;
 import io.setkeeper.manifests.template.SidecarContract;
 import java.util.Map;
 import java.util.TreeMap;
@@ -54,7 +54,7 @@ record AccessFile(Container container, String name, String path, Use use) {
               Use.REVOKED));
 
   /** The files of a mongod. */
-  static Stream<AccessFile> of(Mongod member) {
+  static Stream<AccessFile> of(MongodSpec member) {
     return member.options().stream()
         .flatMap(
             option ->

@@ -18,7 +18,7 @@ import tools.jackson.databind.node.ObjectNode;
  * The sidecar's variables whose Secrets are lost. The restore gives the sidecar's user the password
  * that is in them, so any password works.
  *
- * @param kept the variables for login and TLS that the repository has
+ * @param kept the variables for authentication and TLS that the repository has
  * @param caller the variables of the user's command
  */
 record CredentialsGenerator(Map<String, String> kept, Map<String, String> caller) {

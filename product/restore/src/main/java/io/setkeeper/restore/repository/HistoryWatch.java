@@ -61,7 +61,7 @@ public final class HistoryWatch {
     Map<String, OplogSegment> found = new HashMap<>();
     for (StoredSet set : listing) {
       if (histories.contains(set.of())) {
-        set.backups().stretches().stream()
+        set.backups().segments().stream()
             .max(Comparator.comparingLong(OplogSegment::completeThrough))
             .ifPresent(end -> found.put(set.of(), end));
       }

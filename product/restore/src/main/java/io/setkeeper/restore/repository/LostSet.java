@@ -9,7 +9,7 @@ import io.setkeeper.manifests.model.ExpandedStorage;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.pod.BackupContainer;
 import io.setkeeper.manifests.pod.PodEditor;
-import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.MongodSpec;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.repository.history.StoredSet;
@@ -30,7 +30,7 @@ import tools.jackson.databind.node.ObjectNode;
  * object in the files wins over the description. Pure.
  *
  * @param given the objects from the files that may be of its namespace
- * @param variables the variables for login and TLS that are no secrets
+ * @param variables the variables for authentication and TLS that are no secrets
  * @param mongodOptions the options that mongod ran with; empty if it had no config file
  * @param related the Secrets of users and roles without passwords, and the routers
  * @param ca the name of the CA that the members trusted, if the description has it
@@ -146,13 +146,13 @@ public record LostSet(
 
   /** The release that the name of mongod's image shows. */
   public Optional<MongoVersion> releaseOfImage() {
-    return PodTemplate.of(statefulSet).member().flatMap(Mongod::version);
+    return PodTemplate.of(statefulSet).member().flatMap(MongodSpec::version);
   }
 
   /**
    * The text of a new config file. Sets with different roles on their command lines may share it.
    */
-  String configFile(Mongod member) {
+  String configFile(MongodSpec member) {
     boolean hasRole = member.has("--shardsvr", "--configsvr");
     return NewConfigFile.of(hasRole ? mongodOptions.deepCopy().without("sharding") : mongodOptions);
   }

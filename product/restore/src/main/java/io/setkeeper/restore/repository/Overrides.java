@@ -55,11 +55,11 @@ public record Overrides(
       pod.spec().remove(OF_NODES);
     }
     if (isLocal || storageClass.isPresent()) {
-      for (ObjectNode claim : claims(statefulSet)) {
-        if (Json.at(claim, "metadata", "annotations") instanceof ObjectNode annotations) {
+      for (ObjectNode pvc : pvcs(statefulSet)) {
+        if (Json.at(pvc, "metadata", "annotations") instanceof ObjectNode annotations) {
           annotations.remove(WellKnownKeys.BETA_STORAGE_CLASS);
         }
-        ObjectNode spec = Json.with(claim, "spec");
+        ObjectNode spec = Json.with(pvc, "spec");
         spec.remove(List.of("storageClassName", "selector", "dataSource", "dataSourceRef"));
         storageClass.filter(_ -> !isLocal).ifPresent(name -> spec.put("storageClassName", name));
       }
@@ -67,13 +67,13 @@ public record Overrides(
   }
 
   /** The templates of all PVCs that the pods get. */
-  static List<ObjectNode> claims(JsonNode statefulSet) {
-    List<ObjectNode> claims = new ArrayList<>(new StatefulSetObject(statefulSet).claimTemplates());
+  static List<ObjectNode> pvcs(JsonNode statefulSet) {
+    List<ObjectNode> pvcs = new ArrayList<>(new StatefulSetObject(statefulSet).claimTemplates());
     for (ObjectNode volume : PodTemplate.of(statefulSet).volumes()) {
-      if (Json.at(volume, "ephemeral", "volumeClaimTemplate") instanceof ObjectNode claim) {
-        claims.add(claim);
+      if (Json.at(volume, "ephemeral", "volumeClaimTemplate") instanceof ObjectNode pvc) {
+        pvcs.add(pvc);
       }
     }
-    return claims;
+    return pvcs;
   }
 }

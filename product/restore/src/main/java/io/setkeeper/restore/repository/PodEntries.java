@@ -6,7 +6,7 @@ import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.pod.PodEditor;
 import io.setkeeper.manifests.pod.PodReferences;
 import io.setkeeper.manifests.template.Container;
-import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.MongodSpec;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.SecretEntry;
 import java.util.List;
@@ -70,7 +70,7 @@ record PodEntries(ObjectNode pod) {
         .or(() -> template().mount(container, path).flatMap(mount -> inConfigMap(mount, path)));
   }
 
-  private static Optional<Entry> inConfigMap(Mongod.Mount mount, String path) {
+  private static Optional<Entry> inConfigMap(MongodSpec.Mount mount, String path) {
     JsonNode source = mount.volume().path("configMap");
     String file = mount.inVolume(path);
     String key =

@@ -15,11 +15,11 @@ import java.util.Optional;
  * A lost replica set with all that its pods need.
  *
  * @param notes what the user should know
- * @param login the sidecar's variables for login and TLS that name no file
+ * @param credentials the sidecar's variables for authentication and TLS that name no file
  * @param files those that name a file, with its content
  */
 public record RebuiltSet(
-    Original original, Notes notes, Map<String, String> login, Map<String, String> files) {
+    Original original, Notes notes, Map<String, String> credentials, Map<String, String> files) {
 
   /**
    * What differs from the lost replica set.
@@ -41,13 +41,13 @@ public record RebuiltSet(
 
   /** The name of the sidecar's user; empty if it has none. */
   public Optional<String> user() {
-    return CredentialsGenerator.first(login, CredentialsGenerator.USER);
+    return CredentialsGenerator.first(credentials, CredentialsGenerator.USER);
   }
 
-  /** Login and TLS as the restored sidecars have them. The directory gets their files. */
-  public MongodAccess access(PrivateDirectory folder) {
-    Map<String, String> all = new HashMap<>(login);
-    files.forEach((name, content) -> all.put(name, folder.write(name, content).toString()));
+  /** Authentication and TLS as the restored sidecars have them. The directory gets their files. */
+  public MongodAccess access(PrivateDirectory directory) {
+    Map<String, String> all = new HashMap<>(credentials);
+    files.forEach((name, content) -> all.put(name, directory.write(name, content).toString()));
     return Access.of(new Environment(all));
   }
 

@@ -23,7 +23,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param files restic's variables that name a file, with its content
  */
 public record RepositorySecret(Map<String, String> variables, Map<String, String> files) {
-  private static final String FOLDER = "/etc/setkeeper-repository";
+  private static final String DIRECTORY = "/etc/setkeeper-repository";
 
   /** The variables that name a file with keys, and all that are of no use without that file. */
   private static final Map<String, String> KEY_FILES =
@@ -35,7 +35,7 @@ public record RepositorySecret(Map<String, String> variables, Map<String, String
    * Gives the container this Secret in place of the original's. The references are optional, so the
    * pods still start when it is deleted after the restore.
    *
-   * @param sidecar shares the variables and files for login and TLS with the container
+   * @param sidecar shares the variables and files for authentication and TLS with the container
    * @return the Secret's name
    */
   String giveTo(
@@ -73,12 +73,12 @@ public record RepositorySecret(Map<String, String> variables, Map<String, String
     ArrayNode items = Json.with(volume, "secret").put("optional", true).putArray("items");
     for (String key : new TreeSet<>(variables)) {
       items.addObject().put("key", key).put("path", key);
-      PodEditor.env(container).add(PodEditor.variable(key, FOLDER + "/" + key));
+      PodEditor.env(container).add(PodEditor.variable(key, DIRECTORY + "/" + key));
     }
     pod.editor().volumes().put(volume);
     PodEditor.mounts(container)
-        .removeIf(it -> Json.text(it, "mountPath").equals(FOLDER))
-        .add(PodEditor.readOnlyMount(name, FOLDER));
+        .removeIf(it -> Json.text(it, "mountPath").equals(DIRECTORY))
+        .add(PodEditor.readOnlyMount(name, DIRECTORY));
   }
 
   static Entry unusedSecret(String name, SecretsAndConfigMaps contents) {

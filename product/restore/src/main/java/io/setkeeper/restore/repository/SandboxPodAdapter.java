@@ -39,8 +39,9 @@ record SandboxPodAdapter(String name, PodEntries pod, SecretsAndConfigMaps conte
   }
 
   /**
-   * Does the same for the files for login and TLS. A file of which the manifest does not show the
-   * source is made again, and would not fit those that the user has given. So they are new, too.
+   * Does the same for the files for authentication and TLS. A file of which the manifest does not
+   * show the source is made again, and would not fit those that the user has given. So they are
+   * new, too.
    */
   void mountAsVolume(List<AccessFile> files) {
     for (boolean isForTls : List.of(false, true)) {

@@ -60,9 +60,9 @@ record SchedulingCheck(Kube kube) {
 
   static void checkClasses(JsonNode statefulSet, List<? extends JsonNode> classes) {
     List<String> names = classes.stream().map(Json::name).toList();
-    for (ObjectNode claim : Overrides.claims(statefulSet)) {
+    for (ObjectNode pvc : Overrides.pvcs(statefulSet)) {
       Optional<String> lacking =
-          PvcStorageClasses.of(claim).filter(name -> !name.isEmpty() && !names.contains(name));
+          PvcStorageClasses.of(pvc).filter(name -> !name.isEmpty() && !names.contains(name));
       if (lacking.isPresent()) {
         throw new CommandException(
             "This cluster has no StorageClass '%s' for the restored volumes"

@@ -6,8 +6,8 @@ import io.setkeeper.manifests.network.Ipv6Options;
 import io.setkeeper.manifests.pod.BackupContainer;
 import io.setkeeper.manifests.pod.PodEditor;
 import io.setkeeper.manifests.template.Container;
-import io.setkeeper.manifests.template.Mongod;
 import io.setkeeper.manifests.template.MongodOption;
+import io.setkeeper.manifests.template.MongodSpec;
 import io.setkeeper.manifests.template.Origin;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.SecretEntry;
@@ -48,7 +48,7 @@ public final class SetRebuilder {
    *
    * @param isLocal whether the set is restored into a sandbox
    * @param ipv6 whether the pods' first or only address is IPv6
-   * @param caller the command's variables, which may have a login
+   * @param caller the command's variables, which may have credentials
    * @param hosts the names of a restored set's members, for a certificate
    * @param backups any mode but {@code AUTO}
    */
@@ -127,9 +127,9 @@ public final class SetRebuilder {
                     .noneMatch(volume::equals));
     pod.containers().forEach(container -> needed.addAll(pod.neededBy(container)));
     checkAvailable(needed);
-    Map<String, String> login = new HashMap<>(variables);
-    login.keySet().retainAll(SidecarContract.ACCESS);
-    files.forEach(file -> login.remove(file.name()));
+    Map<String, String> variablesForAuth = new HashMap<>(variables);
+    variablesForAuth.keySet().retainAll(SidecarContract.ACCESS);
+    files.forEach(file -> variablesForAuth.remove(file.name()));
     RebuiltObjects objects = new RebuiltObjects(lost, statefulSet, contents);
     if (options.isLocal()) {
       objects.undeclareLost();
@@ -145,7 +145,7 @@ public final class SetRebuilder {
             objects.lostUsers(),
             storedKeys,
             objects.generatesPolicy()),
-        login,
+        variablesForAuth,
         made.textsOf(sidecar));
   }
 
@@ -161,7 +161,7 @@ public final class SetRebuilder {
     return new PodTemplate(pod.pod(), contents.configMaps());
   }
 
-  private Mongod member() {
+  private MongodSpec member() {
     return template().member().orElseThrow(() -> unfit("has no mongod --replSet"));
   }
 

@@ -371,7 +371,10 @@ public record StoredDeployment(
       return target.second().orElse(Instant.ofEpochSecond(windows.getLast().to()));
     }
 
-    /** The set whose copy has the oldest featureCompatibilityVersion, and so limits the release. */
+    /**
+     * The set whose base backup has the oldest featureCompatibilityVersion, and so limits the
+     * release.
+     */
     StoredSet oldest() {
       return sets.stream()
           .filter(it -> features(it).isPresent())

@@ -10,8 +10,8 @@ import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.remote.ShellWord;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
-import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.remote.cluster.RuntimeTarget;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -157,10 +157,10 @@ public record RestoreState(
   /**
    * The sentences about this restore. They need only the names of the original, which may be lost.
    */
-  public Wording wording(Place place) {
+  public Wording wording(RuntimeTarget runtime) {
     String name = sourceName();
     return new Wording(
-        place,
+        runtime,
         new MongoSet(sourceNamespace, name, name, 0, 0, name, "", "", 0, false, false, List.of()));
   }
 

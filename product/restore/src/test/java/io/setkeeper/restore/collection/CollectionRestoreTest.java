@@ -18,8 +18,8 @@ import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
-import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.remote.cluster.RuntimeTarget;
 import io.setkeeper.repository.BackupSettings;
 import io.setkeeper.repository.RestoreProtocol;
 import io.setkeeper.repository.collection.CollectionName;
@@ -49,7 +49,7 @@ class CollectionRestoreTest {
   @AutoClose private final ProcedureFixture fixture = new ProcedureFixture();
   private final FakeApi api = fixture.api();
   private final Kube kube = fixture.kube();
-  private final Place place = fixture.place();
+  private final RuntimeTarget runtime = fixture.runtime();
   private final List<String> before;
   private final Set<String> collections = new HashSet<>();
 
@@ -161,7 +161,7 @@ class CollectionRestoreTest {
   }
 
   @Test
-  void aVolumeWithOtherDataKeepsItsClaim() {
+  void aVolumeWithOtherDataKeepsItsPvc() {
     CollectionRestoreProcedure restore = restore("shop.orders", true);
     var _ = step(restore);
     Ref pod =
@@ -199,7 +199,7 @@ class CollectionRestoreTest {
     MongoSet set = MongoSet.in(kube, "prod").getFirst();
     Instant time = Instant.ofEpochSecond(1500);
     return new CollectionRestoreProcedure(
-        new MongoDeployment.ReplicaSet(kube, place, set),
+        new MongoDeployment.ReplicaSet(kube, runtime, set),
         new LiveSource(kube, set, new Environment(Map.of()), _ -> {}),
         new FakeCollections(collections),
         new CollectionRequest(

@@ -24,7 +24,7 @@ class RestoreLogsTest {
          "status": {"initContainerStatuses": [{"name": "restore", "restartCount": %d, "state": {"running": {}}}]}}
         """
             .formatted(restarts);
-    Wording words = new Wording(fixture.place(), FakeSet.described("db", "rs0", 1));
+    Wording words = new Wording(fixture.runtime(), FakeSet.described("db", "rs0", 1));
     List<String> lines = new ArrayList<>();
     var _ =
         logs.follow(new RestoringPod(Json.parse(pod)), "", it -> lines.add(words.of(it).strip()));

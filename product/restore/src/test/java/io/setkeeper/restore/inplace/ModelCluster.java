@@ -84,9 +84,9 @@ final class ModelCluster {
     }
     for (MongoSet set : sets) {
       IntStream.rangeClosed(0, set.replicas())
-          .forEach(i -> provision(newClaim(set.name() + "-" + i, "app", "db"), "previous"));
+          .forEach(i -> provision(newPvc(set.name() + "-" + i, "app", "db"), "previous"));
       StagingSet.pods(set, staging)
-          .forEach(pod -> provision(newClaim(pod, InPlaceState.LABEL, ID), "restored"));
+          .forEach(pod -> provision(newPvc(pod, InPlaceState.LABEL, ID), "restored"));
       add(Kind.CONFIG_MAP, DeclaredSet.recordName(set.name()))
           .putObject("data")
           .put("replicaSetId", "previous")
@@ -134,17 +134,17 @@ final class ModelCluster {
     return objects.create(collection(kind), object);
   }
 
-  private ObjectNode newClaim(String pod, String label, String value) {
-    ObjectNode claim = add(PVC, "data-" + pod);
-    Json.with(claim, "metadata", "labels").put(label, value);
-    return claim;
+  private ObjectNode newPvc(String pod, String label, String value) {
+    ObjectNode pvc = add(PVC, "data-" + pod);
+    Json.with(pvc, "metadata", "labels").put(label, value);
+    return pvc;
   }
 
   /** Gives a PVC a new PV with this data. */
-  void provision(ObjectNode claim, String data) {
+  void provision(ObjectNode pvc, String data) {
     ObjectNode volume = add(PV, "pv-" + ++counter).put("content", data);
     Json.with(volume, "spec").put("persistentVolumeReclaimPolicy", "Delete");
-    bind(claim, volume);
+    bind(pvc, volume);
   }
 
   /** What Argo CD or {@code kubectl apply} does. */
@@ -224,7 +224,7 @@ final class ModelCluster {
         .filter(it -> isRouter(it) && !Json.terminating(it) && hasTime.get())
         .forEach(
             router -> running().stream().findFirst().ifPresent(it -> router.put("content", it)));
-    all(PVC).stream().filter(_ -> hasTime.get()).forEach(this::syncClaim);
+    all(PVC).stream().filter(_ -> hasTime.get()).forEach(this::syncPvc);
     List<String> claimUids = all(PVC).stream().map(Json::uid).toList();
     all(PV).stream().filter(_ -> hasTime.get()).forEach(it -> syncVolume(it, claimUids));
   }
@@ -238,11 +238,11 @@ final class ModelCluster {
     if (isRouter(pod)) {
       return true;
     }
-    ObjectNode claim = get(PVC, "data-" + Json.name(pod));
-    if (!SwitchObjects.isIn("Bound", claim)) {
+    ObjectNode pvc = get(PVC, "data-" + Json.name(pod));
+    if (!SwitchObjects.isIn("Bound", pvc)) {
       return false;
     }
-    String data = Json.text(get(PV, SwitchObjects.volumeName(claim)), "content");
+    String data = Json.text(get(PV, SwitchObjects.volumeName(pvc)), "content");
     String name = DeclaredSet.recordName(Json.name(pod).replaceFirst("-\\d+$", ""));
     ObjectNode map =
         Json.with(
@@ -272,25 +272,25 @@ final class ModelCluster {
     return all(kind).stream().flatMap(it -> Fields.optional(it, "content").stream()).toList();
   }
 
-  private void syncClaim(ObjectNode claim) {
-    String wanted = SwitchObjects.volumeName(claim);
-    boolean isPending = SwitchObjects.isIn("Pending", claim);
+  private void syncPvc(ObjectNode pvc) {
+    String wanted = SwitchObjects.volumeName(pvc);
+    boolean isPending = SwitchObjects.isIn("Pending", pvc);
     Optional<ObjectNode> volume =
         (wanted.isEmpty() ? all(PV).stream() : objects.find(path(PV, wanted)).stream())
-            .filter(it -> Json.text(it, "spec", "claimRef", "name").equals(Json.name(claim)))
+            .filter(it -> Json.text(it, "spec", "claimRef", "name").equals(Json.name(pvc)))
             .filter(
                 it ->
-                    SwitchObjects.boundUid(it).equals(Json.uid(claim))
+                    SwitchObjects.boundUid(it).equals(Json.uid(pvc))
                         || (isPending
                             && SwitchObjects.isIn("Available", it)
                             && SwitchObjects.boundUid(it).isEmpty()))
             .findFirst();
     if (volume.isPresent()) {
-      bind(claim, volume.get());
+      bind(pvc, volume.get());
     } else if (wanted.isEmpty()) {
-      provision(claim, EMPTY);
+      provision(pvc, EMPTY);
     } else if (!isPending) {
-      phase(claim, "Lost");
+      phase(pvc, "Lost");
     }
   }
 
@@ -305,10 +305,10 @@ final class ModelCluster {
     }
   }
 
-  private static void bind(ObjectNode claim, ObjectNode volume) {
-    Json.with(volume, "spec", "claimRef").put("name", Json.name(claim)).put("uid", Json.uid(claim));
-    Json.with(claim, "spec").put("volumeName", Json.name(volume));
-    phase(claim, "Bound");
+  private static void bind(ObjectNode pvc, ObjectNode volume) {
+    Json.with(volume, "spec", "claimRef").put("name", Json.name(pvc)).put("uid", Json.uid(pvc));
+    Json.with(pvc, "spec").put("volumeName", Json.name(volume));
+    phase(pvc, "Bound");
     phase(volume, "Bound");
   }
 

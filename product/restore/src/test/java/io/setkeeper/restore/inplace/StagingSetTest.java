@@ -8,7 +8,7 @@ import io.setkeeper.manifests.json.PodSelector;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.pod.PodEditor;
 import io.setkeeper.manifests.template.Container;
-import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.MongodSpec;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.remote.cluster.MongoSet;
 import java.util.Map;
@@ -84,7 +84,7 @@ class StagingSetTest {
         .addObject()
         .putObject("metadata")
         .put("name", "audit");
-    Mongod mongod = PodTemplate.of(members).member().orElseThrow();
+    MongodSpec mongod = PodTemplate.of(members).member().orElseThrow();
     Json.list(mongod.container().tree().asObject(), "volumeMounts")
         .addObject()
         .put("name", "audit")

@@ -198,7 +198,7 @@ class VolumeSwitchTest {
   void backIsRefusedIfTheSetHadNoVolumes() {
     cluster.send(new Write.Scale("db", 0));
     cluster.settle();
-    cluster.observe().memberClaims().forEach(it -> cluster.send(SwitchObjects.delete(it)));
+    cluster.observe().memberPvcs().forEach(it -> cluster.send(SwitchObjects.delete(it)));
     cluster.settle();
     complete(FORWARD);
 
@@ -270,14 +270,14 @@ class VolumeSwitchTest {
     assertThat(cluster.stored()).isEqualTo(data);
     assertThat(cluster.running()).hasSize(3 + seen.routers().size()).containsOnly(side.word());
     assertThat(seen.volumes().values()).map(SwitchObjects::reclaimPolicy).containsOnly("Delete");
-    assertThat(seen.claims())
+    assertThat(seen.pvcs())
         .hasSameSizeAs(data)
         .allMatch(
             it ->
                 SwitchObjects.isIn("Bound", it)
                     && !Json.terminating(it)
                     && !SwitchObjects.hasFence(it));
-    assertThat(seen.memberClaims())
+    assertThat(seen.memberPvcs())
         .hasSize((int) data.stream().filter(side.word()::equals).count())
         .map(Meta::labels)
         .containsOnly(Map.of("app", "db"));

@@ -41,7 +41,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 class BackupContainerTest {
-  private static final BackupDirectory FOLDER = new BackupDirectory(Path.of("/backups"));
+  private static final BackupDirectory DIRECTORY = new BackupDirectory(Path.of("/backups"));
 
   private static ObjectNode statefulSet(String options) {
     return Json.parse(
@@ -61,7 +61,7 @@ class BackupContainerTest {
 
   private static boolean add(ObjectNode statefulSet) {
     return BackupContainer.addForSandbox(
-        statefulSet, "shop", ConfigMaps.NONE, FOLDER.variables(Duration.ofHours(24)));
+        statefulSet, "shop", ConfigMaps.NONE, DIRECTORY.variables(Duration.ofHours(24)));
   }
 
   private static JsonNode container(JsonNode statefulSet, String list, String name) {
@@ -87,7 +87,7 @@ class BackupContainerTest {
                 "SETKEEPER_BACKUP_PORT", "27017",
                 "SETKEEPER_BACKUP_DATA", "/data/db",
                 "SETKEEPER_BACKUP_EVERY", "PT24H"));
-    assertThat(SetBackups.folder(statefulSet)).contains(FOLDER);
+    assertThat(SetBackups.directory(statefulSet)).contains(DIRECTORY);
   }
 
   @Test
@@ -187,7 +187,7 @@ class BackupContainerTest {
                 + "\"spec\":{\"clusterIP\":\"None\",\"selector\":{\"role\":\"mongo\"},"
                 + "\"ports\":[{\"port\":27017}]},"
                 + "\"apiVersion\":\"v1\",\"kind\":\"Service\"}");
-    assertThat(SetBackups.folder(restored.statefulSet())).isEmpty();
+    assertThat(SetBackups.directory(restored.statefulSet())).isEmpty();
     assertThat(restored.statefulSet().path("metadata"))
         .hasToString(
             "{\"name\":\"mongo\",\"namespace\":\"mongo-20261217-140307\","
@@ -235,7 +235,7 @@ class BackupContainerTest {
   }
 
   @Test
-  void theRestoredPodsHaveTheRightsAndThePodSecurityOfTheOriginals() {
+  void theRestoredPodsHaveThePermissionsAndThePodSecurityOfTheOriginals() {
     ObjectNode original = statefulSet("");
     boolean added = add(original);
     ObjectNode namespace =
@@ -290,13 +290,13 @@ class BackupContainerTest {
   }
 
   @Test
-  void theRepositoryOfAClusterIsNoFolderHere() {
+  void theRepositoryOfAClusterIsNoDirectoryHere() {
     ObjectNode original = statefulSet("");
     boolean added = add(original);
     ((ObjectNode) container(original, "containers", "backup")).putArray("command").add("java");
 
     assertThat(added).isTrue();
-    assertThat(SetBackups.folder(original)).isEmpty();
+    assertThat(SetBackups.directory(original)).isEmpty();
   }
 
   @Test

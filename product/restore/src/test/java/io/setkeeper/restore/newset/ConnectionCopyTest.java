@@ -36,7 +36,7 @@ class ConnectionCopyTest {
   }
 
   @Test
-  void aReadOnlySetDeclaresNoUsersAndGetsNoRightsForSecrets() {
+  void aReadOnlySetDeclaresNoUsersAndGetsNoPermissionsForSecrets() {
     assertThat(copies.statefulSet().toString()).doesNotContain(Annotations.USERS);
     assertThat(
             copies.of(

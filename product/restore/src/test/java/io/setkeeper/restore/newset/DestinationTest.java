@@ -104,7 +104,7 @@ class DestinationTest {
   }
 
   @Test
-  void anAbortDeletesNeitherAKeptObjectNorAnOlderClaim() {
+  void anAbortDeletesNeitherAKeptObjectNorAnOlderPvc() {
     var _ = destination.create(parts(restored));
     has("persistentvolumeclaims", "data-mongo-0");
 

@@ -46,7 +46,7 @@ class ObjectCopiesTest {
   }
 
   @Test
-  void noToolTakesACopyOrItsClaimsForItsOwn() {
+  void noToolTakesACopyOrItsPvcsForItsOwn() {
     List<JsonNode> all =
         List.of(
             copies.statefulSet(),
@@ -68,7 +68,7 @@ class ObjectCopiesTest {
   }
 
   @Test
-  void aPreparedAccountGetsThePodsAndTheirRights() {
+  void aPreparedAccountGetsThePodsAndTheirPermissions() {
     ObjectCopies prepared = new ObjectCopies(SET, "mine", Optional.of("reader"));
     String subjects = ", \"subjects\": [{\"name\": \"keeper\"}, {\"name\": \"ann\"}]";
 

@@ -267,7 +267,7 @@ public class RestoreTest {
   }
 
   @Test
-  void oldDataOnAnyVolumeEndsTheRestoreAndItsClaimStays() throws Exception {
+  void oldDataOnAnyVolumeEndsTheRestoreAndItsPvcStays() throws Exception {
     createTheCopy(restore);
     var _ =
         api.with(
@@ -312,24 +312,24 @@ public class RestoreTest {
   }
 
   @Test
-  void claimsThatHaveGrownGiveTheirSizeIfTheUserMayListThem() {
-    String claims = "GET /api/v1/namespaces/shop/persistentvolumeclaims";
-    String claim =
+  void pvcsThatHaveGrownGiveTheirSizeIfTheUserMayListThem() {
+    String pvcs = "GET /api/v1/namespaces/shop/persistentvolumeclaims";
+    String pvc =
         """
         {"metadata": {"name": "%s"}, "spec": {"resources": {"requests": {"storage": "%s"}}}}""";
     var _ =
         api.with(
-            claims,
+            pvcs,
             "{\"items\": [%s, %s, %s]}"
                 .formatted(
-                    claim.formatted("data-mongo-0", "1Ti"),
-                    claim.formatted("data-mongo-1", "200Gi"),
-                    claim.formatted("data-mongo-other-0", "2Ti")));
+                    pvc.formatted("data-mongo-0", "1Ti"),
+                    pvc.formatted("data-mongo-1", "200Gi"),
+                    pvc.formatted("data-mongo-other-0", "2Ti")));
     List<String> notes = new ArrayList<>();
     LiveSource source = new LiveSource(kube, set, new Environment(Map.of()), notes::add);
 
     assertThat(source.read().statefulSet().findValuesAsString("storage")).containsExactly("1Ti");
-    var _ = api.forbidding(claims, "no");
+    var _ = api.forbidding(pvcs, "no");
     assertThat(source.read().statefulSet().findValuesAsString("storage")).isEmpty();
     assertThat(notes)
         .singleElement()

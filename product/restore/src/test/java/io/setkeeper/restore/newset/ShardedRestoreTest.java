@@ -17,8 +17,8 @@ import io.setkeeper.manifests.sharding.ClusterParts;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.KeyFileAccess;
-import io.setkeeper.manifests.template.Mongod;
 import io.setkeeper.manifests.template.MongodOption;
+import io.setkeeper.manifests.template.MongodSpec;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.backup.BaseBackupProgress;
@@ -176,7 +176,7 @@ class ShardedRestoreTest {
                     .containsOnlyOnce("--tlsAllowInvalidHostnames"));
   }
 
-  private static Mongod server(ObjectNode statefulSet) {
+  private static MongodSpec server(ObjectNode statefulSet) {
     return PodTemplate.of(statefulSet).server().orElseThrow();
   }
 
@@ -303,7 +303,7 @@ class ShardedRestoreTest {
     assertThat(new KeyFileAccess(further.spec(), further.member().orElseThrow()).fault())
         .as("the key file of a shard that is added later")
         .isEmpty();
-    assertThat(rebuilt.getLast().login()).isEqualTo(rebuilt.getFirst().login());
+    assertThat(rebuilt.getLast().credentials()).isEqualTo(rebuilt.getFirst().credentials());
     assertThat(rebuilt.getLast().files()).isNotEmpty().isEqualTo(rebuilt.getFirst().files());
     assertThat(all(parts))
         .map(it -> it.ref().toString())

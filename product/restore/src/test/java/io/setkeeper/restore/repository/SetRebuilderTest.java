@@ -33,7 +33,9 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A set with a login and TLS, as the chart makes it, of which only the description is left. */
+/**
+ * A set with authentication and TLS, as the chart makes it, of which only the description is left.
+ */
 class SetRebuilderTest {
   private static final String STATEFUL_SET =
       """
@@ -161,7 +163,7 @@ class SetRebuilderTest {
   }
 
   @Test
-  void allThatThePodsNeedIsMadeAnew() {
+  void allThatThePodsNeedIsRecreated() {
     assertThat(rebuild(false).original().around())
         .extracting(it -> it.ref().type().singular() + "/" + it.ref().name())
         .containsExactlyInAnyOrder(
@@ -248,24 +250,24 @@ class SetRebuilderTest {
     assertThat(values(rebuilt, Kind.SECRET, "login"))
         .containsOnlyKeys("username", "password", "key")
         .containsEntry("username", "ann")
-        .containsEntry("password", rebuilt.login().get("MONGODB_PASSWORD"));
+        .containsEntry("password", rebuilt.credentials().get("MONGODB_PASSWORD"));
     assertThat(rebuilt.notes().password()).contains(new SecretEntry("login", "password"));
   }
 
   @Test
   void theCallersPasswordIsTakenOnlyForTheSameUser() {
     caller = Map.of("MONGODB_USERNAME", "ann", "MONGODB_PASSWORD", "mine");
-    assertThat(rebuild(false).login()).containsEntry("MONGODB_PASSWORD", "mine");
+    assertThat(rebuild(false).credentials()).containsEntry("MONGODB_PASSWORD", "mine");
     assertThat(rebuild(false).notes().password()).isEmpty();
 
     caller = Map.of("MONGODB_USERNAME", "bob", "MONGODB_PASSWORD", "mine");
-    assertThat(rebuild(false).login())
+    assertThat(rebuild(false).credentials())
         .containsEntry("MONGODB_USERNAME", "ann")
         .doesNotContainValue("mine");
   }
 
   @Test
-  void aLoginFromEnvFromComesBackThere() {
+  void credentialsFromEnvFromComeBackThere() {
     statefulSet =
         statefulSet
             .replaceAll(" *- \\{name: MONGODB_.*\n", "")
@@ -350,7 +352,7 @@ class SetRebuilderTest {
         """;
     RebuiltSet rebuilt = rebuild(false);
 
-    assertThat(rebuilt.login()).containsEntry("MONGODB_PASSWORD", "there");
+    assertThat(rebuilt.credentials()).containsEntry("MONGODB_PASSWORD", "there");
     assertThat(rebuilt.notes().password()).isEmpty();
     assertThat(values(rebuilt, Kind.SECRET, "mongo-restore-repository-2"))
         .containsEntry("RESTIC_PASSWORD", "sesame");
@@ -518,7 +520,7 @@ class SetRebuilderTest {
   }
 
   @Test
-  void configServersWhoseRoleIsInALostConfigFileGetTheCoordinatorsRights() {
+  void configServersWhoseRoleIsInALostConfigFileGetTheCoordinatorsPermissions() {
     ObjectNode set = (ObjectNode) parse(statefulSet).getFirst();
     Json.with(set, "metadata", "labels").put(Labels.CLUSTER, "shop");
     statefulSet = set.toString();

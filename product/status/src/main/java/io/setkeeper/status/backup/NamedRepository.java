@@ -47,7 +47,7 @@ public final class NamedRepository {
           "Reading a repository needs restic, which is not on the PATH",
           "Install it: apt-get install restic, or brew install restic");
     }
-    if (this.address.folder().filter(it -> !Files.exists(it.resolve("config"))).isPresent()) {
+    if (this.address.directory().filter(it -> !Files.exists(it.resolve("config"))).isPresent()) {
       throw missing("");
     }
     this.password = findPassword();
@@ -77,8 +77,8 @@ public final class NamedRepository {
         .or(
             () ->
                 address
-                    .folder()
-                    .map(folder -> folder.resolve("password"))
+                    .directory()
+                    .map(directory -> directory.resolve("password"))
                     .filter(Files::exists)
                     .map(file -> read("the password", file).strip()))
         .orElseThrow(

@@ -32,7 +32,7 @@ public record RepositoryAddress(String text) {
   public static RepositoryAddress of(String typed) {
     RepositoryAddress address = new RepositoryAddress(typed);
     return address
-        .folder()
+        .directory()
         .map(it -> new RepositoryAddress(it.toAbsolutePath().normalize().toString()))
         .orElse(address);
   }
@@ -42,7 +42,7 @@ public record RepositoryAddress(String text) {
   }
 
   /** The directory; empty if the repository is in a storage. */
-  public Optional<Path> folder() {
+  public Optional<Path> directory() {
     return VARIABLES.containsKey(kind())
         ? Optional.empty()
         : Optional.of(Path.of(text.replaceFirst("^local:", "")));
@@ -50,7 +50,7 @@ public record RepositoryAddress(String text) {
 
   /** Whether restic reaches it over a network, without another program. */
   public boolean isReachedByResticAlone() {
-    return folder().isEmpty() && !List.of("sftp", "rclone").contains(kind());
+    return directory().isEmpty() && !List.of("sftp", "rclone").contains(kind());
   }
 
   /**
@@ -59,7 +59,7 @@ public record RepositoryAddress(String text) {
    * @param isLocal whether restic runs on the machine that has the variable
    */
   boolean uses(String variable, boolean isLocal) {
-    return folder().isEmpty()
+    return directory().isEmpty()
         && (variable.matches(VARIABLES.getOrDefault(kind(), ""))
             || variable.matches(FOR_TLS)
             || (isLocal && variable.matches(OF_THIS_MACHINE)));

@@ -43,7 +43,7 @@ public final class SetBackups {
    * the same variable can name a bucket, or a directory in the container. There the container has a
    * command, because mongod's image does not have the program.
    */
-  public static Optional<BackupDirectory> folder(JsonNode statefulSet) {
+  public static Optional<BackupDirectory> directory(JsonNode statefulSet) {
     Map<String, String> variables = variables(statefulSet);
     return BackupContainer.in(statefulSet)
         .filter(container -> container.path("command").isEmpty())
@@ -52,7 +52,7 @@ public final class SetBackups {
         .filter(it -> variables.entrySet().containsAll(it.variables().entrySet()));
   }
 
-  /** The time between two copies of a StatefulSet's data; empty if there are none. */
+  /** The time between two base backups of a StatefulSet's data; empty if there are none. */
   public static Optional<Duration> every(JsonNode statefulSet) {
     return Optional.ofNullable(variables(statefulSet).get(BackupSettings.EVERY))
         .map(BackupSettings::period);
@@ -70,7 +70,7 @@ public final class SetBackups {
     Map<String, ClusterBackups.Saved> sets = new HashMap<>();
     for (MongoSet set : cluster.sets()) {
       BackupReport report = report(pods.stream().filter(it -> set.owns(Json.name(it))));
-      sets.put(set.name(), new ClusterBackups.Saved(report.windows(), report.proof()));
+      sets.put(set.name(), new ClusterBackups.Saved(report.windows(), report.restoreTest()));
     }
     return cluster
         .config()

@@ -64,7 +64,7 @@ public record StoredCluster(String namespace, ClusterBackups backups) {
             .put("name", name())
             .put("configServers", backups.config());
     List<Window> windows = backups.windows();
-    StoredSets.put(json, windows, backups.proof());
+    StoredSets.put(json, windows, backups.restoreTest());
     for (int i = 0; i < windows.size(); i++) {
       shards(windows.get(i))
           .forEach(((ObjectNode) json.path("windows").path(i)).putArray("shards")::add);

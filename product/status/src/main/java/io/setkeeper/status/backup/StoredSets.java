@@ -157,13 +157,14 @@ public record StoredSets(String repository, List<StoredSet> all, List<StoredClus
                                 text.words(Instant.ofEpochSecond(last.at().seconds()))))
                 .orElse("none")));
     rows.add(
-        List.of("Last restore test", own.lastProof().map(it -> words(it, text)).orElse("none")));
+        List.of(
+            "Last restore test", own.lastRestoreTest().map(it -> words(it, text)).orElse("none")));
     return Columns.aligned(rows).stream().map(line -> "  " + line).toList();
   }
 
-  private static String words(RestoreTestResult proof, ReportText text) {
-    return text.words(proof.ended())
-        + (proof.fault().isEmpty() ? ", identical" : ", FAILED: " + proof.fault());
+  private static String words(RestoreTestResult restoreTest, ReportText text) {
+    return text.words(restoreTest.ended())
+        + (restoreTest.fault().isEmpty() ? ", identical" : ", FAILED: " + restoreTest.fault());
   }
 
   private static int format(StoredSet stored) {
@@ -191,7 +192,7 @@ public record StoredSets(String repository, List<StoredSet> all, List<StoredClus
         Backups own = stored.backups().only(set);
         ObjectNode described = sets.addObject().put("id", set);
         release(stored, set).ifPresent(it -> described.put("release", it.toString()));
-        put(described, own.windows(), own.lastProof());
+        put(described, own.windows(), own.lastRestoreTest());
         ArrayNode copies = described.putArray("copies");
         for (BaseBackup copy : own.copies()) {
           ObjectNode entry =
@@ -217,7 +218,7 @@ public record StoredSets(String repository, List<StoredSet> all, List<StoredClus
     put(
         sets.addObject(),
         report.windows().stream().filter(it -> it.to() > earlierUntil).toList(),
-        report.proof());
+        report.restoreTest());
     report
         .earlier()
         .reversed()
@@ -227,10 +228,10 @@ public record StoredSets(String repository, List<StoredSet> all, List<StoredClus
     return json;
   }
 
-  static void put(ObjectNode set, List<Window> windows, Optional<RestoreTestResult> proof) {
+  static void put(ObjectNode set, List<Window> windows, Optional<RestoreTestResult> restoreTest) {
     ArrayNode list = set.putArray("windows");
     windows.forEach(it -> list.addObject().put("from", it.from()).put("to", it.to()));
-    proof.ifPresent(
+    restoreTest.ifPresent(
         it ->
             set.putObject("proof")
                 .put("ended", it.ended().getEpochSecond())

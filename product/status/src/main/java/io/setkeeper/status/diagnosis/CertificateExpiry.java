@@ -90,7 +90,7 @@ record CertificateExpiry(
         .map(
             name ->
                 "See why cert-manager has not renewed it: kubectl describe certificate %s -n %s%s"
-                    .formatted(name, commands.namespace(), commands.place().kubectlOptions()))
+                    .formatted(name, commands.namespace(), commands.runtime().kubectlOptions()))
         .orElseGet(
             () ->
                 hasOwnCa()
@@ -123,7 +123,7 @@ record CertificateExpiry(
           .formatted(
               managedCertificate().orElseThrow(),
               subject.commands().namespace(),
-              subject.commands().place().kubectlOptions());
+              subject.commands().runtime().kubectlOptions());
     }
     String page = "docs/security/rotation.md#replace-the-ca";
     return hasOwnCa()

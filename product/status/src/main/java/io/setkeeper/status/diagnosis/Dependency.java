@@ -3,7 +3,7 @@ package io.setkeeper.status.diagnosis;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.pod.PodReferences;
-import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.MongodSpec;
 import io.setkeeper.manifests.template.PodTemplate;
 import java.util.List;
 import java.util.Locale;
@@ -53,14 +53,14 @@ record Dependency(Kind kind, String name, Optional<String> key) {
   }
 
   /** A volume without {@code items} names no keys, but the server's options do. */
-  private static Stream<Dependency> files(PodTemplate pod, Mongod server) {
+  private static Stream<Dependency> files(PodTemplate pod, MongodSpec server) {
     return FILE_OPTIONS.stream()
         .flatMap(option -> server.value(option).stream())
         .flatMap(
             path -> server.mount(pod.spec(), path).flatMap(mount -> file(mount, path)).stream());
   }
 
-  private static Optional<Dependency> file(Mongod.Mount mount, String path) {
+  private static Optional<Dependency> file(MongodSpec.Mount mount, String path) {
     boolean isSecret = mount.volume().has("secret");
     return Optional.of(mount.volume().path(isSecret ? "secret" : "configMap"))
         .filter(it -> it.path("items").isEmpty())

@@ -58,7 +58,7 @@ record Diagnosis(
   private Stream<Diagnostic> missing(List<TlsProblems> tls) {
     return templates.stream()
         .flatMap(Dependency::of)
-        .filter(it -> it.kind() != Kind.SERVICE_ACCOUNT || !subject.commands().place().isLocal())
+        .filter(it -> it.kind() != Kind.SERVICE_ACCOUNT || !subject.commands().runtime().isLocal())
         .flatMap(
             it ->
                 it

@@ -8,8 +8,8 @@ import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.mongodb.connection.AccessFailure;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
-import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.remote.cluster.RuntimeTarget;
 import io.setkeeper.status.problem.RemedyCommands;
 import io.setkeeper.status.vitals.CertificateStatus;
 import io.setkeeper.system.Parallel;
@@ -37,9 +37,9 @@ public final class DiagnosisReader {
   private Instant expiry = Instant.MIN;
 
   /** A reader for one replica set or sharded cluster. It sends no request yet. */
-  public DiagnosisReader(Kube kube, Place place, String namespace) {
+  public DiagnosisReader(Kube kube, RuntimeTarget runtime, String namespace) {
     this.kube = kube;
-    this.commands = new RemedyCommands(place, namespace);
+    this.commands = new RemedyCommands(runtime, namespace);
   }
 
   /**

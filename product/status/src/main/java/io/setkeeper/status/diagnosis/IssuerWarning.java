@@ -100,6 +100,6 @@ record IssuerWarning(RemedyCommands commands, ObjectLookup objects, PodTemplate 
 
   private String kubectl(String words) {
     return "kubectl %s -n %s%s"
-        .formatted(words, commands.namespace(), commands.place().kubectlOptions());
+        .formatted(words, commands.namespace(), commands.runtime().kubectlOptions());
   }
 }

@@ -65,7 +65,7 @@ public record Target(Pod pod, Optional<String> failure, boolean isPrimary, Trans
     if (failedStep().equals(Optional.of(AccessFailure.Kind.TLS))) {
       return new Server(pod.name(), spec, failure.filter(_ -> usesTls), certificate, false, false);
     }
-    if (spec.server().filter(it -> it.demandsLogin()).isEmpty()) {
+    if (spec.server().filter(it -> it.requiresAuth()).isEmpty()) {
       return new Server(pod.name(), spec, failure, certificate, false, false);
     }
     List<Credentials> user =

@@ -50,7 +50,7 @@ public record DeploymentExplanation(ObjectNode json, List<String> lines) {
           yield of(
               cluster,
               status.json(),
-              ClusterTable.explanation(status, cluster.place()),
+              ClusterTable.explanation(status, cluster.runtime()),
               status.problems());
         }
       }
@@ -61,7 +61,7 @@ public record DeploymentExplanation(ObjectNode json, List<String> lines) {
       MongoDeployment deployment, ObjectNode json, List<String> text, List<Diagnostic> problems) {
     Scope scope = NamespaceObjects.of(deployment);
     List<Diagnostic> findings =
-        deployment.place().isLocal() ? Checks.runInSandbox(scope) : Checks.run(scope);
+        deployment.runtime().isLocal() ? Checks.runInSandbox(scope) : Checks.run(scope);
     json.putArray("problems").addAll(problems.stream().map(Problems::json).toList());
     json.putArray("findings").addAll(findings.stream().map(FindingText::json).toList());
     List<String> lines = new ArrayList<>(text);
@@ -79,14 +79,14 @@ public record DeploymentExplanation(ObjectNode json, List<String> lines) {
         deployment.replicaSets().stream()
             .flatMap(it -> it.pods(deployment.kube()).stream())
             .toList(),
-        new RemedyCommands(deployment.place(), deployment.namespace()),
+        new RemedyCommands(deployment.runtime(), deployment.namespace()),
         Instant.now());
   }
 
   /** Unlike a status, this also explains a set whose members the caller may not reach. */
   private static DeploymentExplanation ofSet(MongoDeployment.ReplicaSet opened) {
     MongodAccess access = opened.access();
-    try (SetReader reader = SetReader.open(opened.kube(), opened.place(), opened.set(), access)) {
+    try (SetReader reader = SetReader.open(opened.kube(), opened.runtime(), opened.set(), access)) {
       return ofSet(opened, reader);
     } catch (IllegalArgumentException e) {
       throw Access.unusable(e);
@@ -98,18 +98,18 @@ public record DeploymentExplanation(ObjectNode json, List<String> lines) {
     Snapshot snapshot = reader.snapshot();
     List<Diagnostic> problems =
         new ArrayList<>(
-            new DiagnosisReader(opened.kube(), opened.place(), set.namespace())
+            new DiagnosisReader(opened.kube(), opened.runtime(), set.namespace())
                 .read(List.of(set), Target.of(snapshot, reader::send), Instant.now()));
-    if (reader.lacksLogin()) {
+    if (reader.lacksCredentials()) {
       problems.add(CredentialsProblem.of(set));
     }
     if (snapshot.statefulSet() instanceof StatefulSetView.Unknown(String why)) {
       throw new CommandException(
-          "The replica set can't be explained: " + why, "Read from: " + opened.place());
+          "The replica set can't be explained: " + why, "Read from: " + opened.runtime());
     }
     SetExplanation explanation =
         SetExplanation.of(
-            opened.place().toString(),
+            opened.runtime().toString(),
             Instant.now(),
             set.namespace(),
             set.name(),
@@ -123,7 +123,7 @@ public record DeploymentExplanation(ObjectNode json, List<String> lines) {
     List<String> lines = new ArrayList<>(ExplainText.lines(explanation));
     Optional<MigrationStatus> migration =
         MigrationStatus.of(
-            snapshot, List.of(), new RemedyCommands(opened.place(), set.namespace()));
+            snapshot, List.of(), new RemedyCommands(opened.runtime(), set.namespace()));
     migration.ifPresent(it -> json.set("migration", it.json()));
     migration.map(MigrationStatus::lines).ifPresent(lines::addAll);
     return of(opened, json, lines, Problems.rootCauses(problems.stream()));
@@ -136,7 +136,7 @@ public record DeploymentExplanation(ObjectNode json, List<String> lines) {
       return List.of();
     }
     try {
-      return new ProblemReader(opened.kube(), opened.place(), opened.set().namespace())
+      return new ProblemReader(opened.kube(), opened.runtime(), opened.set().namespace())
           .of(
               opened.set(),
               explanation.reason().what(),

@@ -25,7 +25,7 @@ public final class ExplainJson {
     ObjectNode json = Json.object();
     json.put("set", explained.setName());
     json.put("namespace", explained.namespace());
-    json.put("place", explained.place());
+    json.put("place", explained.runtime());
     json.put("at", explained.at().toString());
     ObjectNode statefulSet = json.putObject("statefulSet");
     statefulSet.put("name", explained.statefulSet());

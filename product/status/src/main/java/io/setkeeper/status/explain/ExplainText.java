@@ -23,7 +23,9 @@ public final class ExplainText {
     lines.add(
         "Replica set %s of %s, at %s"
             .formatted(
-                account.setName(), account.place(), account.at().truncatedTo(ChronoUnit.SECONDS)));
+                account.setName(),
+                account.runtime(),
+                account.at().truncatedTo(ChronoUnit.SECONDS)));
     lines.addAll(SnapshotText.lines(account));
     lines.add("");
     lines.addAll(wanted(account));

@@ -22,7 +22,7 @@ import java.util.Optional;
 /**
  * The explanation of a replica set's state and of its next step.
  *
- * @param place where the set runs: a sandbox's directory, or a context and its API server
+ * @param runtime where the set runs: a sandbox's directory, or a context and its API server
  * @param at the time of the explanation
  * @param namespace the StatefulSet's namespace
  * @param statefulSet the StatefulSet's name
@@ -32,7 +32,7 @@ import java.util.Optional;
  * @param explanation the next step as the sidecar whose decision counts would take it
  */
 public record SetExplanation(
-    String place,
+    String runtime,
     Instant at,
     String namespace,
     String statefulSet,
@@ -42,18 +42,18 @@ public record SetExplanation(
 
   /** Explains a snapshot that was taken from outside. The StatefulSet in it is known or absent. */
   public static SetExplanation of(
-      String place,
+      String runtime,
       Instant at,
       String namespace,
       String statefulSet,
       String setName,
       Snapshot observed) {
-    return of(place, at, namespace, statefulSet, setName, observed, List.of());
+    return of(runtime, at, namespace, statefulSet, setName, observed, List.of());
   }
 
   /** Does the same with the decisions on the pods, which a migration needs. */
   public static SetExplanation of(
-      String place,
+      String runtime,
       Instant at,
       String namespace,
       String statefulSet,
@@ -67,7 +67,7 @@ public record SetExplanation(
             ? observed.withStatefulSet(unpaused(s))
             : observed;
     DryRun explanation = SourceDryRun.ofSet(unpaused, pods, policy, at);
-    return new SetExplanation(place, at, namespace, statefulSet, setName, paused, explanation);
+    return new SetExplanation(runtime, at, namespace, statefulSet, setName, paused, explanation);
   }
 
   /** The same StatefulSet without the annotation that pauses the set. */

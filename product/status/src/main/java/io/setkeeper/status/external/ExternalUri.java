@@ -46,7 +46,7 @@ public record ExternalUri(
   private static ExternalUri ofMembers(
       MongoDeployment.ReplicaSet opened, Optional<String> horizon) {
     MongoSet set = opened.set();
-    try (SetReader reader = SetReader.open(opened.kube(), opened.place(), set, opened.access())) {
+    try (SetReader reader = SetReader.open(opened.kube(), opened.runtime(), set, opened.access())) {
       Snapshot snapshot = reader.snapshot();
       boolean hasNames =
           horizon.isEmpty()
@@ -83,7 +83,7 @@ public record ExternalUri(
   public boolean check(PrintWriter err) {
     TlsSettings tls =
         Access.at(
-                opened.place(),
+                opened.runtime(),
                 usesTls ? opened.users().demandingTls() : opened.users(),
                 Environment.ofProcess())
             .tls()
@@ -105,7 +105,7 @@ public record ExternalUri(
                       own,
                       answer.getValue(),
                       addresses,
-                      opened.place().kubectlOptions());
+                      opened.runtime().kubectlOptions());
               err.printf(
                   "  %s  %s  %s%n",
                   own.member(), own.address(), fault.map(Diagnostic::cause).orElse("ok"));

@@ -84,7 +84,7 @@ public record DeploymentHistory(
       SetHistory.MemberLane lane, Instant end, Instant to) {
     return new SetHistory.MemberLane(
         lane.member(),
-        lane.stretches().stream()
+        lane.periods().stream()
             .map(it -> it.to().equals(end) ? new SetHistory.Period(it.state(), it.from(), to) : it)
             .toList());
   }

@@ -23,7 +23,7 @@ public final class HistoryJson {
     history.notes().forEach(json.putArray("notes")::add);
     ArrayNode lanes = json.putArray("lanes");
     for (SetHistory.MemberLane lane : history.lanes()) {
-      put(lanes.addObject().put("member", lane.member()).putArray("stretches"), lane.stretches());
+      put(lanes.addObject().put("member", lane.member()).putArray("stretches"), lane.periods());
     }
     put(json.putArray("withoutPrimary"), history.withoutPrimary());
     ArrayNode marks = json.putArray("marks");
@@ -31,12 +31,12 @@ public final class HistoryJson {
     return json;
   }
 
-  private static void put(ArrayNode json, List<SetHistory.Period> stretches) {
-    for (SetHistory.Period stretch : stretches) {
+  private static void put(ArrayNode json, List<SetHistory.Period> periods) {
+    for (SetHistory.Period period : periods) {
       json.addObject()
-          .put("state", stretch.state().label())
-          .put("from", seconds(stretch.from()))
-          .put("to", seconds(stretch.to()));
+          .put("state", period.state().label())
+          .put("from", seconds(period.from()))
+          .put("to", seconds(period.to()));
     }
   }
 

@@ -27,14 +27,14 @@ public record HistoryText(SetHistory history, ZoneId zone) {
       lines.add(
           "History of %s/%s, times in %s"
               .formatted(history.namespace(), history.statefulSet(), zone));
-      lines.addAll(story());
+      lines.addAll(eventLines());
       lines.addAll(chart());
     }
     lines.addAll(history.notes());
     return lines;
   }
 
-  private List<String> story() {
+  private List<String> eventLines() {
     List<Entry> entries = entries();
     if (entries.isEmpty()) {
       return List.of("", "Nothing has happened since " + time(history.from(), DAY_AND_TIME) + ".");
@@ -61,11 +61,11 @@ public record HistoryText(SetHistory history, ZoneId zone) {
 
   private List<Entry> entries() {
     List<Entry> entries = new ArrayList<>();
-    for (SetHistory.Period stretch : history.withoutPrimary()) {
-      entries.add(new Entry(stretch.from(), true, "", outage(history, stretch)));
+    for (SetHistory.Period period : history.withoutPrimary()) {
+      entries.add(new Entry(period.from(), true, "", outage(history, period)));
     }
     for (SetHistory.MemberLane lane : history.lanes()) {
-      lane.stretches().stream()
+      lane.periods().stream()
           .filter(it -> !isInSeries(lane.member(), it))
           .forEach(
               it ->
@@ -87,14 +87,14 @@ public record HistoryText(SetHistory history, ZoneId zone) {
   }
 
   /** A crash loop has one line, and none for each of its absences. */
-  private boolean isInSeries(String member, SetHistory.Period stretch) {
+  private boolean isInSeries(String member, SetHistory.Period period) {
     return history.marks().stream()
         .anyMatch(
             it ->
                 it.kind() == Mark.Kind.MONGOD_END
                     && it.member().equals(member)
-                    && it.at().isBefore(stretch.from())
-                    && it.last().isAfter(stretch.to()));
+                    && it.at().isBefore(period.from())
+                    && it.last().isAfter(period.to()));
   }
 
   private static Optional<String> words(LaneState state) {
@@ -116,18 +116,18 @@ public record HistoryText(SetHistory history, ZoneId zone) {
   }
 
   /** The words for a time without a primary. */
-  static String outage(SetHistory history, SetHistory.Period stretch) {
+  static String outage(SetHistory history, SetHistory.Period period) {
     String what =
-        stretch.state() == LaneState.AWAY
+        period.state() == LaneState.AWAY
             ? "No primary"
             : "The primary was intermittently unavailable";
-    return what + length(history, stretch);
+    return what + length(history, period);
   }
 
-  private static String length(SetHistory history, SetHistory.Period stretch) {
+  private static String length(SetHistory history, SetHistory.Period period) {
     return " for "
-        + length(Duration.between(stretch.from(), stretch.to()))
-        + (stretch.to().equals(history.to()) ? " so far" : "");
+        + length(Duration.between(period.from(), period.to()))
+        + (period.to().equals(history.to()) ? " so far" : "");
   }
 
   private static String length(Duration time) {
@@ -151,11 +151,11 @@ public record HistoryText(SetHistory history, ZoneId zone) {
         List.of(
             "", time(history.from(), DAY_AND_TIME) + gap + time(history.to(), DAY_AND_TIME), ""));
     for (SetHistory.MemberLane lane : history.lanes()) {
-      SetHistory.Period last = lane.stretches().getLast();
+      SetHistory.Period last = lane.periods().getLast();
       rows.add(
           List.of(
               lane.member(),
-              LaneChart.line(history, lane.stretches()),
+              LaneChart.line(history, lane.periods()),
               last.to().equals(history.to()) ? last.state().label() : "removed"));
     }
     rows.add(List.of("", LaneChart.legend(history), ""));
@@ -185,7 +185,7 @@ public record HistoryText(SetHistory history, ZoneId zone) {
 
     private LaneChart() {}
 
-    static String line(SetHistory history, List<SetHistory.Period> stretches) {
+    static String line(SetHistory history, List<SetHistory.Period> periods) {
       Duration whole = Duration.between(history.from(), history.to());
       StringBuilder line = new StringBuilder();
       for (int i = 0; i < WIDTH; i++) {
@@ -193,7 +193,7 @@ public record HistoryText(SetHistory history, ZoneId zone) {
         Instant to = history.from().plus(whole.multipliedBy(i + 1L).dividedBy(WIDTH));
         line.append(
             sign(
-                stretches.stream()
+                periods.stream()
                     .filter(it -> it.from().isBefore(to) && it.to().isAfter(from))
                     .map(SetHistory.Period::state)
                     .min(Comparator.comparingInt(RANK::indexOf))
@@ -205,7 +205,7 @@ public record HistoryText(SetHistory history, ZoneId zone) {
     /** The meaning of the characters that the lanes have. */
     static String legend(SetHistory history) {
       return history.lanes().stream()
-          .flatMap(lane -> lane.stretches().stream())
+          .flatMap(lane -> lane.periods().stream())
           .map(SetHistory.Period::state)
           .distinct()
           .sorted()

@@ -43,9 +43,9 @@ public record SetHistory(
    * The states of a member.
    *
    * @param member the name of its pod, or else its host
-   * @param stretches the oldest first; none for a time in which it was no member
+   * @param periods the oldest first; none for a time in which it was no member
    */
-  public record MemberLane(String member, List<Period> stretches) {}
+  public record MemberLane(String member, List<Period> periods) {}
 
   /** A time with one state. */
   public record Period(LaneState state, Instant from, Instant to) {}
@@ -69,11 +69,11 @@ public record SetHistory(
                 history.marks().stream().map(Mark::last))
             .max(Comparator.naturalOrder())
             .orElseThrow();
-    Function<String, List<Period>> stretches =
+    Function<String, List<Period>> periods =
         member -> {
           Lane lane = history.lane(member).withoutGapsBelow(PASS_INTERVAL);
           boolean holds = isWatched || lane.state() == LaneState.ABSENT;
-          return stretches(holds ? lane : lane.with(history.until(), LaneState.UNKNOWN), to);
+          return periods(holds ? lane : lane.with(history.until(), LaneState.UNKNOWN), to);
         };
     List<MemberLane> lanes =
         history.lanes().keySet().stream()
@@ -82,15 +82,15 @@ public record SetHistory(
                 Comparator.comparingInt(
                     member ->
                         StatefulSetObject.ordinal(member, statefulSet).orElse(Integer.MAX_VALUE)))
-            .map(member -> new MemberLane(member, stretches.apply(member)))
+            .map(member -> new MemberLane(member, periods.apply(member)))
             .toList();
     List<Period> withoutPrimary =
-        stretches.apply(History.SET).stream()
+        periods.apply(History.SET).stream()
             .filter(it -> it.state() == LaneState.AWAY || it.state() == LaneState.UNSTABLE)
             .toList();
     Instant from =
         Stream.concat(
-                lanes.stream().flatMap(lane -> lane.stretches().stream()).map(Period::from),
+                lanes.stream().flatMap(lane -> lane.periods().stream()).map(Period::from),
                 history.marks().stream().map(Mark::at))
             .min(Comparator.naturalOrder())
             .orElse(to);
@@ -99,7 +99,7 @@ public record SetHistory(
         .since(to.minus(Bounds.AGE));
   }
 
-  private static List<Period> stretches(Lane lane, Instant to) {
+  private static List<Period> periods(Lane lane, Instant to) {
     List<Period> all = new ArrayList<>();
     Instant end = to;
     for (Lane.Change change : lane.changes().reversed()) {
@@ -119,16 +119,16 @@ public record SetHistory(
         later(from, time),
         later(to, time),
         lanes.stream()
-            .map(lane -> new MemberLane(lane.member(), cut(lane.stretches(), time)))
-            .filter(lane -> !lane.stretches().isEmpty())
+            .map(lane -> new MemberLane(lane.member(), cut(lane.periods(), time)))
+            .filter(lane -> !lane.periods().isEmpty())
             .toList(),
         cut(withoutPrimary, time),
         marks.stream().filter(mark -> !mark.last().isBefore(time)).toList(),
         notes);
   }
 
-  private static List<Period> cut(List<Period> stretches, Instant time) {
-    return stretches.stream()
+  private static List<Period> cut(List<Period> periods, Instant time) {
+    return periods.stream()
         .filter(it -> it.to().isAfter(time))
         .map(it -> new Period(it.state(), later(it.from(), time), it.to()))
         .toList();

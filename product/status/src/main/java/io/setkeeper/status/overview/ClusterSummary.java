@@ -39,7 +39,9 @@ public record ClusterSummary(
     return verdict().reason();
   }
 
-  /** What keeps the caller from a set, such as a missing login, also keeps it from the routers. */
+  /**
+   * What keeps the caller from a set, such as missing credentials, also keeps it from the routers.
+   */
   private Verdict verdict() {
     if (replicas() == 0) {
       return new Verdict(Health.UNHEALTHY, "it is stopped");

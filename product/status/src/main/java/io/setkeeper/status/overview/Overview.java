@@ -9,7 +9,7 @@ import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
-import io.setkeeper.remote.cluster.Place;
+import io.setkeeper.remote.cluster.RuntimeTarget;
 import io.setkeeper.remote.cluster.ShardedCluster;
 import io.setkeeper.status.ClusterStatusReader;
 import io.setkeeper.status.DeploymentStatus;
@@ -29,12 +29,12 @@ import tools.jackson.databind.JsonNode;
  * The reader of all replica sets of a place. It reads several at once, and each has a time limit.
  * No set can keep another one from the list.
  *
- * @param given the user's login and TLS settings; a set gets only those that it needs
+ * @param given the user's credentials and TLS settings; a set gets only those that it needs
  * @param permissions the permissions to read a set, for the remedy if one is missing
  * @param limit how long one set may take
  */
 public record Overview(
-    Kube kube, Place place, MongodAccess given, String permissions, Duration limit) {
+    Kube kube, RuntimeTarget runtime, MongodAccess given, String permissions, Duration limit) {
   /** Long enough for a member that does not answer, so that the others can report it. */
   public static final Duration LIMIT = Duration.ofSeconds(45);
 
@@ -141,7 +141,7 @@ public record Overview(
 
   /** Opens a reader of a sharded cluster. */
   public ClusterStatusReader open(ShardedCluster cluster) {
-    return new ClusterStatusReader(kube, place, cluster, this::access, InstantSource.system());
+    return new ClusterStatusReader(kube, runtime, cluster, this::access, InstantSource.system());
   }
 
   /** Reads a sharded cluster once, without its sets. */
@@ -151,27 +151,29 @@ public record Overview(
     }
   }
 
-  /** The login and TLS settings for a set. */
+  /** The credentials and TLS settings for a set. */
   public MongodAccess access(MongoSet set) {
     return access(set, MongoSet.template(kube, kube.find(set.ref()).orElseThrow(set::gone)));
   }
 
-  /** The sets of a cluster differ, and a mongod refuses a login or TLS that it does not have. */
+  /**
+   * The sets of a cluster differ, and a mongod refuses authentication or TLS that it does not have.
+   */
   MongodAccess access(MongoSet set, PodTemplate template) {
-    MongodAccess found = place.access(set, this::given);
+    MongodAccess found = runtime.access(set, this::given);
     var mongod = template.server().orElseThrow();
     boolean isShown = mongod.gaps().isEmpty();
     return new MongodAccess(
-        found.credentials().filter(_ -> !isShown || mongod.demandsLogin()),
+        found.credentials().filter(_ -> !isShown || mongod.requiresAuth()),
         found.tls().filter(_ -> !isShown || mongod.tlsMode() != TlsMode.DISABLED),
-        found.keyFile().filter(_ -> mongod.demandsLogin()));
+        found.keyFile().filter(_ -> mongod.requiresAuth()));
   }
 
   /** The reason why a reading has ended early. */
   CommandException explained(Throwable failure, String remedy) {
     return switch (failure) {
       case CommandException refusal -> refusal;
-      case ApiException refusal -> place.refusal(refusal, permissions);
+      case ApiException refusal -> runtime.refusal(refusal, permissions);
       case TimeoutException _ ->
           new CommandException("no answer within %d s".formatted(limit.toSeconds()), remedy);
       default -> new CommandException(failure.toString(), remedy);
@@ -198,7 +200,7 @@ public record Overview(
       String alone =
           "Check this sharded cluster separately: setkeeper status "
               + cluster
-              + all.place().options(cluster.namespace());
+              + all.runtime().options(cluster.namespace());
       return new ClusterSummary(
           cluster, routing, failure.map(it -> all.explained(it, alone)), sets);
     }

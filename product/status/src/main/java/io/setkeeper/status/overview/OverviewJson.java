@@ -55,7 +55,7 @@ public final class OverviewJson {
     json.put("remedy", summary.remedy());
     summary.versions().forEach(json.putArray("versions")::add);
     json.put("hasBackups", summary.hasBackups());
-    Optional<RestoreTestResult> test = summary.backups().flatMap(BackupReport::proof);
+    Optional<RestoreTestResult> test = summary.backups().flatMap(BackupReport::restoreTest);
     json.set("proof", test.isPresent() ? StatusJson.restoreTest(test) : json.nullNode());
   }
 }

@@ -28,9 +28,10 @@ import tools.jackson.databind.node.ObjectNode;
  * A set's summary, with what decides its rank in a list. Pure.
  *
  * @param answers empty if the set's health is not known
- * @param login the reader's own, whose password no text may show
+ * @param credentials the reader's own, whose password no text may show
  */
-public record SetRow(SetSummary summary, Optional<Answers> answers, Optional<Credentials> login) {
+public record SetRow(
+    SetSummary summary, Optional<Answers> answers, Optional<Credentials> credentials) {
   /** What the members have answered, and when. */
   public record Answers(Instant at, StatusSnapshot state, Snapshot snapshot) {}
 
@@ -76,12 +77,12 @@ public record SetRow(SetSummary summary, Optional<Answers> answers, Optional<Cre
 
   /** The same row after a reading that has failed. */
   public SetRow failed(CommandException why) {
-    return new SetRow(summary.unknown(why.what(), why.remedy()), Optional.empty(), login);
+    return new SetRow(summary.unknown(why.what(), why.remedy()), Optional.empty(), credentials);
   }
 
   /** A copy of an object about this set, without credentials. */
   public ObjectNode redacted(ObjectNode json) {
-    return (ObjectNode) Redaction.of(json, login.map(Credentials::password));
+    return (ObjectNode) Redaction.of(json, credentials.map(Credentials::password));
   }
 
   private Optional<String> problem() {

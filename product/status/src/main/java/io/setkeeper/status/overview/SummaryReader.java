@@ -73,7 +73,7 @@ final class SummaryReader implements Runnable {
     MongoSet set = summary.set();
     if (set.demandsTls() && access.tls().isEmpty()) {
       List<Diagnostic> causes =
-          new DiagnosisReader(all.kube(), all.place(), set.namespace())
+          new DiagnosisReader(all.kube(), all.runtime(), set.namespace())
               .read(List.of(set), List.of(), Instant.now());
       return unknown(
           summary,
@@ -84,17 +84,17 @@ final class SummaryReader implements Runnable {
     }
     StatusReader reader =
         connections.orOpen(
-            () -> new StatusReader(all.kube(), all.place(), set, access, InstantSource.system()));
+            () -> new StatusReader(all.kube(), all.runtime(), set, access, InstantSource.system()));
     StatusSnapshot state = reader.diagnose();
     answers = Optional.of(new SetRow.Answers(Instant.now(), state, reader.snapshot()));
     SetStatus status = state.status();
     SetSummary read = summary.with(state);
-    Diagnostic login = CredentialsProblem.of(set);
-    if (status.problems().contains(login)) {
+    Diagnostic credentials = CredentialsProblem.of(set);
+    if (status.problems().contains(credentials)) {
       return unknown(
           read,
-          status.problems().subList(0, status.problems().indexOf(login)),
-          login.withCause("its mongods require authentication"));
+          status.problems().subList(0, status.problems().indexOf(credentials)),
+          credentials.withCause("its mongods require authentication"));
     }
     if (reader.snapshot().statefulSet() instanceof StatefulSetView.Unknown(String why)) {
       return read.unknown(why, "This command needs these permissions: " + all.permissions());
@@ -134,12 +134,14 @@ final class SummaryReader implements Runnable {
   }
 
   /** The same, with the state of a set whose health is known. */
-  Optional<SetRow> row(Optional<Throwable> failure, Optional<Credentials> login) {
+  Optional<SetRow> row(Optional<Throwable> failure, Optional<Credentials> credentials) {
     return summary(failure)
         .map(
             it ->
                 new SetRow(
-                    it, answers.filter(_ -> it.health() != SetSummary.Health.UNKNOWN), login));
+                    it,
+                    answers.filter(_ -> it.health() != SetSummary.Health.UNKNOWN),
+                    credentials));
   }
 
   private SetSummary failed(SetSummary summary, Throwable failure) {
@@ -149,6 +151,6 @@ final class SummaryReader implements Runnable {
 
   private String alone() {
     return "Check this replica set separately: setkeeper status statefulset/%s%s"
-        .formatted(Json.name(statefulSet), all.place().options(Json.namespace(statefulSet)));
+        .formatted(Json.name(statefulSet), all.runtime().options(Json.namespace(statefulSet)));
   }
 }

@@ -3,7 +3,7 @@ package io.setkeeper.status.problem;
 import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.remote.cluster.MongoSet;
 
-/** The problem of a caller who has no login for the mongods. Pure. */
+/** The problem of a caller who has no credentials for the mongods. Pure. */
 public final class CredentialsProblem {
   private CredentialsProblem() {}
 

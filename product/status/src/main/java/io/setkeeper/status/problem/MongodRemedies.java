@@ -51,22 +51,21 @@ record MongodRemedies(SetObjects set, RemedyCommands commands) {
   /** Doubles the size of the pod's largest PVC. Empty if it has none. */
   Optional<String> expand(PodObject pod) {
     String suffix = "-" + pod.name();
-    List<JsonNode> own =
-        set.claims().stream().filter(it -> Json.name(it).endsWith(suffix)).toList();
+    List<JsonNode> own = set.pvcs().stream().filter(it -> Json.name(it).endsWith(suffix)).toList();
     return own.stream()
         .max(Comparator.comparingLong(MongodRemedies::bytes))
         .map(
-            claim ->
+            pvc ->
                 "%s --storage %dGi%s"
                     .formatted(
                         set.name(),
-                        Math.ceilDiv(bytes(claim), GIB / 2),
-                        own.size() == 1 ? "" : " --claim " + Json.name(claim).replace(suffix, "")))
+                        Math.ceilDiv(bytes(pvc), GIB / 2),
+                        own.size() == 1 ? "" : " --claim " + Json.name(pvc).replace(suffix, "")))
         .map(arguments -> "Expand the volumes: " + commands.setkeeper("resize", arguments));
   }
 
-  private static long bytes(JsonNode claim) {
-    return Quantity.parse(Json.text(claim, "spec", "resources", "requests", "storage"))
+  private static long bytes(JsonNode pvc) {
+    return Quantity.parse(Json.text(pvc, "spec", "resources", "requests", "storage"))
         .orElse(Quantity.NONE)
         .bytes();
   }

@@ -32,13 +32,13 @@ public record PodVolumes(Volume kind, Optional<String> node) {
   /** One local volume ties the pod to its node. */
   static PodVolumes of(SetObjects set, PodObject pod, NodeProblems.Cluster cluster) {
     List<PodVolumes> all =
-        pod.claims().stream()
+        pod.pvcs().stream()
             .map(
                 name ->
-                    set.claims().stream()
-                        .filter(claim -> Json.name(claim).equals(name))
+                    set.pvcs().stream()
+                        .filter(pvc -> Json.name(pvc).equals(name))
                         .findFirst()
-                        .flatMap(claim -> of(claim, cluster))
+                        .flatMap(pvc -> of(pvc, cluster))
                         .orElse(UNKNOWN))
             .toList();
     return Stream.of(Volume.LOCAL, Volume.UNKNOWN, Volume.NETWORK)
@@ -52,13 +52,13 @@ public record PodVolumes(Volume kind, Optional<String> node) {
     return of(Json.object(), volume).kind();
   }
 
-  private static Optional<PodVolumes> of(JsonNode claim, NodeProblems.Cluster cluster) {
-    return Fields.optional(claim, "spec", "volumeName")
+  private static Optional<PodVolumes> of(JsonNode pvc, NodeProblems.Cluster cluster) {
+    return Fields.optional(pvc, "spec", "volumeName")
         .flatMap(name -> cluster.find(Kind.PERSISTENT_VOLUME, name))
-        .map(volume -> of(claim, volume));
+        .map(volume -> of(pvc, volume));
   }
 
-  private static PodVolumes of(JsonNode claim, JsonNode volume) {
+  private static PodVolumes of(JsonNode pvc, JsonNode volume) {
     List<JsonNode> demands =
         Fields.objects(volume, "spec", "nodeAffinity", "required", "nodeSelectorTerms").stream()
             .<JsonNode>flatMap(
@@ -74,7 +74,7 @@ public record PodVolumes(Volume kind, Optional<String> node) {
             .toList();
     if (nodes.size() == 1) {
       // A label's value need not be the node's name.
-      String selected = Meta.annotation(claim, WellKnownKeys.SELECTED_NODE);
+      String selected = Meta.annotation(pvc, WellKnownKeys.SELECTED_NODE);
       return new PodVolumes(
           Volume.LOCAL, Optional.of(selected.isEmpty() ? nodes.getFirst() : selected));
     }

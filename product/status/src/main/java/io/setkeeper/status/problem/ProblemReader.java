@@ -19,8 +19,8 @@ import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.mongodb.Mongods;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
-import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.remote.cluster.RuntimeTarget;
 import io.setkeeper.remote.cluster.SetReader;
 import java.time.Instant;
 import java.util.HashMap;
@@ -38,18 +38,18 @@ public final class ProblemReader {
   private static final int LOG_LINES = 500;
 
   private final Kube kube;
-  private final Place place;
+  private final RuntimeTarget runtime;
   private final String namespace;
   private final Map<ContainerProblems.Run, String> logs = new HashMap<>();
 
   /** A reader for the StatefulSets of a namespace. */
-  public ProblemReader(Kube kube, Place place, String namespace) {
+  public ProblemReader(Kube kube, RuntimeTarget runtime, String namespace) {
     this.kube = kube;
-    this.place = place;
+    this.runtime = runtime;
     this.namespace = namespace;
   }
 
-  /** The problems of a StatefulSet's own objects: claims, pods and containers. */
+  /** The problems of a StatefulSet's own objects: PVCs, pods and containers. */
   public List<Diagnostic> of(SetObjects set, Instant now) {
     return set.replicas() == 0
         ? stopped(set, List.of())
@@ -75,12 +75,12 @@ public final class ProblemReader {
         StaleMembers.of(
             snapshot,
             pod -> members.send(pod, Mongods::isTooStale).orElse(false),
-            new RemedyCommands(place, namespace));
+            new RemedyCommands(runtime, namespace));
     return SetObjects.read(kube, namespace, mongo.name())
         .map(
             set ->
                 set.replicas() == 0
-                    ? stopped(set, snapshot.claims())
+                    ? stopped(set, snapshot.pvcs())
                     : Problems.rootCauses(
                         Stream.of(
                                 stale,
@@ -91,16 +91,16 @@ public final class ProblemReader {
   }
 
   /** The reason why the volume of a StatefulSet's PVC does not grow; empty if none is known. */
-  public Optional<Diagnostic> ofGrowth(String statefulSet, JsonNode claim) {
+  public Optional<Diagnostic> ofGrowth(String statefulSet, JsonNode pvc) {
     return SetObjects.read(kube, namespace, statefulSet)
-        .flatMap(set -> PvcProblems.ofGrowth(set, claim));
+        .flatMap(set -> PvcProblems.ofGrowth(set, pvc));
   }
 
-  private List<Diagnostic> stopped(SetObjects set, List<Pvc> claims) {
-    RemedyCommands commands = new RemedyCommands(place, namespace);
+  private List<Diagnostic> stopped(SetObjects set, List<Pvc> pvcs) {
+    RemedyCommands commands = new RemedyCommands(runtime, namespace);
     return List.of(
         InPlaceSwitch.read(kube, new StatefulSetObject(set.statefulSet()), commands)
-            .orElseGet(() -> StoppedSets.of(set.statefulSet(), history(set), claims, commands)));
+            .orElseGet(() -> StoppedSets.of(set.statefulSet(), history(set), pvcs, commands)));
   }
 
   private History history(SetObjects set) {
@@ -118,12 +118,12 @@ public final class ProblemReader {
 
   private Stream<Diagnostic> refusal(
       SetObjects set, MongoSet mongo, String decision, boolean formed) {
-    return new RefusalProblems(set, mongo, place.domain()).of(decision, formed).stream();
+    return new RefusalProblems(set, mongo, runtime.domain()).of(decision, formed).stream();
   }
 
   /** The node of a sandbox is this machine. */
   private List<Diagnostic> ofNodes(SetObjects set, Snapshot snapshot, Instant now) {
-    if (place.isLocal()) {
+    if (runtime.isLocal()) {
       return List.of();
     }
     Set<String> heard =
@@ -133,7 +133,7 @@ public final class ProblemReader {
             .collect(Collectors.toSet());
     NodeProblems nodes =
         new NodeProblems(
-            set, kube::findIfAllowed, heard, new RemedyCommands(place, namespace), now);
+            set, kube::findIfAllowed, heard, new RemedyCommands(runtime, namespace), now);
     return set.pods().stream().flatMap(pod -> nodes.of(pod).stream()).toList();
   }
 
@@ -144,7 +144,7 @@ public final class ProblemReader {
             .filter(
                 pod -> ofNodes.stream().noneMatch(it -> it.object().equals(SetObjects.name(pod))))
             .toList();
-    RemedyCommands commands = new RemedyCommands(place, namespace);
+    RemedyCommands commands = new RemedyCommands(runtime, namespace);
     ContainerProblems containers = new ContainerProblems(set, this::log, commands);
     ConditionProblems conditions = new ConditionProblems(set, commands);
     ProbeProblems probes = new ProbeProblems(set, commands, now);

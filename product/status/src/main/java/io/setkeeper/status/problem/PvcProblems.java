@@ -13,34 +13,34 @@ final class PvcProblems {
   private PvcProblems() {}
 
   static Stream<Diagnostic> of(SetObjects set) {
-    return set.claims().stream()
-        .filter(claim -> !isBound(claim))
-        .flatMap(claim -> problem(set, claim).stream());
+    return set.pvcs().stream()
+        .filter(pvc -> !isBound(pvc))
+        .flatMap(pvc -> problem(set, pvc).stream());
   }
 
-  static boolean isBound(JsonNode claim) {
-    return Json.text(claim, "status", "phase").equals("Bound");
+  static boolean isBound(JsonNode pvc) {
+    return Json.text(pvc, "status", "phase").equals("Bound");
   }
 
   /** Without an Event, the PVC is new, and its volume may come at any moment. */
-  private static Optional<Diagnostic> problem(SetObjects set, JsonNode claim) {
+  private static Optional<Diagnostic> problem(SetObjects set, JsonNode pvc) {
     return ObjectEvent.latest(
-            set.events(), claim, event -> event.warning() || event.reason().equals("FailedBinding"))
+            set.events(), pvc, event -> event.warning() || event.reason().equals("FailedBinding"))
         .map(
             event ->
                 StatusCode.PVC_UNBOUND.error(
-                    "persistentvolumeclaim/" + Json.name(claim),
+                    "persistentvolumeclaim/" + Json.name(pvc),
                     "the PVC is not bound: " + event.message(),
-                    remedy(set, claim, event)));
+                    remedy(set, pvc, event)));
   }
 
   /**
    * Why the volume of a PVC does not grow: what the driver or the kubelet says. Empty if nothing is
    * said against it.
    */
-  static Optional<Diagnostic> ofGrowth(SetObjects set, JsonNode claim) {
+  static Optional<Diagnostic> ofGrowth(SetObjects set, JsonNode pvc) {
     Optional<String> condition =
-        Fields.objects(claim, "status", "conditions").stream()
+        Fields.objects(pvc, "status", "conditions").stream()
             .filter(it -> Json.text(it, "type").endsWith("ResizeError"))
             .map(it -> Json.text(it, "message"))
             .findFirst();
@@ -49,19 +49,19 @@ final class PvcProblems {
             () ->
                 ObjectEvent.latest(
                         set.events(),
-                        claim,
+                        pvc,
                         event -> event.warning() && event.reason().contains("Resize"))
                     .map(ObjectEvent::message))
         .map(
             why ->
                 StatusCode.PVC_EXPANSION_FAILED.error(
-                    "persistentvolumeclaim/" + Json.name(claim),
+                    "persistentvolumeclaim/" + Json.name(pvc),
                     "its volume can't be expanded: " + why,
                     "After you fix the cause, Kubernetes expands the volume"));
   }
 
-  private static String remedy(SetObjects set, JsonNode claim, ObjectEvent event) {
-    Optional<String> wanted = PvcStorageClasses.of(claim).filter(name -> !name.isEmpty());
+  private static String remedy(SetObjects set, JsonNode pvc, ObjectEvent event) {
+    Optional<String> wanted = PvcStorageClasses.of(pvc).filter(name -> !name.isEmpty());
     String there =
         set.classes().isEmpty() ? "" : "; available: " + String.join(", ", set.classes());
     // Without the right to list the classes, none is known. A missing one is named in the Event.

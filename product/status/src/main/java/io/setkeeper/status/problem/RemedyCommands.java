@@ -1,47 +1,48 @@
 package io.setkeeper.status.problem;
 
 import io.setkeeper.core.quorum.NodeFailure;
-import io.setkeeper.remote.cluster.Place;
+import io.setkeeper.remote.cluster.RuntimeTarget;
 import java.util.List;
 
 /**
  * The commands that a person can type to investigate a problem, or to fix it.
  *
- * @param place where the set runs
+ * @param runtime where the set runs
  * @param namespace the set's namespace
  */
-public record RemedyCommands(Place place, String namespace) {
+public record RemedyCommands(RuntimeTarget runtime, String namespace) {
 
   /** Prints the log of a container. */
   public String logs(String pod, String container) {
-    return "setkeeper logs %s -c %s%s".formatted(pod, container, place.options(namespace));
+    return "setkeeper logs %s -c %s%s".formatted(pod, container, runtime.options(namespace));
   }
 
   /** Prints an entry of a Secret. */
   public String secret(String name, String key) {
     return "kubectl get secret %s -o jsonpath='{.data.%s}' -n %s%s | base64 -d"
-        .formatted(name, key.replace(".", "\\."), namespace, place.kubectlOptions());
+        .formatted(name, key.replace(".", "\\."), namespace, runtime.kubectlOptions());
   }
 
   /** Runs a command of the CLI for an object, such as {@code statefulset/shop}. */
   public String setkeeper(String command, String object) {
-    return "setkeeper %s %s%s".formatted(command, object, place.options(namespace));
+    return "setkeeper %s %s%s".formatted(command, object, runtime.options(namespace));
   }
 
   /** Restarts pods. */
   public String deletePods(List<String> pods) {
     return "kubectl delete pod %s -n %s%s"
-        .formatted(String.join(" ", pods), namespace, place.kubectlOptions());
+        .formatted(String.join(" ", pods), namespace, runtime.kubectlOptions());
   }
 
   /** What a person can do about the failure of a pod's node, a sentence in each line. */
   String remedy(NodeFailure failure, NodeFailure.Volume volume) {
     return String.join(
-        "\n", failure.remedy(volume, namespace, place.kubectlOptions(), place.options(namespace)));
+        "\n",
+        failure.remedy(volume, namespace, runtime.kubectlOptions(), runtime.options(namespace)));
   }
 
   /** Lets a cordoned node take pods again. */
   String uncordon() {
-    return "kubectl uncordon NODE" + place.kubectlOptions();
+    return "kubectl uncordon NODE" + runtime.kubectlOptions();
   }
 }

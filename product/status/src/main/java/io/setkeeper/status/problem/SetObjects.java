@@ -18,14 +18,14 @@ import tools.jackson.databind.JsonNode;
  * A StatefulSet and the objects around it, as the API server has them at one moment.
  *
  * @param pods by ordinal
- * @param claims those that the pods use
+ * @param pvcs those that the pods use
  * @param classes the names of all StorageClasses; empty if they may not be read
  * @param events the namespace's Events; empty if they may not be read
  */
 public record SetObjects(
     JsonNode statefulSet,
     List<JsonNode> pods,
-    List<JsonNode> claims,
+    List<JsonNode> pvcs,
     List<String> classes,
     List<ObjectEvent> events) {
 
@@ -34,7 +34,7 @@ public record SetObjects(
 
   public SetObjects {
     pods = pods.stream().sorted(BY_ORDINAL).toList();
-    claims = List.copyOf(claims);
+    pvcs = List.copyOf(pvcs);
     classes = List.copyOf(classes);
     events = List.copyOf(events);
   }
@@ -52,13 +52,13 @@ public record SetObjects(
             .toList();
     Set<String> used =
         pods.stream()
-            .flatMap(pod -> new PodObject(pod).claims().stream())
+            .flatMap(pod -> new PodObject(pod).pvcs().stream())
             .collect(Collectors.toSet());
     return new SetObjects(
         statefulSet,
         pods,
         kube.list(Kind.PERSISTENT_VOLUME_CLAIM, namespace).stream()
-            .filter(claim -> used.contains(Json.name(claim)))
+            .filter(pvc -> used.contains(Json.name(pvc)))
             .toList(),
         ifAllowed(kube, Kind.STORAGE_CLASS, "").stream().map(Json::name).toList(),
         ifAllowed(kube, Kind.EVENT, namespace).stream().map(ObjectEvent::of).toList());

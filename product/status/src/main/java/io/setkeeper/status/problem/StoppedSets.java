@@ -29,7 +29,7 @@ public final class StoppedSets {
    * outlive their members, so these come after it.
    */
   static Diagnostic of(
-      JsonNode statefulSet, History history, List<Pvc> claims, RemedyCommands commands) {
+      JsonNode statefulSet, History history, List<Pvc> pvcs, RemedyCommands commands) {
     StatefulSetObject set = new StatefulSetObject(statefulSet);
     IntStream members =
         history.lanes().keySet().stream()
@@ -38,7 +38,7 @@ public final class StoppedSets {
     int replicas =
         covering(members, set)
             .or(() -> appliedReplicas(statefulSet))
-            .or(() -> covering(claims.stream().mapToInt(Pvc::ordinal), set))
+            .or(() -> covering(pvcs.stream().mapToInt(Pvc::ordinal), set))
             .orElse(USUAL_MEMBERS);
     String object = "statefulset/" + set.name();
     return StatusCode.STOPPED.error(

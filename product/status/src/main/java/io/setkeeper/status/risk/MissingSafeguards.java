@@ -7,8 +7,8 @@ import io.setkeeper.core.plan.TlsMode;
 import io.setkeeper.manifests.drift.ChartValues;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.template.Container;
-import io.setkeeper.manifests.template.Mongod;
 import io.setkeeper.manifests.template.MongodOption;
+import io.setkeeper.manifests.template.MongodSpec;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.status.problem.StatusCode;
 import java.util.Comparator;
@@ -53,16 +53,17 @@ public record MissingSafeguards(
    * @param reported asks a mongod, if the manifests do not show all of its options
    */
   public List<Diagnostic> find(Supplier<Optional<AuthMode>> reported) {
-    List<Mongod> mongods = templates.stream().flatMap(it -> it.server().stream()).toList();
-    return Stream.of(login(mongods, reported), tls(mongods), backup())
+    List<MongodSpec> mongods = templates.stream().flatMap(it -> it.server().stream()).toList();
+    return Stream.of(auth(mongods, reported), tls(mongods), backup())
         .flatMap(Optional::stream)
         .toList();
   }
 
-  private Optional<Diagnostic> login(List<Mongod> mongods, Supplier<Optional<AuthMode>> reported) {
+  private Optional<Diagnostic> auth(
+      List<MongodSpec> mongods, Supplier<Optional<AuthMode>> reported) {
     Optional<AuthMode> mode =
-        mongods.stream().allMatch(Mongod::showsAllOptions)
-            ? mongods.stream().map(Mongod::loginMode).min(Comparator.naturalOrder())
+        mongods.stream().allMatch(MongodSpec::showsAllOptions)
+            ? mongods.stream().map(MongodSpec::authMode).min(Comparator.naturalOrder())
             : reported.get();
     if (mode.isEmpty()) {
       return unknown(StatusCode.AUTHENTICATION_UNKNOWN, "authentication");
@@ -78,10 +79,10 @@ public record MissingSafeguards(
     };
   }
 
-  private Optional<Diagnostic> tls(List<Mongod> mongods) {
+  private Optional<Diagnostic> tls(List<MongodSpec> mongods) {
     Optional<TlsMode> mode =
         mongods.stream().allMatch(MissingSafeguards::showsTlsMode)
-            ? mongods.stream().map(Mongod::tlsMode).min(Comparator.naturalOrder())
+            ? mongods.stream().map(MongodSpec::tlsMode).min(Comparator.naturalOrder())
             : Optional.empty();
     if (mode.isEmpty()) {
       return unknown(StatusCode.TLS_UNKNOWN, "TLS");
@@ -93,7 +94,7 @@ public record MissingSafeguards(
     };
   }
 
-  private static boolean showsTlsMode(Mongod mongod) {
+  private static boolean showsTlsMode(MongodSpec mongod) {
     return mongod
         .option("--tlsMode", "--sslMode")
         .map(MongodOption::known)

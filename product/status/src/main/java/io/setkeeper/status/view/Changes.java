@@ -21,13 +21,12 @@ public final class Changes {
   /** The lines; none if no change is worth a line. */
   public static List<String> between(StatusSnapshot before, StatusSnapshot now) {
     List<String> lines = new ArrayList<>();
-    now.claims().entrySet().stream()
+    now.pvcs().entrySet().stream()
         .sorted(java.util.Map.Entry.comparingByKey())
-        .filter(claim -> !claim.getValue().equals(before.claims().get(claim.getKey())))
+        .filter(pvc -> !pvc.getValue().equals(before.pvcs().get(pvc.getKey())))
         .forEach(
-            claim ->
-                lines.add(
-                    "persistentvolumeclaim/%s %s".formatted(claim.getKey(), claim.getValue())));
+            pvc ->
+                lines.add("persistentvolumeclaim/%s %s".formatted(pvc.getKey(), pvc.getValue())));
     now.pods().forEach(pod -> pod(before, pod).ifPresent(lines::add));
     before.pods().stream()
         .filter(pod -> find(now, pod.name()).isEmpty())

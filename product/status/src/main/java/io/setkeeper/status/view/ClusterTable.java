@@ -4,8 +4,8 @@ import io.setkeeper.core.decision.Reason;
 import io.setkeeper.core.sharding.ClusterDecision;
 import io.setkeeper.core.state.Plural;
 import io.setkeeper.core.state.SizeText;
-import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.remote.cluster.PodInfo;
+import io.setkeeper.remote.cluster.RuntimeTarget;
 import io.setkeeper.status.ClusterSet;
 import io.setkeeper.status.ClusterStatus;
 import io.setkeeper.status.ClusterWarnings;
@@ -172,12 +172,12 @@ public final class ClusterTable {
   }
 
   /** The text of {@code explain}. */
-  public static List<String> explanation(ClusterStatus status, Place place) {
+  public static List<String> explanation(ClusterStatus status, RuntimeTarget runtime) {
     List<String> lines = new ArrayList<>();
     lines.add(
         "Sharded cluster %s of %s, at %s"
             .formatted(
-                status.cluster().name(), place, status.at().truncatedTo(ChronoUnit.SECONDS)));
+                status.cluster().name(), runtime, status.at().truncatedTo(ChronoUnit.SECONDS)));
     lines.add("");
     lines.addAll(tables(status, Colours.NONE));
     lines.add(

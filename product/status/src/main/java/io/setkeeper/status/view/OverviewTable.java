@@ -56,7 +56,7 @@ public final class OverviewTable {
         set.ready() + "/" + set.set().replicas(),
         set.health().toString(),
         set.versions().isEmpty() ? NONE : String.join(",", set.versions()),
-        proof(set, now),
+        restoreTest(set, now),
         oneLine(reason(set)));
   }
 
@@ -70,18 +70,24 @@ public final class OverviewTable {
     return text.replaceAll("[\\s\\p{Cntrl}]+", " ");
   }
 
-  private static String proof(SetSummary set, Instant now) {
+  private static String restoreTest(SetSummary set, Instant now) {
     if (!set.hasBackups()) {
       return "no backups";
     }
     return set.backups()
-        .map(report -> report.proof().map(proof -> proof(proof, now)).orElse("none yet"))
+        .map(
+            report ->
+                report
+                    .restoreTest()
+                    .map(restoreTest -> restoreTest(restoreTest, now))
+                    .orElse("none yet"))
         .orElse(NONE);
   }
 
-  private static String proof(RestoreTestResult proof, Instant now) {
+  private static String restoreTest(RestoreTestResult restoreTest, Instant now) {
     return "%s %s ago"
         .formatted(
-            proof.fault().isEmpty() ? "passed" : "FAILED", DurationText.age(proof.ended(), now));
+            restoreTest.fault().isEmpty() ? "passed" : "FAILED",
+            DurationText.age(restoreTest.ended(), now));
   }
 }

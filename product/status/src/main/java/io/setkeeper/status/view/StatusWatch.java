@@ -9,9 +9,9 @@ import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
-import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.remote.cluster.PodInfo;
 import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.remote.cluster.RuntimeTarget;
 import io.setkeeper.status.DeploymentReader;
 import io.setkeeper.status.DeploymentStatus;
 import io.setkeeper.status.StatusReader;
@@ -51,15 +51,20 @@ public record StatusWatch(
    * @param verbose whether to show every state that the set goes through
    */
   public static StatusWatch of(
-      Kube kube, Place place, MongoSet set, MongodAccess access, boolean verbose, PrintWriter out) {
+      Kube kube,
+      RuntimeTarget runtime,
+      MongoSet set,
+      MongodAccess access,
+      boolean verbose,
+      PrintWriter out) {
     Environment environment = Environment.ofProcess();
     return new StatusWatch(
         set,
-        StatusReader.open(new MongoDeployment.ReplicaSet(kube, place, set), access),
+        StatusReader.open(new MongoDeployment.ReplicaSet(kube, runtime, set), access),
         verbose
             ? new WatchDisplay(set.setName(), environment, out)
             : new StartDisplay(set.setName(), environment, out),
-        new RemedyCommands(place, set.namespace()),
+        new RemedyCommands(runtime, set.namespace()),
         new StateConfigMapWatch(kube, set),
         verbose,
         true);
@@ -121,7 +126,7 @@ public record StatusWatch(
         new HealthDeadline(deployment.displayName() + " is not healthy", timeout);
     String advice =
         "It is still starting. To watch it: setkeeper status"
-            + deployment.place().options(deployment.namespace());
+            + deployment.runtime().options(deployment.namespace());
     Set<String> printed = new HashSet<>();
     try (DeploymentReader reader = DeploymentReader.open(deployment, _ -> access)) {
       for (DeploymentStatus status = reader.read(); !status.healthy(); status = reader.read()) {
@@ -148,7 +153,7 @@ public record StatusWatch(
           new StatusSnapshot(
               snapshot.wanted(),
               snapshot.pods(),
-              snapshot.claims(),
+              snapshot.pvcs(),
               snapshot.status(),
               snapshot.connection().filter(_ -> showsConnection)));
     }
@@ -202,7 +207,7 @@ public record StatusWatch(
       this.record = Ref.to(Kind.CONFIG_MAP, set.namespace(), DeclaredSet.recordName(set.name()));
     }
 
-    /** Returns when the record has changed since the last call, or when the time is up. */
+    /** Returns when the state ConfigMap has changed since the last call, or when the time is up. */
     void awaitChange(Duration longest) throws InterruptedException {
       String before = seen;
       var _ = Poll.of(STEP, longest).until(() -> !read().equals(before));

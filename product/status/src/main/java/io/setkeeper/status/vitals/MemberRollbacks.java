@@ -68,7 +68,7 @@ public record MemberRollbacks(String pod, Optional<String> container, VolumeRoll
 
   /** The command that copies the rollback files into the working directory. */
   public String fetch(RemedyCommands commands) {
-    if (commands.place().isLocal()) {
+    if (commands.runtime().isLocal()) {
       return "cp -R %s %s".formatted(ShellWord.of(rollbacks.directory() + "/."), copy());
     }
     return "kubectl cp %s %s%s -n %s%s"
@@ -77,7 +77,7 @@ public record MemberRollbacks(String pod, Optional<String> container, VolumeRoll
             copy(),
             container.map(" -c "::concat).orElse(""),
             commands.namespace(),
-            commands.place().kubectlOptions());
+            commands.runtime().kubectlOptions());
   }
 
   private String copy() {

@@ -36,7 +36,7 @@ record VitalWarnings(JsonNode statefulSet, List<MemberVitals> members, RemedyCom
 
   /** A sandbox has no CronJob, and an initial sync costs little there. */
   List<Diagnostic> all(Instant now) {
-    return (commands.place().isLocal()
+    return (commands.runtime().isLocal()
             ? Stream.of(disk())
             : Stream.of(disk(), oplog(), maintenance(now)))
         .flatMap(Optional::stream)
@@ -52,7 +52,7 @@ record VitalWarnings(JsonNode statefulSet, List<MemberVitals> members, RemedyCom
 
   /** The limits are those of the alerts, except on a developer's machine. */
   private boolean runsOutOfSpace(MemberVitals member, DiskUse disk) {
-    if (commands.place().isLocal()) {
+    if (commands.runtime().isLocal()) {
       return disk.freeBytes() < LEAST_FREE;
     }
     return disk.fraction() >= NEARLY_FULL
@@ -71,7 +71,7 @@ record VitalWarnings(JsonNode statefulSet, List<MemberVitals> members, RemedyCom
                     .untilFull()
                     .map(it -> ", and will be full in about " + MemberVitals.text(it))
                     .orElse("")),
-        commands.place().isLocal()
+        commands.runtime().isLocal()
             ? "Free space on this machine"
             : member
                 .volume()
@@ -148,7 +148,7 @@ record VitalWarnings(JsonNode statefulSet, List<MemberVitals> members, RemedyCom
               "scheduled maintenance has not run "
                   + last.map(it -> "for " + DurationText.age(it, now)).orElse("yet"),
               "Check that its CronJob exists, is not suspended, and can start pods: kubectl get cronjobs,jobs,pods -n %s%s"
-                  .formatted(commands.namespace(), commands.place().kubectlOptions())));
+                  .formatted(commands.namespace(), commands.runtime().kubectlOptions())));
     }
     String deployment = new StatefulSetObject(statefulSet).deployment();
     return MaintenanceAnnotations.failure(statefulSet)

@@ -16,8 +16,8 @@ import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.vitals.VitalsProbe;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
-import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.remote.cluster.RuntimeTarget;
 import io.setkeeper.remote.cluster.SetReader;
 import io.setkeeper.status.problem.RemedyCommands;
 import io.setkeeper.system.Parallel;
@@ -50,11 +50,11 @@ public final class VitalsReader {
   private Instant expiry = Instant.MIN;
 
   /** A reader that sends no request yet. */
-  public VitalsReader(Kube kube, Place place, MongoSet set, SetReader reader) {
+  public VitalsReader(Kube kube, RuntimeTarget runtime, MongoSet set, SetReader reader) {
     this.kube = kube;
     this.set = set;
     this.reader = reader;
-    this.commands = new RemedyCommands(place, set.namespace());
+    this.commands = new RemedyCommands(runtime, set.namespace());
   }
 
   /** Reads the members that have answered for the snapshot. */
@@ -85,13 +85,13 @@ public final class VitalsReader {
   }
 
   private List<MemberVitals> queryAll(List<Member> answering, List<JsonNode> pods) {
-    List<JsonNode> claims = kube.list(Kind.PERSISTENT_VOLUME_CLAIM, set.namespace());
-    return Parallel.map(answering, it -> query(it, named(it.pod().name(), pods), claims)).stream()
+    List<JsonNode> pvcs = kube.list(Kind.PERSISTENT_VOLUME_CLAIM, set.namespace());
+    return Parallel.map(answering, it -> query(it, named(it.pod().name(), pods), pvcs)).stream()
         .filter(it -> !it.diskText().isEmpty() || !it.oplogText().isEmpty())
         .toList();
   }
 
-  private MemberVitals query(Member member, Optional<JsonNode> pod, List<JsonNode> claims) {
+  private MemberVitals query(Member member, Optional<JsonNode> pod, List<JsonNode> pvcs) {
     Optional<DiskUse> disk = ask(member, VitalsProbe::disk);
     long growth = pod.map(it -> DiskGrowth.of(it).orElse(0)).orElse(0L);
     boolean isSyncing = member.state() == MemberState.STARTUP2;
@@ -99,7 +99,7 @@ public final class VitalsReader {
         member.pod().name(),
         disk,
         disk.flatMap(it -> it.untilFull(growth)),
-        pod.flatMap(it -> volume(it, claims)),
+        pod.flatMap(it -> volume(it, pvcs)),
         isSyncing || member.state() == MemberState.ARBITER
             ? Optional.empty()
             : ask(member, VitalsProbe::oplog),
@@ -110,14 +110,14 @@ public final class VitalsReader {
     return reader.send(member.pod(), (mongods, at) -> question.apply(mongods.vitals(at)));
   }
 
-  private Optional<MemberVitals.Volume> volume(JsonNode pod, List<JsonNode> claims) {
+  private Optional<MemberVitals.Volume> volume(JsonNode pod, List<JsonNode> pvcs) {
     PodTemplate template = new PodObject(pod).template(this::configMap);
     return template
         .server()
-        .flatMap(mongod -> mongod.mount(template.spec(), mongod.dataFolder()))
+        .flatMap(mongod -> mongod.mount(template.spec(), mongod.dataDirectory()))
         .flatMap(
             data ->
-                named(Json.text(data.volume(), "persistentVolumeClaim", "claimName"), claims)
+                named(Json.text(data.volume(), "persistentVolumeClaim", "claimName"), pvcs)
                     .flatMap(it -> Quantity.parse(Json.text(it, "status", "capacity", "storage")))
                     .map(
                         it ->

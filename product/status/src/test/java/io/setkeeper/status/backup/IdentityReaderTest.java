@@ -36,9 +36,9 @@ class IdentityReaderTest {
   @AutoClose private final Kube kube;
   private final IdentityReader reader;
 
-  IdentityReaderTest(@TempDir Path folder) throws IOException {
+  IdentityReaderTest(@TempDir Path directory) throws IOException {
     api = new FakeApi();
-    kube = Kube.open(api.kubeconfig(folder));
+    kube = Kube.open(api.kubeconfig(directory));
     reader = new IdentityReader(kube);
   }
 

@@ -17,22 +17,23 @@ import org.junit.jupiter.api.io.TempDir;
 class NamedRepositoryTest {
   private static final String BUCKET = "s3:http://127.0.0.1:1/shop";
 
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   /** An environment with a restic that is never run. */
   private Environment with(Map<String, String> variables) throws IOException {
     Files.setPosixFilePermissions(
-        Files.writeString(folder.resolve("restic"), ""),
+        Files.writeString(directory.resolve("restic"), ""),
         PosixFilePermissions.fromString("rwx------"));
     Map<String, String> all = new HashMap<>(variables);
-    all.put("PATH", folder.toString());
+    all.put("PATH", directory.toString());
     return new Environment(all);
   }
 
   @Test
   void withoutResticTheMessageSaysHowToGetIt() {
     assertThatThrownBy(
-            () -> new NamedRepository(BUCKET, new Environment(Map.of("PATH", folder.toString()))))
+            () ->
+                new NamedRepository(BUCKET, new Environment(Map.of("PATH", directory.toString()))))
         .hasMessageContaining("apt-get install restic");
   }
 
@@ -45,9 +46,9 @@ class NamedRepositoryTest {
   }
 
   @Test
-  void aFolderWithoutARepositoryIsNamed() {
-    assertThatThrownBy(() -> new NamedRepository(folder.toString(), with(Map.of())))
-        .hasMessageContaining("There is no repository at " + folder);
+  void aDirectoryWithoutARepositoryIsNamed() {
+    assertThatThrownBy(() -> new NamedRepository(directory.toString(), with(Map.of())))
+        .hasMessageContaining("There is no repository at " + directory);
   }
 
   @Test
@@ -58,7 +59,7 @@ class NamedRepositoryTest {
             with(
                 Map.of(
                     "RESTIC_PASSWORD_COMMAND", "echo sesame",
-                    "RESTIC_CACERT", Files.writeString(folder.resolve("ca"), "my CA").toString(),
+                    "RESTIC_CACERT", Files.writeString(directory.resolve("ca"), "my CA").toString(),
                     "AWS_SECRET_ACCESS_KEY", "key",
                     "AZURE_ACCOUNT_KEY", "of another storage",
                     "HTTPS_PROXY", "of this machine")));

@@ -13,7 +13,7 @@ import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.tls.CertificateText;
 import io.setkeeper.mongodb.tls.Validity;
-import io.setkeeper.status.problem.FolderPlace;
+import io.setkeeper.status.problem.DirectoryTarget;
 import io.setkeeper.status.problem.Problems;
 import io.setkeeper.status.problem.RemedyCommands;
 import io.setkeeper.testkit.Authority;
@@ -102,7 +102,7 @@ class DiagnosisTest {
 
   private String issuerWarning(PodTemplate pod) {
     return new IssuerWarning(
-            new RemedyCommands(new FolderPlace(), "shop"), new ObjectLookup(api), pod)
+            new RemedyCommands(new DirectoryTarget(), "shop"), new ObjectLookup(api), pod)
         .at(Instant.now())
         .map(it -> String.join(" ", it.lines()))
         .orElse("");
@@ -242,7 +242,7 @@ class DiagnosisTest {
             false,
             false);
     Subject subject =
-        new Subject("statefulset", "db", new RemedyCommands(new FolderPlace(), "shop"));
+        new Subject("statefulset", "db", new RemedyCommands(new DirectoryTarget(), "shop"));
     return new Diagnosis(subject, new ObjectLookup(api), List.of(POD), List.of(server))
         .certificate(statefulSet, end.minus(Duration.ofDays(days))).warnings().stream()
             .flatMap(it -> it.lines().stream())
@@ -270,7 +270,7 @@ class DiagnosisTest {
 
   private String text(List<Server> servers) {
     Subject subject =
-        new Subject("statefulset", "db", new RemedyCommands(new FolderPlace(), "shop"));
+        new Subject("statefulset", "db", new RemedyCommands(new DirectoryTarget(), "shop"));
     return Problems.grouped(
             new Diagnosis(subject, new ObjectLookup(api), List.of(POD), servers)
                 .problems(Instant.now()))

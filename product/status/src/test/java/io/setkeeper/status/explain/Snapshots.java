@@ -60,7 +60,7 @@ public final class Snapshots {
 
   static Snapshot with(Snapshot look, PersistedState record, Map<String, Mongod> mongods) {
     return new Snapshot(
-        look.self(), look.statefulSet(), look.pods(), look.claims(), record, look.lease(), mongods);
+        look.self(), look.statefulSet(), look.pods(), look.pvcs(), record, look.lease(), mongods);
   }
 
   public static HostPort host(int ordinal) {

@@ -63,7 +63,7 @@ class HistoryReaderTest {
   }
 
   @Test
-  void theTextHasTheStoryAndLanesThatHideNoShortAbsence() {
+  void theTextHasTheEventsAndLanesThatHideNoShortAbsence() {
     assertThat(text(read(STORED, START, START)))
         .isEqualTo(
             """
@@ -82,7 +82,7 @@ class HistoryReaderTest {
   }
 
   @Test
-  void sinceCutsTheStretchesAndDropsOlderMarks() {
+  void sinceCutsThePeriodsAndDropsOlderMarks() {
     assertThat(
             HistoryJson.of(read(STORED, START, START).since(FAILURE.plusMillis(1500))).toString())
         .contains(
@@ -116,10 +116,7 @@ class HistoryReaderTest {
         new History(Map.of("db-0", lane), List.of(), FAILURE, History.EMPTY.recorder());
 
     assertThat(
-            SetHistory.of("shop", "db", stored, true, NOW, List.of())
-                .lanes()
-                .getFirst()
-                .stretches())
+            SetHistory.of("shop", "db", stored, true, NOW, List.of()).lanes().getFirst().periods())
         .containsExactly(
             new SetHistory.Period(LaneState.PRIMARY, START, START.plusSeconds(60)),
             new SetHistory.Period(LaneState.UNKNOWN, START.plusSeconds(60), START.plusSeconds(65)),

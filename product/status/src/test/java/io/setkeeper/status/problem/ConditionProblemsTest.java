@@ -59,11 +59,11 @@ class ConditionProblemsTest {
             spec: {containers: [{name: mongod, command: [mongod, --replSet, rs0], %s}]}
             """
                 .formatted(condition, probe));
-    JsonNode claim =
+    JsonNode pvc =
         read("{metadata: {name: data-tea-0}, spec: {resources: {requests: {storage: 100Gi}}}}");
     SetObjects set =
         new SetObjects(
-            Objects.statefulSet(1, "tea"), List.of(pod), List.of(claim), List.of(), List.of());
+            Objects.statefulSet(1, "tea"), List.of(pod), List.of(pvc), List.of(), List.of());
     return new ConditionProblems(set, COMMANDS).of(new PodObject(pod)).orElseThrow();
   }
 }

@@ -52,13 +52,13 @@ class CrashCausesTest {
                 .formatted(restarts, exitCode));
     JsonNode ready =
         read("{metadata: {name: tea-1}, status: {conditions: [{type: Ready, status: 'True'}]}}");
-    JsonNode claim =
+    JsonNode pvc =
         read("{metadata: {name: data-tea-0}, spec: {resources: {requests: {storage: 100Gi}}}}");
     SetObjects set =
         new SetObjects(
             Objects.statefulSet(members, "tea"),
             members == 1 ? List.of(pod) : List.of(pod, ready),
-            List.of(claim),
+            List.of(pvc),
             List.of(),
             List.of());
     return new ContainerProblems(set, _ -> log, COMMANDS).of(pod).findFirst().orElseThrow();

@@ -65,10 +65,10 @@ class NodeProblemsTest {
   }
 
   private String text(JsonNode pod) {
-    JsonNode claim = read("{metadata: {name: data}, spec: {volumeName: volume}}");
+    JsonNode pvc = read("{metadata: {name: data}, spec: {volumeName: volume}}");
     SetObjects set =
         new SetObjects(
-            Objects.statefulSet(1, "tea"), List.of(pod), List.of(claim), List.of(), List.of());
+            Objects.statefulSet(1, "tea"), List.of(pod), List.of(pvc), List.of(), List.of());
     return new NodeProblems(
             set,
             (_, name) -> Optional.ofNullable(readable.get(name)),

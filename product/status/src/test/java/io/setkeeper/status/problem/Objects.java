@@ -10,7 +10,7 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
 /** The objects of a StatefulSet {@code tea} for the tests of this package. */
 final class Objects {
   /** The commands of a sandbox that is not the default one. */
-  static final RemedyCommands COMMANDS = new RemedyCommands(new FolderPlace(), "default");
+  static final RemedyCommands COMMANDS = new RemedyCommands(new DirectoryTarget(), "default");
 
   private static final YAMLMapper YAML = new YAMLMapper();
 

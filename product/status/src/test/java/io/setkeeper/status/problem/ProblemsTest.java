@@ -26,12 +26,12 @@ class ProblemsTest {
           + " CrashLoopBackOff}}, lastState: {terminated: {exitCode: 2, startedAt:"
           + " '2026-12-01T11:00:00Z'}}}]";
 
-  private static SetObjects withClaim(String fields, ObjectEvent... events) {
-    JsonNode claim = read("{metadata: {name: data, uid: data}, " + fields + "}");
+  private static SetObjects withPvc(String fields, ObjectEvent... events) {
+    JsonNode pvc = read("{metadata: {name: data, uid: data}, " + fields + "}");
     return new SetObjects(
         Objects.statefulSet(1, "tea"),
         List.of(),
-        List.of(claim),
+        List.of(pvc),
         List.of("standard"),
         List.of(events));
   }
@@ -41,9 +41,9 @@ class ProblemsTest {
   }
 
   @Test
-  void aClaimWhoseStorageClassIsMissingNamesIt() {
+  void aPvcWhoseStorageClassIsMissingNamesIt() {
     SetObjects set =
-        withClaim(
+        withPvc(
             "spec: {storageClassName: fast}, status: {phase: Pending}",
             event("data", "ProvisioningFailed", "storageclass \"fast\" not found"));
 
@@ -57,11 +57,11 @@ class ProblemsTest {
   }
 
   @Test
-  void aNewClaimAndABoundOneHaveNoProblem() {
+  void aNewPvcAndABoundOneHaveNoProblem() {
     ObjectEvent old = event("data", "ProvisioningFailed", "not yet");
 
-    assertThat(PvcProblems.of(withClaim("status: {phase: Pending}"))).isEmpty();
-    assertThat(PvcProblems.of(withClaim("status: {phase: Bound}", old))).isEmpty();
+    assertThat(PvcProblems.of(withPvc("status: {phase: Pending}"))).isEmpty();
+    assertThat(PvcProblems.of(withPvc("status: {phase: Bound}", old))).isEmpty();
   }
 
   @ParameterizedTest

@@ -43,6 +43,6 @@ class StalledRoutersTest {
         "cluster/db",
         ClusterLayout.of("db", List.of()),
         answers,
-        new RemedyCommands(new FolderPlace(), "shop"));
+        new RemedyCommands(new DirectoryTarget(), "shop"));
   }
 }

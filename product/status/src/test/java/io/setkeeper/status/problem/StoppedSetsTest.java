@@ -15,9 +15,8 @@ import org.junit.jupiter.api.Test;
 class StoppedSetsTest {
   private static final List<Pvc> OF_FIVE = List.of(new Pvc("data-tea-4", 4, "a"));
 
-  private static String remedy(History history, List<Pvc> claims) {
-    return StoppedSets.of(Objects.statefulSet(0, "tea"), history, claims, Objects.COMMANDS)
-        .remedy();
+  private static String remedy(History history, List<Pvc> pvcs) {
+    return StoppedSets.of(Objects.statefulSet(0, "tea"), history, pvcs, Objects.COMMANDS).remedy();
   }
 
   @Test

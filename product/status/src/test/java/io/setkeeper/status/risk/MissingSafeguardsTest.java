@@ -91,7 +91,7 @@ class MissingSafeguardsTest {
   }
 
   @Test
-  void aMongodReportsTheLoginThatItsManifestDoesNotShow() {
+  void aMongodReportsTheAuthModeThatItsManifestDoesNotShow() {
     MissingSafeguards hidden =
         new MissingSafeguards(
             List.of(pod("--config /etc/mongod.conf")),

@@ -21,9 +21,9 @@ class NodeZonesTest {
       "{\"metadata\": {\"labels\": {\"topology.kubernetes.io/zone\": \"east\"}}}";
 
   @Test
-  void aPodGetsTheZoneOfItsNodeIfTheUserMayReadIt(@TempDir Path folder) throws IOException {
+  void aPodGetsTheZoneOfItsNodeIfTheUserMayReadIt(@TempDir Path directory) throws IOException {
     try (FakeApi api = new FakeApi();
-        Kube kube = Kube.open(api.kubeconfig(folder))) {
+        Kube kube = Kube.open(api.kubeconfig(directory))) {
       var _ = api.with(NODE_A, EAST).forbidding("GET /api/v1/nodes/b", "no");
       NodeZones zones = new NodeZones(kube);
 
@@ -36,9 +36,10 @@ class NodeZonesTest {
   }
 
   @Test
-  void aFailedRequestIsNotRememberedAsANodeWithoutAZone(@TempDir Path folder) throws IOException {
+  void aFailedRequestIsNotRememberedAsANodeWithoutAZone(@TempDir Path directory)
+      throws IOException {
     try (FakeApi api = new FakeApi();
-        Kube kube = Kube.open(api.kubeconfig(folder))) {
+        Kube kube = Kube.open(api.kubeconfig(directory))) {
       var _ = api.with(NODE_A, EAST);
       NodeZones zones = new NodeZones(kube);
 

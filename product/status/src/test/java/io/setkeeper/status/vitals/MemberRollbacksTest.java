@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.status.problem.FolderPlace;
+import io.setkeeper.status.problem.DirectoryTarget;
 import io.setkeeper.status.problem.RemedyCommands;
 import java.time.Duration;
 import java.time.Instant;
@@ -73,7 +73,7 @@ class MemberRollbacksTest {
     Json.with(pod, "metadata", "annotations").put(Annotations.ROLLBACKS, annotation);
     Instant now = Instant.parse("2027-01-10T12:00:00Z").plus(Duration.ofDays(daysLater));
     return MemberRollbacks.warnings(
-            List.of(pod), new RemedyCommands(new FolderPlace(false), "shop"), now)
+            List.of(pod), new RemedyCommands(new DirectoryTarget(false), "shop"), now)
         .stream()
         .flatMap(it -> it.lines().stream())
         .collect(Collectors.joining("\n"));

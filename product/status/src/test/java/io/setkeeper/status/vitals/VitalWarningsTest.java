@@ -8,7 +8,7 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.MaintenanceAnnotations;
 import io.setkeeper.status.StatusSnapshot;
-import io.setkeeper.status.problem.FolderPlace;
+import io.setkeeper.status.problem.DirectoryTarget;
 import io.setkeeper.status.problem.RemedyCommands;
 import io.setkeeper.status.view.Changes;
 import io.setkeeper.status.view.Colours;
@@ -41,7 +41,7 @@ class VitalWarningsTest {
                 Optional.of(new MemberVitals.Volume("data", 100 * GIB)),
                 oplog,
                 Optional.empty()));
-    RemedyCommands commands = new RemedyCommands(new FolderPlace(isSandbox), "shop");
+    RemedyCommands commands = new RemedyCommands(new DirectoryTarget(isSandbox), "shop");
     return StatusSnapshot.blank("db")
         .with(
             new SetVitals(

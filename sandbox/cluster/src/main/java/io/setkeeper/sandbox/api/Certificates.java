@@ -50,9 +50,9 @@ final class Certificates {
   }
 
   /** Reads the key and certificate from the directory, or creates them. */
-  static Certificates in(Path folder, InetAddress address, Clock clock)
+  static Certificates in(Path directory, InetAddress address, Clock clock)
       throws IOException, GeneralSecurityException {
-    Path file = folder.resolve("server.p12");
+    Path file = directory.resolve("server.p12");
     if (Files.exists(file)) {
       KeyStore found = KeyStore.getInstance(file.toFile(), PASSWORD);
       if (isGood(found, address, clock.instant().plus(SPARE))) {
@@ -60,7 +60,7 @@ final class Certificates {
       }
     }
     KeyStore made = make(address, clock.instant());
-    Files.createDirectories(folder);
+    Files.createDirectories(directory);
     Files.deleteIfExists(file);
     Files.createFile(
         file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));

@@ -28,12 +28,12 @@ final class Tokens {
   }
 
   /** Reads the key from the directory, or creates it. */
-  static Tokens in(Path folder) throws IOException {
-    Path file = folder.resolve("token.key");
+  static Tokens in(Path directory) throws IOException {
+    Path file = directory.resolve("token.key");
     if (!Files.exists(file)) {
       byte[] key = new byte[KEY_BYTES];
       new SecureRandom().nextBytes(key);
-      Files.createDirectories(folder);
+      Files.createDirectories(directory);
       Files.createFile(
           file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
       Files.write(file, key);

@@ -23,10 +23,10 @@ public sealed interface Change {
   record Delete(ObjectNode object, List<Note> notes) implements Change {}
 
   /** Creates the directory of a volume if it is missing, in the storage of its provisioner. */
-  record MakeFolder(Path folder, String provisioner) implements Change {}
+  record MakeDirectory(Path directory, String provisioner) implements Change {}
 
   /** Deletes the directory of a volume with all its contents. */
-  record DeleteFolder(Path folder, String provisioner) implements Change {}
+  record DeleteDirectory(Path directory, String provisioner) implements Change {}
 
   /** Changes nothing, and requests another pass at this time. */
   record Requeue(Instant at) implements Change {}

@@ -89,7 +89,7 @@ public final class Controllers implements AutoCloseable {
     List<List<Change>> changes = new ArrayList<>();
     for (ObjectNode set : store.all(Kinds.STATEFUL_SET, "")) {
       String namespace = Json.namespace(set);
-      Map<String, ObjectNode> claims =
+      Map<String, ObjectNode> pvcs =
           store.all(Kinds.PERSISTENT_VOLUME_CLAIM, namespace).stream()
               .collect(Collectors.toMap(Json::name, Function.identity()));
       changes.add(
@@ -97,7 +97,7 @@ public final class Controllers implements AutoCloseable {
               new SetView(
                   set,
                   store.all(Kinds.POD, namespace),
-                  claims,
+                  pvcs,
                   store.all(Kinds.CONTROLLER_REVISION, namespace),
                   store.all(Kinds.SERVICE, namespace).stream()
                       .map(Json::name)

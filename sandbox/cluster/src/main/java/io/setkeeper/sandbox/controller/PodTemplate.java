@@ -12,7 +12,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The pods and claims of a StatefulSet, with the names and labels that Kubernetes gives them. */
+/** The pods and PVCs of a StatefulSet, with the names and labels that Kubernetes gives them. */
 final class PodTemplate {
   private PodTemplate() {}
 
@@ -50,9 +50,9 @@ final class PodTemplate {
     }
     Set<String> names = templates.stream().map(Json::name).collect(Collectors.toSet());
     ArrayNode volumes = Json.array();
-    for (ObjectNode claim : templates) {
-      ObjectNode volume = volumes.addObject().put("name", Json.name(claim));
-      Json.with(volume, "persistentVolumeClaim").put("claimName", view.claimName(claim, ordinal));
+    for (ObjectNode pvc : templates) {
+      ObjectNode volume = volumes.addObject().put("name", Json.name(pvc));
+      Json.with(volume, "persistentVolumeClaim").put("claimName", view.claimName(pvc, ordinal));
     }
     Fields.objects(spec, "volumes").stream()
         .filter(volume -> !names.contains(Json.text(volume, "name")))
@@ -65,15 +65,15 @@ final class PodTemplate {
    * The PVC of an ordinal, made from one of the set's claim templates. It gets the labels of the
    * set's selector.
    */
-  static ObjectNode claim(SetView view, ObjectNode template, int ordinal) {
-    ObjectNode claim = template.deepCopy();
-    claim.put("apiVersion", "v1").put("kind", "PersistentVolumeClaim");
-    claim.remove("status");
-    ObjectNode metadata = Json.with(claim, "metadata");
+  static ObjectNode pvc(SetView view, ObjectNode template, int ordinal) {
+    ObjectNode pvc = template.deepCopy();
+    pvc.put("apiVersion", "v1").put("kind", "PersistentVolumeClaim");
+    pvc.remove("status");
+    ObjectNode metadata = Json.with(pvc, "metadata");
     metadata.put("name", view.claimName(template, ordinal));
     metadata.put("namespace", Json.namespace(view.set()));
     ObjectNode labels = Json.with(metadata, "labels");
     Fields.strings(view.set(), "spec", "selector", "matchLabels").forEach(labels::put);
-    return claim;
+    return pvc;
   }
 }

@@ -22,18 +22,18 @@ final class PvcRetention {
   /** Updates for the PVCs whose owners do not match the policy. */
   static List<Change> changes(SetView view) {
     List<Change> changes = new ArrayList<>();
-    for (ObjectNode claim : view.claims().values()) {
-      ordinalOf(view, claim)
-          .ifPresent(ordinal -> corrected(view, claim, ordinal).ifPresent(changes::add));
+    for (ObjectNode pvc : view.pvcs().values()) {
+      ordinalOf(view, pvc)
+          .ifPresent(ordinal -> corrected(view, pvc, ordinal).ifPresent(changes::add));
     }
     return changes;
   }
 
-  private static OptionalInt ordinalOf(SetView view, ObjectNode claim) {
+  private static OptionalInt ordinalOf(SetView view, ObjectNode pvc) {
     for (ObjectNode template : view.claimTemplates()) {
       String prefix = Json.name(template) + "-";
-      if (Json.name(claim).startsWith(prefix)) {
-        ObjectNode pod = Meta.create("v1", "Pod", "", Json.name(claim).substring(prefix.length()));
+      if (Json.name(pvc).startsWith(prefix)) {
+        ObjectNode pod = Meta.create("v1", "Pod", "", Json.name(pvc).substring(prefix.length()));
         OptionalInt ordinal = view.ordinal(pod);
         if (ordinal.isPresent()) {
           return ordinal;
@@ -43,7 +43,7 @@ final class PvcRetention {
     return OptionalInt.empty();
   }
 
-  private static Optional<Change> corrected(SetView view, ObjectNode claim, int ordinal) {
+  private static Optional<Change> corrected(SetView view, ObjectNode pvc, int ordinal) {
     Optional<ObjectNode> pod = view.pod(ordinal);
     boolean superfluous = !view.wants(ordinal);
     if (superfluous && pod.isEmpty()) {
@@ -52,16 +52,16 @@ final class PvcRetention {
     boolean bySet = deletes(view, "whenDeleted");
     boolean byPod = deletes(view, "whenScaled") && superfluous;
     ArrayNode owners = Json.array();
-    Meta.owners(claim).stream().filter(o -> !isOwn(view, o)).forEach(owners::add);
+    Meta.owners(pvc).stream().filter(o -> !isOwn(view, o)).forEach(owners::add);
     if (byPod) {
       pod.ifPresent(p -> owners.add(Meta.reference(p, false)));
     } else if (bySet) {
       owners.add(Meta.reference(view.set(), false));
     }
-    if (Json.terminating(claim) || uids(owners).equals(uids(Meta.owners(claim)))) {
+    if (Json.terminating(pvc) || uids(owners).equals(uids(Meta.owners(pvc)))) {
       return Optional.empty();
     }
-    ObjectNode changed = claim.deepCopy();
+    ObjectNode changed = pvc.deepCopy();
     Json.with(changed, "metadata").set("ownerReferences", owners);
     return Optional.of(new Change.Update(changed));
   }

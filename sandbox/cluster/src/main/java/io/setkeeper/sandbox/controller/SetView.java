@@ -18,7 +18,7 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param set the StatefulSet
  * @param pods all pods of its namespace
- * @param claims the PVCs of its namespace by name
+ * @param pvcs the PVCs of its namespace by name
  * @param revisions all ControllerRevisions of its namespace
  * @param services the names of the services in its namespace
  * @param now the time of the snapshot
@@ -26,7 +26,7 @@ import tools.jackson.databind.node.ObjectNode;
 record SetView(
     ObjectNode set,
     List<ObjectNode> pods,
-    Map<String, ObjectNode> claims,
+    Map<String, ObjectNode> pvcs,
     List<ObjectNode> revisions,
     Set<String> services,
     Instant now) {

@@ -140,13 +140,13 @@ final class StatefulSets {
       return false;
     }
     for (ObjectNode template : view.claimTemplates()) {
-      String claim = view.claimName(template, ordinal);
-      Optional<ObjectNode> there = Optional.ofNullable(view.claims().get(claim));
+      String pvc = view.claimName(template, ordinal);
+      Optional<ObjectNode> there = Optional.ofNullable(view.pvcs().get(pvc));
       if (there.map(Json::terminating).orElse(false)) {
         return false;
       }
       if (there.isEmpty()) {
-        changes.add(createClaim(template, ordinal));
+        changes.add(createPvc(template, ordinal));
       }
     }
     Note created = note(Note.Type.Normal, "SuccessfulCreate", done("create", ordinal));
@@ -154,12 +154,12 @@ final class StatefulSets {
     return false;
   }
 
-  private Change createClaim(ObjectNode template, int ordinal) {
+  private Change createPvc(ObjectNode template, int ordinal) {
     String message =
         "create Claim %s Pod %s in StatefulSet %s success"
             .formatted(view.claimName(template, ordinal), view.podName(ordinal), view.name());
     return new Change.Create(
-        PodTemplate.claim(view, template, ordinal),
+        PodTemplate.pvc(view, template, ordinal),
         List.of(note(Note.Type.Normal, "SuccessfulCreate", message)));
   }
 
@@ -227,9 +227,9 @@ final class StatefulSets {
     return note(Note.Type.Normal, "SuccessfulDelete", done("delete", ordinal(pod)));
   }
 
-  private String done(String verb, int ordinal) {
+  private String done(String action, int ordinal) {
     return "%s Pod %s in StatefulSet %s successful"
-        .formatted(verb, view.podName(ordinal), view.name());
+        .formatted(action, view.podName(ordinal), view.name());
   }
 
   private Note note(Note.Type type, String reason, String message) {

@@ -25,10 +25,10 @@ public interface VolumeStorage extends AutoCloseable {
   String provisioner();
 
   /** Creates the volume of a directory if it is missing, and makes the directory show its files. */
-  void make(Path folder) throws IOException;
+  void make(Path directory) throws IOException;
 
   /** Deletes the volume of a directory with its files. */
-  void delete(Path folder) throws IOException;
+  void delete(Path directory) throws IOException;
 
   /** Ends it. The volumes stay. */
   @Override

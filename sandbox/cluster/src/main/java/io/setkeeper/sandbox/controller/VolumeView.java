@@ -7,7 +7,7 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * A snapshot of the cluster's volumes.
  *
- * @param claims all PVCs
+ * @param pvcs all PVCs
  * @param volumes all PersistentVolumes
  * @param classes all StorageClasses
  * @param pods all pods
@@ -15,7 +15,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param stored the provisioner that has a storage of its own here; empty if none has
  */
 record VolumeView(
-    List<ObjectNode> claims,
+    List<ObjectNode> pvcs,
     List<ObjectNode> volumes,
     List<ObjectNode> classes,
     List<ObjectNode> pods,

@@ -39,27 +39,27 @@ final class Volumes {
   /** The changes that are due now. */
   static List<Change> decide(VolumeView view) {
     Volumes volumes = new Volumes(view);
-    view.claims().forEach(volumes::claim);
+    view.pvcs().forEach(volumes::pvc);
     view.volumes().forEach(volumes::volume);
     return List.copyOf(volumes.changes);
   }
 
-  private void claim(ObjectNode claim) {
-    if (Json.terminating(claim)) {
-      if (Meta.finalizers(claim).contains(IN_USE) && !used(claim)) {
-        changes.add(new Change.Update(withFinalizers(claim, false)));
+  private void pvc(ObjectNode pvc) {
+    if (Json.terminating(pvc)) {
+      if (Meta.finalizers(pvc).contains(IN_USE) && !used(pvc)) {
+        changes.add(new Change.Update(withFinalizers(pvc, false)));
       }
       return;
     }
-    Optional<ObjectNode> volume = volumeOf(claim);
+    Optional<ObjectNode> volume = volumeOf(pvc);
     if (volume.isEmpty()) {
-      bindOrProvision(claim);
-    } else if (Json.text(claim, "spec", "volumeName").isEmpty()) {
-      changes.add(new Change.Update(named(claim, volume.get())));
-    } else if (!Json.text(claim, "status", "phase").equals("Bound")) {
-      changes.add(new Change.UpdateStatus(bound(claim, volume.get())));
+      bindOrProvision(pvc);
+    } else if (Json.text(pvc, "spec", "volumeName").isEmpty()) {
+      changes.add(new Change.Update(named(pvc, volume.get())));
+    } else if (!Json.text(pvc, "status", "phase").equals("Bound")) {
+      changes.add(new Change.UpdateStatus(bound(pvc, volume.get())));
     } else {
-      grow(claim, volume.get());
+      grow(pvc, volume.get());
     }
   }
 
@@ -67,23 +67,20 @@ final class Volumes {
    * Gives a volume the storage that its PVC asks for by now. A directory has as much as the disk,
    * so only the figures grow: those of the volume first, and then those of the PVC.
    */
-  private void grow(ObjectNode claim, ObjectNode volume) {
-    Quantity wanted = quantity(claim, "spec", "resources", "requests", "storage");
+  private void grow(ObjectNode pvc, ObjectNode volume) {
+    Quantity wanted = quantity(pvc, "spec", "resources", "requests", "storage");
     if (wanted.compareTo(quantity(volume, "spec", "capacity", "storage")) > 0) {
       if (!view.stored().isEmpty()
           && Meta.annotation(volume, PROVISIONED_BY).equals(view.stored())) {
         changes.add(
-            say(
-                claim,
-                "VolumeResizeFailed",
-                "the volumes of this storage can't grow in a sandbox"));
+            say(pvc, "VolumeResizeFailed", "the volumes of this storage can't grow in a sandbox"));
         return;
       }
       ObjectNode grown = volume.deepCopy();
       Json.with(grown, "spec", "capacity").put("storage", wanted.text());
       changes.add(new Change.Update(grown));
-    } else if (wanted.compareTo(quantity(claim, "status", "capacity", "storage")) > 0) {
-      changes.add(new Change.UpdateStatus(bound(claim, volume)));
+    } else if (wanted.compareTo(quantity(pvc, "status", "capacity", "storage")) > 0) {
+      changes.add(new Change.UpdateStatus(bound(pvc, volume)));
     }
   }
 
@@ -95,51 +92,51 @@ final class Volumes {
    * Whether a pod still uses the PVC, which then keeps its directory. A pod that has ended does not
    * count.
    */
-  private boolean used(ObjectNode claim) {
+  private boolean used(ObjectNode pvc) {
     return view.pods().stream()
         .filter(
             pod ->
-                Json.namespace(pod).equals(Json.namespace(claim)) && !new PodObject(pod).hasEnded())
-        .anyMatch(pod -> new PodObject(pod).claims().contains(Json.name(claim)));
+                Json.namespace(pod).equals(Json.namespace(pvc)) && !new PodObject(pod).hasEnded())
+        .anyMatch(pod -> new PodObject(pod).pvcs().contains(Json.name(pvc)));
   }
 
-  private Optional<ObjectNode> volumeOf(ObjectNode claim) {
+  private Optional<ObjectNode> volumeOf(ObjectNode pvc) {
     return view.volumes().stream()
-        .filter(v -> Json.text(v, "spec", "claimRef", "uid").equals(Json.uid(claim)))
+        .filter(v -> Json.text(v, "spec", "claimRef", "uid").equals(Json.uid(pvc)))
         .findFirst();
   }
 
   /** A PVC gets the volume that is reserved for its name. */
-  private void bindOrProvision(ObjectNode claim) {
-    String wanted = Json.text(claim, "spec", "volumeName");
+  private void bindOrProvision(ObjectNode pvc) {
+    String wanted = Json.text(pvc, "spec", "volumeName");
     Optional<ObjectNode> reserved =
         view.volumes().stream()
             .filter(it -> wanted.isEmpty() || wanted.equals(Json.name(it)))
-            .filter(it -> isReservedFor(Json.at(it, "spec", "claimRef"), claim))
+            .filter(it -> isReservedFor(Json.at(it, "spec", "claimRef"), pvc))
             .findFirst();
     if (reserved.isPresent()) {
       ObjectNode volume = reserved.get().deepCopy();
-      Json.with(volume, "spec").set("claimRef", reference(claim));
-      changes.add(new Change.Update(named(claim, volume)));
+      Json.with(volume, "spec").set("claimRef", reference(pvc));
+      changes.add(new Change.Update(named(pvc, volume)));
       changes.add(new Change.Update(volume));
     } else if (view.volumes().stream()
         .noneMatch(it -> Json.name(it).equals(wanted) && Json.has(it, "spec", "claimRef"))) {
-      provision(claim);
+      provision(pvc);
     }
   }
 
-  private static boolean isReservedFor(JsonNode reference, ObjectNode claim) {
+  private static boolean isReservedFor(JsonNode reference, ObjectNode pvc) {
     return Json.text(reference, "uid").isEmpty()
-        && Meta.key(claim)
+        && Meta.key(pvc)
             .equals(Json.text(reference, "namespace") + "/" + Json.text(reference, "name"));
   }
 
-  private void provision(ObjectNode claim) {
-    Optional<String> name = className(claim);
+  private void provision(ObjectNode pvc) {
+    Optional<String> name = className(pvc);
     if (name.isEmpty()) {
       changes.add(
           say(
-              claim,
+              pvc,
               "FailedBinding",
               "no persistent volumes available for this claim and no storage class is set"));
       return;
@@ -149,18 +146,18 @@ final class Volumes {
     if (found.isEmpty()) {
       changes.add(
           say(
-              claim,
+              pvc,
               "ProvisioningFailed",
               "storageclass.storage.k8s.io \"%s\" not found".formatted(name.get())));
       return;
     }
     boolean late =
-        Json.text(found.get(), "volumeBindingMode").equals("WaitForFirstConsumer") && !used(claim);
+        Json.text(found.get(), "volumeBindingMode").equals("WaitForFirstConsumer") && !used(pvc);
     if (late) {
       changes.add(
           new Change.Say(
               new Note(
-                  claim,
+                  pvc,
                   "",
                   COMPONENT,
                   Note.Type.Normal,
@@ -169,22 +166,22 @@ final class Volumes {
                   true)));
       return;
     }
-    Path folder = folder(claim);
-    changes.add(new Change.MakeFolder(folder, Json.text(found.get(), "provisioner")));
+    Path directory = directory(pvc);
+    changes.add(new Change.MakeDirectory(directory, Json.text(found.get(), "provisioner")));
     changes.add(
         new Change.Create(
-            newVolume(claim, found.get(), folder), List.of(succeeded(claim, found.get()))));
+            newVolume(pvc, found.get(), directory), List.of(succeeded(pvc, found.get()))));
   }
 
   /**
    * The name of the PVC's StorageClass: from its field, from the old annotation, or the cluster's
    * default class.
    */
-  private Optional<String> className(ObjectNode claim) {
-    if (Json.has(claim, "spec", "storageClassName")) {
-      return Fields.optional(claim, "spec", "storageClassName");
+  private Optional<String> className(ObjectNode pvc) {
+    if (Json.has(pvc, "spec", "storageClassName")) {
+      return Fields.optional(pvc, "spec", "storageClassName");
     }
-    return Optional.of(Meta.annotation(claim, BETA_CLASS))
+    return Optional.of(Meta.annotation(pvc, BETA_CLASS))
         .filter(name -> !name.isEmpty())
         .or(
             () ->
@@ -195,52 +192,53 @@ final class Volumes {
                     .findFirst());
   }
 
-  private Note succeeded(ObjectNode claim, ObjectNode storageClass) {
+  private Note succeeded(ObjectNode pvc, ObjectNode storageClass) {
     String provisioner = Json.text(storageClass, "provisioner");
-    boolean stored = provisioner.equals(FOLDERS) || provisioner.equals(view.stored());
+    boolean stored = provisioner.equals(DIRECTORIES) || provisioner.equals(view.stored());
     String name = provisioner.equals("kubernetes.io/glusterfs") ? "Gluster" : provisioner;
     String what = stored ? "" : ": a directory stands in for " + name;
     return Note.happened(
-        claim,
+        pvc,
         provisioner,
         Note.Type.Normal,
         "ProvisioningSucceeded",
-        "Successfully provisioned volume " + volumeName(claim) + what);
+        "Successfully provisioned volume " + volumeName(pvc) + what);
   }
 
   /** The provisioner of the sandbox's own StorageClass. */
-  static final String FOLDERS = "setkeeper.io/folder";
+  static final String DIRECTORIES = "setkeeper.io/folder";
 
-  private static String volumeName(ObjectNode claim) {
-    return "pvc-" + Json.uid(claim);
+  private static String volumeName(ObjectNode pvc) {
+    return "pvc-" + Json.uid(pvc);
   }
 
   /**
    * The directory for a new volume. It has the PVC's name, so that users can find it. If a retained
-   * volume of an earlier claim has that directory, the name gets a suffix.
+   * volume of an earlier PVC has that directory, the name gets a suffix.
    */
-  private Path folder(ObjectNode claim) {
-    Path folder = view.root().resolve(Json.namespace(claim)).resolve(Json.name(claim));
-    boolean taken = view.volumes().stream().anyMatch(v -> folderOf(v).equals(folder.toString()));
+  private Path directory(ObjectNode pvc) {
+    Path directory = view.root().resolve(Json.namespace(pvc)).resolve(Json.name(pvc));
+    boolean taken =
+        view.volumes().stream().anyMatch(v -> directoryOf(v).equals(directory.toString()));
     return taken
-        ? folder.resolveSibling(Json.name(claim) + "-" + Json.uid(claim).substring(0, 8))
-        : folder;
+        ? directory.resolveSibling(Json.name(pvc) + "-" + Json.uid(pvc).substring(0, 8))
+        : directory;
   }
 
-  private static String folderOf(ObjectNode volume) {
+  private static String directoryOf(ObjectNode volume) {
     return Json.text(volume, "spec", "hostPath", "path");
   }
 
-  private static ObjectNode newVolume(ObjectNode claim, ObjectNode storageClass, Path folder) {
-    ObjectNode volume = Meta.create("v1", "PersistentVolume", "", volumeName(claim));
+  private static ObjectNode newVolume(ObjectNode pvc, ObjectNode storageClass, Path directory) {
+    ObjectNode volume = Meta.create("v1", "PersistentVolume", "", volumeName(pvc));
     Json.with(volume, "metadata", "annotations")
         .put(PROVISIONED_BY, Json.text(storageClass, "provisioner"));
     ObjectNode spec = Json.with(volume, "spec");
-    spec.set("accessModes", Json.at(claim, "spec", "accessModes").deepCopy());
+    spec.set("accessModes", Json.at(pvc, "spec", "accessModes").deepCopy());
     Json.with(spec, "capacity")
-        .put("storage", Json.text(claim, "spec", "resources", "requests", "storage"));
-    spec.set("claimRef", reference(claim));
-    Json.with(spec, "hostPath").put("path", folder.toString()).put("type", "DirectoryOrCreate");
+        .put("storage", Json.text(pvc, "spec", "resources", "requests", "storage"));
+    spec.set("claimRef", reference(pvc));
+    Json.with(spec, "hostPath").put("path", directory.toString()).put("type", "DirectoryOrCreate");
     spec.put(
         "persistentVolumeReclaimPolicy",
         Fields.optional(storageClass, "reclaimPolicy").orElse("Delete"));
@@ -249,26 +247,26 @@ final class Volumes {
     return volume;
   }
 
-  private static ObjectNode reference(ObjectNode claim) {
+  private static ObjectNode reference(ObjectNode pvc) {
     return Json.object()
         .put("apiVersion", "v1")
         .put("kind", "PersistentVolumeClaim")
-        .put("name", Json.name(claim))
-        .put("namespace", Json.namespace(claim))
-        .put("uid", Json.uid(claim));
+        .put("name", Json.name(pvc))
+        .put("namespace", Json.namespace(pvc))
+        .put("uid", Json.uid(pvc));
   }
 
-  private static ObjectNode named(ObjectNode claim, ObjectNode volume) {
-    ObjectNode changed = withFinalizers(claim, true);
+  private static ObjectNode named(ObjectNode pvc, ObjectNode volume) {
+    ObjectNode changed = withFinalizers(pvc, true);
     Json.with(changed, "spec").put("volumeName", Json.name(volume));
     Json.with(changed, "metadata", "annotations").put("pv.kubernetes.io/bind-completed", "yes");
     return changed;
   }
 
-  private static ObjectNode withFinalizers(ObjectNode claim, boolean inUse) {
-    ObjectNode changed = claim.deepCopy();
+  private static ObjectNode withFinalizers(ObjectNode pvc, boolean inUse) {
+    ObjectNode changed = pvc.deepCopy();
     ArrayNode finalizers = Json.array();
-    Meta.finalizers(claim).stream().filter(f -> !f.equals(IN_USE)).forEach(finalizers::add);
+    Meta.finalizers(pvc).stream().filter(f -> !f.equals(IN_USE)).forEach(finalizers::add);
     if (inUse) {
       finalizers.add(IN_USE);
     }
@@ -276,8 +274,8 @@ final class Volumes {
     return changed;
   }
 
-  private static ObjectNode bound(ObjectNode claim, ObjectNode volume) {
-    ObjectNode changed = claim.deepCopy();
+  private static ObjectNode bound(ObjectNode pvc, ObjectNode volume) {
+    ObjectNode changed = pvc.deepCopy();
     ObjectNode status = Json.with(changed, "status").put("phase", "Bound");
     status.set("accessModes", Json.at(volume, "spec", "accessModes").deepCopy());
     status.set("capacity", Json.at(volume, "spec", "capacity").deepCopy());
@@ -294,7 +292,7 @@ final class Volumes {
       phase(volume, "Available");
       return;
     }
-    boolean claimed = view.claims().stream().anyMatch(c -> Json.uid(c).equals(uid));
+    boolean claimed = view.pvcs().stream().anyMatch(c -> Json.uid(c).equals(uid));
     if (claimed) {
       phase(volume, "Bound");
     } else if (Json.text(volume, "spec", "persistentVolumeReclaimPolicy").equals("Delete")) {
@@ -310,9 +308,9 @@ final class Volumes {
    */
   private void reclaim(ObjectNode volume) {
     Path root = view.root().normalize();
-    Path folder = Path.of(folderOf(volume)).normalize();
-    if (folder.startsWith(root) && !folder.equals(root)) {
-      changes.add(new Change.DeleteFolder(folder, Meta.annotation(volume, PROVISIONED_BY)));
+    Path directory = Path.of(directoryOf(volume)).normalize();
+    if (directory.startsWith(root) && !directory.equals(root)) {
+      changes.add(new Change.DeleteDirectory(directory, Meta.annotation(volume, PROVISIONED_BY)));
       changes.add(new Change.Delete(volume, List.of()));
     } else {
       phase(volume, "Failed");
@@ -327,7 +325,7 @@ final class Volumes {
     }
   }
 
-  private static Change say(ObjectNode claim, String reason, String message) {
-    return new Change.Say(Note.warning(claim, COMPONENT, reason, message));
+  private static Change say(ObjectNode pvc, String reason, String message) {
+    return new Change.Say(Note.warning(pvc, COMPONENT, reason, message));
   }
 }

@@ -59,9 +59,9 @@ public final class Writer {
         delete(delete);
         delete.notes().forEach(recorder::write);
       }
-      case Change.MakeFolder make -> make(make.folder(), storageOf(make.provisioner()));
-      case Change.DeleteFolder delete ->
-          deleteTree(delete.folder(), storageOf(delete.provisioner()));
+      case Change.MakeDirectory make -> make(make.directory(), storageOf(make.provisioner()));
+      case Change.DeleteDirectory delete ->
+          deleteTree(delete.directory(), storageOf(delete.provisioner()));
       case Change.Requeue _ -> {}
       case Change.Say say -> recorder.write(say.note());
     }
@@ -84,24 +84,24 @@ public final class Writer {
     return storage.filter(its -> its.provisioner().equals(provisioner));
   }
 
-  private static void make(Path folder, Optional<VolumeStorage> storage) {
+  private static void make(Path directory, Optional<VolumeStorage> storage) {
     try {
       if (storage.isPresent()) {
-        storage.get().make(folder);
+        storage.get().make(directory);
       } else {
-        Files.createDirectories(folder);
+        Files.createDirectories(directory);
       }
     } catch (IOException e) {
       throw new UncheckedIOException("cannot make the directory of a volume: " + e.getMessage(), e);
     }
   }
 
-  private static void deleteTree(Path folder, Optional<VolumeStorage> storage) {
+  private static void deleteTree(Path directory, Optional<VolumeStorage> storage) {
     try {
       if (storage.isPresent()) {
-        storage.get().delete(folder);
+        storage.get().delete(directory);
       } else {
-        FileTree.delete(folder);
+        FileTree.delete(directory);
       }
     } catch (IOException e) {
       throw new UncheckedIOException(

@@ -19,7 +19,7 @@ import java.util.Optional;
  * @param args the arguments
  * @param environment the complete environment, as a kubelet sets it
  * @param mounts the directory or file on this machine for each mountPath
- * @param folder the container's own directory, to which nothing else writes
+ * @param directory the container's own directory, to which nothing else writes
  */
 public record ContainerRequest(
     String namespace,
@@ -31,7 +31,7 @@ public record ContainerRequest(
     List<String> args,
     Map<String, String> environment,
     Map<String, Path> mounts,
-    Path folder) {
+    Path directory) {
 
   /** Copies the collections. */
   public ContainerRequest {

@@ -10,14 +10,14 @@ import java.util.Map;
  * @param kind how the program resolves host names
  * @param command the program and its arguments
  * @param environment the environment, without the variables that name lookup adds
- * @param folders the directories to create before the start
+ * @param directories the directories to create before the start
  * @param warnings the container's settings that were not applied; written as Events
  */
 public record Launch(
     Kind kind,
     List<String> command,
     Map<String, String> environment,
-    List<Path> folders,
+    List<Path> directories,
     List<String> warnings) {
 
   /** How a program resolves host names. */
@@ -35,7 +35,7 @@ public record Launch(
   public Launch {
     command = List.copyOf(command);
     environment = Map.copyOf(environment);
-    folders = List.copyOf(folders);
+    directories = List.copyOf(directories);
     warnings = List.copyOf(warnings);
   }
 }

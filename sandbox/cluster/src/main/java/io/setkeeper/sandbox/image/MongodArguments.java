@@ -3,8 +3,8 @@ package io.setkeeper.sandbox.image;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.ContainerFiles;
-import io.setkeeper.manifests.template.Mongod;
 import io.setkeeper.manifests.template.MongodOption;
+import io.setkeeper.manifests.template.MongodSpec;
 import io.setkeeper.manifests.template.RemovedOptions;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,11 +21,11 @@ import tools.jackson.databind.node.ObjectNode;
  * machine with others. The entries of its config file become arguments, too.
  *
  * @param arguments the arguments, without the program
- * @param dataFolder the directory for {@code --dbpath}; empty for a mongos
+ * @param dataDirectory the directory for {@code --dbpath}; empty for a mongos
  * @param warnings messages about options that were left out
  */
 public record MongodArguments(
-    List<String> arguments, Optional<Path> dataFolder, List<String> warnings) {
+    List<String> arguments, Optional<Path> dataDirectory, List<String> warnings) {
   private static final String ROUTER_QUIESCE = "mongosShutdownTimeoutMillisForSignaledShutdown";
 
   /** The options that the node sets itself, and those that it has no use for. */
@@ -49,8 +49,8 @@ public record MongodArguments(
 
   static MongodArguments of(ContainerRequest request, boolean standIn) {
     Container container = container(request);
-    Optional<Mongod> router = Mongod.routerOf(container, path -> file(request, path));
-    Mongod mongod = router.orElseGet(() -> read(request, container));
+    Optional<MongodSpec> router = MongodSpec.routerOf(container, path -> file(request, path));
+    MongodSpec mongod = router.orElseGet(() -> read(request, container));
     List<String> kept = new ArrayList<>();
     List<String> refused = new ArrayList<>();
     List<String> unknown = new ArrayList<>();
@@ -78,12 +78,12 @@ public record MongodArguments(
     Optional<Path> data =
         router.isPresent()
             ? Optional.empty()
-            : Optional.of(dataFolder(request, mongod.dataFolder()));
-    data.ifPresent(folder -> kept.addAll(List.of("--dbpath", folder.toString())));
+            : Optional.of(dataDirectory(request, mongod.dataDirectory()));
+    data.ifPresent(directory -> kept.addAll(List.of("--dbpath", directory.toString())));
     kept.addAll(List.of("--bind_ip", request.address()));
     if (!standIn) {
-      // By default all servers would share /tmp/mongodb-27017.sock, and the path of a folder in the
-      // sandbox may be too long for a socket.
+      // By default all servers would share /tmp/mongodb-27017.sock, and the path of a directory in
+      // the sandbox may be too long for a socket.
       kept.add("--nounixsocket");
       kept.addAll(router.isPresent() ? quickShutdown(kept) : smallCache(kept));
     }
@@ -91,7 +91,7 @@ public record MongodArguments(
   }
 
   boolean areOfRouter() {
-    return dataFolder.isEmpty();
+    return dataDirectory.isEmpty();
   }
 
   private static Container container(ContainerRequest request) {
@@ -107,9 +107,9 @@ public record MongodArguments(
     return new Container("containers", 0, container);
   }
 
-  private static Mongod read(ContainerRequest request, Container container) {
-    Mongod mongod =
-        Mongod.of(container, path -> file(request, path))
+  private static MongodSpec read(ContainerRequest request, Container container) {
+    MongodSpec mongod =
+        MongodSpec.of(container, path -> file(request, path))
             .orElseThrow(() -> cannotRun(request, String.join(" ", words(request))));
     if (mongod.options().isEmpty() && !mongod.gaps().isEmpty()) {
       throw cannotRun(request, String.join(" ", words(request)));
@@ -180,8 +180,8 @@ public record MongodArguments(
    * The data directory: the volume that is mounted at this path, or a directory of the container's
    * own.
    */
-  private static Path dataFolder(ContainerRequest request, String path) {
-    return request.mounted(path).orElseGet(() -> request.folder().resolve("data"));
+  private static Path dataDirectory(ContainerRequest request, String path) {
+    return request.mounted(path).orElseGet(() -> request.directory().resolve("data"));
   }
 
   /** Replaces a path in a mounted volume by the path on this machine. */

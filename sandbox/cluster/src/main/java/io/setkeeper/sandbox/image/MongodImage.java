@@ -59,7 +59,7 @@ public record MongodImage(List<String> command, boolean jvm, List<String> parame
         jvm ? Launch.Kind.JVM : Launch.Kind.NATIVE,
         all,
         request.environment(),
-        Stream.concat(Stream.of(request.folder()), arguments.dataFolder().stream()).toList(),
+        Stream.concat(Stream.of(request.directory()), arguments.dataDirectory().stream()).toList(),
         arguments.warnings());
   }
 

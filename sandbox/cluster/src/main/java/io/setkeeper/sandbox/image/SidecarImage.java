@@ -58,6 +58,6 @@ public record SidecarImage(List<String> command, Optional<SharedProgram> program
                     + request.image()
                     + " is ignored: the sandbox runs Setkeeper's sidecar instead");
     return new Launch(
-        Launch.Kind.JVM, words, request.environmentHere(), List.of(request.folder()), warnings);
+        Launch.Kind.JVM, words, request.environmentHere(), List.of(request.directory()), warnings);
   }
 }

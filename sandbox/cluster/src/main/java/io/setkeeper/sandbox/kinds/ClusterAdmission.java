@@ -15,7 +15,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The admission checks and allocators of a real API server. The namespace must exist and must not
- * be terminating. Services get an address, and claims get the default StorageClass.
+ * be terminating. Services get an address, and PVCs get the default StorageClass.
  *
  * @param serviceAddresses the first three numbers of the services' addresses, such as {@code
  *     127.3.4}
@@ -101,16 +101,16 @@ public record ClusterAdmission(String serviceAddresses) implements Admission {
     Json.list(spec, "clusterIPs").removeAll().add(free);
   }
 
-  private static void storageClass(ObjectStore store, ObjectNode claim) {
+  private static void storageClass(ObjectStore store, ObjectNode pvc) {
     boolean named =
-        Json.has(claim, "spec", "storageClassName")
-            || Json.has(claim, "metadata", "annotations", CLASS);
+        Json.has(pvc, "spec", "storageClassName")
+            || Json.has(pvc, "metadata", "annotations", CLASS);
     Stream<ObjectNode> classes = store.all(Kinds.STORAGE_CLASS, "").stream();
     if (!named) {
       classes
           .filter(c -> Json.text(c, "metadata", "annotations", DEFAULT_CLASS).equals("true"))
           .findFirst()
-          .ifPresent(c -> Json.with(claim, "spec").put("storageClassName", Json.name(c)));
+          .ifPresent(c -> Json.with(pvc, "spec").put("storageClassName", Json.name(c)));
     }
   }
 }

@@ -76,8 +76,8 @@ public final class Kinds {
   public static final ResourceType PERSISTENT_VOLUME_CLAIM =
       Entry.of(Kind.PERSISTENT_VOLUME_CLAIM)
           .with(STATUS)
-          .rules(new StorageRules.Claim())
-          .columns(OtherColumns.CLAIM)
+          .rules(new StorageRules.Pvc())
+          .columns(OtherColumns.PVC)
           .done();
   public static final ResourceType EVENT =
       Entry.of(Kind.EVENT)

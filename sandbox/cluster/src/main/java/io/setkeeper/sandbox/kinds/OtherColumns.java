@@ -37,22 +37,22 @@ final class OtherColumns {
           text("Access Modes", volume -> modes(Json.at(volume, "spec", "accessModes"))),
           at("Reclaim Policy", "spec", "persistentVolumeReclaimPolicy"),
           text("Status", volume -> phase(volume)),
-          text("Claim", OtherColumns::claim),
+          text("Claim", OtherColumns::pvc),
           text("StorageClass", OtherColumns::storageClass),
           text("VolumeAttributesClass", volume -> "<unset>"),
           at("Reason", "status", "reason"),
           AGE,
           wide(at("VolumeMode", "spec", "volumeMode")));
 
-  static final List<Column> CLAIM =
+  static final List<Column> PVC =
       List.of(
           NAME,
-          text("Status", claim -> phase(claim)),
+          text("Status", pvc -> phase(pvc)),
           at("Volume", "spec", "volumeName"),
           at("Capacity", "status", "capacity", "storage"),
-          text("Access Modes", claim -> modes(Json.at(claim, "status", "accessModes"))),
+          text("Access Modes", pvc -> modes(Json.at(pvc, "status", "accessModes"))),
           text("StorageClass", OtherColumns::storageClass),
-          text("VolumeAttributesClass", claim -> "<unset>"),
+          text("VolumeAttributesClass", pvc -> "<unset>"),
           AGE,
           wide(at("VolumeMode", "spec", "volumeMode")));
 
@@ -142,7 +142,7 @@ final class OtherColumns {
         .collect(Collectors.joining(","));
   }
 
-  private static String claim(ObjectNode volume) {
+  private static String pvc(ObjectNode volume) {
     String name = Json.text(volume, "spec", "claimRef", "name");
     return name.isEmpty() ? "" : Json.text(volume, "spec", "claimRef", "namespace") + "/" + name;
   }

@@ -25,9 +25,9 @@ record PodSpecCheck(String field, Causes causes) {
   /**
    * Checks the spec.
    *
-   * @param claims the names of volumes that are defined elsewhere: a StatefulSet's claim templates
+   * @param pvcs the names of volumes that are defined elsewhere: a StatefulSet's claim templates
    */
-  void check(JsonNode spec, Set<String> claims) {
+  void check(JsonNode spec, Set<String> pvcs) {
     List<ObjectNode> containers = Fields.objects(spec, "containers");
     if (containers.isEmpty()) {
       causes.required(field + ".containers", "");
@@ -36,7 +36,7 @@ record PodSpecCheck(String field, Causes causes) {
         Fields.objects(spec, "volumes").stream()
             .map(volume -> Json.text(volume, "name"))
             .collect(Collectors.toCollection(HashSet::new));
-    volumes.addAll(claims);
+    volumes.addAll(pvcs);
     Set<String> names = new HashSet<>();
     containers(containers, field + ".containers", volumes, names);
     containers(Fields.objects(spec, "initContainers"), field + ".initContainers", volumes, names);

@@ -70,11 +70,11 @@ final class StatefulSetRules implements Rules {
     if (Json.at(spec, "template", "spec") instanceof ObjectNode pod) {
       PodSpecs.defaults(pod);
     }
-    for (ObjectNode claim : Fields.objects(spec, "volumeClaimTemplates")) {
-      Json.preset(claim, "apiVersion", "v1");
-      Json.preset(claim, "kind", "PersistentVolumeClaim");
-      Json.preset(Json.with(claim, "spec"), "volumeMode", "Filesystem");
-      Json.preset(Json.with(claim, "status"), "phase", "Pending");
+    for (ObjectNode pvc : Fields.objects(spec, "volumeClaimTemplates")) {
+      Json.preset(pvc, "apiVersion", "v1");
+      Json.preset(pvc, "kind", "PersistentVolumeClaim");
+      Json.preset(Json.with(pvc, "spec"), "volumeMode", "Filesystem");
+      Json.preset(Json.with(pvc, "status"), "phase", "Pending");
     }
   }
 

@@ -9,7 +9,7 @@ import java.util.Set;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The rules for claims, volumes and StorageClasses. */
+/** The rules for PVCs, volumes and StorageClasses. */
 final class StorageRules {
   private static final Set<String> MODES =
       Set.of("ReadWriteOnce", "ReadOnlyMany", "ReadWriteMany", "ReadWriteOncePod");
@@ -29,29 +29,29 @@ final class StorageRules {
   }
 
   /** The storage that a PVC asks for. */
-  static Quantity requested(JsonNode claim) {
-    return Quantity.parse(Json.text(claim, "spec", "resources", "requests", "storage"))
+  static Quantity requested(JsonNode pvc) {
+    return Quantity.parse(Json.text(pvc, "spec", "resources", "requests", "storage"))
         .orElse(Quantity.NONE);
   }
 
   /** The rules for PersistentVolumeClaims. */
-  static final class Claim implements Rules {
+  static final class Pvc implements Rules {
     private static final List<String> CHANGEABLE =
         List.of("resources", "volumeAttributesClassName");
 
     @Override
-    public void onCreate(ObjectNode claim) {
-      claim.putObject("status").put("phase", "Pending");
+    public void onCreate(ObjectNode pvc) {
+      pvc.putObject("status").put("phase", "Pending");
     }
 
     @Override
-    public void defaults(ObjectNode claim) {
-      Json.preset(Json.with(claim, "spec"), "volumeMode", "Filesystem");
+    public void defaults(ObjectNode pvc) {
+      Json.preset(Json.with(pvc, "spec"), "volumeMode", "Filesystem");
     }
 
     @Override
-    public void validate(ObjectNode claim, Causes causes) {
-      JsonNode spec = Json.at(claim, "spec");
+    public void validate(ObjectNode pvc, Causes causes) {
+      JsonNode spec = Json.at(pvc, "spec");
       accessModes(spec, causes);
       if (!Json.has(spec, "resources", "requests", "storage")) {
         causes.required("spec.resources[storage]", "");

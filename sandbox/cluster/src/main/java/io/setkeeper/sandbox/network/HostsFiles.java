@@ -24,8 +24,8 @@ public record HostsFiles(Path replaced, Path overwritten) {
    */
   private static final int STEP = 64 * 1024;
 
-  public static HostsFiles in(Path folder) {
-    return new HostsFiles(folder.resolve("hosts"), folder.resolve("hosts.mounted"));
+  public static HostsFiles in(Path directory) {
+    return new HostsFiles(directory.resolve("hosts"), directory.resolve("hosts.mounted"));
   }
 
   void write(String content) {

@@ -43,10 +43,11 @@ public sealed interface NameLookup {
   }
 
   private static Optional<Path> library() {
-    for (Path folder : LIBRARIES) {
-      try (Stream<Path> files = Files.isDirectory(folder) ? Files.list(folder) : Stream.empty()) {
+    for (Path directory : LIBRARIES) {
+      try (Stream<Path> files =
+          Files.isDirectory(directory) ? Files.list(directory) : Stream.empty()) {
         Optional<Path> found =
-            Stream.concat(Stream.of(folder), files.filter(f -> f.toString().endsWith("-gnu")))
+            Stream.concat(Stream.of(directory), files.filter(f -> f.toString().endsWith("-gnu")))
                 .map(f -> f.resolve("libnss_wrapper.so"))
                 .filter(Files::isRegularFile)
                 .findFirst();
@@ -54,7 +55,7 @@ public sealed interface NameLookup {
           return found;
         }
       } catch (IOException e) {
-        LOG.debug("not readable: {}", folder, e);
+        LOG.debug("not readable: {}", directory, e);
       }
     }
     return Optional.empty();
@@ -119,6 +120,6 @@ public sealed interface NameLookup {
   }
 
   private static Launch with(Launch launch, List<String> command, Map<String, String> environment) {
-    return new Launch(launch.kind(), command, environment, launch.folders(), launch.warnings());
+    return new Launch(launch.kind(), command, environment, launch.directories(), launch.warnings());
   }
 }

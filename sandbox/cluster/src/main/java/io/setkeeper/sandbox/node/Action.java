@@ -210,7 +210,7 @@ sealed interface Action {
                 List.of());
         Launch launch = context.lookup().apply(plain, context.names().files());
         Programs.check(plain.command().getFirst());
-        process = ProcessGroups.start(launch, target.folder());
+        process = ProcessGroups.start(launch, target.directory());
       } catch (IOException | CannotRunException e) {
         return Optional.of(Optional.ofNullable(e.getMessage()).orElse(e.toString()));
       }

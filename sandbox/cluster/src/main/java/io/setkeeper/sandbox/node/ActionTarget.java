@@ -10,12 +10,12 @@ import tools.jackson.databind.node.ObjectNode;
  * @param pod its pod
  * @param address the pod's address
  * @param environment the container's environment
- * @param folder the container's working directory
+ * @param directory the container's working directory
  * @param context the node's context
  */
 record ActionTarget(
     ObjectNode pod,
     String address,
     Map<String, String> environment,
-    Path folder,
+    Path directory,
     NodeContext context) {}

@@ -28,18 +28,18 @@ final class ContainerProcess implements RunningContainer {
   /**
    * Starts the process.
    *
-   * @param folder the working directory
+   * @param directory the working directory
    * @param log the log for the process's output
    * @throws IOException the program is missing or not executable, or the disk is full
    */
-  static ContainerProcess start(Launch launch, Path folder, LogFile log, ProcessTable table)
+  static ContainerProcess start(Launch launch, Path directory, LogFile log, ProcessTable table)
       throws IOException {
-    for (Path wanted : launch.folders()) {
+    for (Path wanted : launch.directories()) {
       Files.createDirectories(wanted);
     }
     Programs.check(launch.command().getFirst());
-    log.startAnew();
-    Process process = ProcessGroups.start(launch, folder);
+    log.startNewFile();
+    Process process = ProcessGroups.start(launch, directory);
     table.add(process.toHandle());
     process.getOutputStream().close();
     // A platform thread: a blocking read from a pipe pins a virtual thread's carrier, and there are

@@ -77,7 +77,7 @@ final class ContainerRunner {
   }
 
   private Path workDirectory() {
-    return pod.folder().resolve(name());
+    return pod.directory().resolve(name());
   }
 
   /** Present if the container was started, and archives the oplog. */
@@ -250,12 +250,12 @@ final class ContainerRunner {
   private synchronized Optional<RunningContainer> start(
       Launch launch, Optional<SharedProgram> shared) throws IOException {
     if (!stopping) {
-      Path folder = workDirectory();
+      Path directory = workDirectory();
       process =
           Optional.of(
               shared.isPresent()
-                  ? SharedContainer.start(shared.get(), launch.environment(), folder, log)
-                  : ContainerProcess.start(launch, folder, log, pod.context().processes()));
+                  ? SharedContainer.start(shared.get(), launch.environment(), directory, log)
+                  : ContainerProcess.start(launch, directory, log, pod.context().processes()));
     }
     return stopping ? Optional.empty() : process;
   }

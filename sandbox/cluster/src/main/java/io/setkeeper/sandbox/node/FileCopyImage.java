@@ -58,7 +58,7 @@ public record FileCopyImage() implements ImageLauncher {
         Launch.Kind.NATIVE,
         List.of("/bin/sh", "-c", script),
         Map.of("PATH", System.getenv().getOrDefault("PATH", "/usr/bin:/bin")),
-        List.of(request.folder()),
+        List.of(request.directory()),
         List.of());
   }
 
@@ -102,7 +102,7 @@ public record FileCopyImage() implements ImageLauncher {
   }
 
   private static String path(String word, ContainerRequest request) {
-    Path own = request.folder().resolveSibling(PodData.VOLUMES).normalize();
+    Path own = request.directory().resolveSibling(PodData.VOLUMES).normalize();
     return request
         .mounted(word)
         .map(Path::normalize)

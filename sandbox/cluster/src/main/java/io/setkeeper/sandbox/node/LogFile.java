@@ -31,8 +31,8 @@ final class LogFile implements Closeable {
    *
    * @param limit the size in bytes at which a new file is started
    */
-  LogFile(Path folder, long limit) {
-    this.file = folder.resolve(NAME);
+  LogFile(Path directory, long limit) {
+    this.file = directory.resolve(NAME);
     this.limit = limit;
   }
 
@@ -46,7 +46,7 @@ final class LogFile implements Closeable {
   }
 
   /** Renames the current log to {@code log.previous} and starts a new one. */
-  synchronized void startAnew() throws IOException {
+  synchronized void startNewFile() throws IOException {
     out.close();
     Files.createDirectories(file.resolveSibling("."));
     if (Files.exists(file)) {
@@ -58,7 +58,7 @@ final class LogFile implements Closeable {
 
   synchronized void write(byte[] bytes, int length) throws IOException {
     if (size > 0 && size + length > limit) {
-      startAnew();
+      startNewFile();
     }
     out.write(bytes, 0, length);
     size += length;

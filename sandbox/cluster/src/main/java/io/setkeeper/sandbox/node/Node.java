@@ -148,13 +148,13 @@ public final class Node implements AutoCloseable {
 
   private List<List<Change>> schedule() {
     ObjectStore store = context.store();
-    Map<String, ObjectNode> claims =
+    Map<String, ObjectNode> pvcs =
         store.all(Kinds.PERSISTENT_VOLUME_CLAIM, "").stream()
             .collect(Collectors.toMap(Meta::key, Function.identity()));
     String name = context.settings().name();
     return Scheduler.decide(
         store.all(Kinds.POD, ""),
-        claims,
+        pvcs,
         name,
         store
             .find(Kinds.NODE, "", name)

@@ -11,12 +11,12 @@ import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The data that a pod has outside of claims: its emptyDirs, and what its containers write beside
+ * The data that a pod has outside of PVCs: its emptyDirs, and what its containers write beside
  * their volumes. It outlives a restart of a container and of the server, and not the pod.
  *
- * @param folder the pod's own directory
+ * @param directory the pod's own directory
  */
-record PodData(Path folder) {
+record PodData(Path directory) {
   /** The directory with the volumes that belong to the pod alone. */
   static final String VOLUMES = "volumes";
 
@@ -27,7 +27,7 @@ record PodData(Path folder) {
 
   /** Deletes everything except the containers' logs, because the pod is gone. */
   void delete() throws IOException {
-    for (Path part : children(folder)) {
+    for (Path part : children(directory)) {
       boolean isContainer = !part.endsWith(VOLUMES);
       for (Path path : children(part)) {
         if (!(isContainer && LogFile.is(path))) {
@@ -46,16 +46,16 @@ record PodData(Path folder) {
       if (!volume.has("emptyDir")) {
         FileTree.delete(
             PodDirectories.within(
-                folder.resolve(VOLUMES), Json.text(volume, "name"), "volume name"));
+                directory.resolve(VOLUMES), Json.text(volume, "name"), "volume name"));
       }
     }
   }
 
-  private static List<Path> children(Path folder) throws IOException {
-    if (!Files.isDirectory(folder)) {
+  private static List<Path> children(Path directory) throws IOException {
+    if (!Files.isDirectory(directory)) {
       return List.of();
     }
-    try (Stream<Path> children = Files.list(folder)) {
+    try (Stream<Path> children = Files.list(directory)) {
       return children.toList();
     }
   }

@@ -26,9 +26,9 @@ import tools.jackson.databind.node.ObjectNode;
  * ConfigMaps, Secrets and the downward API become files, written when a container starts. Those of
  * a Secret are written again when it changes.
  *
- * @param folder the pod's own directory
+ * @param directory the pod's own directory
  */
-record PodDirectories(Path folder) {
+record PodDirectories(Path directory) {
   /**
    * The directory or file for each mountPath of a container.
    *
@@ -61,9 +61,9 @@ record PodDirectories(Path folder) {
     }
   }
 
-  static Path within(Path folder, String name, String what) {
-    Path path = folder.resolve(name).normalize();
-    if (!path.startsWith(folder.normalize())) {
+  static Path within(Path directory, String name, String what) {
+    Path path = directory.resolve(name).normalize();
+    if (!path.startsWith(directory.normalize())) {
       throw new ConfigMissingException(
           "%s \"%s\" points outside its directory".formatted(what, name));
     }
@@ -71,7 +71,7 @@ record PodDirectories(Path folder) {
   }
 
   private Path path(ObjectNode pod, ObjectNode volume, Environment.Objects objects) {
-    Path own = within(folder.resolve(PodData.VOLUMES), Json.text(volume, "name"), "volume name");
+    Path own = within(directory.resolve(PodData.VOLUMES), Json.text(volume, "name"), "volume name");
     int added = new FilePermissions(pod, objects).addedMode();
     if (volume.has("persistentVolumeClaim")) {
       return claimed(Json.text(volume, "persistentVolumeClaim", "claimName"), objects);
@@ -103,7 +103,7 @@ record PodDirectories(Path folder) {
   private static Path claimed(String name, Environment.Objects objects) {
     return objects
         .find(Kinds.PERSISTENT_VOLUME_CLAIM, name)
-        .flatMap(claim -> Fields.optional(claim, "spec", "volumeName"))
+        .flatMap(pvc -> Fields.optional(pvc, "spec", "volumeName"))
         .flatMap(volume -> objects.find(Kinds.PERSISTENT_VOLUME, volume))
         .flatMap(volume -> Fields.optional(volume, "spec", "hostPath", "path"))
         .map(Path::of)

@@ -25,10 +25,10 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param pod the pod as it was when it was assigned to the node, with its address in the status
  * @param address the pod's address
- * @param folder the pod's own directory
+ * @param directory the pod's own directory
  * @param context the node's context
  */
-record PodIdentity(ObjectNode pod, String address, Path folder, NodeContext context) {
+record PodIdentity(ObjectNode pod, String address, Path directory, NodeContext context) {
   private static final Logger LOG = LoggerFactory.getLogger(PodIdentity.class);
 
   /**
@@ -41,8 +41,8 @@ record PodIdentity(ObjectNode pod, String address, Path folder, NodeContext cont
   static PodIdentity of(ObjectNode pod, String address, NodeContext context) {
     ObjectNode copy = pod.deepCopy();
     Json.with(copy, "status").put("podIP", address).put("hostIP", context.address());
-    Path folder = PodData.of(context.settings().state(), pod).folder();
-    return new PodIdentity(copy, address, folder, context);
+    Path directory = PodData.of(context.settings().state(), pod).directory();
+    return new PodIdentity(copy, address, directory, context);
   }
 
   String key() {
@@ -58,7 +58,7 @@ record PodIdentity(ObjectNode pod, String address, Path folder, NodeContext cont
   }
 
   Path serviceAccount() {
-    return folder.resolve("serviceaccount");
+    return directory.resolve("serviceaccount");
   }
 
   /** The data for starting a container, for any image. */
@@ -75,14 +75,14 @@ record PodIdentity(ObjectNode pod, String address, Path folder, NodeContext cont
         VariableReferences.expand(Fields.texts(container, "command"), environment),
         VariableReferences.expand(Fields.texts(container, "args"), environment),
         environment,
-        new PodDirectories(folder).mounts(pod, container, this::find),
-        folder.resolve(name));
+        new PodDirectories(directory).mounts(pod, container, this::find),
+        directory.resolve(name));
   }
 
   /** Writes the pod's copies of a Secret again. What the Secret lacks stays as it was. */
   void update(String secret) {
     try {
-      new PodDirectories(folder).update(pod, secret, this::find);
+      new PodDirectories(directory).update(pod, secret, this::find);
     } catch (ConfigMissingException e) {
       LOG.info("{} keeps the former files of Secret {}: {}", key(), secret, e.getMessage());
     }

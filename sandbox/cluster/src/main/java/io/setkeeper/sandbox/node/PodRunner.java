@@ -104,14 +104,14 @@ final class PodRunner {
   }
 
   private void prepare() throws IOException {
-    new PodData(pod.folder()).deleteCopies(pod.pod());
+    new PodData(pod.directory()).deleteCopies(pod.pod());
     String account = Fields.optional(pod.pod(), "spec", "serviceAccountName").orElse("default");
     String namespace = Json.namespace(pod.pod());
     Credentials credentials = context.settings().credentials();
-    Path folder = pod.serviceAccount();
-    PodDirectories.file(folder.resolve("token"), credentials.token(namespace, account), 0600);
-    PodDirectories.file(folder.resolve("ca.crt"), credentials.certificate(), 0644);
-    PodDirectories.file(folder.resolve("namespace"), namespace, 0644);
+    Path directory = pod.serviceAccount();
+    PodDirectories.file(directory.resolve("token"), credentials.token(namespace, account), 0600);
+    PodDirectories.file(directory.resolve("ca.crt"), credentials.certificate(), 0644);
+    PodDirectories.file(directory.resolve("namespace"), namespace, 0644);
   }
 
   private void runAll() throws InterruptedException {
@@ -220,7 +220,7 @@ final class PodRunner {
   private synchronized void clear() {
     if (cleared.getCount() > 0) {
       try {
-        new PodData(pod.folder()).delete();
+        new PodData(pod.directory()).delete();
       } catch (IOException e) {
         LOG.warn("the data of pod {} can't be deleted: {}", pod.key(), e.getMessage());
       } finally {

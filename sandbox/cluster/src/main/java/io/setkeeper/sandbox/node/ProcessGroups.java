@@ -26,10 +26,10 @@ public final class ProcessGroups {
   }
 
   /** Starts a process in its own group, with its errors in its output. */
-  static Process start(Launch launch, Path folder) throws IOException {
+  static Process start(Launch launch, Path directory) throws IOException {
     ProcessBuilder builder =
         new ProcessBuilder(inOwnSession(launch.command()))
-            .directory(folder.toFile())
+            .directory(directory.toFile())
             .redirectErrorStream(true);
     builder.environment().clear();
     builder.environment().putAll(launch.environment());

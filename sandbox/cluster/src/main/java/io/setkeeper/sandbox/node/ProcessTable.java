@@ -30,10 +30,10 @@ final class ProcessTable {
   /** The time that the system needs to end processes after SIGKILL. */
   private static final Duration KILLED = Duration.ofSeconds(10);
 
-  private final Path folder;
+  private final Path directory;
 
-  ProcessTable(Path folder) throws IOException {
-    this.folder = Files.createDirectories(folder);
+  ProcessTable(Path directory) throws IOException {
+    this.directory = Files.createDirectories(directory);
   }
 
   void add(ProcessHandle process) throws IOException {
@@ -50,7 +50,7 @@ final class ProcessTable {
   }
 
   private Path file(long pid) {
-    return folder.resolve(Long.toString(pid));
+    return directory.resolve(Long.toString(pid));
   }
 
   /**
@@ -62,7 +62,7 @@ final class ProcessTable {
    */
   int endLeftovers(Duration grace) throws IOException {
     List<Long> recorded;
-    try (Stream<Path> files = Files.list(folder)) {
+    try (Stream<Path> files = Files.list(directory)) {
       recorded = files.map(f -> Long.valueOf(f.getFileName().toString())).toList();
     }
     List<ProcessHandle> left = new ArrayList<>();

@@ -19,8 +19,8 @@ import org.slf4j.LoggerFactory;
  * together, no member is left to take over. The period is then cut to 1 s, which is enough for the
  * secondaries to replicate the primary's last writes.
  *
- * <p>Each mongod still shuts down cleanly. One that rejects the change, because it requires a login
- * or TLS, or is older than 5.0, keeps its own period.
+ * <p>Each mongod still shuts down cleanly. One that rejects the change, because it requires
+ * authentication or TLS, or is older than 5.0, keeps its own period.
  */
 final class QuiesceTime {
   private static final Logger LOG = LoggerFactory.getLogger(QuiesceTime.class);

@@ -26,34 +26,33 @@ final class Scheduler {
    * The changes that are due now.
    *
    * @param pods all pods
-   * @param claims all PVCs by namespace/name
+   * @param pvcs all PVCs by namespace/name
    * @param node the node's name
    * @param cordoned whether the node takes no new pods
    */
   static List<List<Change>> decide(
       List<ObjectNode> pods,
-      Map<String, ObjectNode> claims,
+      Map<String, ObjectNode> pvcs,
       String node,
       boolean cordoned,
       Instant now) {
     return pods.stream()
         .filter(pod -> Json.text(pod, "spec", "nodeName").isEmpty() && !Json.terminating(pod))
-        .map(pod -> cordoned ? unschedulable(pod, CORDONED, now) : one(pod, claims, node, now))
+        .map(pod -> cordoned ? unschedulable(pod, CORDONED, now) : one(pod, pvcs, node, now))
         .toList();
   }
 
   private static List<Change> one(
-      ObjectNode pod, Map<String, ObjectNode> claims, String node, Instant now) {
-    for (String claim : new PodObject(pod).claims()) {
-      Optional<ObjectNode> found =
-          Optional.ofNullable(claims.get(Json.namespace(pod) + "/" + claim));
+      ObjectNode pod, Map<String, ObjectNode> pvcs, String node, Instant now) {
+    for (String pvc : new PodObject(pod).pvcs()) {
+      Optional<ObjectNode> found = Optional.ofNullable(pvcs.get(Json.namespace(pod) + "/" + pvc));
       if (found.isEmpty()) {
-        return unschedulable(pod, "persistentvolumeclaim \"%s\" not found".formatted(claim), now);
+        return unschedulable(pod, "persistentvolumeclaim \"%s\" not found".formatted(pvc), now);
       }
       if (!Json.text(found.get(), "status", "phase").equals("Bound")) {
         return unschedulable(
             pod,
-            "0/1 nodes are available: pod has unbound immediate PersistentVolumeClaims: " + claim,
+            "0/1 nodes are available: pod has unbound immediate PersistentVolumeClaims: " + pvc,
             now);
       }
     }

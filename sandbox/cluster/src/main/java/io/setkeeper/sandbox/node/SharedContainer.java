@@ -54,13 +54,13 @@ final class SharedContainer implements RunningContainer {
   /**
    * Starts the container.
    *
-   * @param folder the container's directory, which has the log
+   * @param directory the container's directory, which has the log
    */
   static SharedContainer start(
-      SharedProgram program, Map<String, String> environment, Path folder, LogFile log)
+      SharedProgram program, Map<String, String> environment, Path directory, LogFile log)
       throws IOException {
-    log.startAnew();
-    Process process = ProcessGroups.start(CAT, folder);
+    log.startNewFile();
+    Process process = ProcessGroups.start(CAT, directory);
     Semaphore echoes = new Semaphore(0);
     SharedProgram.Run run =
         program.start(environment, line -> write(log, line), () -> awaitEcho(process, echoes));
@@ -87,7 +87,7 @@ final class SharedContainer implements RunningContainer {
       input.write(0);
       input.flush();
     } catch (IOException e) {
-      // The process has ended. All may go on as soon as the program has got its signal.
+      // The process has ended. All may continue as soon as the program has got its signal.
     }
     echoes.acquireUninterruptibly();
   }

@@ -27,19 +27,19 @@ final class Disk {
   private static final long STEP = 1_000;
 
   private static final int LONGEST_FILE_NAME = 255;
-  private final Path folder;
+  private final Path directory;
   private final Path fresh;
   private long bound;
 
-  Disk(Path folder) {
-    this.folder = folder;
-    this.fresh = folder.resolve("new.tmp");
+  Disk(Path directory) {
+    this.directory = directory;
+    this.fresh = directory.resolve("new.tmp");
     try {
-      Files.createDirectories(folder);
-      Path file = folder.resolve("resource-version");
+      Files.createDirectories(directory);
+      Path file = directory.resolve("resource-version");
       bound = Files.exists(file) ? Long.parseLong(Files.readString(file).strip()) : 0;
     } catch (IOException | NumberFormatException e) {
-      throw new UncheckedIOException(new IOException("cannot read " + folder + ": " + e, e));
+      throw new UncheckedIOException(new IOException("cannot read " + directory + ": " + e, e));
     }
   }
 
@@ -53,14 +53,14 @@ final class Disk {
     if (version >= bound) {
       bound = version + STEP;
       replace(
-          folder.resolve("resource-version"),
+          directory.resolve("resource-version"),
           Long.toString(bound).getBytes(StandardCharsets.US_ASCII));
     }
   }
 
   void load(List<ResourceType> types, BiConsumer<ResourceType, ObjectNode> found) {
     for (ResourceType type : types) {
-      Path top = folder.resolve(type.qualifiedPlural());
+      Path top = directory.resolve(type.qualifiedPlural());
       if (!type.persisted() || !Files.isDirectory(top)) {
         continue;
       }
@@ -107,7 +107,7 @@ final class Disk {
   }
 
   private Path file(ResourceType type, ObjectNode object) {
-    Path of = folder.resolve(type.qualifiedPlural()).resolve(Json.namespace(object));
+    Path of = directory.resolve(type.qualifiedPlural()).resolve(Json.namespace(object));
     String name = Json.name(object) + ".json";
     return of.resolve(name.length() > LONGEST_FILE_NAME ? digest(name) + ".json" : name);
   }

@@ -40,14 +40,14 @@ public final class ObjectStore implements AutoCloseable {
   /**
    * Opens the store.
    *
-   * @param folder the directory for the objects; created if missing
+   * @param directory the directory for the objects; created if missing
    * @param types the kinds to store
    * @param admission the check before each write
    * @throws java.io.UncheckedIOException the directory can't be read or written
    */
   public static ObjectStore open(
-      Path folder, List<ResourceType> types, Admission admission, Clock clock) {
-    return new ObjectStore(new Disk(folder), types, admission, clock);
+      Path directory, List<ResourceType> types, Admission admission, Clock clock) {
+    return new ObjectStore(new Disk(directory), types, admission, clock);
   }
 
   /** The kinds that are stored. */

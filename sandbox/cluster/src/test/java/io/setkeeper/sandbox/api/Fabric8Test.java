@@ -199,9 +199,9 @@ class Fabric8Test {
   @Test
   void aContainersLogIsReadFromItsFile() throws Exception {
     client.pods().resource(pod("mongo-0")).create();
-    Path folder = state.resolve("pods/default/mongo-0/mongo");
-    java.nio.file.Files.createDirectories(folder);
-    java.nio.file.Files.writeString(folder.resolve("log"), "one\ntwo\nthree\n");
+    Path directory = state.resolve("pods/default/mongo-0/mongo");
+    java.nio.file.Files.createDirectories(directory);
+    java.nio.file.Files.writeString(directory.resolve("log"), "one\ntwo\nthree\n");
     assertThat(client.pods().withName("mongo-0").tailingLines(2).getLog())
         .isEqualTo("two\nthree\n");
   }

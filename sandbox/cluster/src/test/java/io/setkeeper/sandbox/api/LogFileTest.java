@@ -17,13 +17,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** {@code kubectl logs} with {@code --tail} and {@code --follow}. */
 class LogFileTest {
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   @ParameterizedTest
   @CsvSource({"0, 0", "1, 1", "3000, 3000", "9000, 5000"})
   void theTailHasTheLastLinesOfALongLog(int wanted, int found) throws IOException {
     List<String> lines = IntStream.range(0, 5000).mapToObj(i -> "line " + i).toList();
-    LogFile log = new LogFile(Files.write(folder.resolve("log"), lines));
+    LogFile log = new LogFile(Files.write(directory.resolve("log"), lines));
 
     log.copy(log.startOfLast(wanted), Long.MAX_VALUE, out);
 
@@ -32,7 +32,7 @@ class LogFileTest {
 
   @Test
   void aLogThatWasReplacedIsFollowedFromItsStart() throws IOException {
-    LogFile log = new LogFile(Files.writeString(folder.resolve("log"), "new\n"));
+    LogFile log = new LogFile(Files.writeString(directory.resolve("log"), "new\n"));
 
     log.follow(1000, Long.MAX_VALUE, out, () -> false);
 
@@ -41,7 +41,7 @@ class LogFileTest {
 
   @Test
   void followingEndsWhenThePodsFilesAreDeleted() throws IOException {
-    new LogFile(folder.resolve("deleted")).follow(0, Long.MAX_VALUE, out, () -> true);
+    new LogFile(directory.resolve("deleted")).follow(0, Long.MAX_VALUE, out, () -> true);
 
     assertThat(out.size()).isZero();
   }

@@ -19,7 +19,7 @@ final class SetWorld {
 
   final ObjectNode set;
   final List<ObjectNode> pods = new ArrayList<>();
-  final Map<String, ObjectNode> claims = new HashMap<>();
+  final Map<String, ObjectNode> pvcs = new HashMap<>();
   final List<ObjectNode> revisions = new ArrayList<>();
   final Set<String> services = new HashSet<>(Set.of("mongo"));
 
@@ -92,7 +92,7 @@ final class SetWorld {
 
   /**
    * Runs one pass of the controller and applies its changes. Returns descriptions of the changes to
-   * pods and claims.
+   * pods and PVCs.
    */
   List<String> round() {
     List<String> done = new ArrayList<>();
@@ -103,14 +103,14 @@ final class SetWorld {
         case Change.UpdateStatus status -> set.set("status", status.object().path("status"));
         case Change.Update update -> done.add("update " + words(update.object()));
         case Change.Requeue again -> done.add("look again at " + again.at());
-        case Change.MakeFolder _, Change.DeleteFolder _, Change.Say _ -> {}
+        case Change.MakeDirectory _, Change.DeleteDirectory _, Change.Say _ -> {}
       }
     }
     return done;
   }
 
   List<Change> decide() {
-    return StatefulSets.decide(new SetView(set, pods, claims, revisions, services, NOW));
+    return StatefulSets.decide(new SetView(set, pods, pvcs, revisions, services, NOW));
   }
 
   private List<String> create(ObjectNode object) {
@@ -118,7 +118,7 @@ final class SetWorld {
     Json.with(copy, "metadata").put("uid", Json.name(object) + "-uid");
     switch (Meta.kind(object)) {
       case "Pod" -> pods.add(copy);
-      case "PersistentVolumeClaim" -> claims.put(Json.name(object), copy);
+      case "PersistentVolumeClaim" -> pvcs.put(Json.name(object), copy);
       default -> {
         revisions.add(copy);
         return List.of();

@@ -21,7 +21,7 @@ class StatefulSetsTest {
   }
 
   @Test
-  void theFirstPodIsCreatedWithItsClaimAndTheOthersWait() {
+  void theFirstPodIsCreatedWithItsPvcAndTheOthersWait() {
     SetWorld world = new SetWorld("");
     assertThat(world.round())
         .containsExactly("create PersistentVolumeClaim data-mongo-0", "create mongo-0");
@@ -68,15 +68,15 @@ class StatefulSetsTest {
   }
 
   @Test
-  void claimsOutliveTheirPods() {
+  void pvcsOutliveTheirPods() {
     SetWorld world = complete("").replicas(1);
     world.round();
     world.gone().round();
-    assertThat(world.claims).hasSize(3);
+    assertThat(world.pvcs).hasSize(3);
   }
 
   @Test
-  void anExistingClaimIsReused() {
+  void anExistingPvcIsReused() {
     SetWorld world = complete("").replicas(2);
     world.round();
     world.gone();
@@ -221,18 +221,18 @@ class StatefulSetsTest {
   }
 
   @Test
-  void withWhenDeletedDeleteTheSetOwnsItsClaims() {
+  void withWhenDeletedDeleteTheSetOwnsItsPvcs() {
     SetWorld world =
         complete("persistentVolumeClaimRetentionPolicy: {whenDeleted: Delete, whenScaled: Retain}");
     assertThat(world.decide())
         .filteredOn(Change.Update.class::isInstance)
         .extracting(c -> ((Change.Update) c).object())
-        .allMatch(claim -> Json.text(Meta.owners(claim).getFirst(), "uid").equals("set-uid"))
+        .allMatch(pvc -> Json.text(Meta.owners(pvc).getFirst(), "uid").equals("set-uid"))
         .hasSize(3);
   }
 
   @Test
-  void withWhenScaledDeleteAScaledDownPodOwnsItsClaim() {
+  void withWhenScaledDeleteAScaledDownPodOwnsItsPvc() {
     SetWorld world =
         complete("persistentVolumeClaimRetentionPolicy: {whenDeleted: Retain, whenScaled: Delete}");
     List<Change> changes = world.replicas(2).decide();

@@ -19,7 +19,7 @@ class VolumesTest {
       Yaml.parse(
           "{kind: StorageClass, metadata: {name: fast}, provisioner: kubernetes.io/glusterfs}");
 
-  private static ObjectNode claim() {
+  private static ObjectNode pvc() {
     return Yaml.parse(
         """
         kind: PersistentVolumeClaim
@@ -53,22 +53,22 @@ class VolumesTest {
   }
 
   private static List<Change> decide(
-      List<ObjectNode> claims,
+      List<ObjectNode> pvcs,
       List<ObjectNode> volumes,
       List<ObjectNode> classes,
       List<ObjectNode> pods) {
-    return Volumes.decide(new VolumeView(claims, volumes, classes, pods, ROOT, ""));
+    return Volumes.decide(new VolumeView(pvcs, volumes, classes, pods, ROOT, ""));
   }
 
   @Test
-  void aClaimWithAnExistingClassGetsAFolder() {
-    assertThat(decide(List.of(claim()), List.of(), List.of(GLUSTER), List.of()).getFirst())
-        .isEqualTo(new Change.MakeFolder(ROOT.resolve("default/data-mongo-0"), PROVISIONER));
+  void aPvcWithAnExistingClassGetsADirectory() {
+    assertThat(decide(List.of(pvc()), List.of(), List.of(GLUSTER), List.of()).getFirst())
+        .isEqualTo(new Change.MakeDirectory(ROOT.resolve("default/data-mongo-0"), PROVISIONER));
   }
 
   @Test
-  void theEventSaysThatAFolderStandsInForGluster() {
-    assertThat(decide(List.of(claim()), List.of(), List.of(GLUSTER), List.of()).getLast())
+  void theEventSaysThatADirectoryStandsInForGluster() {
+    assertThat(decide(List.of(pvc()), List.of(), List.of(GLUSTER), List.of()).getLast())
         .isInstanceOfSatisfying(
             Change.Create.class,
             create ->
@@ -77,9 +77,9 @@ class VolumesTest {
   }
 
   @Test
-  void withAStorageForGlusterNoFolderStandsInForIt() {
+  void withAStorageForGlusterNoDirectoryStandsInForIt() {
     VolumeView view =
-        new VolumeView(List.of(claim()), List.of(), List.of(GLUSTER), List.of(), ROOT, PROVISIONER);
+        new VolumeView(List.of(pvc()), List.of(), List.of(GLUSTER), List.of(), ROOT, PROVISIONER);
     assertThat(Volumes.decide(view).getLast())
         .isInstanceOfSatisfying(
             Change.Create.class,
@@ -87,8 +87,8 @@ class VolumesTest {
   }
 
   @Test
-  void aClaimWithAnUnknownClassWaitsAndNamesIt() {
-    assertThat(decide(List.of(claim()), List.of(), List.of(), List.of()))
+  void aPvcWithAnUnknownClassWaitsAndNamesIt() {
+    assertThat(decide(List.of(pvc()), List.of(), List.of(), List.of()))
         .singleElement()
         .isInstanceOfSatisfying(
             Change.Say.class,
@@ -96,17 +96,17 @@ class VolumesTest {
   }
 
   @Test
-  void aClaimThatHasAVolumeIsBoundToIt() {
-    ObjectNode claim = claim();
-    assertThat(decide(List.of(claim), List.of(volume("Delete")), List.of(), List.of()))
+  void aPvcThatHasAVolumeIsBoundToIt() {
+    ObjectNode pvc = pvc();
+    assertThat(decide(List.of(pvc), List.of(volume("Delete")), List.of(), List.of()))
         .singleElement()
         .isInstanceOfSatisfying(
             Change.Update.class,
             update ->
                 assertThat(Json.text(update.object(), "spec", "volumeName"))
                     .isEqualTo("pvc-12345678-abcd"));
-    Json.with(claim, "spec").put("volumeName", "pvc-12345678-abcd");
-    assertThat(decide(List.of(claim), List.of(volume("Delete")), List.of(), List.of()))
+    Json.with(pvc, "spec").put("volumeName", "pvc-12345678-abcd");
+    assertThat(decide(List.of(pvc), List.of(volume("Delete")), List.of(), List.of()))
         .singleElement()
         .isInstanceOfSatisfying(
             Change.UpdateStatus.class,
@@ -114,14 +114,14 @@ class VolumesTest {
   }
 
   @Test
-  void aClaimThatAsksForMoreGetsItAfterItsVolume() {
-    ObjectNode claim = claim();
-    Json.with(claim, "spec").put("volumeName", "pvc-12345678-abcd");
-    Json.with(claim, "spec", "resources", "requests").put("storage", "200Gi");
-    Json.with(claim, "status").put("phase", "Bound").putObject("capacity").put("storage", "100Gi");
+  void aPvcThatAsksForMoreGetsItAfterItsVolume() {
+    ObjectNode pvc = pvc();
+    Json.with(pvc, "spec").put("volumeName", "pvc-12345678-abcd");
+    Json.with(pvc, "spec", "resources", "requests").put("storage", "200Gi");
+    Json.with(pvc, "status").put("phase", "Bound").putObject("capacity").put("storage", "100Gi");
     ObjectNode volume = volume("Delete");
 
-    assertThat(decide(List.of(claim), List.of(volume), List.of(), List.of()))
+    assertThat(decide(List.of(pvc), List.of(volume), List.of(), List.of()))
         .singleElement()
         .isInstanceOfSatisfying(
             Change.Update.class,
@@ -129,7 +129,7 @@ class VolumesTest {
                 assertThat(Json.text(update.object(), "spec", "capacity", "storage"))
                     .isEqualTo("200Gi"));
     Json.with(volume, "spec", "capacity").put("storage", "200Gi");
-    assertThat(decide(List.of(claim), List.of(volume), List.of(), List.of()))
+    assertThat(decide(List.of(pvc), List.of(volume), List.of(), List.of()))
         .singleElement()
         .isInstanceOfSatisfying(
             Change.UpdateStatus.class,
@@ -139,15 +139,15 @@ class VolumesTest {
   }
 
   @Test
-  void theFolderIsDeletedWithTheClaim() {
+  void theDirectoryIsDeletedWithThePvc() {
     assertThat(decide(List.of(), List.of(volume("Delete")), List.of(), List.of()))
         .first()
-        .isEqualTo(new Change.DeleteFolder(ROOT.resolve("default/data-mongo-0"), PROVISIONER));
+        .isEqualTo(new Change.DeleteDirectory(ROOT.resolve("default/data-mongo-0"), PROVISIONER));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"/home/me/data", "/state/volumes/../secrets", "/state/volumes", ""})
-  void aFolderOfTheUsersIsNeverDeleted(String path) {
+  void aDirectoryOfTheUsersIsNeverDeleted(String path) {
     ObjectNode foreign = volume("Delete");
     Json.with(foreign, "spec", "hostPath").put("path", path);
 
@@ -160,7 +160,7 @@ class VolumesTest {
   }
 
   @Test
-  void aVolumeReservedForAFutureClaimIsKept() {
+  void aVolumeReservedForAFuturePvcIsKept() {
     ObjectNode reserved = volume("Delete");
     Json.with(reserved, "spec", "claimRef").remove("uid");
 
@@ -173,17 +173,17 @@ class VolumesTest {
   }
 
   @Test
-  void aClaimGetsTheVolumeThatIsReservedForItsNameInsteadOfANewOne() {
+  void aPvcGetsTheVolumeThatIsReservedForItsNameInsteadOfANewOne() {
     ObjectNode reserved = volume("Retain");
     Json.with(reserved, "spec", "claimRef").remove("uid");
 
-    assertThat(decide(List.of(claim()), List.of(reserved), List.of(GLUSTER), List.of()))
-        .noneMatch(Change.MakeFolder.class::isInstance)
+    assertThat(decide(List.of(pvc()), List.of(reserved), List.of(GLUSTER), List.of()))
+        .noneMatch(Change.MakeDirectory.class::isInstance)
         .anyMatch(
             it ->
                 it instanceof Change.Update update
                     && Json.text(update.object(), "spec", "claimRef", "uid")
-                        .equals(Json.uid(claim())));
+                        .equals(Json.uid(pvc())));
   }
 
   @Test
@@ -197,28 +197,27 @@ class VolumesTest {
   }
 
   @Test
-  void theFolderOfARetainedVolumeIsNotGivenToAnotherClaim() {
-    ObjectNode other = claim();
+  void theDirectoryOfARetainedVolumeIsNotGivenToAnotherPvc() {
+    ObjectNode other = pvc();
     Json.with(other, "metadata").put("uid", "87654321-abcd");
     assertThat(decide(List.of(other), List.of(volume("Retain")), List.of(GLUSTER), List.of()))
         .contains(
-            new Change.MakeFolder(ROOT.resolve("default/data-mongo-0-87654321"), PROVISIONER));
+            new Change.MakeDirectory(ROOT.resolve("default/data-mongo-0-87654321"), PROVISIONER));
   }
 
   @Test
-  void aDeletedClaimStaysWhileAPodUsesIt() {
-    ObjectNode claim = claim();
-    Json.with(claim, "metadata").put("deletionTimestamp", "2026-11-23T10:00:00Z");
-    Json.list(Json.with(claim, "metadata"), "finalizers").add(Volumes.IN_USE);
+  void aDeletedPvcStaysWhileAPodUsesIt() {
+    ObjectNode pvc = pvc();
+    Json.with(pvc, "metadata").put("deletionTimestamp", "2026-11-23T10:00:00Z");
+    Json.list(Json.with(pvc, "metadata"), "finalizers").add(Volumes.IN_USE);
     ObjectNode pod =
         Yaml.parse(
             """
             metadata: {name: mongo-0, namespace: default}
             spec: {volumes: [{name: data, persistentVolumeClaim: {claimName: data-mongo-0}}]}
             """);
-    assertThat(decide(List.of(claim), List.of(volume("Delete")), List.of(), List.of(pod)))
-        .isEmpty();
-    assertThat(decide(List.of(claim), List.of(volume("Delete")), List.of(), List.of()))
+    assertThat(decide(List.of(pvc), List.of(volume("Delete")), List.of(), List.of(pod))).isEmpty();
+    assertThat(decide(List.of(pvc), List.of(volume("Delete")), List.of(), List.of()))
         .singleElement()
         .isInstanceOfSatisfying(
             Change.Update.class, update -> assertThat(Meta.finalizers(update.object())).isEmpty());
@@ -227,7 +226,7 @@ class VolumesTest {
   @Test
   void aClassThatBindsLateWaitsForAPod() {
     ObjectNode late = GLUSTER.deepCopy().put("volumeBindingMode", "WaitForFirstConsumer");
-    assertThat(decide(List.of(claim()), List.of(), List.of(late), List.of()))
+    assertThat(decide(List.of(pvc()), List.of(), List.of(late), List.of()))
         .singleElement()
         .isInstanceOf(Change.Say.class);
   }

@@ -60,11 +60,12 @@ class MongodImageTest {
   }
 
   @Test
-  void aRouterRunsTheMongosOfTheReleaseThatALinkLeadsTo(@TempDir Path folder) throws IOException {
-    Path release = Files.createDirectory(folder.toRealPath().resolve("8.0"));
+  void aRouterRunsTheMongosOfTheReleaseThatALinkLeadsTo(@TempDir Path directory)
+      throws IOException {
+    Path release = Files.createDirectory(directory.toRealPath().resolve("8.0"));
     Path link =
         Files.createSymbolicLink(
-            folder.resolve("mongod"), Files.createFile(release.resolve("mongod")));
+            directory.resolve("mongod"), Files.createFile(release.resolve("mongod")));
     MongodImage image = new MongodImage(List.of(link.toString()), false);
     ContainerRequest router =
         request("mongos", "--configdb=c/c-0", "--bind_ip_all", "--keyFile=/etc/keys/key");
@@ -103,7 +104,7 @@ class MongodImageTest {
         "docker-entrypoint.sh mongod --replSet rs0",
         "numactl --interleave=all mongod --replSet rs0"
       })
-  void theNodeSetsTheAddressAndTheDataFolder(String command) {
+  void theNodeSetsTheAddressAndTheDataDirectory(String command) {
     assertThat(STAND_IN.launch(request(command.split(" "))).command())
         .endsWith("--replSet", "rs0", "--dbpath", "/v/claim", "--bind_ip", "127.79.1.10");
   }
@@ -132,10 +133,10 @@ class MongodImageTest {
   }
 
   @Test
-  void theEntriesOfAConfigFileBecomeArgumentsUnlessTheCommandLineHasThem(@TempDir Path folder)
+  void theEntriesOfAConfigFileBecomeArgumentsUnlessTheCommandLineHasThem(@TempDir Path directory)
       throws IOException {
     Files.writeString(
-        folder.resolve("mongod.conf"),
+        directory.resolve("mongod.conf"),
         """
         replication: {replSetName: rs0}
         net: {bindIpAll: true, port: 27117}
@@ -145,7 +146,7 @@ class MongodImageTest {
     ContainerRequest request =
         mounting(
             "/etc/mongo",
-            folder,
+            directory,
             "mongod",
             "--config",
             "/etc/mongo/mongod.conf",
@@ -175,7 +176,7 @@ class MongodImageTest {
   }
 
   @Test
-  void dataOutsideVolumesIsStoredInTheContainersFolder() {
+  void dataOutsideVolumesIsStoredInTheContainersDirectory() {
     assertThat(STAND_IN.launch(request("mongod", "--dbpath", "/elsewhere")).command())
         .contains("--dbpath", "/p/mongo/data");
   }
@@ -237,7 +238,7 @@ class MongodImageTest {
             List.of(),
             Map.of("SETKEEPER_KEY_FILE", "/etc/keys/key", "MONGO_PORT", "27017"),
             plain.mounts(),
-            plain.folder());
+            plain.directory());
 
     assertThat(new SidecarImage(List.of("java")).launch(told).environment())
         .containsEntry("SETKEEPER_KEY_FILE", "/p/keys/key")

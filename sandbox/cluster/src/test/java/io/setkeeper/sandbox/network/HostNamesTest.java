@@ -62,8 +62,8 @@ class HostNamesTest {
   }
 
   @Test
-  void aFileWrittenInPlaceNeverGetsShorter(@TempDir Path folder) throws IOException {
-    HostsFiles files = HostsFiles.in(folder);
+  void aFileWrittenInPlaceNeverGetsShorter(@TempDir Path directory) throws IOException {
+    HostsFiles files = HostsFiles.in(directory);
     files.write("127.0.0.1 a-long-name\n".repeat(100));
     long before = Files.size(files.overwritten());
     files.write("127.0.0.1 short\n");

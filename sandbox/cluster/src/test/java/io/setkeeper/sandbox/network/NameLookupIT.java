@@ -16,9 +16,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Needs(Need.MOUNT_NAMESPACE)
 class NameLookupIT {
   @Test
-  void thisMachinesMechanismWorks(@TempDir Path folder) throws IOException, InterruptedException {
+  void thisMachinesMechanismWorks(@TempDir Path directory)
+      throws IOException, InterruptedException {
     NameLookup lookup = NameLookup.find();
-    HostsFiles hosts = HostsFiles.in(folder);
+    HostsFiles hosts = HostsFiles.in(directory);
     hosts.write("127.79.1.10 mongo-0.mongo.default.svc.cluster.local\n");
     Launch plain =
         new Launch(

@@ -21,10 +21,10 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** The files that the node maintains. */
 class FilesTest {
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   private Addresses addresses() throws IOException {
-    return new Addresses("127.79.1", folder.resolve("addresses.json"));
+    return new Addresses("127.79.1", directory.resolve("addresses.json"));
   }
 
   @Test
@@ -59,13 +59,13 @@ class FilesTest {
     ObjectNode issued = Json.parse("{\"data\": {\"ca.crt\": \"b25l\"}}");
     ObjectNode active = Json.parse("{\"data\": {\"ca.crt\": \"dHdv\"}}");
 
-    new PodDirectories(folder)
+    new PodDirectories(directory)
         .update(pod, "tls", (_, name) -> Optional.of(issued).filter(_ -> name.equals("tls")));
-    assertThat(folder.resolve("volumes/tls/ca.crt")).hasContent("one");
+    assertThat(directory.resolve("volumes/tls/ca.crt")).hasContent("one");
 
-    new PodDirectories(folder)
+    new PodDirectories(directory)
         .update(pod, "tls-active", (_, name) -> Optional.of(name.equals("tls") ? issued : active));
-    assertThat(folder.resolve("volumes/tls/ca.crt")).hasContent("two");
+    assertThat(directory.resolve("volumes/tls/ca.crt")).hasContent("two");
   }
 
   @Test
@@ -79,30 +79,30 @@ class FilesTest {
             """);
     for (String base64 : new String[] {"b25l", "dHdv"}) {
       ObjectNode secret = Json.parse("{\"data\": {\"key\": \"%s\"}}".formatted(base64));
-      new PodDirectories(folder).update(pod, "access", (_, _) -> Optional.of(secret));
+      new PodDirectories(directory).update(pod, "access", (_, _) -> Optional.of(secret));
     }
 
-    assertThat(folder.resolve("volumes/key/key")).hasContent("two");
-    assertThat(folder.resolve("volumes/key")).isDirectoryContaining("glob:**/key");
-    assertThat(folder.resolve("volumes/other")).doesNotExist();
+    assertThat(directory.resolve("volumes/key/key")).hasContent("two");
+    assertThat(directory.resolve("volumes/key")).isDirectoryContaining("glob:**/key");
+    assertThat(directory.resolve("volumes/other")).doesNotExist();
   }
 
   @Test
   void aLongLogIsRotated() throws IOException {
-    try (LogFile log = new LogFile(folder, 10)) {
-      log.startAnew();
+    try (LogFile log = new LogFile(directory, 10)) {
+      log.startNewFile();
       for (String line : new String[] {"first 1\n", "second 2\n", "third 3\n"}) {
         log.write(line.getBytes(StandardCharsets.UTF_8), line.length());
       }
     }
-    assertThat(folder.resolve("log")).hasContent("third 3\n");
-    assertThat(folder.resolve("log.previous")).hasContent("second 2\n");
+    assertThat(directory.resolve("log")).hasContent("third 3\n");
+    assertThat(directory.resolve("log.previous")).hasContent("second 2\n");
   }
 
   @Test
   void theLastLinesOfALogAreWhole() throws IOException {
-    try (LogFile log = new LogFile(folder, 1000)) {
-      log.startAnew();
+    try (LogFile log = new LogFile(directory, 1000)) {
+      log.startNewFile();
       log.write("one\ntwo\nthree\n".getBytes(StandardCharsets.UTF_8), 14);
       assertThat(log.tail(8, 5)).isEqualTo("o\nthree");
       assertThat(log.tail(100, 2)).isEqualTo("two\nthree");
@@ -112,18 +112,18 @@ class FilesTest {
   @Test
   void aProcessOfACrashedServerIsEnded() throws IOException {
     Process process = new ProcessBuilder("sleep", "600").start();
-    new ProcessTable(folder).add(process.toHandle());
-    assertThat(new ProcessTable(folder).endLeftovers(Duration.ofSeconds(10))).isEqualTo(1);
+    new ProcessTable(directory).add(process.toHandle());
+    assertThat(new ProcessTable(directory).endLeftovers(Duration.ofSeconds(10))).isEqualTo(1);
     assertThat(process.isAlive()).isFalse();
-    assertThat(folder).isEmptyDirectory();
+    assertThat(directory).isEmptyDirectory();
   }
 
   @Test
   void anotherProcessWithTheSameIdIsNotEnded() throws IOException {
     Process process = new ProcessBuilder("sleep", "600").start();
     try {
-      Files.writeString(folder.resolve(Long.toString(process.pid())), "2026-01-01T00:00:00Z");
-      assertThat(new ProcessTable(folder).endLeftovers(Duration.ofSeconds(10))).isZero();
+      Files.writeString(directory.resolve(Long.toString(process.pid())), "2026-01-01T00:00:00Z");
+      assertThat(new ProcessTable(directory).endLeftovers(Duration.ofSeconds(10))).isZero();
       assertThat(process.isAlive()).isTrue();
     } finally {
       process.destroyForcibly();
@@ -138,8 +138,8 @@ class FilesTest {
             {"spec": {"volumes": [{"name": "keys", "secret":
               {"secretName": "gone", "optional": true, "items": [{"key": "ca", "path": "ca"}]}}]}}""");
 
-    new PodDirectories(folder).update(pod, "gone", (_, _) -> Optional.empty());
+    new PodDirectories(directory).update(pod, "gone", (_, _) -> Optional.empty());
 
-    assertThat(folder.resolve("volumes/keys")).isEmptyDirectory();
+    assertThat(directory.resolve("volumes/keys")).isEmptyDirectory();
   }
 }

@@ -29,7 +29,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** A key file in a sandbox fails where it would in a cluster, and its copy works. */
 class KeyFileTest {
 
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
   private String labels = "";
 
   private Optional<ObjectNode> find(ResourceType type, String name) {
@@ -59,7 +59,7 @@ class KeyFileTest {
           - {name: copy, mountPath: /copy}
           - {name: host, mountPath: /host}
       """
-            .formatted(context, folder.resolve("host"), image, key));
+            .formatted(context, directory.resolve("host"), image, key));
   }
 
   private void start(ObjectNode pod) {
@@ -70,7 +70,7 @@ class KeyFileTest {
   private String copy(String... command) throws IOException, InterruptedException {
     ObjectNode pod = pod("runAsUser: 999, fsGroup: 999", "mongo", "/copy/key");
     ObjectNode mongo = Fields.objects(pod, "spec", "containers").getFirst();
-    Map<String, Path> mounts = new PodDirectories(folder).mounts(pod, mongo, this::find);
+    Map<String, Path> mounts = new PodDirectories(directory).mounts(pod, mongo, this::find);
     assertThat(matches(command)).isTrue();
     Launch launch =
         new FileCopyImage()
@@ -85,10 +85,10 @@ class KeyFileTest {
                     List.of(),
                     Map.of(),
                     mounts,
-                    folder.resolve("init")));
+                    directory.resolve("init")));
     assertThat(new ProcessBuilder(launch.command()).start().waitFor()).isZero();
     start(pod);
-    Path key = folder.resolve("volumes/copy/key");
+    Path key = directory.resolve("volumes/copy/key");
     assertThat(key).hasContent("abcdef");
     return PosixFilePermissions.toString(Files.getPosixFilePermissions(key));
   }

@@ -138,7 +138,7 @@ class NodeIT {
   void childProcessesEndWithTheirContainer() throws IOException {
     node.run("[ -f child ] && sleep 600; sleep 600 & echo $! > child; echo begun", "");
     soon().until(() -> node.container("/restartCount").equals("1"));
-    long child = Long.parseLong(Files.readString(node.folder().resolve("c/child")).strip());
+    long child = Long.parseLong(Files.readString(node.directory().resolve("c/child")).strip());
     soon().until(() -> ProcessHandle.of(child).filter(ProcessHandle::isAlive).isEmpty());
   }
 
@@ -231,8 +231,8 @@ class NodeIT {
     awaitRunning();
     node.delete();
     soon().until(() -> node.pod().isEmpty());
-    assertThat(node.folder().resolve("hook")).exists();
-    assertThat(node.folder().resolve("seen")).content().doesNotContain("signal");
+    assertThat(node.directory().resolve("hook")).exists();
+    assertThat(node.directory().resolve("seen")).content().doesNotContain("signal");
   }
 
   @Test
@@ -244,12 +244,12 @@ class NodeIT {
         "trap 'touch ../ended; exit 0' TERM; while :; do sleep 0.1; done",
         "lifecycle: {preStop: {exec: {command: [/bin/sh, -c,"
             + " 'until [ -f ../signalled ]; do sleep 0.1; done; [ -f ../ended ] || touch ../hooked']}}}");
-    soon().until(() -> Files.exists(node.folder().resolve("there")));
+    soon().until(() -> Files.exists(node.directory().resolve("there")));
     awaitRunning();
     node.delete();
     soon().until(() -> node.pod().isEmpty());
-    assertThat(node.folder().resolve("hooked")).exists();
-    assertThat(node.folder().resolve("ended")).exists();
+    assertThat(node.directory().resolve("hooked")).exists();
+    assertThat(node.directory().resolve("ended")).exists();
   }
 
   @Test
@@ -309,7 +309,7 @@ class NodeIT {
     awaitLog("begun");
     awaitRunning();
     assertThat(node.container("/ready")).isEqualTo("false");
-    soon().until(() -> node.folder().resolve("c/ready").toFile().createNewFile());
+    soon().until(() -> node.directory().resolve("c/ready").toFile().createNewFile());
     soon().until(() -> node.container("/ready").equals("true"));
   }
 
@@ -406,7 +406,7 @@ class NodeIT {
     node.delete();
     soon().until(() -> node.pod().isEmpty());
 
-    assertThat(node.folder().resolve("seen")).content().isEqualTo("c\n");
+    assertThat(node.directory().resolve("seen")).content().isEqualTo("c\n");
   }
 
   @Test
@@ -428,11 +428,11 @@ class NodeIT {
             + " 60}}]",
         "touch ../container",
         "");
-    soon().until(() -> Files.exists(node.folder().resolve("up")));
+    soon().until(() -> Files.exists(node.directory().resolve("up")));
     node.delete();
     soon().until(() -> node.pod().isEmpty());
 
-    assertThat(node.folder().resolve("container")).doesNotExist();
+    assertThat(node.directory().resolve("container")).doesNotExist();
   }
 
   @Test
@@ -455,7 +455,7 @@ class NodeIT {
   }
 
   @Test
-  void aPodWithAnUnboundClaimIsNotScheduled() {
+  void aPodWithAnUnboundPvcIsNotScheduled() {
     node.pod("volumes: [{name: v, persistentVolumeClaim: {claimName: none}}]", "true", "");
     soon().until(() -> !node.at("/status/conditions/0/message").isEmpty());
     assertThat(node.at("/status/conditions/0/message"))

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(60)
 class SharedContainerTest {
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
   private final CompletableFuture<Integer> exit = new CompletableFuture<>();
   private Runnable whilePaused = () -> {};
 
@@ -33,7 +33,7 @@ class SharedContainerTest {
     exit.complete(2);
 
     assertThat(container.waitFor()).isEqualTo(2);
-    assertThat(folder.resolve("log")).hasContent("I am mongo-0");
+    assertThat(directory.resolve("log")).hasContent("I am mongo-0");
     await().until(() -> ProcessHandle.of(container.pid()).isEmpty());
   }
 
@@ -83,8 +83,8 @@ class SharedContainerTest {
           lines.accept("I am " + environment.get("POD"));
           return new SharedProgram.Run(terminate, () -> exit.complete(137), exit);
         };
-    try (LogFile log = new LogFile(folder, 1_000)) {
-      return SharedContainer.start(program, Map.of("POD", "mongo-0"), folder, log);
+    try (LogFile log = new LogFile(directory, 1_000)) {
+      return SharedContainer.start(program, Map.of("POD", "mongo-0"), directory, log);
     }
   }
 }

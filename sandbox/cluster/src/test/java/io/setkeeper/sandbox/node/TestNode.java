@@ -43,7 +43,7 @@ final class TestNode implements AutoCloseable {
           Launch.Kind.NATIVE,
           request.command(),
           request.environment(),
-          List.of(request.folder()),
+          List.of(request.directory()),
           List.of());
     }
   }
@@ -144,12 +144,12 @@ final class TestNode implements AutoCloseable {
         .toList();
   }
 
-  Path folder() {
+  Path directory() {
     return state.resolve("pods/default/p");
   }
 
   Path log() {
-    return folder().resolve("c/log");
+    return directory().resolve("c/log");
   }
 
   @Override

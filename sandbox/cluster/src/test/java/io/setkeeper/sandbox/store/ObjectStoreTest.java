@@ -17,12 +17,12 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.node.ObjectNode;
 
 class ObjectStoreTest {
-  @TempDir Path folder;
+  @TempDir Path directory;
   @AutoClose private ObjectStore store;
 
   @BeforeEach
   void open() {
-    store = ObjectStore.open(folder, Kinds.all(), Admission.OPEN, Clock.systemUTC());
+    store = ObjectStore.open(directory, Kinds.all(), Admission.OPEN, Clock.systemUTC());
   }
 
   private static ObjectNode configMap(String name) {

@@ -46,7 +46,7 @@ public final class Faults {
 
   /**
    * Kills the processes of a pod, and deletes it. They are stopped first: a deletion begins with
-   * SIGTERM, on which a primary hands over.
+   * SIGTERM, on which a primary steps down.
    */
   public void kill(String pod) {
     freeze(pod);
@@ -72,7 +72,7 @@ public final class Faults {
     signal("STOP", processes);
   }
 
-  /** Lets a frozen pod go on. */
+  /** Resumes a frozen pod. */
   public void thaw(String pod) {
     signal("CONT", Objects.requireNonNullElse(frozen.remove(pod), List.of()));
   }

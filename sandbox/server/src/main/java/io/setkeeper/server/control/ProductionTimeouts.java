@@ -62,7 +62,7 @@ record ProductionTimeouts(Overview sandbox, MongoSet set) {
   }
 
   private SetReader open() {
-    return SetReader.open(sandbox.kube(), sandbox.place(), set, sandbox.access(set));
+    return SetReader.open(sandbox.kube(), sandbox.runtime(), set, sandbox.access(set));
   }
 
   /** Requests a timeout from the sidecars, and returns whether the members have it in time. */

@@ -9,7 +9,7 @@ import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.remote.cluster.ShardedCluster;
 import io.setkeeper.remote.connect.ClientUri;
-import io.setkeeper.server.SandboxPlace;
+import io.setkeeper.server.SandboxTarget;
 import io.setkeeper.server.ServerProcess;
 import io.setkeeper.server.StateDirectory;
 import io.setkeeper.status.overview.Overview;
@@ -43,14 +43,14 @@ public final class SandboxPlayground implements WebApi.Playground {
   }
 
   /** The web UI's API for a sandbox. */
-  public static WebApi api(StateDirectory folder, Site.Settings settings) {
+  public static WebApi api(StateDirectory directory, Site.Settings settings) {
     Supplier<Kube> open =
         () -> {
-          var _ = ServerProcess.require(folder);
-          return Kube.open(folder.kubeconfig());
+          var _ = ServerProcess.require(directory);
+          return Kube.open(directory.kubeconfig());
         };
     Site site =
-        Site.of("Sandbox", new SandboxPlace(folder, Environment.ofProcess()), open, settings);
+        Site.of("Sandbox", new SandboxTarget(directory, Environment.ofProcess()), open, settings);
     return WebApi.ofSandbox(site, new SandboxPlayground(site));
   }
 
@@ -161,15 +161,15 @@ public final class SandboxPlayground implements WebApi.Playground {
           "Write through them: setkeeper uri");
     }
     String uri =
-        at.place()
+        at.runtime()
             .connection(set, set.pods(at.kube()).stream().map(Json::name).toList())
             .orElseThrow(
                 () -> new CommandException("No pod of the set can be reached yet", "Wait for one"));
-    return at.place()
+    return at.runtime()
         .access(set, at::given)
         .credentials()
-        .filter(login -> !login.isCertificate())
-        .map(login -> ClientUri.withLogin(uri, login))
+        .filter(credentials -> !credentials.isCertificate())
+        .map(credentials -> ClientUri.withCredentials(uri, credentials))
         .orElse(uri);
   }
 

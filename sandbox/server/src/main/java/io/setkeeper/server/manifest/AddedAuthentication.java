@@ -27,7 +27,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class AddedAuthentication {
   private static final String VOLUME = "setkeeper-login";
-  private static final String FOLDER = "/etc/" + VOLUME;
+  private static final String DIRECTORY = "/etc/" + VOLUME;
   private static final String COPY = "setkeeper-key";
   private static final String KEY = PodAuthentication.KEY;
   private static final int RANDOM_BYTES = 16;
@@ -44,7 +44,7 @@ public final class AddedAuthentication {
     Ref ref = set.ref(Kind.SECRET, set.manifest().ref().name() + "-" + VOLUME);
     ObjectNode secret = Meta.create(ref.apiVersion(), "Secret", ref.namespace(), ref.name());
     Json.with(secret, "stringData").put(KEY, random());
-    set.add(List.of(new MongodFlag("--keyFile", FOLDER + "/" + KEY)));
+    set.add(List.of(new MongodFlag("--keyFile", DIRECTORY + "/" + KEY)));
     PodTemplate template = set.template();
     PodEditor editor = PodEditor.of(template);
     editor.volumes().add(PodEditor.secretVolume(VOLUME, ref.name(), Optional.of(0400)));
@@ -53,7 +53,7 @@ public final class AddedAuthentication {
     for (Container sidecar : template.sidecars()) {
       PodEditor.mounts(sidecar.tree()).add(mount(VOLUME));
       PodEditor.NamedList env = PodEditor.env(sidecar.tree());
-      env.put(PodAuthentication.keyVariable(FOLDER));
+      env.put(PodAuthentication.keyVariable(DIRECTORY));
       if (SetCredentials.of(template, set::find).user().isEmpty()) {
         Credentials user = wanted.orElseGet(() -> Credentials.of("root", random()));
         if (!user.canBeCreated()) {

@@ -62,7 +62,7 @@ public record DerivedCluster(SetManifest model) {
 
   /**
    * The objects of the files, with the {@link #existing} cluster in place of the set. New parts are
-   * copies of its last shard that stays, so they have its release, login and backups.
+   * copies of its last shard that stays, so they have its version, authentication and backups.
    *
    * @param shards the least number of shards that stay
    */

@@ -32,8 +32,8 @@ public record ProvidedClasses(List<Manifest> manifests) {
   public static ProvidedClasses of(List<Manifest> files, Predicate<Ref> exists) {
     List<Manifest> missing = new ArrayList<>();
     for (Manifest file : files) {
-      claims(file)
-          .flatMap(claim -> PvcStorageClasses.of(claim).stream())
+      pvcs(file)
+          .flatMap(pvc -> PvcStorageClasses.of(pvc).stream())
           .filter(name -> !name.isEmpty())
           .distinct()
           .map(name -> storageClass(file, name))
@@ -52,7 +52,7 @@ public record ProvidedClasses(List<Manifest> manifests) {
                     && manifest.ref().type().equals(ref.type()));
   }
 
-  private static Stream<? extends JsonNode> claims(Manifest file) {
+  private static Stream<? extends JsonNode> pvcs(Manifest file) {
     return file.ref().type().equals(Kind.PERSISTENT_VOLUME_CLAIM)
         ? Stream.of(file.object())
         : Fields.objects(file.object(), "spec", "volumeClaimTemplates").stream();

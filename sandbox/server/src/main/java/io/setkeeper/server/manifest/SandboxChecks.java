@@ -143,7 +143,7 @@ final class SandboxChecks {
                 + "create the user in %s. %s"
                     .formatted(
                         USER,
-                        set.member().demandsLogin()
+                        set.member().requiresAuth()
                             ? "The sidecar creates the one in its MONGODB_USERNAME"
                             : "To enable authentication: --auth"));
       }
@@ -154,9 +154,9 @@ final class SandboxChecks {
      * The scripts of a mount, as far as the manifests show them. Otherwise the mount's own path.
      */
     private static List<String> scripts(DeclaredSet set, String path) {
-      String folder = path.endsWith("/") ? path : path + "/";
+      String directory = path.endsWith("/") ? path : path + "/";
       List<String> files =
-          set.member().mount(set.pod(), folder + "script").stream()
+          set.member().mount(set.pod(), directory + "script").stream()
               .filter(mount -> !Json.has(mount.mount(), "subPath"))
               .map(mount -> mount.volume().path("configMap"))
               .filter(source -> !source.has("items"))
@@ -165,7 +165,7 @@ final class SandboxChecks {
               .flatMap(configMap -> Fields.strings(configMap, "data").keySet().stream())
               .filter(name -> name.endsWith(".js") || name.endsWith(".sh"))
               .sorted()
-              .map(name -> folder + name)
+              .map(name -> directory + name)
               .toList();
       return files.isEmpty() ? List.of(path) : files;
     }

@@ -80,7 +80,7 @@ public final class SandboxSecrets {
   private static void replaceValues(String file, List<ObjectNode> secrets) {
     secrets.addAll(missingCas(secrets));
     for (ObjectNode secret : secrets) {
-      replaceLogin(secret);
+      replaceCredentials(secret);
       replaceCa(file, secret, secrets);
     }
   }
@@ -117,7 +117,7 @@ public final class SandboxSecrets {
         .toList();
   }
 
-  private static void replaceLogin(ObjectNode secret) {
+  private static void replaceCredentials(ObjectNode secret) {
     for (String key : List.of("password", "key")) {
       if (secret.path("stringData") instanceof ObjectNode entries && entries.has(key)) {
         entries.put(key, derived(entries.path(key).toString()));

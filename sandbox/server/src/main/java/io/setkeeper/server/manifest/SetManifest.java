@@ -7,7 +7,7 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.pod.PodEditor;
-import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.MongodSpec;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.Kube;
@@ -40,7 +40,7 @@ public record SetManifest(Manifest manifest, List<Manifest> all) {
         .map(manifest -> new SetManifest(manifest, all))
         .filter(
             set ->
-                set.template().member().filter(Mongod::mayBeMember).isPresent()
+                set.template().member().filter(MongodSpec::mayBeMember).isPresent()
                     || set.is(ClusterRole.ROUTER))
         .toList();
   }
@@ -89,11 +89,11 @@ public record SetManifest(Manifest manifest, List<Manifest> all) {
   }
 
   /** The mongod of its pods, or their mongos. */
-  public Mongod mongod() {
+  public MongodSpec mongod() {
     return template().server().orElseThrow();
   }
 
-  /** Its names, port, login and TLS. */
+  /** Its names, port, authentication and TLS. */
   public MongoSet set() {
     ObjectNode object = manifest.object().deepCopy();
     Json.with(object, "metadata").put("namespace", manifest.ref().namespace());
@@ -144,7 +144,7 @@ public record SetManifest(Manifest manifest, List<Manifest> all) {
    * @throws CommandException if its command can't be edited
    */
   public void add(List<MongodFlag> flags) {
-    Mongod mongod = mongod();
+    MongodSpec mongod = mongod();
     List<MongodFlag> written =
         mongod.options().stream().filter(it -> !it.isFromConfigFile()).map(MongodFlag::of).toList();
     Predicate<MongodFlag> isReplaced =

@@ -39,7 +39,7 @@ record CondaForge(Environment environment, ToolRun.Timing timing, Consumer<Strin
     for (CondaTool tool : tools()) {
       out.accept(
           "mongod: installing MongoDB %s from conda-forge with %s into %s, because %s"
-              .formatted(wanted, tool.kind(), cache.folder(), reasons.getLast()));
+              .formatted(wanted, tool.kind(), cache.directory(), reasons.getLast()));
       try {
         return Optional.of(install(tool, wanted, cache));
       } catch (IOException e) {
@@ -63,8 +63,8 @@ record CondaForge(Environment environment, ToolRun.Timing timing, Consumer<Strin
 
   private MongodProgram.Native install(CondaTool tool, WantedVersion wanted, MongodCache cache)
       throws IOException, InterruptedException {
-    CondaFolder folder = CondaFolder.create(cache);
-    Path log = folder.path().resolve("log");
+    CondaDirectory directory = CondaDirectory.create(cache);
+    Path log = directory.path().resolve("log");
     ToolRun run =
         new ToolRun(
             environment,
@@ -77,16 +77,16 @@ record CondaForge(Environment environment, ToolRun.Timing timing, Consumer<Strin
     Runnable cleanUp =
         () -> {
           run.end();
-          folder.deleteUnlessPublished();
+          directory.deleteUnlessPublished();
         };
     try (ShutdownSignal.Action _ = ShutdownSignal.then("unfinished installation", cleanUp)) {
       try {
-        for (List<String> command : tool.prepare(folder.path(), wanted)) {
+        for (List<String> command : tool.prepare(directory.path(), wanted)) {
           run.run(command);
         }
-        return folder.publish(checked(tool.mongod(folder.path()), wanted));
+        return directory.publish(checked(tool.mongod(directory.path()), wanted));
       } catch (IOException e) {
-        throw withLog(e, log, cache.folder().resolve(tool.kind() + ".log"));
+        throw withLog(e, log, cache.directory().resolve(tool.kind() + ".log"));
       } finally {
         cleanUp.run();
       }
@@ -123,22 +123,22 @@ record CondaForge(Environment environment, ToolRun.Timing timing, Consumer<Strin
    * VERSION-conda-forge} to its programs. A directory to which no link leads is unfinished, or
    * another process was faster.
    */
-  private record CondaFolder(MongodCache cache, Path path) {
+  private record CondaDirectory(MongodCache cache, Path path) {
     private static final String NAME = "conda-forge";
     private static final Duration ABANDONED = Duration.ofDays(1);
 
     /** Creates a new directory. Deletes old ones that killed processes have left. */
-    static CondaFolder create(MongodCache cache) throws IOException {
-      Path parent = Files.createDirectories(cache.folder().resolve(NAME));
+    static CondaDirectory create(MongodCache cache) throws IOException {
+      Path parent = Files.createDirectories(cache.directory().resolve(NAME));
       Instant limit = Instant.now().minus(ABANDONED);
       for (Path other : entries(parent)) {
         // A directory that another process has just deleted has the time 0.
         if (other.toFile().lastModified() < limit.toEpochMilli()) {
-          new CondaFolder(cache, other).deleteUnlessPublished();
+          new CondaDirectory(cache, other).deleteUnlessPublished();
         }
       }
       String id = UUID.randomUUID().toString().substring(0, 8);
-      return new CondaFolder(cache, Files.createDirectory(parent.resolve(id)));
+      return new CondaDirectory(cache, Files.createDirectory(parent.resolve(id)));
     }
 
     /**
@@ -147,9 +147,9 @@ record CondaForge(Environment environment, ToolRun.Timing timing, Consumer<Strin
      * @return the program under its lasting name
      */
     MongodProgram.Native publish(MongodProgram.Native installed) throws IOException {
-      Path link = cache.folder().resolve(installed.version() + "-" + NAME);
+      Path link = cache.directory().resolve(installed.version() + "-" + NAME);
       Path program = link.resolve(MongodCache.PROGRAM);
-      Path target = cache.folder().relativize(installed.binary().resolveSibling(""));
+      Path target = cache.directory().relativize(installed.binary().resolveSibling(""));
       if (Files.isSymbolicLink(link) && MongodBinary.tryOut(program, why -> {}).isEmpty()) {
         Files.deleteIfExists(link); // its environment was deleted or damaged
       }
@@ -169,8 +169,8 @@ record CondaForge(Environment environment, ToolRun.Timing timing, Consumer<Strin
      */
     void deleteUnlessPublished() {
       try {
-        Path own = cache.folder().relativize(path);
-        for (Path entry : entries(cache.folder())) {
+        Path own = cache.directory().relativize(path);
+        for (Path entry : entries(cache.directory())) {
           if (Files.isSymbolicLink(entry) && Files.readSymbolicLink(entry).startsWith(own)) {
             return;
           }
@@ -181,8 +181,8 @@ record CondaForge(Environment environment, ToolRun.Timing timing, Consumer<Strin
       }
     }
 
-    private static List<Path> entries(Path folder) throws IOException {
-      try (Stream<Path> entries = Files.list(folder)) {
+    private static List<Path> entries(Path directory) throws IOException {
+      try (Stream<Path> entries = Files.list(directory)) {
         return entries.toList();
       }
     }

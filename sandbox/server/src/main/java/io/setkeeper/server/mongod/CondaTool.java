@@ -61,19 +61,19 @@ record CondaTool(Kind kind, Path program) {
   }
 
   /** Prepares an empty directory, and returns the commands that install MongoDB in it. */
-  List<List<String>> prepare(Path folder, WantedVersion wanted) throws IOException {
+  List<List<String>> prepare(Path directory, WantedVersion wanted) throws IOException {
     String tool = program.toString();
     String spec = wanted.isSeries() ? "mongodb=" + wanted + ".*" : "mongodb==" + wanted;
     if (kind == Kind.PIXI) {
       // The user's settings may keep environments in another place, which is not ours to delete.
-      Path settings = Files.createDirectories(folder.resolve(".pixi")).resolve("config.toml");
+      Path settings = Files.createDirectories(directory.resolve(".pixi")).resolve("config.toml");
       Files.writeString(settings, "detached-environments = false\n");
       return List.of(
-          List.of(tool, "init", "--channel", CHANNEL, folder.toString()),
-          List.of(tool, "add", "--manifest-path", folder.resolve("pixi.toml").toString(), spec));
+          List.of(tool, "init", "--channel", CHANNEL, directory.toString()),
+          List.of(tool, "add", "--manifest-path", directory.resolve("pixi.toml").toString(), spec));
     }
     List<String> create = new ArrayList<>(List.of(tool, "create", "--yes"));
-    create.addAll(List.of("--prefix", prefix(folder).toString()));
+    create.addAll(List.of("--prefix", prefix(directory).toString()));
     create.addAll(List.of("--override-channels", "--channel", CHANNEL, spec));
     if (kind == Kind.CONDA) {
       create.add("--no-default-packages");
@@ -82,11 +82,11 @@ record CondaTool(Kind kind, Path program) {
   }
 
   /** The mongod that the commands install. */
-  Path mongod(Path folder) {
-    return prefix(folder).resolve("bin").resolve(MongodCache.PROGRAM);
+  Path mongod(Path directory) {
+    return prefix(directory).resolve("bin").resolve(MongodCache.PROGRAM);
   }
 
-  private Path prefix(Path folder) {
-    return folder.resolve(kind == Kind.PIXI ? ".pixi/envs/default" : "env");
+  private Path prefix(Path directory) {
+    return directory.resolve(kind == Kind.PIXI ? ".pixi/envs/default" : "env");
   }
 }

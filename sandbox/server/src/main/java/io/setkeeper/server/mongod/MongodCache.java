@@ -17,13 +17,13 @@ import java.util.stream.Stream;
  *
  * <pre>
  * 8.0.17/mongod               from MongoDB's archive
- * 8.0.23-conda-forge/mongod   the folder is a link into conda-forge/: see {@link CondaFolder}
+ * 8.0.23-conda-forge/mongod   the directory is a link into conda-forge/: see {@link CondaDirectory}
  * fileSets/HASH/mongod        from earlier versions of Setkeeper
  * </pre>
  *
  * <p>A mongos is beside each mongod, unless an earlier version of Setkeeper has downloaded it.
  */
-record MongodCache(Path folder) {
+record MongodCache(Path directory) {
   /** The name of the program. */
   static final String PROGRAM = "mongod";
 
@@ -33,7 +33,7 @@ record MongodCache(Path folder) {
 
   /** The directory of a release from MongoDB's archive. It need not exist. */
   Path home(String version) {
-    return folder.resolve(version);
+    return directory.resolve(version);
   }
 
   /** The program of a release from MongoDB's archive. It need not exist. */
@@ -59,7 +59,7 @@ record MongodCache(Path folder) {
    * @param reasons receives why the others don't
    */
   List<MongodProgram.Native> working(Consumer<String> reasons) {
-    return Stream.of(folder, folder.resolve("fileSets"))
+    return Stream.of(directory, directory.resolve("fileSets"))
         .flatMap(parent -> entries(parent).stream())
         .map(home -> home.resolve(PROGRAM))
         .filter(SearchPath::isProgram)

@@ -138,7 +138,7 @@ public record MongodChoice(String word) {
             new CommandException(
                 "MongoDB %s can't be downloaded: %s".formatted(wanted, why),
                 "Go online once (it is kept in %s), set %s to a mirror, or %s"
-                    .formatted(cache.folder(), MongodDownload.SERVER_VARIABLE, others));
+                    .formatted(cache.directory(), MongodDownload.SERVER_VARIABLE, others));
         case FAILED ->
             new CommandException(
                 "MongoDB %s can't be used: %s".formatted(wanted, why),

@@ -75,31 +75,31 @@ record MongodDownload(String address, Environment environment, RemoteFile archiv
     if (archive.status() != HttpURLConnection.HTTP_OK) {
       throw new IOException("%s answers with status %d".formatted(address, archive.status()));
     }
-    out.accept("mongod: downloading %s, which is kept in %s".formatted(address, cache.folder()));
-    try (UnfinishedDirectory folder = UnfinishedDirectory.of(cache.home(release))) {
-      Path file = folder.path().resolve("archive");
+    out.accept("mongod: downloading %s, which is kept in %s".formatted(address, cache.directory()));
+    try (UnfinishedDirectory directory = UnfinishedDirectory.of(cache.home(release))) {
+      Path file = directory.path().resolve("archive");
       check(archive.copyTo(file, Progress.of("mongod " + release, environment, out)), out);
-      unpack(file, folder.path());
+      unpack(file, directory.path());
       Files.delete(file);
-      folder.finish();
+      directory.finish();
     }
     return cache.program(release);
   }
 
-  private void unpack(Path file, Path folder) throws IOException {
+  private void unpack(Path file, Path directory) throws IOException {
     try (InputStream packed = Files.newInputStream(file);
         TarArchiveInputStream tar =
             new TarArchiveInputStream(new GZIPInputStream(packed, 65_536))) {
       for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
         Matcher name = PROGRAM.matcher(entry.getName());
         if (entry.isFile() && name.matches()) {
-          Path program = folder.resolve(name.group(1));
+          Path program = directory.resolve(name.group(1));
           Files.copy(tar, program);
           Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwxr-xr-x"));
         }
       }
     }
-    if (!Files.exists(folder.resolve(MongodCache.PROGRAM))) {
+    if (!Files.exists(directory.resolve(MongodCache.PROGRAM))) {
       throw new IOException("there is no bin/mongod in " + address);
     }
   }

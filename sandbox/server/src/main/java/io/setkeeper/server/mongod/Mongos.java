@@ -50,7 +50,7 @@ public final class Mongos {
 
   private static String remedy(
       MongodProgram.Native mongod, MongoVersion release, Environment environment) {
-    return mongod.binary().startsWith(MongodCache.of(environment).folder())
+    return mongod.binary().startsWith(MongodCache.of(environment).directory())
         ? ("Earlier versions of Setkeeper kept only mongod. Delete the directory %s, and the"
                 + " next start downloads both")
             .formatted(mongod.binary().getParent())

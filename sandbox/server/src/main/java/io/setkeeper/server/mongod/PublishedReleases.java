@@ -59,7 +59,8 @@ record PublishedReleases(
     }
     List<String> listed =
         ReleaseFeed.releases(environment, timeout).stream().filter(wanted::accepts).toList();
-    // Asking for the first release tells a series that does not exist from a server that is away.
+    // Asking for the first release tells a series that does not exist from a server that is
+    // unavailable.
     return listed.isEmpty() ? List.of(wanted + ".0") : listed;
   }
 

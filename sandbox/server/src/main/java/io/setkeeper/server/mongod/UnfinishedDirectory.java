@@ -44,22 +44,22 @@ record UnfinishedDirectory(Path path, Path home, ShutdownSignal.Action onSignal)
   }
 
   /** Deletes a directory to which another thread may still write. */
-  private static void forget(Path folder) {
+  private static void forget(Path directory) {
     try {
-      FileTree.delete(folder);
+      FileTree.delete(directory);
     } catch (IOException e) {
       // The next download deletes it.
     }
   }
 
-  private static boolean is(Path folder) {
-    return folder.toString().endsWith(SUFFIX);
+  private static boolean is(Path directory) {
+    return directory.toString().endsWith(SUFFIX);
   }
 
   /** Whether a file is in an unfinished directory. */
   static boolean holds(Path file) {
-    Path folder = file.getParent();
-    return folder != null && is(folder);
+    Path directory = file.getParent();
+    return directory != null && is(directory);
   }
 
   /** Gives the directory its final name. If another process was faster, its directory stays. */

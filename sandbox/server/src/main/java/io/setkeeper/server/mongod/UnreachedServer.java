@@ -40,7 +40,7 @@ record UnreachedServer(Path file, String situation, Clock clock) {
     String settings =
         way + environment.get("HTTPS_PROXY").or(() -> environment.get("https_proxy")).orElse("");
     return new UnreachedServer(
-        MongodCache.of(environment).folder().resolve(name),
+        MongodCache.of(environment).directory().resolve(name),
         Integer.toHexString((settings + addresses()).hashCode()),
         Clock.systemUTC());
   }

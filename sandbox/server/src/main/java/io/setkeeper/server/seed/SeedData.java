@@ -72,8 +72,8 @@ public final class SeedData {
     return data;
   }
 
-  private static List<Path> entries(Path folder) throws IOException {
-    try (Stream<Path> all = Files.list(folder)) {
+  private static List<Path> entries(Path directory) throws IOException {
+    try (Stream<Path> all = Files.list(directory)) {
       return all.filter(path -> !name(path).startsWith(".") && !name(path).equals("node_modules"))
           .sorted()
           .toList();
@@ -139,7 +139,7 @@ public final class SeedData {
         } else if (Files.isRegularFile(path) && DumpArchive.isAt(path)) {
           files.add(new DumpArchive(path));
         } else if (!name(path).startsWith("prelude.json")) { // has only mongodump's version
-          ExportedCollection.at(path, depth == 0 ? database : Optional.of(folderName(path)))
+          ExportedCollection.at(path, depth == 0 ? database : Optional.of(directoryName(path)))
               .ifPresentOrElse(exports::add, () -> leftOut.put(path, ""));
         }
       } catch (IOException e) {
@@ -150,7 +150,8 @@ public final class SeedData {
   }
 
   private void addCollection(String name, List<Path> paths, int depth) {
-    String target = database.filter(_ -> depth == 0).orElseGet(() -> folderName(paths.getFirst()));
+    String target =
+        database.filter(_ -> depth == 0).orElseGet(() -> directoryName(paths.getFirst()));
     if (CollectionLoader.isLoaded(target, name)) {
       files.add(new DumpedCollection(target, name, paths));
     } else {
@@ -158,7 +159,7 @@ public final class SeedData {
     }
   }
 
-  private static String folderName(Path file) {
+  private static String directoryName(Path file) {
     return name(file.toAbsolutePath().normalize().resolveSibling(""));
   }
 

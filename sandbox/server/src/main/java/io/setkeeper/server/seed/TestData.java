@@ -58,14 +58,14 @@ public final class TestData implements AutoCloseable {
    * Saves the present data in a directory, to return to it later. Seed scripts can't simply run
    * again: they take seconds, create other ids, and fail on the users that they have created.
    */
-  public void save(Path folder) throws IOException {
+  public void save(Path directory) throws IOException {
     saved.clear();
     layout = ShardLayout.read(client);
-    Files.createDirectories(folder);
+    Files.createDirectories(directory);
     for (MongoDatabase database : Databases.of(client)) {
       for (BsonDocument collection : collections(database)) {
-        Path documents = folder.resolve(saved.size() + ".bson");
-        Path metadata = folder.resolve(saved.size() + ".metadata.json");
+        Path documents = directory.resolve(saved.size() + ".bson");
+        Path metadata = directory.resolve(saved.size() + ".metadata.json");
         try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(documents))) {
           if (!isView(collection)) {
             collection.put(

@@ -24,8 +24,8 @@ final class JarSignatures {
   private JarSignatures() {}
 
   /** Rewrites the signed jars of a directory. The others keep their time, and so their caches. */
-  static void remove(Path folder) throws IOException {
-    try (Stream<Path> files = Files.list(folder)) {
+  static void remove(Path directory) throws IOException {
+    try (Stream<Path> files = Files.list(directory)) {
       for (Path file : files.toList()) {
         try (ZipFile jar = new ZipFile(file.toFile())) {
           if (jar.stream().map(ZipEntry::getName).anyMatch(SIGNATURE.asMatchPredicate())) {

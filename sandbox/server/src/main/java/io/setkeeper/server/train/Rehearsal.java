@@ -13,9 +13,9 @@ import java.util.List;
 /**
  * The commands of a training run. A cache holds the classes that they load.
  *
- * @param folder the directory of the training
+ * @param directory the directory of the training
  */
-public record Rehearsal(Path folder) {
+public record Rehearsal(Path directory) {
 
   /** The command that starts the sandbox. */
   public List<String> up() {
@@ -24,7 +24,7 @@ public record Rehearsal(Path folder) {
         "--detach",
         "--mongod=standin",
         "--timeout=60",
-        "--train=" + folder,
+        "--train=" + directory,
         stateOption(),
         "--filename=" + manifests());
   }
@@ -52,7 +52,7 @@ public record Rehearsal(Path folder) {
                 "( +)token:",
                 "$1client-certificate-data: *ca\n$1client-key-data: " + newKey() + "\n$0");
     // Only its owner can read a temporary file.
-    return Files.writeString(Files.createTempFile(folder, "kubeconfig", ""), text);
+    return Files.writeString(Files.createTempFile(directory, "kubeconfig", ""), text);
   }
 
   private static String newKey() {
@@ -69,11 +69,11 @@ public record Rehearsal(Path folder) {
   }
 
   Path manifests() {
-    return folder.resolve("manifests");
+    return directory.resolve("manifests");
   }
 
   StateDirectory state() {
-    return new StateDirectory(folder.resolve("state"));
+    return new StateDirectory(directory.resolve("state"));
   }
 
   private String stateOption() {

@@ -23,12 +23,12 @@ public final class Training {
   private static final long TIMEOUT_SECONDS = 120;
 
   private final Dist dist;
-  private final Path folder;
+  private final Path directory;
   private final Path log;
 
-  private Training(Dist dist, Path folder) {
+  private Training(Dist dist, Path directory) {
     this.dist = dist;
-    this.folder = folder;
+    this.directory = directory;
     this.log = dist.root().resolve("training.log");
   }
 
@@ -38,16 +38,16 @@ public final class Training {
    * @return the reason for a failure; empty on success
    */
   static Optional<String> runWhereDue(Dist dist) {
-    Path folder = dist.root().resolve("training");
+    Path directory = dist.root().resolve("training");
     try {
       dropStale(dist);
       if (isFresh(dist)) {
         return Optional.empty();
       }
-      FileTree.delete(folder);
-      Files.createDirectories(folder);
-      new Training(dist, folder).run();
-      FileTree.delete(folder);
+      FileTree.delete(directory);
+      Files.createDirectories(directory);
+      new Training(dist, directory).run();
+      FileTree.delete(directory);
       return Optional.empty();
     } catch (IOException e) {
       return Optional.of(e.getMessage() + "; see " + dist.root().resolve("training.log"));
@@ -85,11 +85,14 @@ public final class Training {
 
   private void run() throws IOException, InterruptedException {
     Files.deleteIfExists(log);
-    Rehearsal rehearsal = new Rehearsal(folder);
+    Rehearsal rehearsal = new Rehearsal(directory);
     writeOnePod(rehearsal.manifests());
     try {
       await(
-          start(dist.trainingTo(folder).command(Dist.Program.CLI), "rehearse", folder.toString()));
+          start(
+              dist.trainingTo(directory).command(Dist.Program.CLI),
+              "rehearse",
+              directory.toString()));
     } finally {
       ServerProcess.find(rehearsal.state()).ifPresent(ServerProcess::stop);
     }
@@ -128,7 +131,7 @@ public final class Training {
   }
 
   private Path fresh(Dist.Program program) {
-    return folder.resolve(program.label() + ".aot");
+    return directory.resolve(program.label() + ".aot");
   }
 
   private Process make(Dist.Program program) throws IOException {
@@ -137,7 +140,7 @@ public final class Training {
             Dist.java(),
             dist.flags(program),
             "-XX:AOTMode=create",
-            "-XX:AOTConfiguration=" + folder.resolve(program.label() + ".aotconf"),
+            "-XX:AOTConfiguration=" + directory.resolve(program.label() + ".aotconf"),
             "-XX:AOTCache=" + fresh(program),
             "-jar",
             dist.jar(program).toString());
@@ -148,7 +151,7 @@ public final class Training {
     List<String> all = new ArrayList<>(command);
     all.addAll(List.of(arguments));
     ProcessBuilder builder = new ProcessBuilder(all);
-    // The login and TLS settings of whoever builds are not meant for this sandbox.
+    // The credentials and TLS settings of whoever builds are not meant for this sandbox.
     builder.environment().keySet().removeIf(name -> name.startsWith("MONGO"));
     return builder
         .redirectErrorStream(true)

@@ -12,7 +12,7 @@ import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.connect.ChildProcess;
 import io.setkeeper.remote.connect.ClientCredentials;
 import io.setkeeper.server.RecordedMongod;
-import io.setkeeper.server.SandboxPlace;
+import io.setkeeper.server.SandboxTarget;
 import io.setkeeper.server.StateDirectory;
 import io.setkeeper.server.manifest.AddedAuthentication;
 import io.setkeeper.server.manifest.SetManifest;
@@ -60,7 +60,7 @@ public record ApplicationSetup(
     List<Manifest> all = new ArrayList<>(manifests);
     for (SetManifest set :
         auth ? SetManifest.targets(manifests, "--auth") : List.<SetManifest>of()) {
-      if (set.mongod().demandsLogin()) {
+      if (set.mongod().requiresAuth()) {
         continue;
       }
       if (set.cluster().isPresent()) {
@@ -88,9 +88,9 @@ public record ApplicationSetup(
   }
 
   /** Checks that the sandbox can have the set, before any object is created. */
-  void beforeCreation(List<Manifest> manifests, Kube kube, SandboxPlace place)
+  void beforeCreation(List<Manifest> manifests, Kube kube, SandboxTarget runtime)
       throws InterruptedException {
-    if ((auth || mongod.isGiven()) && RecordedMongod.runsStandIn(place.folder())) {
+    if ((auth || mongod.isGiven()) && RecordedMongod.runsStandIn(runtime.directory())) {
       throw new CommandException(
           "%s needs a real mongod, and this sandbox has the stand-in"
               .formatted(auth ? "--auth" : mongod.name()),
@@ -100,19 +100,19 @@ public record ApplicationSetup(
       if (auth
           && set.existing(kube)
               .flatMap(it -> MongoSet.of(kube, it))
-              .filter(it -> !it.demandsLogin())
+              .filter(it -> !it.requiresAuth())
               .isPresent()) {
         throw set.existsWithout("--auth");
       }
       if (mongod.isGiven()) {
         mongod.checkExisting(set, kube);
       }
-      if (set.mongod().demandsLogin()) {
+      if (set.mongod().requiresAuth()) {
         StartupAccess.check(set, kube);
       }
     }
-    port.reserve(manifests, kube, place);
-    SandboxJoin.nameMembers(manifests, kube, place.folder(), port);
+    port.reserve(manifests, kube, runtime);
+    SandboxJoin.nameMembers(manifests, kube, runtime.directory(), port);
   }
 
   /** Fails early if mongod rejected an option. */
@@ -124,18 +124,22 @@ public record ApplicationSetup(
 
   /**
    * Makes a healthy set or cluster ready for clients, and returns their connection string, with the
-   * login.
+   * credentials.
    */
   String whenHealthy(
-      SandboxPlace place, MongoDeployment deployment, String uri, Duration timeout, PrintWriter out)
+      SandboxTarget runtime,
+      MongoDeployment deployment,
+      String uri,
+      Duration timeout,
+      PrintWriter out)
       throws InterruptedException {
     Kube kube = deployment.kube();
-    port.await(deployment.servers(), place);
+    port.await(deployment.servers(), runtime);
     MongoSet set = deployment.users();
     Optional<Credentials> application = ClientCredentials.ofApplication(kube, set, database());
     String plain = application.map(user -> ClientCredentials.withDatabaseOf(user, uri)).orElse(uri);
     String usable = plain;
-    if (set.demandsLogin()) {
+    if (set.requiresAuth()) {
       usable = StartupAccess.await(kube, set, plain, timeout);
       out.printf(
           "%s requires authentication. For a connection string with credentials: setkeeper uri"
@@ -143,7 +147,7 @@ public record ApplicationSetup(
           deployment.displayName(),
           deployment.ref(),
           database().map(name -> " --database " + ShellWord.of(name)).orElse(""),
-          place.options(set.namespace()));
+          runtime.options(set.namespace()));
     }
     seed.load(kube, deployment, usable, out);
     return application.isPresent()

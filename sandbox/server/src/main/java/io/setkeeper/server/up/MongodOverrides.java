@@ -6,7 +6,7 @@ import io.setkeeper.kubernetes.exit.ExitReason;
 import io.setkeeper.kubernetes.exit.MongodTermination;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
-import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.MongodSpec;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
@@ -84,7 +84,7 @@ public record MongodOverrides(List<String> options, List<String> parameters) {
    * Refuses a set that the sandbox has with other options, because {@code up} keeps it as it is.
    */
   void checkExisting(SetManifest set, Kube kube) {
-    Optional<Mongod> mongod =
+    Optional<MongodSpec> mongod =
         set.existing(kube).flatMap(it -> MongoSet.template(kube, it).member());
     for (MongodFlag flag : flagsFor(set)) {
       if (mongod.isPresent()

@@ -4,9 +4,9 @@ import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.state.Plural;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.Kube;
-import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.remote.cluster.PodInfo;
 import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.remote.cluster.RuntimeTarget;
 import io.setkeeper.status.problem.LastingProblems;
 import io.setkeeper.status.problem.ProblemReader;
 import io.setkeeper.status.problem.SetObjects;
@@ -22,7 +22,7 @@ import java.util.Optional;
  * A StatefulSet whose pods form no replica set. It is as it should be once they are ready, and stay
  * so.
  */
-record PlainSet(Kube kube, Place place, Ref ref, PrintWriter out) {
+record PlainSet(Kube kube, RuntimeTarget runtime, Ref ref, PrintWriter out) {
   private static final Duration PAUSE = Duration.ofMillis(150);
 
   /** A program that can't run is often ready for a moment before it ends. */
@@ -34,7 +34,7 @@ record PlainSet(Kube kube, Place place, Ref ref, PrintWriter out) {
    * @throws CommandException if a pod can't become ready, or if one is not ready in time
    */
   void untilReady(Duration timeout) throws InterruptedException {
-    ProblemReader problems = new ProblemReader(kube, place, ref.namespace());
+    ProblemReader problems = new ProblemReader(kube, runtime, ref.namespace());
     HealthDeadline deadline = new HealthDeadline(ref + " is not ready", timeout);
     List<PodInfo> before = List.of();
     Instant since = Instant.now();

@@ -10,7 +10,7 @@ import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.server.ProxyFile;
-import io.setkeeper.server.SandboxPlace;
+import io.setkeeper.server.SandboxTarget;
 import io.setkeeper.server.manifest.FixedPorts;
 import io.setkeeper.server.manifest.SetManifest;
 import io.setkeeper.system.Poll;
@@ -71,7 +71,7 @@ public record PortReservation(Optional<Integer> first) {
    *
    * @throws CommandException if one of them is in use
    */
-  void reserve(List<Manifest> manifests, Kube kube, SandboxPlace place)
+  void reserve(List<Manifest> manifests, Kube kube, SandboxTarget runtime)
       throws InterruptedException {
     if (first.isEmpty()) {
       return;
@@ -100,7 +100,7 @@ public record PortReservation(Optional<Integer> first) {
     MongoSet set = existing.orElseGet(files::set);
     for (int port = first.get(); port < first.get() + set.replicas(); port++) {
       Poll poll = Poll.of(PAUSE, GRACE);
-      while (!proxies(kube, place, set).containsValue(port)) {
+      while (!proxies(kube, runtime, set).containsValue(port)) {
         Optional<String> obstacle = obstacle(port);
         if (obstacle.isEmpty()) {
           break;
@@ -114,25 +114,26 @@ public record PortReservation(Optional<Integer> first) {
     Json.with(object, "metadata", "annotations").put(FixedPorts.ANNOTATION, first.get().toString());
     if (existing.isPresent()) {
       kube.patch(set.ref(), object);
-      await(set, place);
+      await(set, runtime);
     }
   }
 
   /** Waits until the members have their ports. Another program may have taken one meanwhile. */
-  void await(MongoSet set, SandboxPlace place) throws InterruptedException {
+  void await(MongoSet set, SandboxTarget runtime) throws InterruptedException {
     if (first.isEmpty()) {
       return;
     }
     for (var wanted : FixedPorts.of(set, first.get()).entrySet()) {
       if (!Poll.of(PAUSE, GRACE)
-          .until(() -> ProxyFile.read(place.folder().proxies()).entrySet().contains(wanted))) {
+          .until(() -> ProxyFile.read(runtime.directory().proxies()).entrySet().contains(wanted))) {
         throw unusable(wanted.getValue(), "another process is using it");
       }
     }
   }
 
-  private static Map<MemberAddress, Integer> proxies(Kube kube, SandboxPlace place, MongoSet set) {
-    return place.proxies(set, set.pods(kube).stream().map(Json::name).toList());
+  private static Map<MemberAddress, Integer> proxies(
+      Kube kube, SandboxTarget runtime, MongoSet set) {
+    return runtime.proxies(set, set.pods(kube).stream().map(Json::name).toList());
   }
 
   private static Optional<String> obstacle(int port) {

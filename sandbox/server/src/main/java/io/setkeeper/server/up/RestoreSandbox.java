@@ -5,11 +5,11 @@ import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.KubeSession;
-import io.setkeeper.remote.cluster.Place;
+import io.setkeeper.remote.cluster.RuntimeTarget;
 import io.setkeeper.repository.history.BaseBackup;
 import io.setkeeper.server.Dist;
 import io.setkeeper.server.RecordedMongod;
-import io.setkeeper.server.SandboxPlace;
+import io.setkeeper.server.SandboxTarget;
 import io.setkeeper.server.ServerProcess;
 import io.setkeeper.server.StateDirectory;
 import io.setkeeper.server.manifest.Manifests;
@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * @param release the MongoDB version at the target time; empty if it is not known
  */
 public record RestoreSandbox(
-    StateDirectory folder,
+    StateDirectory directory,
     boolean isNamed,
     Optional<String> mongod,
     BaseBackup copy,
@@ -45,25 +45,25 @@ public record RestoreSandbox(
    */
   public <T> T with(boolean isBrief, KubeSession.Work<T> work) throws InterruptedException {
     boolean mayBeTemporary = isBrief && !isNamed;
-    if (ServerProcess.find(folder).isPresent()) {
-      MongodProgram running = RecordedMongod.running(folder);
+    if (ServerProcess.find(directory).isPresent()) {
+      MongodProgram running = RecordedMongod.running(directory);
       if (!mayBeTemporary || (fits(running) && mongod.isEmpty())) {
-        mongod.ifPresent(word -> RecordedMongod.checkRunning(folder, word));
+        mongod.ifPresent(word -> RecordedMongod.checkRunning(directory, word));
         check(
             running,
-            "The sandbox in %s runs".formatted(folder.path()),
+            "The sandbox in %s runs".formatted(directory.path()),
             "Start another one: --state DIR");
-        return in(folder, work);
+        return in(directory, work);
       }
     }
     if (mayBeTemporary) {
       ServerProcess server = UpServer.temporary(request(newProgram())).process();
       return until(server::discard, true, server, work);
     }
-    MongodProgram program = Files.exists(folder.mongod()) ? formerProgram() : newProgram();
+    MongodProgram program = Files.exists(directory.mongod()) ? formerProgram() : newProgram();
     UpServer server =
         UpServer.in(
-            folder,
+            directory,
             request(program),
             isBrief
                 ? ServerProcess.Lifetime.WITH_ITS_STARTER
@@ -71,7 +71,7 @@ public record RestoreSandbox(
     if (!isBrief) {
       out.println(
           "Started the sandbox. To stop it: setkeeper down"
-              + folder.option(Environment.ofProcess()));
+              + directory.option(Environment.ofProcess()));
     }
     return until(
         server.ours() ? server.process()::stop : () -> {}, isBrief, server.process(), work);
@@ -95,11 +95,11 @@ public record RestoreSandbox(
     }
   }
 
-  private static <T> T in(StateDirectory folder, KubeSession.Work<T> work)
+  private static <T> T in(StateDirectory directory, KubeSession.Work<T> work)
       throws InterruptedException {
-    Place place = new SandboxPlace(folder, Environment.ofProcess());
+    RuntimeTarget runtime = new SandboxTarget(directory, Environment.ofProcess());
     try (KubeSession opened =
-        new KubeSession(Kube.open(folder.kubeconfig()), place, Manifests.DEFAULT_NAMESPACE)) {
+        new KubeSession(Kube.open(directory.kubeconfig()), runtime, Manifests.DEFAULT_NAMESPACE)) {
       return opened.run("", work);
     }
   }
@@ -111,10 +111,11 @@ public record RestoreSandbox(
 
   /** The volumes of a sandbox that has run before need the mongod that wrote them. */
   private MongodProgram formerProgram() {
-    MongodProgram program = resolve(RecordedMongod.word(folder, mongod, Environment.ofProcess()));
+    MongodProgram program =
+        resolve(RecordedMongod.word(directory, mongod, Environment.ofProcess()));
     check(
         program,
-        "The sandbox in %s has".formatted(folder.path()),
+        "The sandbox in %s has".formatted(directory.path()),
         "Start another one: --state DIR");
     return program;
   }
@@ -154,7 +155,7 @@ public record RestoreSandbox(
     return new MongodChoice(word).resolve(Environment.ofProcess(), out::println);
   }
 
-  /** An older release than the one that ran may not know the oplog after the copy. */
+  /** An older release than the one that ran may not know the oplog after the base backup. */
   private boolean fits(MongodProgram program) {
     if (!(program instanceof MongodProgram.Native(var _, String version))) {
       return false;

@@ -45,7 +45,7 @@ public record SandboxBackups(Optional<Path> path, Optional<Duration> every, Opti
     return path.isPresent();
   }
 
-  private Optional<BackupDirectory> folder() {
+  private Optional<BackupDirectory> directory() {
     return path.map(it -> new BackupDirectory(it.toAbsolutePath().normalize()));
   }
 
@@ -55,7 +55,7 @@ public record SandboxBackups(Optional<Path> path, Optional<Duration> every, Opti
    * @throws CommandException if there can be no backups of them
    */
   void addTo(List<Manifest> manifests) {
-    if (folder().isEmpty()) {
+    if (directory().isEmpty()) {
       if (every.isPresent()) {
         throw new CommandException(
             "--backup-every needs --backup", "Specify the directory: --backup DIR");
@@ -99,9 +99,9 @@ public record SandboxBackups(Optional<Path> path, Optional<Duration> every, Opti
    * @throws CommandException if it can't have backups
    */
   void prepare(MongodProgram mongod) throws InterruptedException {
-    if (folder().isPresent()) {
+    if (directory().isPresent()) {
       check(mongod);
-      folder().get().prepare(Environment.ofProcess());
+      directory().get().prepare(Environment.ofProcess());
     }
   }
 
@@ -129,7 +129,7 @@ public record SandboxBackups(Optional<Path> path, Optional<Duration> every, Opti
    */
   void updateExisting(List<Manifest> manifests, Kube kube, Consumer<String> out) {
     for (Manifest manifest : manifests) {
-      if (isGiven() && SetBackups.folder(manifest.object()).isPresent()) {
+      if (isGiven() && SetBackups.directory(manifest.object()).isPresent()) {
         String namespace = manifest.ref().namespace();
         kube.find(manifest.ref())
             .flatMap(there -> patch(there, namespace, configMaps(manifests, namespace)))
@@ -150,7 +150,7 @@ public record SandboxBackups(Optional<Path> path, Optional<Duration> every, Opti
       return Optional.empty();
     }
     ObjectNode changed = there.deepCopy();
-    if (SetBackups.folder(there).isPresent()) {
+    if (SetBackups.directory(there).isPresent()) {
       PodEditor.of(changed).containers().removeIf(BackupContainer::makesBackups);
     }
     if (!BackupContainer.addForSandbox(changed, namespace, configMaps, wanted)) {
@@ -165,7 +165,7 @@ public record SandboxBackups(Optional<Path> path, Optional<Duration> every, Opti
 
   private Map<String, String> variables(Duration otherwise) {
     Map<String, String> all =
-        new TreeMap<>(folder().orElseThrow().variables(every.orElse(otherwise)));
+        new TreeMap<>(directory().orElseThrow().variables(every.orElse(otherwise)));
     keep.ifPresent(value -> all.put(Retention.VARIABLE, value));
     return all;
   }

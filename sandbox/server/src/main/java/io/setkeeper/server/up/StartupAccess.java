@@ -82,7 +82,7 @@ final class StartupAccess {
       }
     }
     Map<String, String> values = variables.values(Map.of(), _ -> Optional.empty());
-    if (AccessSettings.login(values).isEmpty() && !values.containsKey("SETKEEPER_KEY_FILE")) {
+    if (AccessSettings.credentials(values).isEmpty() && !values.containsKey("SETKEEPER_KEY_FILE")) {
       throw new CommandException(
           start + "has no credentials",
           "Give it MONGODB_USERNAME and MONGODB_PASSWORD from a Secret, or the key file as"
@@ -102,14 +102,14 @@ final class StartupAccess {
    */
   static String awaitDeclared(MongoSet set, String uri, Credentials user, Duration timeout)
       throws InterruptedException {
-    String withLogin = ClientUri.withLogin(uri, user);
+    String withCredentials = ClientUri.withCredentials(uri, user);
     if (!Poll.of(PAUSE, Collections.min(List.of(timeout, USER_CREATION)))
-        .until(() -> Databases.acceptLogin(withLogin))) {
+        .until(() -> Databases.acceptCredentials(withCredentials))) {
       throw CommandException.notHealthy(
           "%s rejects the credentials of its declared user %s".formatted(set.setName(), user),
           "setkeeper status says why the sidecar has not created it");
     }
-    return withLogin;
+    return withCredentials;
   }
 
   /**
@@ -126,21 +126,21 @@ final class StartupAccess {
     if (found.isEmpty() || found.get().isCertificate()) {
       return uri;
     }
-    Credentials login = found.get();
-    String withLogin = ClientUri.withLogin(uri, login);
+    Credentials credentials = found.get();
+    String withCredentials = ClientUri.withCredentials(uri, credentials);
     boolean isOwn =
         own.preferred()
             .filter(
                 it ->
-                    it.user().equals(login.user())
-                        && it.password().equals(login.password())
-                        && it.authSource().equals(login.authSource()))
+                    it.user().equals(credentials.user())
+                        && it.password().equals(credentials.password())
+                        && it.authSource().equals(credentials.authSource()))
             .isPresent();
     if (Poll.of(PAUSE, isOwn ? Collections.min(List.of(timeout, USER_CREATION)) : Duration.ZERO)
-        .until(() -> Databases.acceptLogin(withLogin))) {
-      return withLogin;
+        .until(() -> Databases.acceptCredentials(withCredentials))) {
+      return withCredentials;
     }
-    String what = "%s rejects the credentials of %s from ".formatted(set.setName(), login);
+    String what = "%s rejects the credentials of %s from ".formatted(set.setName(), credentials);
     // With --detach the sandbox then keeps running, so that its owner can correct the set.
     throw isOwn
         ? CommandException.notHealthy(

@@ -5,7 +5,7 @@ import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.PodInfo;
 import io.setkeeper.remote.cluster.ShardedCluster;
-import io.setkeeper.server.SandboxPlace;
+import io.setkeeper.server.SandboxTarget;
 import io.setkeeper.status.ClusterStatus;
 import io.setkeeper.status.ClusterStatusReader;
 import io.setkeeper.status.problem.LastingProblems;
@@ -28,18 +28,18 @@ final class UpCluster implements AutoCloseable {
   private static final Duration PAUSE = Duration.ofMillis(150);
   private static final Duration PAUSE_WHEN_UP = Duration.ofSeconds(1);
 
-  private final SandboxPlace place;
+  private final SandboxTarget runtime;
   private final ShardedCluster cluster;
   private final ClusterStatusReader reader;
   private final PrintWriter out;
   private final LastingProblems problems = new LastingProblems();
   private List<String> shown = List.of();
 
-  UpCluster(Kube kube, SandboxPlace place, ShardedCluster cluster, PrintWriter out) {
-    this.place = place;
+  UpCluster(Kube kube, SandboxTarget runtime, ShardedCluster cluster, PrintWriter out) {
+    this.runtime = runtime;
     this.cluster = cluster;
     this.out = out;
-    this.reader = ClusterStatusReader.open(new MongoDeployment.Sharded(kube, place, cluster));
+    this.reader = ClusterStatusReader.open(new MongoDeployment.Sharded(kube, runtime, cluster));
   }
 
   /**
@@ -73,13 +73,13 @@ final class UpCluster implements AutoCloseable {
                   now.healthy() || Instant.now().isAfter(quietUntil) ? health(now) : Stream.empty())
               .toList());
       if (now.healthy()) {
-        return place.connection(now.cluster());
+        return runtime.connection(now.cluster());
       }
       deadline.check(
           now.problems(),
           now.obstacle(),
           "See why: setkeeper explain %s%s; or wait longer: --timeout TIME"
-              .formatted(cluster, place.options(cluster.namespace())));
+              .formatted(cluster, runtime.options(cluster.namespace())));
       Thread.sleep(PAUSE);
     }
   }
@@ -126,7 +126,7 @@ final class UpCluster implements AutoCloseable {
       return Stream.of(now.obstacle());
     }
     return Stream.concat(
-        Stream.of(ClusterTable.healthy(now)), place.connection(now.cluster()).stream());
+        Stream.of(ClusterTable.healthy(now)), runtime.connection(now.cluster()).stream());
   }
 
   @Override

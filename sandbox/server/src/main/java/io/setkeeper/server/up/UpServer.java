@@ -54,72 +54,74 @@ public record UpServer(ServerProcess process, boolean ours) {
         new MongodChoice(RecordedMongod.wordForNew(request.mongod(), environment))
             .announce(environment, request.out()::println);
     request.prepare(program);
-    StateDirectory folder = StateDirectory.temporary(environment);
+    StateDirectory directory = StateDirectory.temporary(environment);
     if (request.gluster()) {
-      checkGluster(folder);
+      checkGluster(directory);
     }
     return new UpServer(
-        ServerProcess.start(folder, request.dist(), program, Lifetime.TEMPORARY, request.gluster()),
+        ServerProcess.start(
+            directory, request.dist(), program, Lifetime.TEMPORARY, request.gluster()),
         true);
   }
 
   /** Finds the server of a directory, or starts one. */
-  public static UpServer in(StateDirectory folder, Request request, Lifetime lifetime)
+  public static UpServer in(StateDirectory directory, Request request, Lifetime lifetime)
       throws InterruptedException {
-    UpServer server = findOrStart(folder, request, lifetime);
+    UpServer server = findOrStart(directory, request, lifetime);
     // A server of an earlier version has left the directory as it was.
-    if (!FileTree.makePrivate(folder.path())) {
+    if (!FileTree.makePrivate(directory.path())) {
       request
           .out()
           .printf(
               "Warning: other users may read the Secrets and the data in %s, whose mode can't be"
                   + " changed. Specify a directory of your own: --state DIR%n",
-              folder.path());
+              directory.path());
     }
     return server;
   }
 
-  private static UpServer findOrStart(StateDirectory folder, Request request, Lifetime lifetime)
+  private static UpServer findOrStart(StateDirectory directory, Request request, Lifetime lifetime)
       throws InterruptedException {
     if (request.gluster()) {
-      checkGluster(folder);
+      checkGluster(directory);
     }
-    Optional<ServerProcess> running = ServerProcess.find(folder);
+    Optional<ServerProcess> running = ServerProcess.find(directory);
     if (running.isPresent()) {
       request
           .out()
           .printf(
               "A sandbox is already running in %s (process %d). Missing objects are created.%n",
-              folder.path(), running.get().process().pid());
-      request.mongod().ifPresent(word -> RecordedMongod.checkRunning(folder, word));
+              directory.path(), running.get().process().pid());
+      request.mongod().ifPresent(word -> RecordedMongod.checkRunning(directory, word));
       if (request.backup().isGiven() || request.routers()) {
-        request.prepare(RecordedMongod.running(folder));
+        request.prepare(RecordedMongod.running(directory));
       }
       return new UpServer(running.get(), false);
     }
     MongodProgram program =
-        new MongodChoice(RecordedMongod.word(folder, request.mongod(), Environment.ofProcess()))
+        new MongodChoice(RecordedMongod.word(directory, request.mongod(), Environment.ofProcess()))
             .announce(Environment.ofProcess(), request.out()::println);
-    RecordedMongod.check(folder, program);
+    RecordedMongod.check(directory, program);
     request.prepare(program);
     try {
       return new UpServer(
-          ServerProcess.start(folder, request.dist(), program, lifetime, request.gluster()), true);
+          ServerProcess.start(directory, request.dist(), program, lifetime, request.gluster()),
+          true);
     } catch (CommandException refusal) {
       // Another up may have started the server first.
-      return new UpServer(ServerProcess.find(folder).orElseThrow(() -> refusal), false);
+      return new UpServer(ServerProcess.find(directory).orElseThrow(() -> refusal), false);
     }
   }
 
-  private static void checkGluster(StateDirectory folder) {
+  private static void checkGluster(StateDirectory directory) {
     Optional<String> lack = GlusterProcesses.lack();
     if (lack.isPresent()) {
       throw new CommandException(
           "--glusterfs " + lack.get(), "Without it, the volumes are directories on this machine");
     }
-    if (Files.exists(folder.objects()) && !Files.isDirectory(folder.gluster())) {
+    if (Files.exists(directory.objects()) && !Files.isDirectory(directory.gluster())) {
       throw new CommandException(
-          "The sandbox in %s keeps its volumes in directories".formatted(folder.path()),
+          "The sandbox in %s keeps its volumes in directories".formatted(directory.path()),
           "Start a new one with --glusterfs: --state DIR");
     }
   }

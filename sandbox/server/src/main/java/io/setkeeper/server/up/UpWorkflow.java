@@ -15,7 +15,7 @@ import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.ObjectCreation;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.remote.cluster.ShardedCluster;
-import io.setkeeper.server.SandboxPlace;
+import io.setkeeper.server.SandboxTarget;
 import io.setkeeper.server.ServerProcess;
 import io.setkeeper.server.StateDirectory;
 import io.setkeeper.server.manifest.ProvidedClasses;
@@ -60,7 +60,7 @@ public record UpWorkflow(
       if (objects.joinSource()) {
         hints.println(
             "The sandbox keeps running. To move the primary to it: setkeeper migrate"
-                + place().options(UpObjects.statefulSets(objects.files()).getLast().namespace()));
+                + runtime().options(UpObjects.statefulSets(objects.files()).getLast().namespace()));
       }
     }
   }
@@ -115,24 +115,24 @@ public record UpWorkflow(
                 .filter(it -> new StatefulSetObject(it).replicas() > 0)
                 .isPresent();
     MongodAccess access =
-        StartupAccess.awaitTls(needsTls, () -> Access.at(place(), set, Environment.ofProcess()));
-    if (ours && set.demandsLogin()) {
+        StartupAccess.awaitTls(needsTls, () -> Access.at(runtime(), set, Environment.ofProcess()));
+    if (ours && set.requiresAuth()) {
       access = StartupAccess.atStart(kube, set, access);
     }
-    return StatusWatch.of(kube, place(), set, access, verbose, out);
+    return StatusWatch.of(kube, runtime(), set, access, verbose, out);
   }
 
-  /** The start has used the key as its login. The user outlives a rotation of that key. */
+  /** The start has used the key to authenticate. The user outlives a rotation of that key. */
   private void stay(Kube kube, StatusWatch show) throws InterruptedException {
-    MongodAccess access = Access.at(place(), show.set(), Environment.ofProcess());
+    MongodAccess access = Access.at(runtime(), show.set(), Environment.ofProcess());
     try (StatusReader reader =
-        StatusReader.open(new MongoDeployment.ReplicaSet(kube, place(), show.set()), access)) {
+        StatusReader.open(new MongoDeployment.ReplicaSet(kube, runtime(), show.set()), access)) {
       show.stay(reader);
     }
   }
 
-  private SandboxPlace place() {
-    return new SandboxPlace(server.state(), Environment.ofProcess(), objects.setup().database());
+  private SandboxTarget runtime() {
+    return new SandboxTarget(server.state(), Environment.ofProcess(), objects.setup().database());
   }
 
   private void end() {
@@ -155,7 +155,7 @@ public record UpWorkflow(
   private List<JsonNode> created(Kube kube) throws InterruptedException {
     try {
       List<Manifest> manifests = objects.in(kube, out::println);
-      objects.setup().beforeCreation(manifests, kube, place());
+      objects.setup().beforeCreation(manifests, kube, runtime());
       objects.backup().updateExisting(manifests, kube, out::println);
       ProvidedClasses classes = ProvidedClasses.of(manifests, ref -> kube.find(ref).isPresent());
       new ObjectCreation(
@@ -190,7 +190,7 @@ public record UpWorkflow(
       for (JsonNode object : single) {
         if (MongoSet.of(kube, object).isEmpty()) {
           Ref ref = Ref.to(Kind.STATEFUL_SET, Json.namespace(object), Json.name(object));
-          new PlainSet(kube, place(), ref, out).untilReady(timeout);
+          new PlainSet(kube, runtime(), ref, out).untilReady(timeout);
         }
       }
       List<MongoSet> sets = single.stream().flatMap(it -> MongoSet.of(kube, it).stream()).toList();
@@ -221,7 +221,7 @@ public record UpWorkflow(
       StatusSnapshot last = rolledOut(kube, show);
       Optional<String> uri = last.connection().filter(_ -> last.wanted() > 0);
       if (uri.isPresent()) {
-        uri = Optional.of(prepare(new MongoDeployment.ReplicaSet(kube, place(), set), uri.get()));
+        uri = Optional.of(prepare(new MongoDeployment.ReplicaSet(kube, runtime(), set), uri.get()));
       }
       if (stays) {
         mentionWebUi(out);
@@ -241,17 +241,17 @@ public record UpWorkflow(
       }
     }
     Optional<String> uri;
-    try (UpCluster show = new UpCluster(kube, place(), cluster, out)) {
+    try (UpCluster show = new UpCluster(kube, runtime(), cluster, out)) {
       uri = show.untilHealthy(timeout);
     }
     if (uri.isEmpty()) {
       return uri;
     }
-    String usable = prepare(new MongoDeployment.Sharded(kube, place(), cluster), uri.get());
+    String usable = prepare(new MongoDeployment.Sharded(kube, runtime(), cluster), uri.get());
     if (stays) {
       mentionWebUi(out);
       out.println(HOW_TO_END);
-      try (UpCluster show = new UpCluster(kube, place(), cluster, out)) {
+      try (UpCluster show = new UpCluster(kube, runtime(), cluster, out)) {
         show.stay();
       }
     }
@@ -259,7 +259,7 @@ public record UpWorkflow(
   }
 
   private String prepare(MongoDeployment deployment, String uri) throws InterruptedException {
-    return objects.setup().whenHealthy(place(), deployment, uri, timeout, out);
+    return objects.setup().whenHealthy(runtime(), deployment, uri, timeout, out);
   }
 
   /** Waits until a set is healthy, and all its pods make the backups. */
@@ -280,12 +280,13 @@ public record UpWorkflow(
   }
 
   /** The line for the user about an object, with what stores the volumes of a StorageClass. */
-  private static String withStorage(String line, List<Manifest> manifests, StateDirectory folder) {
-    boolean folders =
+  private static String withStorage(
+      String line, List<Manifest> manifests, StateDirectory directory) {
+    boolean directories =
         manifests.stream()
             .filter(manifest -> Json.text(manifest.object(), "provisioner").equals(GLUSTERFS))
             .anyMatch(manifest -> line.equals(manifest.ref() + " created"));
-    return folders && !Files.isDirectory(folder.gluster())
+    return directories && !Files.isDirectory(directory.gluster())
         ? line + "; its volumes are directories here, and on GlusterFS with --glusterfs"
         : line;
   }

@@ -57,7 +57,7 @@ class DerivedClusterTest {
   }
 
   @Test
-  void aNumberWhoseClaimsOrRecordAreLeftIsSkipped() {
+  void aNumberWhosePvcsOrStateConfigMapAreLeftIsSkipped() {
     assertThat(resumed(4, "data-db-shard-2-0", "db-shard-4-setkeeper"))
         .map(ShardedCluster.Part::name)
         .containsExactly("db-shard-0", "db-shard-1", "db-shard-3", "db-shard-5");

@@ -44,9 +44,9 @@ class ManifestsTest {
     return of(List.of(SourceFile.made("f.yaml", text)));
   }
 
-  private static List<SourceFile> filesIn(String folder) throws IOException {
+  private static List<SourceFile> filesIn(String directory) throws IOException {
     List<SourceFile> read = new ArrayList<>();
-    try (Stream<Path> files = Files.list(Path.of(folder))) {
+    try (Stream<Path> files = Files.list(Path.of(directory))) {
       for (Path file : files.sorted().toList()) {
         if (file.toString().endsWith(".yaml") && !file.endsWith("kustomization.yaml")) {
           read.add(SourceFile.made(file.toString(), Files.readString(file)));
@@ -174,7 +174,7 @@ class ManifestsTest {
 
   @Test
   void whatOnlyTheServerWritesIsRemoved() {
-    Manifest claim =
+    Manifest pvc =
         read("""
                 apiVersion: v1
                 kind: PersistentVolumeClaim
@@ -183,7 +183,7 @@ class ManifestsTest {
                 status: {phase: Bound}
                 """)
             .getFirst();
-    assertThat(claim.object().toString())
+    assertThat(pvc.object().toString())
         .isEqualTo(
             "{\"apiVersion\":\"v1\",\"kind\":\"PersistentVolumeClaim\","
                 + "\"metadata\":{\"name\":\"data-db-0\"},\"spec\":{}}");

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The mongod that {@code --mongod auto} chooses. Releases come from a local server. */
 class AutomaticMongodTest {
   private final List<String> told = new ArrayList<>();
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
   @AutoClose private final ClosedPort closed = ClosedPort.reserve();
 
   private MongodProgram choose(Map<String, String> environment) {
@@ -29,7 +29,7 @@ class AutomaticMongodTest {
   }
 
   private Path program(String path, String script) throws IOException {
-    Path file = folder.resolve(path);
+    Path file = directory.resolve(path);
     Files.createDirectories(file.getParent());
     Files.writeString(file, "#!/bin/sh\n" + script + "\n");
     assertThat(file.toFile().setExecutable(true)).isTrue();
@@ -37,7 +37,7 @@ class AutomaticMongodTest {
   }
 
   private Map<String, String> offline() {
-    return ReleaseServer.environment(folder, closed.number());
+    return ReleaseServer.environment(directory, closed.number());
   }
 
   private static Map<String, String> with(Map<String, String> environment, String path) {
@@ -50,7 +50,7 @@ class AutomaticMongodTest {
   void theMongodOnThePathIsUsed() throws IOException {
     Path mongod = program("bin/mongod", "echo db version v7.0.5");
 
-    assertThat(choose(with(offline(), "/nowhere:" + folder.resolve("bin"))))
+    assertThat(choose(with(offline(), "/nowhere:" + directory.resolve("bin"))))
         .isEqualTo(new MongodProgram.Native(mongod, "7.0.5"));
     assertThat(told).singleElement().asString().contains("7.0.5", "--mongod standin");
   }
@@ -66,7 +66,7 @@ class AutomaticMongodTest {
 
   @Test
   void withoutAnyTheCurrentReleaseIsDownloaded() throws Exception {
-    try (ReleaseServer server = new ReleaseServer(folder, "echo db version v8.0.17", USUAL)) {
+    try (ReleaseServer server = new ReleaseServer(directory, "echo db version v8.0.17", USUAL)) {
       assertThat(choose(server.environment())).isInstanceOf(MongodProgram.Native.class);
       assertThat(choose(server.environment())).isInstanceOf(MongodProgram.Native.class);
       assertThat(server.asked()).singleElement().asString().contains("-8.0.");
@@ -84,7 +84,7 @@ class AutomaticMongodTest {
 
   @Test
   void aServerThatWasJustNotReachedIsNotAskedAgain() throws Exception {
-    try (ReleaseServer server = new ReleaseServer(folder, "echo db version v8.0.17", USUAL)) {
+    try (ReleaseServer server = new ReleaseServer(directory, "echo db version v8.0.17", USUAL)) {
       UnreachedServer.of(new Environment(server.environment())).write();
 
       assertThat(choose(server.environment())).isEqualTo(new MongodProgram.StandIn());
@@ -96,7 +96,7 @@ class AutomaticMongodTest {
   @Test
   void aDownloadThatDoesNotStartHereIsReplacedByTheStandIn() throws Exception {
     String broken = "echo libcurl.so.4: cannot open >&2; exit 127";
-    try (ReleaseServer server = new ReleaseServer(folder, broken, USUAL)) {
+    try (ReleaseServer server = new ReleaseServer(directory, broken, USUAL)) {
       assertThat(choose(server.environment())).isEqualTo(new MongodProgram.StandIn());
       assertThat(told).last().asString().contains("stand-in", "libcurl.so.4");
 
@@ -108,8 +108,9 @@ class AutomaticMongodTest {
   @Test
   void anOldMongodOnThePathIsSkipped() throws Exception {
     program("bin/mongod", "echo db version v4.2.9");
-    try (ReleaseServer server = new ReleaseServer(folder, "echo db version v8.0.17", USUAL)) {
-      MongodProgram chosen = choose(with(server.environment(), folder.resolve("bin").toString()));
+    try (ReleaseServer server = new ReleaseServer(directory, "echo db version v8.0.17", USUAL)) {
+      MongodProgram chosen =
+          choose(with(server.environment(), directory.resolve("bin").toString()));
       assertThat(chosen.toString()).contains("cache");
     }
   }
@@ -118,14 +119,14 @@ class AutomaticMongodTest {
   void aProcessorWithoutAvxIsGivenAsTheReason() throws IOException {
     program("bin/mongod", "kill -ILL $$");
 
-    assertThat(choose(with(offline(), folder.resolve("bin").toString())))
+    assertThat(choose(with(offline(), directory.resolve("bin").toString())))
         .isEqualTo(new MongodProgram.StandIn());
     assertThat(told).singleElement().asString().contains("AVX");
   }
 
   @Test
   void nothingIsDownloadedWhereARealMongodCanNotFindThePods() throws Exception {
-    try (ReleaseServer server = new ReleaseServer(folder, "echo db version v8.0.17", USUAL)) {
+    try (ReleaseServer server = new ReleaseServer(directory, "echo db version v8.0.17", USUAL)) {
       Environment environment = new Environment(server.environment());
 
       assertThat(
@@ -137,7 +138,7 @@ class AutomaticMongodTest {
   }
 
   @Test
-  void withoutAFolderForDownloadsTheStandInServes() {
+  void withoutADirectoryForDownloadsTheStandInServes() {
     assertThat(choose(Map.of())).isEqualTo(new MongodProgram.StandIn());
     assertThat(told).singleElement().asString().contains("HOME is not set");
   }

@@ -35,15 +35,15 @@ class CondaForgeTest {
   private final List<String> told = new CopyOnWriteArrayList<>();
   private final Map<String, String> variables = new HashMap<>();
   @AutoClose private final ClosedPort closed = ClosedPort.reserve();
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   private FakeTool tool(String name, String script) throws IOException {
-    return FakeTool.at(folder.resolve("bin").resolve(name), script);
+    return FakeTool.at(directory.resolve("bin").resolve(name), script);
   }
 
   private Environment environment() {
-    Map<String, String> all = new HashMap<>(ReleaseServer.environment(folder, closed.number()));
-    all.put("PATH", folder.resolve("bin").toString());
+    Map<String, String> all = new HashMap<>(ReleaseServer.environment(directory, closed.number()));
+    all.put("PATH", directory.resolve("bin").toString());
     all.putAll(variables);
     return new Environment(all);
   }
@@ -57,7 +57,7 @@ class CondaForgeTest {
   }
 
   private Path cache() {
-    return MongodCache.of(environment()).folder();
+    return MongodCache.of(environment()).directory();
   }
 
   private MongodProgram installed() {
@@ -97,7 +97,7 @@ class CondaForgeTest {
   void aSecondStartAsksNeitherTheServerNorTheTool() throws Exception {
     FakeTool tool = tool("micromamba", INSTALLS);
     resolve("8.0");
-    try (ReleaseServer server = new ReleaseServer(folder, "exit 1", ReleaseServer.USUAL)) {
+    try (ReleaseServer server = new ReleaseServer(directory, "exit 1", ReleaseServer.USUAL)) {
       variables.putAll(server.environment());
 
       assertThat(List.of(resolve("8.0"), resolve("8.0.23"), auto())).containsOnly(installed());
@@ -110,7 +110,7 @@ class CondaForgeTest {
   void mongoDbsOwnDownloadComesFirst() throws Exception {
     FakeTool tool = tool("micromamba", INSTALLS);
     try (ReleaseServer server =
-        new ReleaseServer(folder, "echo db version v8.0.9", ReleaseServer.USUAL)) {
+        new ReleaseServer(directory, "echo db version v8.0.9", ReleaseServer.USUAL)) {
       variables.putAll(server.environment());
 
       assertThat(resolve("8.0.9")).hasToString(cache().resolve("8.0.9/mongod").toString());
@@ -121,7 +121,8 @@ class CondaForgeTest {
   @Test
   void aReleaseThatTheServerLacksComesFromTheChannel() throws Exception {
     tool("micromamba", INSTALLS);
-    try (ReleaseServer server = new ReleaseServer(folder, "exit 1", ReleaseServer.only("none"))) {
+    try (ReleaseServer server =
+        new ReleaseServer(directory, "exit 1", ReleaseServer.only("none"))) {
       variables.putAll(server.environment());
 
       assertThat(resolve("8.0")).isEqualTo(installed());
@@ -131,7 +132,7 @@ class CondaForgeTest {
   @Test
   void aDownloadThatDoesNotStartIsReplacedByTheSameReleaseFromTheChannel() throws Exception {
     tool("micromamba", INSTALLS);
-    try (ReleaseServer server = new ReleaseServer(folder, "exit 127", ReleaseServer.USUAL)) {
+    try (ReleaseServer server = new ReleaseServer(directory, "exit 127", ReleaseServer.USUAL)) {
       variables.putAll(server.environment());
 
       assertThat(List.of(resolve("8.0.23"), resolve("8.0.23"))).containsOnly(installed());
@@ -153,7 +154,7 @@ class CondaForgeTest {
   @CsvSource({"MAMBA_EXE,micromamba", "MAMBA_EXE,mamba", "CONDA_EXE,conda"})
   void aToolThatIsAShellFunctionIsFoundByItsVariable(String variable, String name)
       throws Exception {
-    FakeTool tool = FakeTool.at(folder.resolve("elsewhere").resolve(name), INSTALLS);
+    FakeTool tool = FakeTool.at(directory.resolve("elsewhere").resolve(name), INSTALLS);
     variables.put(variable, tool.program().toString());
 
     assertThat(resolve("8.0")).isEqualTo(installed());
@@ -191,7 +192,7 @@ class CondaForgeTest {
 
   @Test
   void aToolThatHangsIsEndedWithItsChildren() throws Exception {
-    Path child = folder.resolve("child");
+    Path child = directory.resolve("child");
     tool("micromamba", INSTALLS + "sleep 600 & echo $! >'%s'; wait".formatted(child));
     ToolRun.Timing timing = new ToolRun.Timing(Duration.ofMillis(100), Duration.ofSeconds(3));
     List<String> reasons = new ArrayList<>(List.of("offline"));

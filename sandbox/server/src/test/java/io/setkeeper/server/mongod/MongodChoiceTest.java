@@ -19,14 +19,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 class MongodChoiceTest {
   private final List<String> told = new ArrayList<>();
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   private MongodProgram resolve(String word, Map<String, String> environment) {
     return new MongodChoice(word).resolve(new Environment(environment), told::add);
   }
 
   private Path program(String name, String script) throws IOException {
-    Path file = Files.writeString(folder.resolve(name), "#!/bin/sh\n" + script + "\n");
+    Path file = Files.writeString(directory.resolve(name), "#!/bin/sh\n" + script + "\n");
     assertThat(file.toFile().setExecutable(true)).isTrue();
     return file;
   }
@@ -77,7 +77,7 @@ class MongodChoiceTest {
 
   @Test
   void aRunningSandboxAcceptsTheVersionThatItRuns() {
-    StateDirectory state = new StateDirectory(folder);
+    StateDirectory state = new StateDirectory(directory);
     RecordedMongod.write(state, new MongodProgram.Native(Path.of("/usr/bin/mongod"), "8.0.4"));
 
     RecordedMongod.checkRunning(state, "8.0");
@@ -88,7 +88,7 @@ class MongodChoiceTest {
 
   @Test
   void volumesOfTheStandInAreNotGivenToARealMongod() {
-    StateDirectory state = new StateDirectory(folder);
+    StateDirectory state = new StateDirectory(directory);
     RecordedMongod.write(state, new MongodProgram.StandIn());
 
     assertThat(RecordedMongod.word(state, Optional.empty(), new Environment(Map.of())))
@@ -105,7 +105,7 @@ class MongodChoiceTest {
 
   @Test
   void aNewSandboxUsesTheMongodThatTheEnvironmentNames() {
-    StateDirectory state = new StateDirectory(folder);
+    StateDirectory state = new StateDirectory(directory);
 
     assertThat(RecordedMongod.word(state, Optional.empty(), new Environment(Map.of())))
         .isEqualTo("auto");
@@ -116,7 +116,7 @@ class MongodChoiceTest {
 
   @Test
   void anExistingSandboxKeepsItsMongodUnlessAnotherOneIsNamed() {
-    StateDirectory state = new StateDirectory(folder);
+    StateDirectory state = new StateDirectory(directory);
     RecordedMongod.write(state, new MongodProgram.StandIn());
 
     assertThat(word(state, Optional.empty())).isEqualTo("standin");
@@ -126,7 +126,7 @@ class MongodChoiceTest {
 
   @Test
   void aSandboxWhoseMongodWasDeletedGetsTheSameVersionAgain() throws IOException {
-    StateDirectory state = new StateDirectory(folder);
+    StateDirectory state = new StateDirectory(directory);
     Path mongod = program("mongod-8", "echo db version v8.0.4");
     RecordedMongod.write(state, new MongodProgram.Native(mongod, "8.0.4"));
 

@@ -32,11 +32,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 class MongodDownloadTest {
   private static final String WORKS = "echo db version v8.0.9";
   private final List<String> told = new ArrayList<>();
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
   @AutoClose private final ClosedPort closed = ClosedPort.reserve();
 
   private Map<String, String> offline() {
-    return ReleaseServer.environment(folder, closed.number());
+    return ReleaseServer.environment(directory, closed.number());
   }
 
   private MongodProgram resolve(String version, Map<String, String> environment) {
@@ -44,7 +44,7 @@ class MongodDownloadTest {
   }
 
   private List<String> cached() throws IOException {
-    Path cache = folder.resolve("cache/setkeeper/mongodb");
+    Path cache = directory.resolve("cache/setkeeper/mongodb");
     if (!Files.exists(cache)) {
       return List.of();
     }
@@ -55,12 +55,12 @@ class MongodDownloadTest {
 
   @Test
   void aReleaseIsDownloadedOnceAndKept() throws Exception {
-    try (ReleaseServer server = new ReleaseServer(folder, WORKS, USUAL)) {
+    try (ReleaseServer server = new ReleaseServer(directory, WORKS, USUAL)) {
       MongodProgram first = resolve("8.0.9", server.environment());
       MongodProgram second = resolve("8.0.9", server.environment());
 
       assertThat(first).isEqualTo(second);
-      assertThat(folder.resolve("cache/setkeeper/mongodb/8.0.9/mongos")).isExecutable();
+      assertThat(directory.resolve("cache/setkeeper/mongodb/8.0.9/mongos")).isExecutable();
       assertThat(cached()).containsExactlyInAnyOrder("8.0.9/mongod", "8.0.9/mongos");
       assertThat(server.asked()).singleElement().asString().contains("8.0.9");
     }
@@ -85,7 +85,7 @@ class MongodDownloadTest {
           {"version": "9.0.50"}, {"version": "8.3.77"}, {"version": "8.0.99"},
           {"version": "8.0.120"}, {}]}
         """;
-    try (ReleaseServer server = new ReleaseServer(folder, WORKS, withFeed(feed))) {
+    try (ReleaseServer server = new ReleaseServer(directory, WORKS, withFeed(feed))) {
       resolve(wanted, server.environment());
 
       assertThat(server.asked()).singleElement().asString().endsWith("-" + release + ".tgz");
@@ -95,7 +95,7 @@ class MongodDownloadTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "<html>Please log in</html>", "[1]"})
   void withoutAUsableFeedASeriesMeansItsNewestKnownRelease(String feed) throws Exception {
-    try (ReleaseServer server = new ReleaseServer(folder, WORKS, withFeed(feed))) {
+    try (ReleaseServer server = new ReleaseServer(directory, WORKS, withFeed(feed))) {
       resolve("8.0", server.environment());
 
       assertThat(server.asked()).singleElement().asString().matches(".*8\\.0\\.[1-9][0-9]*.*");
@@ -104,7 +104,7 @@ class MongodDownloadTest {
 
   @Test
   void aMirrorThatWasFilledForAnEarlierSetkeeperStillServes() throws Exception {
-    try (ReleaseServer server = new ReleaseServer(folder, WORKS, ReleaseServer.only("8.0.17"))) {
+    try (ReleaseServer server = new ReleaseServer(directory, WORKS, ReleaseServer.only("8.0.17"))) {
       assertThat(resolve("8.0", server.environment()).toString()).endsWith("8.0.17/mongod");
     }
   }
@@ -112,7 +112,7 @@ class MongodDownloadTest {
   @Test
   void aSystemThatIsNewerThanTheReleaseGetsTheArchiveOfAnEarlierOne() throws Exception {
     try (ReleaseServer server =
-        new ReleaseServer(folder, WORKS, ReleaseServer.only("ubuntu2404"))) {
+        new ReleaseServer(directory, WORKS, ReleaseServer.only("ubuntu2404"))) {
       Environment environment = new Environment(server.environment());
       Machine machine = MachineTest.linux("ID=ubuntu;VERSION_ID=26.04");
       new PublishedReleases(environment, machine, Duration.ofSeconds(15), told::add)
@@ -134,7 +134,7 @@ class MongodDownloadTest {
             return 403;
           }
         };
-    try (ReleaseServer server = new ReleaseServer(folder, WORKS, missing)) {
+    try (ReleaseServer server = new ReleaseServer(directory, WORKS, missing)) {
       assertThatThrownBy(() -> resolve("8.0.999", server.environment()))
           .isInstanceOf(CommandException.class)
           .hasMessageContainingAll("There is no MongoDB 8.0.999", "There are 9.", "8.0.", "7.0.");
@@ -143,7 +143,7 @@ class MongodDownloadTest {
 
   @Test
   void aSeriesThatDoesNotExistIsRefusedWithThoseThatDo() throws Exception {
-    try (ReleaseServer server = new ReleaseServer(folder, WORKS, ReleaseServer.only("-8.0."))) {
+    try (ReleaseServer server = new ReleaseServer(directory, WORKS, ReleaseServer.only("-8.0."))) {
       assertThatThrownBy(() -> resolve("99.0", server.environment()))
           .isInstanceOf(CommandException.class)
           .hasMessageContainingAll("There is no MongoDB 99.0", "There are 9.");
@@ -165,11 +165,11 @@ class MongodDownloadTest {
 
   @Test
   void offlineAnEarlierDownloadOfTheSameSeriesServes() throws Exception {
-    try (ReleaseServer server = new ReleaseServer(folder, WORKS, USUAL)) {
+    try (ReleaseServer server = new ReleaseServer(directory, WORKS, USUAL)) {
       resolve("8.0.9", server.environment());
     }
     assertThat(resolve("8.0", offline()))
-        .hasToString(folder.resolve("cache/setkeeper/mongodb/8.0.9/mongod").toString());
+        .hasToString(directory.resolve("cache/setkeeper/mongodb/8.0.9/mongod").toString());
   }
 
   @Test
@@ -181,7 +181,7 @@ class MongodDownloadTest {
             return archive.length / 2;
           }
         };
-    try (ReleaseServer server = new ReleaseServer(folder, WORKS, half)) {
+    try (ReleaseServer server = new ReleaseServer(directory, WORKS, half)) {
       assertThatThrownBy(() -> resolve("8.0.9", server.environment()))
           .hasMessageContaining("cut off after");
       assertThat(cached()).isEmpty();
@@ -197,7 +197,7 @@ class MongodDownloadTest {
             return Optional.of(ReleaseServer.sha256(new byte[0]) + "  mongodb.tgz\n");
           }
         };
-    try (ReleaseServer server = new ReleaseServer(folder, WORKS, other)) {
+    try (ReleaseServer server = new ReleaseServer(directory, WORKS, other)) {
       assertThatThrownBy(() -> resolve("8.0.9", server.environment()))
           .hasMessageContaining("does not have the checksum");
       assertThat(cached()).isEmpty();
@@ -213,7 +213,7 @@ class MongodDownloadTest {
             return Optional.of(ReleaseServer.sha256(archive) + "  mongodb.tgz\n");
           }
         };
-    try (ReleaseServer server = new ReleaseServer(folder, WORKS, same)) {
+    try (ReleaseServer server = new ReleaseServer(directory, WORKS, same)) {
       assertThat(resolve("8.0.9", server.environment())).isNotNull();
     }
   }
@@ -232,7 +232,7 @@ class MongodDownloadTest {
             }
           }
         };
-    try (ReleaseServer server = new ReleaseServer(folder, WORKS, together);
+    try (ReleaseServer server = new ReleaseServer(directory, WORKS, together);
         ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       Future<MongodProgram> one = threads.submit(() -> resolve("8.0.9", server.environment()));
       Future<MongodProgram> other = threads.submit(() -> resolve("8.0.9", server.environment()));
@@ -245,7 +245,7 @@ class MongodDownloadTest {
   @ParameterizedTest
   @ValueSource(strings = {"fileSets/5f2a/mongod", "8.0.9/mongod"})
   void aDownloadOfAnEarlierSetkeeperIsStillUsedWithoutAMongos(String path) throws Exception {
-    Path old = folder.resolve("cache/setkeeper/mongodb").resolve(path);
+    Path old = directory.resolve("cache/setkeeper/mongodb").resolve(path);
     Files.createDirectories(old.getParent());
     Files.writeString(old, "#!/bin/sh\n" + WORKS + "\n");
     assertThat(old.toFile().setExecutable(true)).isTrue();
@@ -256,7 +256,7 @@ class MongodDownloadTest {
   @Test
   void aNamedReleaseThatDoesNotStartHereIsRefused() throws Exception {
     try (ReleaseServer server =
-        new ReleaseServer(folder, "echo libcurl.so.4: cannot open >&2; exit 127", USUAL)) {
+        new ReleaseServer(directory, "echo libcurl.so.4: cannot open >&2; exit 127", USUAL)) {
       assertThatThrownBy(() -> resolve("8.0.9", server.environment()))
           .isInstanceOf(CommandException.class)
           .hasMessageContainingAll("does not start", "libcurl.so.4");

@@ -18,9 +18,10 @@ class MongosTest {
     Mongos.require(program, new Environment(Map.of("HOME", home.toString())));
   }
 
-  private MongodProgram mongodIn(String folder) throws IOException {
+  private MongodProgram mongodIn(String directory) throws IOException {
     return new MongodProgram.Native(
-        Files.createFile(Files.createDirectories(home.resolve(folder)).resolve("mongod")), "8.0.4");
+        Files.createFile(Files.createDirectories(home.resolve(directory)).resolve("mongod")),
+        "8.0.4");
   }
 
   @Test
@@ -31,10 +32,10 @@ class MongosTest {
 
   @Test
   void anOldDownloadIsNamedForDeletion() throws IOException {
-    String folder = ".cache/setkeeper/mongodb/8.0.4";
-    MongodProgram mongod = mongodIn(folder);
+    String directory = ".cache/setkeeper/mongodb/8.0.4";
+    MongodProgram mongod = mongodIn(directory);
     assertThatThrownBy(() -> require(mongod))
-        .hasMessageContaining("Delete the directory " + home.resolve(folder));
+        .hasMessageContaining("Delete the directory " + home.resolve(directory));
   }
 
   @Test

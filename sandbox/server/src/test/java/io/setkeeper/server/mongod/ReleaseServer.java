@@ -54,7 +54,7 @@ final class ReleaseServer implements AutoCloseable {
   static final Answers USUAL = new Answers() {};
 
   private final AtomicInteger requests = new AtomicInteger();
-  private final Path folder;
+  private final Path directory;
   private final Answers answers;
   private final HttpServer server;
   private final byte[] archive;
@@ -65,8 +65,8 @@ final class ReleaseServer implements AutoCloseable {
    *
    * @param script what the mongod does
    */
-  ReleaseServer(Path folder, String script, Answers answers) throws Exception {
-    this.folder = folder;
+  ReleaseServer(Path directory, String script, Answers answers) throws Exception {
+    this.directory = directory;
     this.answers = answers;
     this.archive = archive(script);
     this.server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -97,13 +97,13 @@ final class ReleaseServer implements AutoCloseable {
 
   /** An environment with this server and a cache of its own, but without a PATH. */
   Map<String, String> environment() {
-    return environment(folder, server.getAddress().getPort());
+    return environment(directory, server.getAddress().getPort());
   }
 
-  static Map<String, String> environment(Path folder, int port) {
+  static Map<String, String> environment(Path directory, int port) {
     return Map.of(
         "XDG_CACHE_HOME",
-        folder.resolve("cache").toString(),
+        directory.resolve("cache").toString(),
         MongodDownload.SERVER_VARIABLE,
         "http://127.0.0.1:" + port);
   }
@@ -134,15 +134,15 @@ final class ReleaseServer implements AutoCloseable {
   }
 
   private byte[] archive(String script) throws IOException, InterruptedException {
-    Path bin = Files.createDirectories(folder.resolve("made/mongodb-linux/bin"));
+    Path bin = Files.createDirectories(directory.resolve("made/mongodb-linux/bin"));
     Path mongod = Files.writeString(bin.resolve("mongod"), "#!/bin/sh\n" + script + "\n");
     assertThat(mongod.toFile().setExecutable(true)).isTrue();
     Files.writeString(bin.resolve("mongos"), "#!/bin/sh\n");
     Files.writeString(bin.resolve("install_compass"), "#!/bin/sh\n");
-    Path file = folder.resolve("made.tgz");
+    Path file = directory.resolve("made.tgz");
     Process tar =
         new ProcessBuilder(
-                "tar", "czf", file.toString(), "-C", folder.resolve("made").toString(), ".")
+                "tar", "czf", file.toString(), "-C", directory.resolve("made").toString(), ".")
             .inheritIO()
             .start();
     assertThat(tar.waitFor()).isZero();

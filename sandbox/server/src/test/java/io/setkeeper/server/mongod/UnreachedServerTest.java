@@ -11,11 +11,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class UnreachedServerTest {
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   private UnreachedServer at(String time, String situation) {
     return new UnreachedServer(
-        folder.resolve("cache/unreached"),
+        directory.resolve("cache/unreached"),
         situation,
         Clock.fixed(Instant.parse(time), ZoneOffset.UTC));
   }
@@ -39,7 +39,7 @@ class UnreachedServerTest {
   @Test
   void aDamagedNoteIsIgnored() throws Exception {
     at("2026-01-02T10:00:00Z", "offline").write();
-    Files.writeString(folder.resolve("cache/unreached"), "\n");
+    Files.writeString(directory.resolve("cache/unreached"), "\n");
 
     assertThat(at("2026-01-02T10:01:00Z", "offline").since()).isEmpty();
   }

@@ -12,10 +12,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Which release of MongoDB a sandbox may start with, given the one that wrote its volumes. */
 class VolumeReleaseTest {
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   private StateDirectory writtenBy(String version) {
-    StateDirectory state = new StateDirectory(folder);
+    StateDirectory state = new StateDirectory(directory);
     RecordedMongod.write(state, mongod(version));
     return state;
   }

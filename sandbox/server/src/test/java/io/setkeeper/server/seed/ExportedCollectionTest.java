@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ExportedCollectionTest {
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   @ParameterizedTest
   @CsvSource({
@@ -34,7 +34,7 @@ class ExportedCollectionTest {
     for (var file : Map.of("a.JSON", "[{\"tea\":%s\"grün\"}]", "a.csv", "tea%sgrün").entrySet()) {
       String text =
           (hasMark ? "\uFEFF" : "") + file.getValue().replace("%s", "\r\n".repeat(emptyLines + 1));
-      Path path = Files.writeString(folder.resolve(file.getKey()), text, charset);
+      Path path = Files.writeString(directory.resolve(file.getKey()), text, charset);
       List<BsonDocument> documents = new ArrayList<>();
 
       ExportedCollection.at(path, Optional.empty()).orElseThrow().read(documents::add);
@@ -65,10 +65,10 @@ class ExportedCollectionTest {
           """)
   void aMistakeIsNamedBeforeAnythingIsLoaded(String name, String text, String message)
       throws IOException {
-    Files.writeString(folder.resolve(name), text.replace('~', '\n'));
+    Files.writeString(directory.resolve(name), text.replace('~', '\n'));
 
     assertThatThrownBy(
-            () -> SeedData.find(List.of(folder), Optional.empty(), new Environment(Map.of())))
+            () -> SeedData.find(List.of(directory), Optional.empty(), new Environment(Map.of())))
         .hasMessageContainingAll(name, message, "mongoimport");
   }
 }

@@ -14,24 +14,25 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class SeedDataTest {
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   private void write(String... names) throws IOException {
     for (String name : names) {
-      Files.createDirectories(folder.resolve(name).resolveSibling(""));
-      Files.writeString(folder.resolve(name), name.endsWith(".json") ? "{}" : "echo $MONGODB_URI");
+      Files.createDirectories(directory.resolve(name).resolveSibling(""));
+      Files.writeString(
+          directory.resolve(name), name.endsWith(".json") ? "{}" : "echo $MONGODB_URI");
     }
   }
 
   private List<String> found(String path, Optional<String> database) {
-    return SeedData.find(List.of(folder.resolve(path)), database, new Environment(Map.of()))
+    return SeedData.find(List.of(directory.resolve(path)), database, new Environment(Map.of()))
         .files()
         .stream()
         .map(
             file ->
                 file instanceof DumpedCollection it
                     ? "%s.%s %d".formatted(it.database(), it.name(), it.files().size())
-                    : folder.relativize(file.path()).toString())
+                    : directory.relativize(file.path()).toString())
         .toList();
   }
 
@@ -51,7 +52,7 @@ class SeedDataTest {
   }
 
   @Test
-  void theFolderOfOneDatabaseGoesIntoTheNamedOne() throws IOException {
+  void theDirectoryOfOneDatabaseGoesIntoTheNamedOne() throws IOException {
     write("shop/items.bson", "shop/items.metadata.json");
 
     assertThat(found("shop", Optional.of("test"))).containsExactly("test.items 2");
@@ -69,7 +70,7 @@ class SeedDataTest {
 
   @Test
   void aShellScriptForTheDefaultPortIsRefused() throws IOException {
-    Files.writeString(folder.resolve("import.sh"), "mongoimport --drop items.json");
+    Files.writeString(directory.resolve("import.sh"), "mongoimport --drop items.json");
 
     assertThatThrownBy(() -> found("", Optional.empty()))
         .hasMessageContaining("import.sh does not use MONGODB_URI");

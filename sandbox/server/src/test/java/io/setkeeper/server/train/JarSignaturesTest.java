@@ -15,13 +15,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class JarSignaturesTest {
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   @Test
   void aSignedJarLosesOnlyItsSignatureAndItsDigests() throws IOException {
     Path file = jar("META-INF/KEY.SF", "META-INF/KEY.DSA", "META-INF/LICENSE", "A.class");
 
-    JarSignatures.remove(folder);
+    JarSignatures.remove(directory);
 
     try (JarFile jar = new JarFile(file.toFile())) {
       assertThat(jar.stream().map(JarEntry::getName))
@@ -36,7 +36,7 @@ class JarSignaturesTest {
   void anUnsignedJarKeepsItsTime() throws IOException {
     Path file = Files.setLastModifiedTime(jar("A.class"), FileTime.fromMillis(0));
 
-    JarSignatures.remove(folder);
+    JarSignatures.remove(directory);
 
     assertThat(Files.getLastModifiedTime(file).toMillis()).isZero();
   }
@@ -49,7 +49,7 @@ class JarSignaturesTest {
         .getEntries()
         .computeIfAbsent("A.class", _ -> new Attributes())
         .putValue("SHA-256-Digest", "AA==");
-    Path file = folder.resolve("library.jar");
+    Path file = directory.resolve("library.jar");
     try (var out = new JarOutputStream(Files.newOutputStream(file), manifest)) {
       for (String name : names) {
         out.putNextEntry(new JarEntry(name));

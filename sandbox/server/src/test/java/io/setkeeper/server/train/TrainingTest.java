@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class TrainingTest {
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   @Test
   void cachesThatWereMadeWithEarlierFlagsAreDropped() throws IOException {
@@ -21,7 +21,7 @@ class TrainingTest {
 
     Training.dropStale(dist);
 
-    assertThat(folder.resolve("aot")).doesNotExist();
+    assertThat(directory.resolve("aot")).doesNotExist();
   }
 
   @Test
@@ -39,11 +39,11 @@ class TrainingTest {
       write("jvm/" + program.label(), 1);
       write("aot/" + program.label() + ".aot", 2);
     }
-    return new Dist(folder, Optional.empty());
+    return new Dist(directory, Optional.empty());
   }
 
   private void write(String name, int second) throws IOException {
-    Path file = folder.resolve(name);
+    Path file = directory.resolve(name);
     Files.createDirectories(file.resolveSibling("."));
     Files.setLastModifiedTime(Files.writeString(file, ""), FileTime.fromMillis(second * 1000L));
   }

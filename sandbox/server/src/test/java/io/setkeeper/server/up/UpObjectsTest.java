@@ -53,8 +53,8 @@ class UpObjectsTest {
   private Kube kube;
 
   @BeforeEach
-  void start(@TempDir Path folder) {
-    sandbox = Sandbox.start(new SandboxSettings(folder, List.of()));
+  void start(@TempDir Path directory) {
+    sandbox = Sandbox.start(new SandboxSettings(directory, List.of()));
     kube = Kube.open(sandbox.kubeconfig());
   }
 

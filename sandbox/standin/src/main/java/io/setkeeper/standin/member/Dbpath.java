@@ -24,8 +24,8 @@ import java.util.concurrent.CompletableFuture;
 public final class Dbpath implements AutoCloseable {
   /** Thrown if another process uses the directory. */
   public static final class InUse extends Exception {
-    InUse(Path folder) {
-      super("DBPathInUse: Unable to lock the lock file: " + folder.resolve("mongod.lock"));
+    InUse(Path directory) {
+      super("DBPathInUse: Unable to lock the lock file: " + directory.resolve("mongod.lock"));
     }
   }
 
@@ -50,14 +50,14 @@ public final class Dbpath implements AutoCloseable {
     }
   }
 
-  private final Path folder;
+  private final Path directory;
   private final FileChannel channel;
   private final FileLock lock;
   private final String node;
   private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
 
-  private Dbpath(Path folder, FileChannel channel, FileLock lock) throws IOException {
-    this.folder = folder;
+  private Dbpath(Path directory, FileChannel channel, FileLock lock) throws IOException {
+    this.directory = directory;
     this.channel = channel;
     this.lock = lock;
     this.node = readOrMakeNode();
@@ -69,10 +69,10 @@ public final class Dbpath implements AutoCloseable {
    * @throws InUse if another process uses it
    * @throws IOException if it does not exist or is not writable
    */
-  public static Dbpath open(Path folder) throws IOException, InUse {
+  public static Dbpath open(Path directory) throws IOException, InUse {
     var channel =
         FileChannel.open(
-            folder.resolve("mongod.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+            directory.resolve("mongod.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     FileLock lock = null;
     try {
       lock = channel.tryLock();
@@ -81,13 +81,13 @@ public final class Dbpath implements AutoCloseable {
     }
     if (lock == null) {
       channel.close();
-      throw new InUse(folder);
+      throw new InUse(directory);
     }
-    return new Dbpath(folder, channel, lock);
+    return new Dbpath(directory, channel, lock);
   }
 
   private String readOrMakeNode() throws IOException {
-    var file = folder.resolve("node");
+    var file = directory.resolve("node");
     if (!Files.exists(file)) {
       write(file, new ObjectId().getHexData().getBytes(java.nio.charset.StandardCharsets.US_ASCII));
     }
@@ -119,11 +119,11 @@ public final class Dbpath implements AutoCloseable {
    * rolled-back data.
    */
   Path log(Saved saved) {
-    return folder.resolve(saved.group().folder(saved.config()));
+    return directory.resolve(saved.group().directory(saved.config()));
   }
 
   Optional<Saved> load() throws IOException {
-    var file = folder.resolve("replset.bson");
+    var file = directory.resolve("replset.bson");
     if (!Files.exists(file)) {
       return Optional.empty();
     }
@@ -138,7 +138,7 @@ public final class Dbpath implements AutoCloseable {
         new Document("config", saved.config().toStoredDocument()).append("synced", saved.synced());
     saved.group().addTo(document);
     try {
-      write(folder.resolve("replset.bson"), Bson.encode(document));
+      write(directory.resolve("replset.bson"), Bson.encode(document));
     } catch (IOException e) {
       hasFailed(e);
       throw e;

@@ -44,7 +44,7 @@ record Group(UUID id, List<Peer> founders) {
   }
 
   /** The name of the directory that holds the group's log. */
-  String folder(ReplicaSetConfig config) {
+  String directory(ReplicaSetConfig config) {
     return id.equals(first(config, List.of()).id()) ? "raft" : "raft-" + id;
   }
 

@@ -68,10 +68,10 @@ public final class Member implements AutoCloseable {
 
   private volatile Node node;
   private volatile boolean shownWritable;
-  private volatile boolean handingOver;
+  private volatile boolean switchingOver;
   private final ShutdownSequence departure = new ShutdownSequence(this);
   private volatile boolean closed;
-  private final ReentrantLock handover = new ReentrantLock();
+  private final ReentrantLock switchover = new ReentrantLock();
   private Object shown = "";
 
   private Member(Setup setup, Dbpath dbpath) throws IOException {
@@ -141,7 +141,7 @@ public final class Member implements AutoCloseable {
 
   /** Whether clients may write to this member. */
   public boolean isWritable() {
-    return !handingOver
+    return !switchingOver
         && !departure.hasBegun()
         && !closed
         && leadership().filter(Leadership::isReady).isPresent();
@@ -278,14 +278,14 @@ public final class Member implements AutoCloseable {
     }
   }
 
-  /** The lock that a thread holds while it hands over the primary role. */
-  ReentrantLock handover() {
-    return handover;
+  /** The lock that a thread holds while it transfers the primary role. */
+  ReentrantLock switchover() {
+    return switchover;
   }
 
-  /** Sets whether the primary role is being handed over. Meanwhile, no client may write. */
-  void handingOver(boolean now) {
-    handingOver = now;
+  /** Sets whether the primary role is being transferred. Meanwhile, no client may write. */
+  void switchingOver(boolean now) {
+    switchingOver = now;
     wake();
   }
 

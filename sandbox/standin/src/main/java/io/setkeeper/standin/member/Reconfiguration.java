@@ -110,7 +110,7 @@ final class Reconfiguration {
     boolean lastVoterStays = oneVoteAtMost && isOnlyVoterLeft(config);
     var written = member.submit(new LogEntry.Config(Instant.now(), config.toStoredDocument()));
     if (lastVoterStays && !member.await(() -> isOver(written, config), voterTimeout(config))) {
-      return goOnAlone(config, deadline);
+      return continueAlone(config, deadline);
     }
     try {
       var applied = written.get(left(deadline).toMillis(), TimeUnit.MILLISECONDS);
@@ -140,7 +140,7 @@ final class Reconfiguration {
    * <p>No other member can lead: the former group has at most two voters, because only one vote
    * changes at a time unless a config is forced. It needs both of them to elect a leader.
    */
-  private Document goOnAlone(ReplicaSetConfig config, Instant deadline)
+  private Document continueAlone(ReplicaSetConfig config, Instant deadline)
       throws InterruptedException {
     var forced = force(config);
     return Fields.isTrue(forced, "ok") && !member.await(member::isWritable, left(soon(deadline)))

@@ -12,7 +12,7 @@ public final class ReplicaSetAdmin {
   private final HeartbeatHandler beats;
   private final Initiation initiation;
   private final Reconfiguration reconfiguration;
-  private final Handover handover;
+  private final Switchover switchover;
 
   /** Creates the commands of this member. */
   public ReplicaSetAdmin(Member member) {
@@ -20,7 +20,7 @@ public final class ReplicaSetAdmin {
     this.beats = new HeartbeatHandler(member, member.peers());
     this.initiation = new Initiation(member);
     this.reconfiguration = new Reconfiguration(member);
-    this.handover = new Handover(member);
+    this.switchover = new Switchover(member);
   }
 
   /** Returns the reply, or empty if the command is not one of these. */
@@ -41,9 +41,9 @@ public final class ReplicaSetAdmin {
           case "replsetheartbeat" -> beats.answer(command);
           case "replsetinitiate" -> initiation.run(command);
           case "replsetreconfig" -> reconfiguration.run(command);
-          case "replsetstepdown" -> handover.stepDown(command);
-          case "replsetstepup" -> handover.stepUp(command);
-          case "replsetfreeze" -> handover.freeze(command);
+          case "replsetstepdown" -> switchover.stepDown(command);
+          case "replsetstepup" -> switchover.stepUp(command);
+          case "replsetfreeze" -> switchover.freeze(command);
           default -> null;
         });
   }

@@ -10,7 +10,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The shutdown sequence after SIGTERM, as in mongod. A primary first hands over. A member that is a
+ * The shutdown sequence after SIGTERM, as in mongod. A primary first steps down. A member that is a
  * secondary then quiesces for the rest of the timeout: it refuses hello, so that clients go
  * elsewhere, but answers and acknowledges everything else.
  */
@@ -30,7 +30,7 @@ public final class ShutdownSequence {
     this.member = member;
   }
 
-  /** The time that the handover and the quiescing may take together. */
+  /** The time that the switchover and the quiescing may take together. */
   public Duration timeout() {
     return timeout;
   }
@@ -72,7 +72,7 @@ public final class ShutdownSequence {
   public void run() throws InterruptedException {
     var end = Instant.now().plus(timeout);
     by = Optional.of(end);
-    new Handover(member).beforeTheEnd();
+    new Switchover(member).beforeTheEnd();
     if (isSecondary()) {
       quiesce(end);
     }

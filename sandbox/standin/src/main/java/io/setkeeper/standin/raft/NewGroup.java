@@ -26,7 +26,7 @@ public final class NewGroup {
    */
   public static void write(RaftSettings settings, Store store, long term, long index)
       throws IOException {
-    Files.createDirectories(settings.folder());
+    Files.createDirectories(settings.directory());
     try (var disk =
         StorageImplUtils.initRaftStorage(
             settings.group().toString(),

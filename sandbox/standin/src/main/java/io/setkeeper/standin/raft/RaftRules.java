@@ -28,9 +28,9 @@ final class RaftRules {
     NettyConfigKeys.Client.setUseEpoll(properties, false);
     elections(properties, settings.electionTimeout());
     log(properties);
-    var folder = settings.folder();
-    RaftServerConfigKeys.setStorageDir(properties, List.of(folder.toFile()));
-    RaftServerConfigKeys.setRemovedGroupsDir(properties, folder.resolve("removed").toFile());
+    var directory = settings.directory();
+    RaftServerConfigKeys.setStorageDir(properties, List.of(directory.toFile()));
+    RaftServerConfigKeys.setRemovedGroupsDir(properties, directory.resolve("removed").toFile());
     RaftServerConfigKeys.RetryCache.setExpiryTime(properties, seconds(1));
     RaftServerConfigKeys.ThreadPool.setClientCached(properties, true);
     return properties;

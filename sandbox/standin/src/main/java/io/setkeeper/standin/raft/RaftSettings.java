@@ -8,7 +8,7 @@ import java.util.UUID;
 /**
  * The settings that a member needs to start its Raft node.
  *
- * @param folder the directory for the log and the snapshots
+ * @param directory the directory for the log and the snapshots
  * @param address the address to listen on
  * @param port the port to listen on
  * @param self this member's id in the group
@@ -19,7 +19,7 @@ import java.util.UUID;
  *     election on its own
  */
 public record RaftSettings(
-    Path folder,
+    Path directory,
     String address,
     int port,
     String self,
@@ -33,8 +33,8 @@ public record RaftSettings(
    * @param id the id of its copy of the data. A member whose disk was wiped is a new peer, as Raft
    *     requires.
    * @param address the "host:port" of its Raft listener
-   * @param priority its priority as leader; a leader hands over to a peer with a higher priority
-   *     that has caught up
+   * @param priority its priority as leader; a leader transfers leadership to a peer with a higher
+   *     priority that has caught up
    */
   public record Peer(String id, String address, int priority) {}
 

@@ -121,10 +121,10 @@ final class RatisInternals {
   /**
    * A connection to another peer that has a thread of its own.
    *
-   * <p>When a peer goes away, Ratis closes the connection under a lock, and waits up to 5 s for its
-   * thread. That thread often waits for the same lock, to report the end of the connection. Ratis's
-   * connections share their threads, so the other peers got no entries in these 5 s either, and no
-   * write had a majority. Here only the closed connection waits, and nobody waits for it.
+   * <p>When a peer disconnects, Ratis closes the connection under a lock, and waits up to 5 s for
+   * its thread. That thread often waits for the same lock, to report the end of the connection.
+   * Ratis's connections share their threads, so the other peers got no entries in these 5 s either,
+   * and no write had a majority. Here only the closed connection waits, and nobody waits for it.
    */
   static final class PeerConnection extends NettyRpcProxy {
     private static final long LONGEST_END_SECONDS = 5;

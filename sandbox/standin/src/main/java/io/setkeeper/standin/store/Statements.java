@@ -55,7 +55,7 @@ record Statements(StoreBackend backend) {
   private Document update(String database, Document command, List<ObjectId> ids) {
     var result = new Batch(ordered(command));
     var updates = Fields.documents(command, "updates");
-    for (int index = 0; index < updates.size() && result.goesOn(); index++) {
+    for (int index = 0; index < updates.size() && result.shouldContinue(); index++) {
       var statement = with(command, "updates", updates.get(index));
       var id = index < ids.size() ? ids.get(index) : null;
       result.add(
@@ -76,7 +76,7 @@ record Statements(StoreBackend backend) {
   private Document delete(String database, Document command) {
     var result = new Batch(ordered(command));
     var deletes = Fields.documents(command, "deletes");
-    for (int index = 0; index < deletes.size() && result.goesOn(); index++) {
+    for (int index = 0; index < deletes.size() && result.shouldContinue(); index++) {
       var statement = with(command, "deletes", deletes.get(index));
       result.add(index, () -> run(database, "delete", statement));
     }
@@ -206,7 +206,7 @@ record Statements(StoreBackend backend) {
       this.ordered = ordered;
     }
 
-    boolean goesOn() {
+    boolean shouldContinue() {
       return !ordered || errors.isEmpty();
     }
 

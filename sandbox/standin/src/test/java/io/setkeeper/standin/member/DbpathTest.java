@@ -10,8 +10,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class DbpathTest {
   @Test
-  void aWriteThatWasInterruptedIsNoFailureOfTheDisk(@TempDir Path folder) throws Exception {
-    try (Dbpath dbpath = Dbpath.open(folder)) {
+  void aWriteThatWasInterruptedIsNoFailureOfTheDisk(@TempDir Path directory) throws Exception {
+    try (Dbpath dbpath = Dbpath.open(directory)) {
       dbpath.hasFailed(new ClosedByInterruptException());
       dbpath.hasFailed(new IllegalStateException("the log is closed"));
       assertThat(dbpath.failure()).isNotDone();

@@ -8,7 +8,7 @@ interface Lab extends AutoCloseable {
   /** Starts a member. If it ran before, it gets the same directory. */
   void start(String node) throws IOException;
 
-  /** Sends SIGTERM to a member. It goes on with its shutdown until it is killed. */
+  /** Sends SIGTERM to a member. It continues its shutdown until it is killed. */
   void terminate(String node);
 
   /** Kills a member. It can't send or save anything. */

@@ -17,7 +17,7 @@ record Recording(String scenario, List<Line> lines, URI source) {
 
   /** All recordings, by name. */
   static List<Recording> all() {
-    try (Stream<Path> files = Files.list(folder())) {
+    try (Stream<Path> files = Files.list(directory())) {
       return files
           .filter(file -> file.toString().endsWith(".jsonl"))
           .sorted()
@@ -32,7 +32,7 @@ record Recording(String scenario, List<Line> lines, URI source) {
     return lines.stream().filter(Line.Step.class::isInstance).map(Line.Step.class::cast).toList();
   }
 
-  private static Path folder() {
+  private static Path directory() {
     try {
       return Path.of(
           Objects.requireNonNull(Recording.class.getResource("/mongod-replies")).toURI());

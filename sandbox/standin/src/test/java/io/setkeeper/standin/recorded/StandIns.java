@@ -17,12 +17,12 @@ import java.util.stream.Stream;
 final class StandIns implements Lab {
   private static final int PORT = 27017;
 
-  private final Path folder;
+  private final Path directory;
   private final Map<String, InProcess> running = new HashMap<>();
 
   StandIns() {
     try {
-      folder = Files.createTempDirectory("recorded");
+      directory = Files.createTempDirectory("recorded");
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -30,7 +30,7 @@ final class StandIns implements Lab {
 
   @Override
   public void start(String node) throws IOException {
-    Path dbpath = Files.createDirectories(folder.resolve(node));
+    Path dbpath = Files.createDirectories(directory.resolve(node));
     running.put(node, InProcess.start(address(node), dbpath));
   }
 
@@ -50,7 +50,7 @@ final class StandIns implements Lab {
 
   @Override
   public void wipe(String node) throws IOException {
-    delete(folder.resolve(node));
+    delete(directory.resolve(node));
   }
 
   @Override
@@ -67,7 +67,7 @@ final class StandIns implements Lab {
     List.copyOf(running.values()).parallelStream().forEach(InProcess::close);
     running.clear();
     try {
-      delete(folder);
+      delete(directory);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -21,7 +21,7 @@ class StatementsTest {
   private final Store store = new Store();
 
   @Test
-  void anUnorderedInsertGoesOnAfterADuplicate() {
+  void anUnorderedInsertContinuesAfterADuplicate() {
     Document reply = run("insert: 'c', documents: [{_id: 1}, {_id: 1}, {_id: 2}], ordered: false");
 
     assertThat(reply).containsEntry("n", 2);

@@ -104,12 +104,13 @@ class StoreTest {
   }
 
   @Test
-  void aSnapshotContainsDataAndRepliesToRetryableWrites(@TempDir Path folder) throws IOException {
+  void aSnapshotContainsDataAndRepliesToRetryableWrites(@TempDir Path directory)
+      throws IOException {
     var key = new RetryKey("session", 1, 0);
     store.apply(write(insertOf(1, 2), List.of(), Optional.of(key)), 1);
-    store.save(folder.resolve("snapshot"));
+    store.save(directory.resolve("snapshot"));
     var restored = new Store();
-    restored.load(folder.resolve("snapshot"));
+    restored.load(directory.resolve("snapshot"));
     restored.apply(write(insertOf(1, 2), List.of(), Optional.of(key)), 1);
     assertThat(find(restored)).isEqualTo(find(store)).hasSize(2);
   }

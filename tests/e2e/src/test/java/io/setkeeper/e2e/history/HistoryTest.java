@@ -45,7 +45,7 @@ class HistoryTest {
   }
 
   @Test
-  void aRunInWhichNothingFailsDoesNotShowThatFailedWritesStayAway() {
+  void aRunInWhichNothingFailsDoesNotShowThatFailedWritesStayAbsent() {
     assertThat(gapsWithout(it -> it instanceof Write write && write.outcome() == Outcome.FAILED))
         .containsExactly("no write that failed");
   }

@@ -20,7 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * The verbs that read, and the page, on a sharded cluster with login and TLS that loses its parts.
+ * The commands that read, and the web UI, on a sharded cluster with authentication and TLS that
+ * loses its parts.
  */
 @Tag("long")
 @Needs({Need.MONGOD, Need.CHROMIUM, Need.CHROMEDRIVER})
@@ -28,11 +29,11 @@ class ClusterStatusIT {
   @RegisterExtension private final TestSet set = TestSet.inSandbox().stopped().build();
 
   private final Cli setkeeper = set.cli();
-  private final Path folder = set.folder();
+  private final Path directory = set.directory();
 
   @Test
   void aHealthyClusterIsShownAndThenEachPartThatItLoses() throws IOException {
-    String files = folder.resolve("shop").toString();
+    String files = directory.resolve("shop").toString();
     setkeeper.bare().ok("create", "shop", "--shards=2", "-o", files);
     setkeeper.up("-f", files, "--replicas=1", "--routers=1");
     Cli outside = setkeeper.at("--kubeconfig", setkeeper.ok("kubeconfig"));

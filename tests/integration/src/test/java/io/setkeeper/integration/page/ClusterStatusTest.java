@@ -90,7 +90,7 @@ class ClusterStatusTest {
   }
 
   @Test
-  void aCallerWithoutALoginIsNotToldThatTheConfigServersAreDown() {
+  void aCallerWithoutCredentialsIsNotToldThatTheConfigServersAreDown() {
     MadeUpSet config = cluster.down("orders-config", 1).serving(0).part("orders-config");
     config.with(CredentialsProblem.of(config.set()));
     assertThat(cluster.status().problems()).containsExactly(CredentialsProblem.of(config.set()));

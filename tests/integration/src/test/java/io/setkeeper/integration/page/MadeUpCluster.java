@@ -139,7 +139,7 @@ final class MadeUpCluster {
 
   ClusterStatus status() {
     Routing routing = routing();
-    BackupReport report = MadeUpPast.PROVED;
+    BackupReport report = MadeUpPast.VERIFIED;
     ClusterBackups backups =
         new ClusterBackups(
             CONFIG,
@@ -151,7 +151,7 @@ final class MadeUpCluster {
                 .collect(
                     Collectors.toMap(
                         it -> it,
-                        _ -> new ClusterBackups.Saved(report.windows(), report.proof()))));
+                        _ -> new ClusterBackups.Saved(report.windows(), report.restoreTest()))));
     List<ClusterSet> sets =
         sets()
             .map(

@@ -19,7 +19,7 @@ import java.util.Optional;
 
 /** The past of a {@link MadeUpSet}: a week of backups, and a failover in the last night. */
 final class MadeUpPast {
-  static final BackupReport PROVED = report("", window(150, 0));
+  static final BackupReport VERIFIED = report("", window(150, 0));
   static final BackupReport WITH_GAPS =
       report("shop.orders differs", window(150, 96), window(78, 36), window(30, 0));
 

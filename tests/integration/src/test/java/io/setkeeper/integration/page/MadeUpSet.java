@@ -21,11 +21,11 @@ import io.setkeeper.engine.progress.OperationProgress;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.connection.Credentials;
-import io.setkeeper.remote.cluster.ClusterPlace;
 import io.setkeeper.remote.cluster.KubeContext;
+import io.setkeeper.remote.cluster.KubernetesTarget;
 import io.setkeeper.remote.cluster.MongoSet;
-import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.remote.cluster.PodInfo;
+import io.setkeeper.remote.cluster.RuntimeTarget;
 import io.setkeeper.status.Assessment;
 import io.setkeeper.status.MongodVersion;
 import io.setkeeper.status.SetStatus;
@@ -68,7 +68,7 @@ final class MadeUpSet {
   private final ObjectNode statefulSet = Json.object();
   private SetVitals vitals = SetVitals.UNKNOWN;
   private List<Diagnostic> problems = List.of();
-  private Optional<BackupReport> backups = Optional.of(MadeUpPast.PROVED);
+  private Optional<BackupReport> backups = Optional.of(MadeUpPast.VERIFIED);
   private Optional<Diagnostic> unreadable = Optional.empty();
 
   private final Map<Integer, String> failures = new HashMap<>();
@@ -113,7 +113,7 @@ final class MadeUpSet {
     return this;
   }
 
-  MadeUpSet withoutLogin() {
+  MadeUpSet withoutAuth() {
     unreadable = Optional.of(CredentialsProblem.of(set()));
     return this;
   }
@@ -191,11 +191,11 @@ final class MadeUpSet {
   }
 
   /** The place only gives its name to commands. Nothing connects to it. */
-  static Place prod() {
-    try (TempDirectory folder = TempDirectory.create("page-")) {
+  static RuntimeTarget prod() {
+    try (TempDirectory directory = TempDirectory.create("page-")) {
       KubeContext read =
-          KubeContext.read(Optional.of(FakeApi.kubeconfig(folder.path(), 0)), Optional.empty());
-      return new ClusterPlace(
+          KubeContext.read(Optional.of(FakeApi.kubeconfig(directory.path(), 0)), Optional.empty());
+      return new KubernetesTarget(
           new KubeContext(Optional.empty(), read.context(), read.environment()), Optional.empty());
     } catch (IOException e) {
       throw new UncheckedIOException(e);

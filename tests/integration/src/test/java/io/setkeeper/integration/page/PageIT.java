@@ -97,7 +97,7 @@ class PageIT {
 
   @Test
   @Tag("long")
-  void theWriterGoesOnAfterThePrimaryIsDeletedAndItsSuccessorIsKilled() throws IOException {
+  void theWriterKeepsWorkingAfterThePrimaryIsDeletedAndItsSuccessorIsKilled() throws IOException {
     browser.press("Start the writer");
     awaitWrites(130);
     for (String fault : List.of("Delete pod", "Kill")) {

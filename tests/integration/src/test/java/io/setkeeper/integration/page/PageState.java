@@ -57,7 +57,7 @@ record PageState(String name, String selector, String text, ObjectNode answer) {
             "Gap of 18 h",
             set(orders(3).with(Optional.of(MadeUpPast.WITH_GAPS)))),
         new PageState(
-            "unreadable-set", "#problems", "MONGODB_USERNAME", set(orders(3).withoutLogin())),
+            "unreadable-set", "#problems", "MONGODB_USERNAME", set(orders(3).withoutAuth())),
         new PageState(
             "unreachable-set",
             ".notice",
@@ -198,7 +198,7 @@ record PageState(String name, String selector, String text, ObjectNode answer) {
                           names.get(i % 10),
                           i % 4 == 2 ? 5 : 3);
                   return switch (i) {
-                    case 3 -> set.withoutLogin();
+                    case 3 -> set.withoutAuth();
                     case 4 -> set.with(Optional.of(MadeUpPast.WITH_GAPS));
                     case 5 -> set.with(2, MemberState.DOWN);
                     default -> i % 7 == 1 ? set.with(Optional.empty()) : set;

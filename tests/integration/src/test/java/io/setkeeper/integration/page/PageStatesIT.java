@@ -27,7 +27,8 @@ import org.openqa.selenium.Keys;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The page in a browser, with made-up sets. With {@code -Dpage.shots=FOLDER} it saves each state.
+ * The page in a browser, with made-up sets. With {@code -Dpage.shots=DIRECTORY} it saves each
+ * state.
  */
 @Needs({Need.CHROMIUM, Need.CHROMEDRIVER})
 class PageStatesIT {

@@ -47,7 +47,7 @@ class MongoToolsIT {
   private static MongoClient client;
   private static String uri;
 
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
   private final List<String> said = new ArrayList<>();
 
   @BeforeAll
@@ -98,7 +98,7 @@ class MongoToolsIT {
       GeneratedData.collection(
           any, client.getDatabase(any.oneOf(List.of("shop", "a+b%20", "Läden"))), i);
     }
-    Path dump = Files.createTempDirectory(folder, "").resolve("dump");
+    Path dump = Files.createTempDirectory(directory, "").resolve("dump");
     String compression = any.flag() ? "--gzip" : "--verbose=0";
     tool("mongodump", compression, (isArchive ? "--archive=" : "--out=") + dump);
     // If mongodump has shortened a name, mongorestore takes its + and % for URL encoding. Then the
@@ -117,7 +117,7 @@ class MongoToolsIT {
   }
 
   private void compareExports(Any any) throws Exception {
-    Path seed = Files.createTempDirectory(folder, "");
+    Path seed = Files.createTempDirectory(directory, "");
     String name = any.oneOf(List.of("orders", "shop.orders", "a+b %2F"));
     String lines =
         String.join(any.oneOf(List.of("\n", "\r\n\r\n", "")), GeneratedData.documents(any));
@@ -141,9 +141,9 @@ class MongoToolsIT {
 
   @Test
   void indexesOfOldVersionsAreConvertedAsByMongorestore() throws Exception {
-    write(folder, "shop/people.bson", "");
+    write(directory, "shop/people.bson", "");
     write(
-        folder,
+        directory,
         "shop/people.metadata.json",
         """
         {"options": {"flags": 1, "autoIndexId": true}, "indexes": [
@@ -152,9 +152,9 @@ class MongoToolsIT {
           {"v": 1, "key": {"a": 0, "b": "", "c": true}, "name": "odd", "unique": 1, "dropDups": true},
           {"v": 1, "key": {"place": "2dsphere"}, "name": "place", "background": true}]}
         """);
-    tool("mongorestore", "--convertLegacyIndexes", "--dir=" + folder);
+    tool("mongorestore", "--convertLegacyIndexes", "--dir=" + directory);
 
-    assertSeedGivesTheSame(folder);
+    assertSeedGivesTheSame(directory);
     assertThat(said)
         .contains("seed: shop.people: MongoDB ignores the option dropDups of index odd");
   }
@@ -162,28 +162,29 @@ class MongoToolsIT {
   @Test
   void ofTwoIndexesThatTheConversionMakesEqualTheFirstIsBuilt() throws Exception {
     write(
-        folder,
+        directory,
         "shop/people.metadata.json",
         "{indexes: [{key: {a: 1}, name: 'first', background: null}, {key: {a: 0}, name: 'second'}]}");
 
-    seed(folder);
+    seed(directory);
 
     assertThat(contents()).asString().contains("first").doesNotContain("second");
   }
 
   @Test
   void anExportIsNotTakenForTheMetadataOfAnEmptyCollection() throws IOException {
-    write(folder, "shop.metadata.json", "[{\"_id\": 1}]");
+    write(directory, "shop.metadata.json", "[{\"_id\": 1}]");
 
-    assertThatThrownBy(() -> seed(folder)).hasMessageContaining("shop.metadata.json has documents");
+    assertThatThrownBy(() -> seed(directory))
+        .hasMessageContaining("shop.metadata.json has documents");
   }
 
   @Test
   void aRejectedIndexIsReportedBrieflyWithItsFile() throws IOException {
-    write(folder, "shop/people.bson", "");
-    write(folder, "shop/people.metadata.json", "{indexes: [{key: {a: 'up'}, name: 'a'}]}");
+    write(directory, "shop/people.bson", "");
+    write(directory, "shop/people.metadata.json", "{indexes: [{key: {a: 'up'}, name: 'a'}]}");
 
-    assertThatThrownBy(() -> seed(folder))
+    assertThatThrownBy(() -> seed(directory))
         .hasMessageContainingAll("people.metadata.json", "'up'", "Correct that index")
         .hasMessageNotContaining("codeName");
   }
@@ -193,21 +194,21 @@ class MongoToolsIT {
   @Needs(Need.MONGOSH)
   void aLoadedScriptThatMongoshWouldSkipIsAnError() throws IOException {
     write(
-        folder,
+        directory,
         "init.js",
         "use shop\nshow dbs\nload('lib/a.js')\ndb.a.insertOne({_id: count})\nload('lib/b.js')");
-    write(folder, "lib/a.js", "db.a.insertOne({_id: 0}); var count = db.a.countDocuments()");
-    write(folder, "lib/b.js", "use blog\ndb.b.insertOne({})");
+    write(directory, "lib/a.js", "db.a.insertOne({_id: 0}); var count = db.a.countDocuments()");
+    write(directory, "lib/b.js", "use blog\ndb.b.insertOne({})");
 
-    assertThatThrownBy(() -> seed(folder)).hasMessageContaining("init.js");
+    assertThatThrownBy(() -> seed(directory)).hasMessageContaining("init.js");
     assertThat(said).anyMatch(it -> it.contains("lib/b.js begins with a shell command"));
     assertThat(client.getDatabase("shop").getCollection("a").distinct("_id", Integer.class))
         .containsExactly(0, 1);
   }
 
-  private static String write(Path folder, String name, String text) throws IOException {
-    Files.createDirectories(folder.resolve(name).resolveSibling(""));
-    return Files.writeString(folder.resolve(name), text).toString();
+  private static String write(Path directory, String name, String text) throws IOException {
+    Files.createDirectories(directory.resolve(name).resolveSibling(""));
+    return Files.writeString(directory.resolve(name), text).toString();
   }
 
   /** Runs a program of mongodump's package. */

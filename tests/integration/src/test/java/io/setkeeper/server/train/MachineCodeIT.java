@@ -30,7 +30,7 @@ class MachineCodeIT {
   private static final String WITH_CODE = "-XX:+AOTAdapterCaching";
   private static final String CODE_FOUND = "Loaded [1-9][0-9]* AOT code entries";
 
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   /** The program that is trained. The JVM's own start is enough to fill a cache. */
   static final class Idle {
@@ -63,8 +63,8 @@ class MachineCodeIT {
 
   /** Trains a cache, and returns the log of a JVM that would load any code from it. */
   private String contentsOfCache(List<String> flags) throws IOException, InterruptedException {
-    String notes = "-XX:AOTConfiguration=" + folder.resolve("notes");
-    String cache = "-XX:AOTCache=" + folder.resolve("cache");
+    String notes = "-XX:AOTConfiguration=" + directory.resolve("notes");
+    String cache = "-XX:AOTCache=" + directory.resolve("cache");
     writeJar();
     run(flags, "-XX:AOTMode=record", notes);
     run(flags, "-XX:AOTMode=create", notes, cache);
@@ -88,7 +88,7 @@ class MachineCodeIT {
   }
 
   private Path jar() {
-    return folder.resolve("idle.jar");
+    return directory.resolve("idle.jar");
   }
 
   private String run(List<String> flags, String... more) throws IOException, InterruptedException {

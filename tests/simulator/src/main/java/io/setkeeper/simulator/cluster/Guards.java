@@ -14,8 +14,9 @@ import io.setkeeper.simulator.time.VirtualTime;
 /**
  * The sidecars that can keep a mongod out of an election after its config was replaced. Its own
  * sidecar can freeze it without any other help. The sidecar of another member can only force a new
- * config on its own mongod. It does so after a recovery order, so it must read the record, its
- * mongod must find itself in the config, and the heartbeats between the two mongods must arrive.
+ * config on its own mongod. It does so after a recovery request, so it must read the state
+ * ConfigMap, its mongod must find itself in the config, and the heartbeats between the two mongods
+ * must arrive.
  */
 record Guards(
     VirtualTime timeline,

@@ -162,7 +162,7 @@ public final class InvariantChecker implements Observer, SidecarObserver {
       }
 
       @Override
-      public void goesOnPast(PodRun pod) {
+      public void continuesPast(PodRun pod) {
         found(
             "rollouts-stop",
             "the rolling update continues although the other members reject the mongod of "
@@ -225,7 +225,10 @@ public final class InvariantChecker implements Observer, SidecarObserver {
     }
   }
 
-  /** After the loss of the record, a source may remove a member before any sidecar has seen it. */
+  /**
+   * After the loss of the state ConfigMap, a source may remove a member before any sidecar has seen
+   * it.
+   */
   private boolean areIdsKnown(ReplicaSetConfig config) {
     return !recordWasDeleted
         || (api.state().record() instanceof PersistedState.Initiated record
@@ -333,7 +336,7 @@ public final class InvariantChecker implements Observer, SidecarObserver {
     }
   }
 
-  /** Notes that a user deleted the record. */
+  /** Notes that a user deleted the state ConfigMap. */
   void recordDeleted() {
     departures.forgotten();
     recordWasDeleted = true;
@@ -366,8 +369,8 @@ public final class InvariantChecker implements Observer, SidecarObserver {
   }
 
   /**
-   * Returns whether the record says that the set has replaced a config, so that no member may be
-   * elected under it.
+   * Returns whether the state ConfigMap says that the set has replaced a config, so that no member
+   * may be elected under it.
    */
   private boolean isReplaced(ReplicaSetConfig config) {
     return api.state().record() instanceof PersistedState.Initiated record
@@ -396,7 +399,9 @@ public final class InvariantChecker implements Observer, SidecarObserver {
       long readStart) {
     found(
         StatefulSetKnown.asked(
-            snapshot.self(), snapshot.statefulSet(), Duration.ofMillis(api.awayFor(readStart))));
+            snapshot.self(),
+            snapshot.statefulSet(),
+            Duration.ofMillis(api.unavailableFor(readStart))));
     found(OneVotingChange.asked(from, to, committed.contains(Config.of(from))));
     if (!isOvertaken(primary, from)) {
       found(ids.asked(from, to));
@@ -437,9 +442,9 @@ public final class InvariantChecker implements Observer, SidecarObserver {
 
   private boolean mayGo(StatefulSetView.Known set, Member member) {
     OptionalInt ordinal = set.ordinalOf(new HostPort(pod(member.host()), 1));
-    boolean scaledAway =
+    boolean scaledDown =
         set.definesMembers() && ordinal.isPresent() && !set.wants(ordinal.getAsInt());
-    return scaledAway || set.annotations().removals().contains(member.host());
+    return scaledDown || set.annotations().removals().contains(member.host());
   }
 
   private List<RecoveryRequest> orders(long since) {

@@ -208,16 +208,16 @@ public final class SimulatedCluster {
 
   /**
    * Runs until a moment, a violation, or a case that no sidecar can prevent. Returns whether the
-   * run can go on.
+   * run can continue.
    */
   public boolean runUntil(long moment) {
-    while (canGoOn() && timeline.step(moment)) {
+    while (canContinue() && timeline.step(moment)) {
       // Each step runs one event.
     }
-    return canGoOn();
+    return canContinue();
   }
 
-  private boolean canGoOn() {
+  private boolean canContinue() {
     return checker.violation().isEmpty() && !checker.isBeyondLimits();
   }
 
@@ -258,12 +258,12 @@ public final class SimulatedCluster {
     checker.emptied(pod.name());
   }
 
-  /** Empties every volume, those of claims without a pod too. */
+  /** Empties every volume, those of PVCs without a pod too. */
   public void wipeAll() {
     List.copyOf(nodes.pods()).forEach(this::wipe);
-    for (Pvc claim : api.state().claims()) {
-      nodes.volume(claim.ordinal()).ifPresent(Volume::wipe);
-      emptied(Names.pod(claim.ordinal()));
+    for (Pvc pvc : api.state().pvcs()) {
+      nodes.volume(pvc.ordinal()).ifPresent(Volume::wipe);
+      emptied(Names.pod(pvc.ordinal()));
     }
   }
 
@@ -287,7 +287,7 @@ public final class SimulatedCluster {
     return checker.holdsEverything(oplog);
   }
 
-  /** Deletes the record, as a user does. */
+  /** Deletes the state ConfigMap, as a user does. */
   public void deleteRecord() {
     api.deleteRecord();
     checker.recordDeleted();

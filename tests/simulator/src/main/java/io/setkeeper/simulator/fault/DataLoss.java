@@ -89,24 +89,23 @@ final class DataLoss {
   }
 
   /**
-   * Deletes an unused claim, as a user does to clean up: its pod is gone and its member was
-   * removed.
+   * Deletes an unused PVC, as a user does to clean up: its pod is gone and its member was removed.
    */
-  void deleteClaim() {
+  void deletePvc() {
     Optional<ReplicaSetConfig> config = cluster.primary().flatMap(SimulatedMongod::config);
     if (config.isEmpty() || cluster.lacks().isPresent()) {
       return;
     }
-    for (var claim : cluster.api().state().claims()) {
+    for (var pvc : cluster.api().state().pvcs()) {
       boolean free =
-          cluster.nodes().pod(claim.ordinal()).isEmpty()
-              && cluster.api().state().pod(Names.pod(claim.ordinal())).isEmpty()
-              && config.get().member(Names.host(claim.ordinal())).isEmpty()
-              && !cluster.statefulSet().wants(claim.ordinal());
+          cluster.nodes().pod(pvc.ordinal()).isEmpty()
+              && cluster.api().state().pod(Names.pod(pvc.ordinal())).isEmpty()
+              && config.get().member(Names.host(pvc.ordinal())).isEmpty()
+              && !cluster.statefulSet().wants(pvc.ordinal());
       if (free) {
-        cluster.traceFault("claim %s is deleted".formatted(claim.name()));
-        cluster.nodes().deleteClaim(claim.ordinal());
-        cluster.emptied(Names.pod(claim.ordinal()));
+        cluster.traceFault("claim %s is deleted".formatted(pvc.name()));
+        cluster.nodes().deletePvc(pvc.ordinal());
+        cluster.emptied(Names.pod(pvc.ordinal()));
         return;
       }
     }

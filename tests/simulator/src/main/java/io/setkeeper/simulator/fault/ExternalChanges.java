@@ -27,8 +27,8 @@ import java.util.stream.Stream;
 
 /**
  * A user who opens the set to clients outside, changes the addresses, and closes it again, with the
- * invariants of that. Each mongod gets its login, TLS and names at times of its own, often after
- * the annotation, and in one run of four never all of them.
+ * invariants of that. Each mongod gets its authentication, TLS and names at times of its own, often
+ * after the annotation, and in one run of four never all of them.
  */
 public final class ExternalChanges implements SidecarObserver {
   private static final List<ExternalAccess> VALUES =
@@ -157,7 +157,8 @@ public final class ExternalChanges implements SidecarObserver {
     for (HostPort address : new TreeMap<>(after.horizons()).values()) {
       Protection now = protection(pod);
       boolean isNamed = now.names().contains(address.host().replaceFirst("^[^.]+", "*"));
-      if (!before.horizons().containsValue(address) && !(now.login() && now.tls() && isNamed)) {
+      if (!before.horizons().containsValue(address)
+          && !(now.requiresAuth() && now.tls() && isNamed)) {
         cluster.violates(
             new Violation(
                 "horizons-protected",

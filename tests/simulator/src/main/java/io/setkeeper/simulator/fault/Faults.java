@@ -135,7 +135,7 @@ public final class Faults implements SidecarObserver {
       case PAUSE -> changes.pause();
       case MEMBER_ANNOTATION -> changes.annotateMember(random.oneOf(pods).ordinal());
       case BAD_ANNOTATION -> changes.badAnnotation(pod.ordinal());
-      case CLAIM_DELETED -> losses.deleteClaim();
+      case CLAIM_DELETED -> losses.deletePvc();
       case MAJORITY_LOST -> losses.loseMajority();
       case ALL_LOST -> losses.loseEverything();
     }
@@ -213,7 +213,7 @@ public final class Faults implements SidecarObserver {
     MEMBER_ANNOTATION,
     /** A user writes an invalid annotation, and later removes it. */
     BAD_ANNOTATION,
-    /** An unused claim is deleted: its pod was scaled down and its member was removed. */
+    /** An unused PVC is deleted: its pod was scaled down and its member was removed. */
     CLAIM_DELETED,
     /** A majority is lost. It comes back only after a user has ordered the recovery. */
     MAJORITY_LOST,

@@ -36,7 +36,7 @@ record FreshStarts(SimulatedCluster cluster) {
             StatefulSetEdits.startAfresh(identity.get()));
       }
     }
-    deleteEmptyClaims();
+    deleteEmptyPvcs();
   }
 
   /**
@@ -61,18 +61,18 @@ record FreshStarts(SimulatedCluster cluster) {
   }
 
   /**
-   * Deletes the PVCs of pods that are not wanted, if no volume at all holds any data. Such claims
+   * Deletes the PVCs of pods that are not wanted, if no volume at all holds any data. Such PVCs
    * block an initiation, because no sidecar can know what their volumes hold. The operator can
    * check that.
    */
-  private void deleteEmptyClaims() {
+  private void deleteEmptyPvcs() {
     if (!cluster.nodes().volumes().stream().allMatch(Volume::isEmpty)) {
       return;
     }
     int replicas = cluster.statefulSet().replicas();
-    for (Pvc claim : List.copyOf(cluster.api().state().claims())) {
-      if (cluster.nodes().pod(claim.ordinal()).isEmpty() && claim.ordinal() >= replicas) {
-        cluster.nodes().deleteClaim(claim.ordinal());
+    for (Pvc pvc : List.copyOf(cluster.api().state().pvcs())) {
+      if (cluster.nodes().pod(pvc.ordinal()).isEmpty() && pvc.ordinal() >= replicas) {
+        cluster.nodes().deletePvc(pvc.ordinal());
       }
     }
   }

@@ -128,7 +128,7 @@ final class Operator implements SidecarObserver {
             .map(voter -> cluster.statefulSet().ordinalOf(voter.host()))
             .flatMapToInt(OptionalInt::stream);
     IntStream fresher =
-        cluster.api().state().claims().stream().mapToInt(Pvc::ordinal).filter(this::hasMore);
+        cluster.api().state().pvcs().stream().mapToInt(Pvc::ordinal).filter(this::hasMore);
     int wanted =
         IntStream.concat(voters, fresher)
             .filter(

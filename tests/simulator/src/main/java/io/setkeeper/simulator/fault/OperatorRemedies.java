@@ -35,8 +35,8 @@ record OperatorRemedies(SimulatedCluster cluster) {
   }
 
   /**
-   * Deletes a record that names a set of which nothing is left, if the sidecars suspect that it is
-   * wrong.
+   * Deletes a state ConfigMap that names a set of which nothing is left, if the sidecars suspect
+   * that it is wrong.
    */
   private void deleteWrongRecord(Map<String, String> reasons) {
     boolean isSuspect =
@@ -80,7 +80,7 @@ record OperatorRemedies(SimulatedCluster cluster) {
         });
   }
 
-  private void orderAway(HostPort host) {
+  private void requestRemoval(HostPort host) {
     cluster.annotate("removal ordered: " + host, StatefulSetEdits.removal(host));
   }
 
@@ -91,7 +91,7 @@ record OperatorRemedies(SimulatedCluster cluster) {
       return;
     }
     annotateNoArbiter();
-    members().filter(Member::arbiterOnly).map(Member::host).forEach(this::orderAway);
+    members().filter(Member::arbiterOnly).map(Member::host).forEach(this::requestRemoval);
     reasons.clear();
   }
 
@@ -105,7 +105,7 @@ record OperatorRemedies(SimulatedCluster cluster) {
         .filter(host -> !host.host().startsWith(Names.SET))
         .filter(host -> cluster.mongods().resolve(host).isEmpty())
         .filter(host -> !cluster.statefulSet().annotations().removals().contains(host))
-        .forEach(this::orderAway);
+        .forEach(this::requestRemoval);
   }
 
   private Stream<Member> members() {

@@ -38,7 +38,7 @@ record RecoveryRequests(SimulatedCluster cluster, IntPredicate lostForGood) {
       return;
     }
     Optional<PodRun> survivor = freshest();
-    if (survivor.filter(this::isScaledAway).isPresent()) {
+    if (survivor.filter(this::isScaledDown).isPresent()) {
       keep(survivor.get());
       return;
     }
@@ -51,7 +51,7 @@ record RecoveryRequests(SimulatedCluster cluster, IntPredicate lostForGood) {
                     StatefulSetEdits.recoverFrom(Optional.of(order))));
   }
 
-  private boolean isScaledAway(PodRun pod) {
+  private boolean isScaledDown(PodRun pod) {
     return !cluster.statefulSet().wants(pod.ordinal());
   }
 
@@ -125,8 +125,8 @@ record RecoveryRequests(SimulatedCluster cluster, IntPredicate lostForGood) {
             .filter(v -> !v.isEmpty())
             .filter(v -> votes || v.oplog().at().compareTo(survivor.volume().oplog().at()) > 0)
             .isEmpty();
-    boolean wasScaledAway = cluster.nodes().pod(ordinal).isEmpty() && isHarmless;
+    boolean wasScaledDown = cluster.nodes().pod(ordinal).isEmpty() && isHarmless;
     boolean isEmpty = cluster.nodes().volume(ordinal).filter(v -> !v.isEmpty()).isEmpty();
-    return wasScaledAway || isEmpty || lostForGood.test(ordinal);
+    return wasScaledDown || isEmpty || lostForGood.test(ordinal);
   }
 }

@@ -143,7 +143,7 @@ public final class StallFaults {
     }
   }
 
-  /** Runs a known sequence of faults in a converged set. Returns whether the run can go on. */
+  /** Runs a known sequence of faults in a converged set. Returns whether the run can continue. */
   public boolean runAlone() {
     if (primary().isEmpty()) {
       return true;

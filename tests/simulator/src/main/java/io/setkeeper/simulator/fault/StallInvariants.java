@@ -111,7 +111,7 @@ final class StallInvariants implements SidecarObserver, Observer {
         what + "the set is paused or the stall timeout is off");
     require(
         !(action instanceof Action.RestartMongod)
-            || cluster.api().awayFor(readStart) <= LONGEST_OUTAGE,
+            || cluster.api().unavailableFor(readStart) <= LONGEST_OUTAGE,
         "statefulset-known",
         what + "the API server is down");
     require(

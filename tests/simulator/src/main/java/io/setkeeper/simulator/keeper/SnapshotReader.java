@@ -86,16 +86,16 @@ final class SnapshotReader {
   private record Seen(
       StatefulSetView statefulSet,
       List<Pod> pods,
-      List<Pvc> claims,
+      List<Pvc> pvcs,
       PersistedState record,
       LeaseView lease) {
     static Seen of(ClusterState state) {
       return new Seen(
-          state.statefulSet(), state.pods(), state.claims(), state.record(), state.lease());
+          state.statefulSet(), state.pods(), state.pvcs(), state.record(), state.lease());
     }
 
     Seen with(List<Pod> others) {
-      return new Seen(statefulSet, others, claims, record, lease);
+      return new Seen(statefulSet, others, pvcs, record, lease);
     }
 
     static Seen nothing(String why) {
@@ -113,7 +113,7 @@ final class SnapshotReader {
       case CACHED ->
           askMongods(
               cache.cached().map(Seen::of).orElseGet(() -> Seen.nothing("not read yet")), then);
-      case FRESH -> readOrGiveUp(ClusterState::statefulSet, then, set -> readClaims(set, then));
+      case FRESH -> readOrGiveUp(ClusterState::statefulSet, then, set -> readPvcs(set, then));
     }
   }
 
@@ -124,23 +124,23 @@ final class SnapshotReader {
         set -> then.accept(set.orElseGet(() -> new StatefulSetView.Unknown("no answer in time"))));
   }
 
-  private void readClaims(StatefulSetView.Known set, Consumer<Snapshot> then) {
-    readOrGiveUp(ClusterState::claims, then, claims -> readPods(set, claims, then));
+  private void readPvcs(StatefulSetView.Known set, Consumer<Snapshot> then) {
+    readOrGiveUp(ClusterState::pvcs, then, pvcs -> readPods(set, pvcs, then));
   }
 
-  private void readPods(StatefulSetView.Known set, List<Pvc> claims, Consumer<Snapshot> then) {
-    readOrGiveUp(ClusterState::pods, then, pods -> readRecord(set, claims, pods, then));
+  private void readPods(StatefulSetView.Known set, List<Pvc> pvcs, Consumer<Snapshot> then) {
+    readOrGiveUp(ClusterState::pods, then, pods -> readRecord(set, pvcs, pods, then));
   }
 
   /** Reads one part. Without an answer, the snapshot knows nothing of the cluster. */
   private <T> void readOrGiveUp(
       Function<ClusterState, T> part, Consumer<Snapshot> then, Consumer<T> next) {
-    Seen away = Seen.nothing("the API server does not answer");
-    read(part, got -> got.ifPresentOrElse(next, () -> askMongods(away, then)));
+    Seen unavailable = Seen.nothing("the API server does not answer");
+    read(part, got -> got.ifPresentOrElse(next, () -> askMongods(unavailable, then)));
   }
 
   private void readRecord(
-      StatefulSetView.Known set, List<Pvc> claims, List<Pod> pods, Consumer<Snapshot> then) {
+      StatefulSetView.Known set, List<Pvc> pvcs, List<Pod> pods, Consumer<Snapshot> then) {
     read(
         ClusterState::record,
         record ->
@@ -151,12 +151,12 @@ final class SnapshotReader {
                       new Seen(
                           set,
                           pods,
-                          claims,
+                          pvcs,
                           record.orElseGet(() -> new PersistedState.Unknown("no answer")),
                           cache.measured(
                               lease.orElseGet(() -> new LeaseView.Unknown("no answer")),
                               clock.get()));
-                  cache.readAll(seen.claims(), seen.record(), seen.lease());
+                  cache.readAll(seen.pvcs(), seen.record(), seen.lease());
                   askMongods(seen, then);
                 }));
   }
@@ -186,7 +186,7 @@ final class SnapshotReader {
                     self,
                     seen.statefulSet(),
                     seen.pods(),
-                    seen.claims(),
+                    seen.pvcs(),
                     seen.record(),
                     seen.lease(),
                     Map.of(self, own)),

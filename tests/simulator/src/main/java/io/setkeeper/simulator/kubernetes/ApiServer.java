@@ -59,7 +59,7 @@ public final class ApiServer {
   /**
    * Returns for how many milliseconds the API server had been down at a moment; 0 while it is up.
    */
-  public long awayFor(long moment) {
+  public long unavailableFor(long moment) {
     return up ? 0 : Math.max(0, moment - downSince);
   }
 
@@ -128,7 +128,9 @@ public final class ApiServer {
     List.copyOf(watchers).forEach(Runnable::run);
   }
 
-  /** Creates the record if there was none, or replaces exactly the version that was read. */
+  /**
+   * Creates the state ConfigMap if there was none, or replaces exactly the version that was read.
+   */
   public Outcome write(PersistedState from, PersistedState to) {
     String before = version(from);
     String now = version(state.record());
@@ -142,7 +144,7 @@ public final class ApiServer {
     return new Outcome.Done();
   }
 
-  /** Deletes the record, as a user does. */
+  /** Deletes the state ConfigMap, as a user does. */
   public void deleteRecord() {
     change(state.with(new PersistedState.None()));
   }

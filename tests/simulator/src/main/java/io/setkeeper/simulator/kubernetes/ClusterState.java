@@ -14,13 +14,13 @@ import java.util.Optional;
 public record ClusterState(
     StatefulSetView.Known statefulSet,
     List<Pod> pods,
-    List<Pvc> claims,
+    List<Pvc> pvcs,
     PersistedState record,
     LeaseView lease) {
 
   public ClusterState {
     pods = List.copyOf(pods);
-    claims = List.copyOf(claims);
+    pvcs = List.copyOf(pvcs);
   }
 
   public Optional<Pod> pod(String name) {
@@ -33,18 +33,18 @@ public record ClusterState(
   }
 
   ClusterState with(StatefulSetView.Known changed) {
-    return new ClusterState(changed, pods, claims, record, lease);
+    return new ClusterState(changed, pods, pvcs, record, lease);
   }
 
   ClusterState with(PersistedState changed) {
-    return new ClusterState(statefulSet, pods, claims, changed, lease);
+    return new ClusterState(statefulSet, pods, pvcs, changed, lease);
   }
 
   ClusterState with(LeaseView changed) {
-    return new ClusterState(statefulSet, pods, claims, record, changed);
+    return new ClusterState(statefulSet, pods, pvcs, record, changed);
   }
 
-  ClusterState withClaims(List<Pvc> changed) {
+  ClusterState withPvcs(List<Pvc> changed) {
     return new ClusterState(statefulSet, pods, changed, record, lease);
   }
 
@@ -54,14 +54,14 @@ public record ClusterState(
     all.removeIf(p -> p.name().equals(changed.name()));
     all.add(changed);
     all.sort(Comparator.comparingInt(Pod::ordinal));
-    return new ClusterState(statefulSet, all, claims, record, lease);
+    return new ClusterState(statefulSet, all, pvcs, record, lease);
   }
 
   ClusterState withoutPod(String name) {
     return new ClusterState(
         statefulSet,
         pods.stream().filter(p -> !p.name().equals(name)).toList(),
-        claims,
+        pvcs,
         record,
         lease);
   }

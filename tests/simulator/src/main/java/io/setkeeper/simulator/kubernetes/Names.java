@@ -15,7 +15,7 @@ public final class Names {
     return SET + "-" + ordinal;
   }
 
-  public static String claim(int ordinal) {
+  public static String pvc(int ordinal) {
     return "data-" + pod(ordinal);
   }
 

@@ -125,22 +125,21 @@ public final class Nodes {
   }
 
   /** Creates a PVC and its volume before their pod. */
-  public Volume claim(int ordinal) {
-    Volume volume = new Volume(Names.claim(ordinal));
+  public Volume pvc(int ordinal) {
+    Volume volume = new Volume(Names.pvc(ordinal));
     volumes.put(ordinal, volume);
-    List<Pvc> claims = new ArrayList<>(api.state().claims());
-    claims.add(new Pvc(Names.claim(ordinal), ordinal, "claim-" + uids++));
-    api.change(api.state().withClaims(claims));
+    List<Pvc> pvcs = new ArrayList<>(api.state().pvcs());
+    pvcs.add(new Pvc(Names.pvc(ordinal), ordinal, "claim-" + uids++));
+    api.change(api.state().withPvcs(pvcs));
     return volume;
   }
 
   /** Deletes a PVC that no pod uses, and its volume, as a user does. */
-  public void deleteClaim(int ordinal) {
+  public void deletePvc(int ordinal) {
     volumes.remove(ordinal);
     api.change(
         api.state()
-            .withClaims(
-                api.state().claims().stream().filter(c -> c.ordinal() != ordinal).toList()));
+            .withPvcs(api.state().pvcs().stream().filter(c -> c.ordinal() != ordinal).toList()));
   }
 
   /** Removes the node for an ordinal's pods. They stay pending. */
@@ -156,7 +155,7 @@ public final class Nodes {
   }
 
   void create(int ordinal) {
-    Volume volume = volumes.containsKey(ordinal) ? volumes.get(ordinal) : claim(ordinal);
+    Volume volume = volumes.containsKey(ordinal) ? volumes.get(ordinal) : pvc(ordinal);
     PodRun pod = new PodRun(ordinal, "pod-" + uids++, volume, template, release);
     pod.hasRestartProbe = hasRestartProbe;
     pods.put(ordinal, pod);
@@ -339,7 +338,7 @@ public final class Nodes {
     long since = timeline.now() - (PROBE_FAILURES + 2) * PROBE_PERIOD;
     pods.tailMap(Names.ordinal(name), false).values().stream()
         .filter(pod -> pod.uselessSince >= 0 && pod.uselessSince < since)
-        .forEach(pod -> observers.forEach(observer -> observer.goesOnPast(pod)));
+        .forEach(pod -> observers.forEach(observer -> observer.continuesPast(pod)));
     delete(name);
   }
 

@@ -15,5 +15,5 @@ public interface PodEvents {
    * A rolling update replaces the next pod, although this pod's member can't join the set and its
    * sidecar had enough time to notice.
    */
-  default void goesOnPast(PodRun pod) {}
+  default void continuesPast(PodRun pod) {}
 }

@@ -17,8 +17,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The informers of a sidecar. Three watches show the StatefulSet, the pods and the record. Each
- * watch has its own lag, keeps the order, and may skip intermediate states. Claims and the Lease
+ * The informers of a sidecar. Three watches show the StatefulSet, the pods and the state ConfigMap.
+ * Each watch has its own lag, keeps the order, and may skip intermediate states. PVCs and the Lease
  * are as they were last read, as in the production adapter (module kubernetes, InformerCache).
  */
 public final class WatchCache {
@@ -39,7 +39,7 @@ public final class WatchCache {
   private final Watch pods = new Watch();
   private final Watch record = new Watch();
   private @Nullable ClusterState lastSent;
-  private List<Pvc> claims = List.of();
+  private List<Pvc> pvcs = List.of();
   private LeaseView lease = new LeaseView.Free();
   private LeaseAge leaseAge = LeaseAge.UNREAD;
   private PersistedStateCache recordCache = PersistedStateCache.EMPTY;
@@ -96,7 +96,7 @@ public final class WatchCache {
         new ClusterState(
             newest(statefulSet.state.statefulSet().withFresh(false)),
             pods.state.pods(),
-            claims,
+            pvcs,
             record(record.state.record()),
             lease));
   }
@@ -147,14 +147,17 @@ public final class WatchCache {
   }
 
   /** Takes over what was read directly from the API server. */
-  public void readAll(List<Pvc> readClaims, PersistedState readRecord, LeaseView readLease) {
-    claims = readClaims;
+  public void readAll(List<Pvc> readPvcs, PersistedState readRecord, LeaseView readLease) {
+    pvcs = readPvcs;
     lease = readLease;
     recordCache = PersistedStateCache.EMPTY;
     wrote(readRecord);
   }
 
-  /** Takes over a record that this sidecar wrote. It is used until the watch shows a change. */
+  /**
+   * Takes over a state ConfigMap that this sidecar wrote. It is used until the watch shows a
+   * change.
+   */
   public void wrote(PersistedState written) {
     if (record.state != null && !(written instanceof PersistedState.Unknown)) {
       recordCache = recordCache.with(record.state.record(), written);

@@ -74,11 +74,11 @@ public final class ExpectedMarks {
   /** All members accept TLS, and the pods are replaced by those that use it. */
   public static final String TLS_USED = "the members begin to use TLS";
 
-  /** All members have the key, and the pods are replaced by those that require a login. */
-  public static final String LOGIN_REQUIRED = "the members begin to require a login";
+  /** All members have the key, and the pods are replaced by those that require authentication. */
+  public static final String AUTH_REQUIRED = "the members begin to require a login";
 
-  /** Pods of two login modes run, and the template returns to the former one. */
-  public static final String LOGIN_TAKEN_BACK = "a step of the login is taken back in its middle";
+  /** Pods of two authentication modes run, and the template returns to the former one. */
+  public static final String AUTH_REVERTED = "a step of the login is taken back in its middle";
 
   /** A member has lost its vote, and then its volume. */
   public static final String VOLUME_RENEWED = "a member moves onto a new volume";
@@ -89,7 +89,7 @@ public final class ExpectedMarks {
   /** The set has horizons, and mongod takes the reconfig that adds a member. */
   public static final String ADDED_WITH_HORIZONS = "a member is added with its horizons";
 
-  /** A mongod lacks its login, TLS or a name, and the set is whole. */
+  /** A mongod lacks authentication, TLS or a name, and the set has converged. */
   public static final String HORIZONS_REFUSED = "horizons are refused";
 
   /** The annotation says {@code none}. */
@@ -98,7 +98,7 @@ public final class ExpectedMarks {
   /** A Secret has changed, or a person has changed its user. */
   public static final String USER_UPDATED = "a user is made as its Secret declares it again";
 
-  /** Its Secret declares another user now, and an order names it. */
+  /** Its Secret declares another user now, and a request names it. */
   public static final String USER_DROPPED = "a former user is dropped by order";
 
   /** The primary's disk has stalled, and nothing else is wrong. */
@@ -147,7 +147,7 @@ public final class ExpectedMarks {
     marks.addAll(
         List.of(FEATURES_RAISED, FORMER_KEY_REMOVED, CA_CHANGED, TLS_USED, VOLUME_RENEWED));
     marks.add(DEAD_MEMBER_REPLACED);
-    marks.addAll(List.of(LOGIN_REQUIRED, LOGIN_TAKEN_BACK));
+    marks.addAll(List.of(AUTH_REQUIRED, AUTH_REVERTED));
     marks.addAll(List.of(ADDED_WITH_HORIZONS, HORIZONS_REFUSED, HORIZONS_REMOVED));
     marks.addAll(List.of(USER_UPDATED, USER_DROPPED));
     STALL_STEPS.forEach(step -> marks.add(stall(step)));

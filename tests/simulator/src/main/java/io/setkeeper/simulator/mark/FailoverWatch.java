@@ -6,7 +6,7 @@ import io.setkeeper.simulator.mongod.SimulatedMongod;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
-/** The observer that marks a run in which writes go on soon after a primary went silent. */
+/** The observer that marks a run in which writes resume soon after a primary went silent. */
 public final class FailoverWatch implements Observer {
   private static final long QUICK = 7_000;
 

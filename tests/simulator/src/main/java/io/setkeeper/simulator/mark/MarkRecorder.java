@@ -121,7 +121,7 @@ public final class MarkRecorder implements SidecarObserver, Observer {
 
   /**
    * Marks the run if a sidecar that has just started finds a set whose initiation is not completed
-   * in the record.
+   * in the state ConfigMap.
    */
   private void interrupted(Snapshot snapshot) {
     if (snapshot.record() instanceof PersistedState.Initiating

@@ -115,12 +115,12 @@ public final class MigrationRun {
     cluster.marks().reached(MigrationMarks.JOINS);
   }
 
-  /** Runs until the faults have ended. Returns whether the run can go on. */
+  /** Runs until the faults have ended. Returns whether the run can continue. */
   public boolean runWithFaults() {
     long step = random.between(0, task.plannedSteps());
-    boolean goesOn = cluster.runUntil(START);
-    while (goesOn && task.isBefore(step) && cluster.timeline().now() < LATEST_FAULTS) {
-      goesOn = pass(100);
+    boolean shouldContinue = cluster.runUntil(START);
+    while (shouldContinue && task.isBefore(step) && cluster.timeline().now() < LATEST_FAULTS) {
+      shouldContinue = pass(100);
     }
     Faults faults = new Faults(cluster, random.split(), random.oneOf(List.of(0L, 0L, 10_000L)));
     SourceFaults ofSource = new SourceFaults(cluster, random.split());

@@ -114,18 +114,18 @@ final class Elections {
   /**
    * Runs for election, if this member is electable.
    *
-   * @param handedOver whether to skip the dry run, because a primary that steps down asked for the
+   * @param isStepUp whether to skip the dry run, because a primary that steps down asked for the
    *     election, or because there is no other voter
    * @param then receives whether this member won
    */
-  void runForElection(boolean handedOver, Consumer<Boolean> then) {
+  void runForElection(boolean isStepUp, Consumer<Boolean> then) {
     if (candidate || self.quiesces || !electable() || !self.disk.write()) {
       then.accept(false);
       return;
     }
     candidate = true;
     resetTimer();
-    if (handedOver) {
+    if (isStepUp) {
       runInNextTerm(then);
     } else {
       new Ballot(self, request(self.term, true), won -> afterDryRun(won, then)).begin();
@@ -213,7 +213,7 @@ final class Elections {
     return false;
   }
 
-  /** Takes over a higher term, which ends everything that was going on in the lower one. */
+  /** Takes over a higher term, which ends everything that was in progress in the lower one. */
   void learnTerm(long term) {
     if (term > self.term && self.isPrimary() && !self.disk.write()) {
       self.primacy.end("it has learned of a higher term"); // it keeps its term until it can

@@ -41,8 +41,8 @@ final class AuthChange implements Task<AuthStep>, PodEvents {
 
   private AuthTransition plan() {
     List<AuthMode> pods =
-        cluster.nodes().pods().stream().map(pod -> access.templateOf(pod).login()).toList();
-    return new AuthTransition(target, access.template().login(), pods, !hasSecret, !hasUser);
+        cluster.nodes().pods().stream().map(pod -> access.templateOf(pod).auth()).toList();
+    return new AuthTransition(target, access.template().auth(), pods, !hasSecret, !hasUser);
   }
 
   @Override
@@ -63,10 +63,10 @@ final class AuthChange implements Task<AuthStep>, PodEvents {
       case AuthStep.CreateUser _ -> hasUser = hasSecret && random.happens(0.8);
       case AuthStep.ReplacePods(AuthMode mode) -> {
         if (cluster.nodes().arePodsChanging()) {
-          cluster.marks().reached(ExpectedMarks.LOGIN_TAKEN_BACK);
+          cluster.marks().reached(ExpectedMarks.AUTH_REVERTED);
         }
         if (mode == AuthMode.REQUIRED) {
-          cluster.marks().reached(ExpectedMarks.LOGIN_REQUIRED);
+          cluster.marks().reached(ExpectedMarks.AUTH_REQUIRED);
         }
         access.replacePods(access.template().with(mode));
       }
@@ -75,7 +75,7 @@ final class AuthChange implements Task<AuthStep>, PodEvents {
 
   @Override
   public void mongodStarts(PodRun pod) {
-    if (access.templateOf(pod).login() != AuthMode.OFF && !hasUser) {
+    if (access.templateOf(pod).auth() != AuthMode.OFF && !hasUser) {
       cluster.violates(
           new Violation(
               "sidecars-can-log-in",

@@ -77,7 +77,7 @@ public final class Command {
     return command;
   }
 
-  /** Begins no more steps. What was begun goes on, and a stuck pod is still deleted. */
+  /** Begins no more steps. What was begun continues, and a stuck pod is still deleted. */
   public void end() {
     over = true;
     task.giveUp();

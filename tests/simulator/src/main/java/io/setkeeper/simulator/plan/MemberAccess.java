@@ -15,9 +15,9 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * What the mongods need to accept each other: the files of a Secret, and TLS and login in the pod
- * template. A mongod reads both when it starts. A new pod gets the present files. In a pod that
- * exists, the kubelet may not have updated them yet.
+ * What the mongods need to accept each other: the files of a Secret, and TLS and authentication in
+ * the pod template. A mongod reads both when it starts. A new pod gets the present files. In a pod
+ * that exists, the kubelet may not have updated them yet.
  *
  * <p>The invariant {@code members-accept-each-other} holds if each mongod that starts and each one
  * that runs accept each other.
@@ -42,9 +42,9 @@ final class MemberAccess implements PodEvents {
    *
    * @param mark the annotation that shows with which files the pods were started
    */
-  record Template(TlsUse tls, AuthMode login, String mark) {
+  record Template(TlsUse tls, AuthMode auth, String mark) {
     Template with(TlsUse other) {
-      return new Template(other, login, mark);
+      return new Template(other, auth, mark);
     }
 
     Template with(AuthMode other) {
@@ -53,7 +53,7 @@ final class MemberAccess implements PodEvents {
 
     /** Whether its mongod requires a key that the other one lacks. */
     boolean shutsOut(Template other) {
-      return login == AuthMode.REQUIRED && other.login == AuthMode.OFF;
+      return auth == AuthMode.REQUIRED && other.auth == AuthMode.OFF;
     }
   }
 
@@ -88,7 +88,7 @@ final class MemberAccess implements PodEvents {
 
   /** Replaces the pods by those with another mark. */
   void replacePods(String mark) {
-    replacePods(new Template(template().tls(), template().login(), mark));
+    replacePods(new Template(template().tls(), template().auth(), mark));
   }
 
   void replacePods(Template by) {

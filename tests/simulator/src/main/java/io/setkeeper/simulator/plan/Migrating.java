@@ -20,8 +20,8 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
- * The task of {@code setkeeper migrate}, with one goal after another. Some users go on to the next
- * goal before the command has ended, and some set the phase by hand, without its checks.
+ * The task of {@code setkeeper migrate}, with one goal after another. Some users proceed to the
+ * next goal before the command has ended, and some set the phase by hand, without its checks.
  */
 public final class Migrating implements Task<MigrationStep> {
   private static final List<List<Goal>> SEQUENCES =

@@ -5,14 +5,16 @@ import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.simulator.cluster.SimulatedCluster;
 import java.util.Optional;
 
-/** The fields of the StatefulSet that an upgrade changes: the image, and the order for the FCV. */
+/**
+ * The fields of the StatefulSet that an upgrade changes: the image, and the request for the FCV.
+ */
 record ReleaseFields(SimulatedCluster cluster) {
   void replacePods(MongoVersion by) {
     cluster.traceOrder("the pods are replaced by those of " + by);
     cluster.nodes().rollOut(by);
   }
 
-  /** The text of the order; empty if there is none. */
+  /** The text of the request; empty if there is none. */
   Optional<String> order() {
     return switch (cluster.statefulSet().annotations().compatibility()) {
       case CompatibilityRequest.Unasked _ -> Optional.empty();

@@ -89,6 +89,6 @@ record SetReader(SimulatedCluster cluster) {
     }
     ClusterState api = cluster.api().state();
     return new Snapshot(
-        self, api.statefulSet(), api.pods(), api.claims(), api.record(), api.lease(), answers);
+        self, api.statefulSet(), api.pods(), api.pvcs(), api.record(), api.lease(), answers);
   }
 }

@@ -76,7 +76,7 @@ final class Upgrading implements Task<UpgradeStep> {
       changesMind = false;
       back = Optional.of(new RollingBack(cluster));
     }
-    // A sidecar that hung may have raised the FCV long after the order was withdrawn, or a mongod
+    // A sidecar that hung may have raised the FCV long after the request was withdrawn, or a mongod
     // of the new release has formed a new set. The log of the first pod that goes back says so.
     if (cluster.nodes().pods().stream()
         .anyMatch(pod -> !reader.opens(cluster.nodes().release(), pod))) {

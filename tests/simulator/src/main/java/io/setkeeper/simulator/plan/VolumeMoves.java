@@ -17,7 +17,7 @@ import java.util.Set;
 
 /**
  * The steps that move members onto new volumes, and how far each member has come. As in Kubernetes,
- * a deleted claim keeps its volume until its pod has ended.
+ * a deleted PVC keeps its volume until its pod has ended.
  */
 final class VolumeMoves implements PodEvents {
   private final SimulatedCluster cluster;

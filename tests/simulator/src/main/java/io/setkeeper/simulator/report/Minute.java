@@ -13,25 +13,25 @@ final class Minute {
   private static final double LOST = 22;
   private static final long TICK = 5_000;
 
-  private final Timeline story;
+  private final Timeline timeline;
   private final Scale scale;
   private final Svg back = new Svg();
   private final Svg front = new Svg();
   private double y = AXIS;
 
-  private Minute(Timeline story, Scale scale) {
-    this.story = story;
+  private Minute(Timeline timeline, Scale scale) {
+    this.timeline = timeline;
     this.scale = scale;
   }
 
-  static String draw(Timeline story, Scale scale) {
-    Minute minute = new Minute(story, scale);
-    minute.band("faults", "fault", TimeSpan.between(story.faults(), scale.from(), scale.to()));
+  static String draw(Timeline timeline, Scale scale) {
+    Minute minute = new Minute(timeline, scale);
+    minute.band("faults", "fault", TimeSpan.between(timeline.faults(), scale.from(), scale.to()));
     minute.band("API server", "order", minute.orders());
     minute.lost();
-    for (String pod : story.pods(scale.from(), scale.to())) {
+    for (String pod : timeline.pods(scale.from(), scale.to())) {
       minute.y += 6;
-      minute.front.add(PodLane.draw(story, pod, scale, minute.y));
+      minute.front.add(PodLane.draw(timeline, pod, scale, minute.y));
       minute.y += PodLane.HEIGHT - 6;
     }
     minute.shade();
@@ -46,20 +46,20 @@ final class Minute {
             "From %s to %s".formatted(Moment.time(scale.from()), Moment.time(scale.to())));
   }
 
-  private void band(String name, String type, List<TimeSpan> stretches) {
-    if (stretches.isEmpty()) {
+  private void band(String name, String type, List<TimeSpan> spans) {
+    if (spans.isEmpty()) {
       return;
     }
     y += 4;
     Band band = new Band(scale, type, y);
-    stretches.forEach(band::add);
+    spans.forEach(band::add);
     front.text("name", 2, y + 11, name, "").add(band.svg());
     y += band.height();
   }
 
-  /** Returns the user changes and the changes of the record. */
+  /** Returns the user changes and the changes of the state ConfigMap. */
   private List<TimeSpan> orders() {
-    return story
+    return timeline
         .in("api", scale.from(), scale.to())
         .map(
             moment ->
@@ -83,7 +83,7 @@ final class Minute {
   }
 
   private void lost() {
-    List<LostMessages> seconds = LostMessages.bySecond(story.lost(), scale.from(), scale.to());
+    List<LostMessages> seconds = LostMessages.bySecond(timeline.lost(), scale.from(), scale.to());
     if (seconds.isEmpty()) {
       return;
     }
@@ -105,7 +105,7 @@ final class Minute {
 
   /** Shades the duration of each fault in the background. */
   private void shade() {
-    for (TimeSpan fault : TimeSpan.between(story.faults(), scale.from(), scale.to())) {
+    for (TimeSpan fault : TimeSpan.between(timeline.faults(), scale.from(), scale.to())) {
       double width = scale.width(fault.from(), fault.to());
       if (width > 0) {
         back.rect("shade", scale.x(fault.from()), AXIS, width, y - AXIS, "");
@@ -123,7 +123,7 @@ final class Minute {
   }
 
   private void violations() {
-    story
+    timeline
         .between(scale.from(), scale.to() + 1)
         .filter(moment -> moment.is(Trace.Kind.VIOLATION))
         .forEach(
@@ -206,32 +206,31 @@ final class Minute {
     }
 
     /** Adds a time span. It must not begin before the previous one. */
-    void add(TimeSpan stretch) {
-      double x = scale.x(stretch.from());
-      double width = Math.max(3, scale.width(stretch.from(), stretch.to()));
-      double label = Scale.widthOf(stretch.what()) + 6;
+    void add(TimeSpan span) {
+      double x = scale.x(span.from());
+      double width = Math.max(3, scale.width(span.from(), span.to()));
+      double label = Scale.widthOf(span.what()) + 6;
       // At the right edge, the label is left of its box.
       boolean inside = x + Math.max(width, label) <= Scale.right() || label <= width;
       double begin = inside ? x : x - label;
       int row = row(begin, inside ? x + Math.max(width, label) + GAP : x + width + GAP);
       double y = top + row * ROW;
-      String title = title(stretch);
-      svg.link(Moment.anchor(stretch.cause()))
+      String title = title(span);
+      svg.link(Moment.anchor(span.cause()))
           .rect(type, x, y, width, ROW - 3, title)
           .text(
               inside ? "label" : "label last",
               inside ? x + 5 : x - 3,
               y + ROW - 6,
-              stretch.what(),
+              span.what(),
               title)
           .endLink();
     }
 
-    private static String title(TimeSpan stretch) {
-      return stretch.to() > stretch.from()
-          ? "%s to %s: %s"
-              .formatted(Moment.time(stretch.from()), Moment.time(stretch.to()), stretch.what())
-          : Moment.time(stretch.from()) + ": " + stretch.what();
+    private static String title(TimeSpan span) {
+      return span.to() > span.from()
+          ? "%s to %s: %s".formatted(Moment.time(span.from()), Moment.time(span.to()), span.what())
+          : Moment.time(span.from()) + ": " + span.what();
     }
 
     private int row(double begin, double end) {

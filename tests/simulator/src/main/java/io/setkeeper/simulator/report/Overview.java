@@ -11,13 +11,13 @@ final class Overview {
 
   private Overview() {}
 
-  static String draw(Timeline story, long piece) {
-    Scale scale = new Scale(0, story.end());
+  static String draw(Timeline timeline, long piece) {
+    Scale scale = new Scale(0, timeline.end());
     Svg svg = new Svg();
-    double bottom = AXIS + (story.states().size() + 1) * ROW + 4;
-    faults(story, scale, svg, bottom);
+    double bottom = AXIS + (timeline.states().size() + 1) * ROW + 4;
+    faults(timeline, scale, svg, bottom);
     double y = AXIS + ROW;
-    for (Map.Entry<String, List<TimeSpan>> pod : story.states().entrySet()) {
+    for (Map.Entry<String, List<TimeSpan>> pod : timeline.states().entrySet()) {
       svg.text("small", 2, y + 9, pod.getKey(), "");
       for (TimeSpan state : pod.getValue()) {
         svg.rect(
@@ -30,14 +30,14 @@ final class Overview {
       }
       y += ROW;
     }
-    for (long from = 0; from < story.end(); from += piece) {
+    for (long from = 0; from < timeline.end(); from += piece) {
       double x = scale.x(from);
       svg.line("grid minute", x, AXIS - 4, x, bottom)
           .link(Page.anchor(from))
           .text("time link", x, 11, "%d:%02d".formatted(from / 60_000, from / 1_000 % 60), "")
           .endLink();
     }
-    for (Moment moment : story.all(Trace.Kind.VIOLATION).toList()) {
+    for (Moment moment : timeline.all(Trace.Kind.VIOLATION).toList()) {
       double x = scale.x(moment.event().at());
       svg.link(moment.anchor())
           .rect("violation", x - 1.5, 0, 3, bottom, moment.event().text())
@@ -46,9 +46,9 @@ final class Overview {
     return svg.drawing(Scale.WIDTH, bottom, "The whole run");
   }
 
-  private static void faults(Timeline story, Scale scale, Svg svg, double bottom) {
+  private static void faults(Timeline timeline, Scale scale, Svg svg, double bottom) {
     svg.text("small", 2, AXIS + 9, "faults", "");
-    for (TimeSpan fault : story.faults()) {
+    for (TimeSpan fault : timeline.faults()) {
       double width = scale.width(fault.from(), fault.to());
       String title = Moment.time(fault.from()) + ": " + fault.what();
       svg.link(Moment.anchor(fault.cause()));

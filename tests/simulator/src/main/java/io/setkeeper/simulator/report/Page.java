@@ -22,7 +22,7 @@ public final class Page {
   public static String draw(Heading heading, List<Trace.Event> events) {
     long last = events.isEmpty() ? 0 : events.getLast().at();
     long end = Math.max(1, Math.max(heading.end(), last));
-    Timeline story = Timeline.of(events, end);
+    Timeline timeline = Timeline.of(events, end);
     StringBuilder html = new StringBuilder();
     html.append(
         """
@@ -42,15 +42,15 @@ public final class Page {
                 resource("page.css"),
                 heading.good() ? "good" : "bad",
                 items(heading.facts())));
-    html.append(violations(story));
+    html.append(violations(timeline));
     html.append(resource("legend.html"));
-    html.append("<h2>The whole run</h2>\n").append(Overview.draw(story, PIECE));
+    html.append("<h2>The whole run</h2>\n").append(Overview.draw(timeline, PIECE));
     for (long from = 0; from < end; from += PIECE) {
       html.append("<h2 id=\"%s\">Minute %d</h2>\n".formatted(anchor(from), from / PIECE + 1));
-      html.append(Minute.draw(story, new Scale(from, from + PIECE)));
+      html.append(Minute.draw(timeline, new Scale(from, from + PIECE)));
     }
-    html.append("<h2 id=\"configs\">Configs</h2>\n").append(Lists.configs(story));
-    html.append("<h2 id=\"all\">All events</h2>\n").append(Lists.all(story));
+    html.append("<h2 id=\"configs\">Configs</h2>\n").append(Lists.configs(timeline));
+    html.append("<h2 id=\"all\">All events</h2>\n").append(Lists.all(timeline));
     return html.append("</html>\n").toString();
   }
 
@@ -65,8 +65,8 @@ public final class Page {
         .collect(Collectors.joining());
   }
 
-  private static String violations(Timeline story) {
-    return story
+  private static String violations(Timeline timeline) {
+    return timeline
         .all(Trace.Kind.VIOLATION)
         .map(
             moment ->
@@ -87,9 +87,9 @@ public final class Page {
   private static final class Lists {
 
     /** Returns the table of the configs that were written. */
-    static String configs(Timeline story) {
+    static String configs(Timeline timeline) {
       String rows =
-          story
+          timeline
               .all(Trace.Kind.CONFIG)
               .map(
                   moment ->
@@ -104,17 +104,17 @@ public final class Page {
     }
 
     /** Returns the list of all events. The reader can hide kinds of events, without a script. */
-    static String all(Timeline story) {
+    static String all(Timeline timeline) {
       StringBuilder html = new StringBuilder("<div class=\"all\">\n<p class=\"filter\">Show: ");
       for (Trace.Kind kind : Trace.Kind.values()) {
-        if (story.moments().stream().anyMatch(moment -> moment.is(kind))) {
+        if (timeline.moments().stream().anyMatch(moment -> moment.is(kind))) {
           html.append(
               "<label><input type=\"checkbox\" class=\"show-%1$s\" checked> %2$s</label>\n"
                   .formatted(kind.name(), Svg.escape(name(kind))));
         }
       }
       html.append("</p>\n<ol>\n");
-      story.moments().forEach(moment -> html.append(row(moment)));
+      timeline.moments().forEach(moment -> html.append(row(moment)));
       return html.append("</ol>\n</div>\n").toString();
     }
 

@@ -20,21 +20,21 @@ final class PodLane {
   /** The height of a lane, including the gap to the next one. */
   static final double HEIGHT = MARKS + BAR + SIDECAR + 7;
 
-  private final Timeline story;
+  private final Timeline timeline;
   private final String pod;
   private final Scale scale;
   private final double top;
   private final Svg svg = new Svg();
 
-  private PodLane(Timeline story, String pod, Scale scale, double top) {
-    this.story = story;
+  private PodLane(Timeline timeline, String pod, Scale scale, double top) {
+    this.timeline = timeline;
     this.pod = pod;
     this.scale = scale;
     this.top = top;
   }
 
-  static Svg draw(Timeline story, String pod, Scale scale, double top) {
-    PodLane lane = new PodLane(story, pod, scale, top);
+  static Svg draw(Timeline timeline, String pod, Scale scale, double top) {
+    PodLane lane = new PodLane(timeline, pod, scale, top);
     lane.names();
     lane.states();
     lane.sidecar();
@@ -49,7 +49,7 @@ final class PodLane {
   }
 
   private void states() {
-    List<TimeSpan> all = story.states().getOrDefault(pod, List.of());
+    List<TimeSpan> all = timeline.states().getOrDefault(pod, List.of());
     for (TimeSpan state : TimeSpan.between(all, scale.from(), scale.to())) {
       double x = scale.x(state.from());
       double width = scale.width(state.from(), state.to());
@@ -69,7 +69,7 @@ final class PodLane {
   private void sidecar() {
     double y = top + MARKS + BAR + SIDECAR / 2 + 1;
     svg.line("thread", Scale.LEFT, y, Scale.right(), y);
-    story
+    timeline
         .in("sidecar/" + pod, scale.from(), scale.to())
         .filter(moment -> moment.is(Trace.Kind.DECISION))
         .forEach(
@@ -90,7 +90,7 @@ final class PodLane {
   private void marks() {
     double free = Scale.LEFT;
     List<Moment> marked =
-        story
+        timeline
             .in("mongod/" + pod, scale.from(), scale.to())
             .filter(moment -> !Mark.of(moment).isEmpty())
             .toList();

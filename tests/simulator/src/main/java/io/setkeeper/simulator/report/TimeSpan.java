@@ -19,6 +19,6 @@ record TimeSpan(long from, long to, String what, int cause) {
 
   /** Returns the spans that overlap the time between two moments. */
   static List<TimeSpan> between(List<TimeSpan> all, long begin, long end) {
-    return all.stream().filter(stretch -> stretch.touches(begin, end)).toList();
+    return all.stream().filter(segment -> segment.touches(begin, end)).toList();
   }
 }

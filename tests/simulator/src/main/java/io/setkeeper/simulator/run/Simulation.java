@@ -30,13 +30,13 @@ import java.util.stream.Stream;
  *
  * <p>Two minutes cover the slowest regular recovery. A member that stepped down can't run for
  * election for 60 s. An election takes 12 s, and so does the sync of much data. Nine members and
- * their votes change one by one, and each config takes two heartbeats (4 s). A user writes an order
- * within seconds.
+ * their votes change one by one, and each config takes two heartbeats (4 s). A user writes a
+ * request within seconds.
  *
  * <p>A rolling restart or a scale-down that was started at the last moment may take longer. Without
- * a majority, each pod waits for its grace period, and a recovery can't be ordered while a member
- * is away. So a set that is not whole yet gets two more minutes, or as much after the last pod
- * ended.
+ * a majority, each pod waits for its grace period, and a recovery can't be requested while a member
+ * is unavailable. So a set that is not whole yet gets two more minutes, or as much after the last
+ * pod ended.
  */
 public final class Simulation {
   private static final long FAULTS_END = 180_000;

@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 
 /**
  * A sidecar of the config servers. It may freeze after any read. The cluster and the other sidecar
- * go on meanwhile, and it does not notice if it is deposed.
+ * continue meanwhile, and it does not notice if it is deposed.
  */
 final class SimulatedCoordinator {
   private final ShardingRun run;

@@ -12,7 +12,7 @@ public final class Trace {
   public enum Kind {
     /** A fault begins or ends. */
     FAULT,
-    /** A user changed the StatefulSet, or deleted the record. */
+    /** A user changed the StatefulSet, or deleted the state ConfigMap. */
     ORDER,
     /** A pod was created, has changed, or has terminated. */
     POD,

@@ -16,8 +16,8 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 
 /**
- * A person who declares users, and goes on changing them while the faults last. Two declarations
- * are bad for good: one Secret is missing, and one names a person's user.
+ * A person who declares users, and keeps changing them while the faults last. Two declarations are
+ * bad for good: one Secret is missing, and one names a person's user.
  */
 public final class UserEdits {
   static final String APP = "app";
@@ -80,7 +80,7 @@ public final class UserEdits {
       case OTHER_USER -> declare(name.equals(APP) ? APP + "-alt" : APP);
       case WRITE_BACK -> declare(random.oneOf(history));
       case DELETE_SECRET -> users.secrets.remove(APP);
-      // An order stays for good, as it does in a manifest.
+      // A request stays for good, as it does in a manifest.
       case ORDER_DROP ->
           withAny(
               (_, it) ->

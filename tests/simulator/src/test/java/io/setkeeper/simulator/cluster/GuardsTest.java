@@ -29,7 +29,10 @@ class GuardsTest {
     cluster.mongods().at("mongo-0").orElseThrow().thaw();
   }
 
-  /** The record says that a recovery has replaced every config, and no sidecar has read it yet. */
+  /**
+   * The state ConfigMap says that a recovery has replaced every config, and no sidecar has read it
+   * yet.
+   */
   private boolean hadTimeAfterRecovery() {
     PersistedState.Initiated record = (PersistedState.Initiated) cluster.api().state().record();
     PersistedState.Initiated ordered =

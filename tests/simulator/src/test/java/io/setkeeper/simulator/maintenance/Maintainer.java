@@ -55,10 +55,7 @@ enum Maintainer {
             it ->
                 this == EXPANDS_TO_MAXIMUM && it instanceof MaintenanceTask.Expand expand
                     ? new MaintenanceTask.Expand(
-                        it.statefulSet(),
-                        expand.claim(),
-                        new StorageSize(ModelSet.MAXIMUM),
-                        it.why())
+                        it.statefulSet(), expand.pvc(), new StorageSize(ModelSet.MAXIMUM), it.why())
                     : it)
         .toList();
   }

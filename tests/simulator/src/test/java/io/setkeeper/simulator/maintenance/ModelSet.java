@@ -152,7 +152,7 @@ final class ModelSet {
       case MaintenanceTask.Report _ -> {}
       case MaintenanceTask.Renew _ -> issued = now;
       case MaintenanceTask.Restart restart -> member(restart.pod()).certificateUntil = until();
-      case MaintenanceTask.Expand expand -> expand(member(expand.claim()), expand.size().bytes());
+      case MaintenanceTask.Expand expand -> expand(member(expand.pvc()), expand.size().bytes());
       case MaintenanceTask.Rebuild rebuild -> replace(members.get(rebuild.ordinal()));
       case MaintenanceTask.CancelRebuild cancel -> {
         ModelMember member = members.get(cancel.ordinal());

@@ -74,7 +74,7 @@ class ReplicationTest {
   }
 
   @Test
-  void aFrozenProcessGoesOnWhereItWas() {
+  void aFrozenProcessResumesWhereItWas() {
     Lab lab = Lab.whole(3);
     int primary = lab.primary().orElseThrow();
     lab.mongod(primary).freeze();

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class TimelineTest {
   private static final long END = 10_000;
 
-  private static Timeline story(Trace.Event... events) {
+  private static Timeline timeline(Trace.Event... events) {
     return Timeline.of(List.of(events), END);
   }
 
@@ -29,7 +29,7 @@ class TimelineTest {
   @Test
   void aMemberIsInOneStateAfterTheOther() {
     assertThat(
-            story(
+            timeline(
                     pod(100, " created"),
                     pod(200, "'s mongod starts"),
                     state(300, "SECONDARY"),
@@ -49,7 +49,7 @@ class TimelineTest {
   @Test
   void aFaultLastsUntilTheTextOfItsEnd() {
     assertThat(
-            story(
+            timeline(
                     fault(100, "partition: [a] | [b]"),
                     fault(200, "no message gets from a to b"),
                     fault(300, "the API server is down"),
@@ -66,7 +66,7 @@ class TimelineTest {
   @Test
   void aFaultWithoutAnEndLastsUntilAllFaultsEndOrHasNoDuration() {
     assertThat(
-            story(
+            timeline(
                     fault(100, "messages take up to 900 ms, and 20 in 100 are lost"),
                     fault(200, "the sidecar of mongo-0 is killed"),
                     fault(300, "the faults end"))

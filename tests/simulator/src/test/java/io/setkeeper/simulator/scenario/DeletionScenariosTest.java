@@ -30,26 +30,26 @@ class DeletionScenariosTest {
     "2 0, 1000"
   })
   void podsThatAreDeletedInAnyOrderAlwaysLeaveAMajority(String ordinals, long apart) {
-    Story story = Story.ofAWholeSet(ORDERED);
+    Scenario scenario = Scenario.ofAWholeSet(ORDERED);
     List<PodRun> deleted =
-        Arrays.stream(ordinals.split(" ")).map(Integer::parseInt).map(story::pod).toList();
+        Arrays.stream(ordinals.split(" ")).map(Integer::parseInt).map(scenario::pod).toList();
 
     for (int i = 0; i < deleted.size(); i++) {
       String pod = deleted.get(i).name();
-      story.cluster().timeline().after(i * apart, () -> story.cluster().nodes().delete(pod));
+      scenario.cluster().timeline().after(i * apart, () -> scenario.cluster().nodes().delete(pod));
     }
 
-    story.until(
+    scenario.until(
         "the pods are replaced, and the set is whole",
         () -> {
-          assertThat(answering(story)).as("mongods that answer").isGreaterThanOrEqualTo(2);
-          return story.cluster().nodes().pods().stream().noneMatch(deleted::contains)
-              && story.cluster().lacks().isEmpty();
+          assertThat(answering(scenario)).as("mongods that answer").isGreaterThanOrEqualTo(2);
+          return scenario.cluster().nodes().pods().stream().noneMatch(deleted::contains)
+              && scenario.cluster().lacks().isEmpty();
         });
   }
 
-  private static long answering(Story story) {
-    return story.cluster().nodes().pods().stream()
+  private static long answering(Scenario scenario) {
+    return scenario.cluster().nodes().pods().stream()
         .flatMap(pod -> pod.mongod().stream())
         .filter(SimulatedMongod::takesConnections)
         .count();

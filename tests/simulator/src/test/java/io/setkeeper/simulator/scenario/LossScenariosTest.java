@@ -19,103 +19,107 @@ import org.junit.jupiter.api.Test;
 class LossScenariosTest {
   @Test
   void aSetWhoseVolumesAreAllEmptyStartsAgainByOrderOnly() {
-    Story story = Story.ofAWholeSet(SimulationSettings.calm());
+    Scenario scenario = Scenario.ofAWholeSet(SimulationSettings.calm());
 
-    loseEverything(story);
-    story.until("the order is named", () -> printed(story, "start-afresh=(\\S+)").isPresent());
-    story.pass(30_000);
-    assertThat(story.initiations()).isEqualTo(1);
+    loseEverything(scenario);
+    scenario.until(
+        "the order is named", () -> printed(scenario, "start-afresh=(\\S+)").isPresent());
+    scenario.pass(30_000);
+    assertThat(scenario.initiations()).isEqualTo(1);
 
-    startAfresh(story);
-    assertThat(story.initiations()).isEqualTo(2);
+    startAfresh(scenario);
+    assertThat(scenario.initiations()).isEqualTo(2);
   }
 
   @Test
   void membersThatHaveAConfigButNoDataSayHowToStartAgain() {
-    Story story = Story.ofAWholeSet(SimulationSettings.calm().inParallel().replicas(1));
-    story.scaleTo(3);
-    story.until("a new member has the config, and no data yet", () -> syncs(story, 1));
+    Scenario scenario = Scenario.ofAWholeSet(SimulationSettings.calm().inParallel().replicas(1));
+    scenario.scaleTo(3);
+    scenario.until("a new member has the config, and no data yet", () -> syncs(scenario, 1));
 
-    story.cluster().wipe(story.pod(0));
-    story.cluster().forgiveLosses();
-    story.until(
+    scenario.cluster().wipe(scenario.pod(0));
+    scenario.cluster().forgiveLosses();
+    scenario.until(
         "the sidecars say that nobody has the data",
-        () -> printed(story, "(empty every volume of the set)").isPresent());
-    assertThat(story.cluster().primary()).isEmpty();
+        () -> printed(scenario, "(empty every volume of the set)").isPresent());
+    assertThat(scenario.cluster().primary()).isEmpty();
 
-    loseEverything(story);
-    startAfresh(story);
-    assertThat(story.initiations()).isEqualTo(2);
+    loseEverything(scenario);
+    startAfresh(scenario);
+    assertThat(scenario.initiations()).isEqualTo(2);
   }
 
   @Test
   void membersThatARecoveryLeftOutElectNobodyWithoutTheApiServer() {
-    Story story = ofMembersThatWereLeftOut();
+    Scenario scenario = ofMembersThatWereLeftOut();
 
-    story.cluster().nodes().crashMongod(story.pod(2));
-    story.pass(60_000);
+    scenario.cluster().nodes().crashMongod(scenario.pod(2));
+    scenario.pass(60_000);
 
-    assertThat(story.cluster().primary()).isEmpty();
+    assertThat(scenario.cluster().primary()).isEmpty();
   }
 
   @Test
   void aRunEndsWithoutAVerdictWhenNoSidecarCanPreventAnElection() {
-    Story story = ofMembersThatWereLeftOut();
+    Scenario scenario = ofMembersThatWereLeftOut();
 
-    story.pod(2).sidecar().ifPresent(Sidecar::freeze);
-    story.cluster().nodes().crashMongod(story.pod(2));
-    boolean goesOn = story.cluster().runUntil(story.cluster().timeline().now() + 60_000);
+    scenario.pod(2).sidecar().ifPresent(Sidecar::freeze);
+    scenario.cluster().nodes().crashMongod(scenario.pod(2));
+    boolean shouldContinue =
+        scenario.cluster().runUntil(scenario.cluster().timeline().now() + 60_000);
 
-    assertThat(goesOn).isFalse();
-    assertThat(story.cluster().violation()).isEmpty();
+    assertThat(shouldContinue).isFalse();
+    assertThat(scenario.cluster().violation()).isEmpty();
   }
 
   /**
    * Creates a set that was recovered from mongo-0. Then mongo-0 is lost, and the two members that
    * the recovery left out are back while the API server is down.
    */
-  private static Story ofMembersThatWereLeftOut() {
-    Story story = Story.ofAWholeSet(SimulationSettings.calm());
-    List<PodRun> leftOut = List.of(story.pod(1), story.pod(2));
-    leftOut.forEach(story.cluster().nodes()::powerOff);
-    story.until("the order is named", () -> printed(story, "recover-from='([^']+)'").isPresent());
+  private static Scenario ofMembersThatWereLeftOut() {
+    Scenario scenario = Scenario.ofAWholeSet(SimulationSettings.calm());
+    List<PodRun> leftOut = List.of(scenario.pod(1), scenario.pod(2));
+    leftOut.forEach(scenario.cluster().nodes()::powerOff);
+    scenario.until(
+        "the order is named", () -> printed(scenario, "recover-from='([^']+)'").isPresent());
     RecoveryRequest order =
-        RecoveryRequest.parse(printed(story, "recover-from='([^']+)'").orElseThrow());
-    story
+        RecoveryRequest.parse(printed(scenario, "recover-from='([^']+)'").orElseThrow());
+    scenario
         .cluster()
         .api()
         .order(
             "order", StatefulSetEdits.annotate(StatefulSetEdits.recoverFrom(Optional.of(order))));
-    story.until("a primary", () -> story.cluster().primary().isPresent());
-    story.pass(10_000);
+    scenario.until("a primary", () -> scenario.cluster().primary().isPresent());
+    scenario.pass(10_000);
 
-    story.cluster().api().down();
-    story.cluster().nodes().powerOff(story.pod(0));
-    leftOut.forEach(story.cluster().nodes()::powerOn);
-    story.until(
+    scenario.cluster().api().down();
+    scenario.cluster().nodes().powerOff(scenario.pod(0));
+    leftOut.forEach(scenario.cluster().nodes()::powerOn);
+    scenario.until(
         "both have a mongod again",
         () -> leftOut.stream().allMatch(pod -> pod.mongod().isPresent()));
-    story.pass(5_000);
-    return story;
+    scenario.pass(5_000);
+    return scenario;
   }
 
-  private static void loseEverything(Story story) {
-    story.cluster().wipeAll();
-    story.cluster().forgiveLosses();
+  private static void loseEverything(Scenario scenario) {
+    scenario.cluster().wipeAll();
+    scenario.cluster().forgiveLosses();
   }
 
-  private static void startAfresh(Story story) {
-    story.until("the order is named", () -> printed(story, "start-afresh=(\\S+)").isPresent());
-    String identity = printed(story, "start-afresh=(\\S+)").orElseThrow();
-    story
+  private static void startAfresh(Scenario scenario) {
+    scenario.until(
+        "the order is named", () -> printed(scenario, "start-afresh=(\\S+)").isPresent());
+    String identity = printed(scenario, "start-afresh=(\\S+)").orElseThrow();
+    scenario
         .cluster()
         .api()
         .order("order", StatefulSetEdits.annotate(StatefulSetEdits.startAfresh(identity)));
-    story.untilWhole();
+    scenario.untilWhole();
   }
 
-  private static boolean syncs(Story story, int ordinal) {
-    return story
+  private static boolean syncs(Scenario scenario, int ordinal) {
+    return scenario
         .cluster()
         .nodes()
         .pod(ordinal)
@@ -126,9 +130,9 @@ class LossScenariosTest {
   }
 
   /** Returns what the last reason of any sidecar has in the pattern's group. */
-  private static Optional<String> printed(Story story, String pattern) {
-    return story.cluster().nodes().pods().stream()
-        .map(pod -> Pattern.compile(pattern).matcher(story.reason(pod.name())))
+  private static Optional<String> printed(Scenario scenario, String pattern) {
+    return scenario.cluster().nodes().pods().stream()
+        .map(pod -> Pattern.compile(pattern).matcher(scenario.reason(pod.name())))
         .filter(Matcher::find)
         .map(matcher -> matcher.group(1))
         .findFirst();

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
  * an invariant.
  */
 class ResizeScenariosTest {
-  private final Story story = Story.ofAWholeSet(SimulationSettings.calm());
+  private final Scenario scenario = Scenario.ofAWholeSet(SimulationSettings.calm());
   private final Set<Integer> renewed = new HashSet<>();
   private final Set<Integer> held = new HashSet<>();
 
@@ -51,7 +51,7 @@ class ResizeScenariosTest {
 
   private List<ResizeStep> left() {
     return Resize.renewing(
-        true, story.cluster().nodes().pods().stream().map(this::volume).toList());
+        true, scenario.cluster().nodes().pods().stream().map(this::volume).toList());
   }
 
   private Resize.Volume volume(PodRun pod) {
@@ -59,13 +59,13 @@ class ResizeScenariosTest {
     return new Resize.Volume(
         ordinal,
         renewed.contains(ordinal),
-        story.config().member(Names.host(ordinal)).filter(Member::voting).isPresent(),
+        scenario.config().member(Names.host(ordinal)).filter(Member::voting).isPresent(),
         held.contains(ordinal),
-        story.mongod(ordinal).writable());
+        scenario.mongod(ordinal).writable());
   }
 
   private void annotate(int ordinal, MemberSpec settings) {
-    story
+    scenario
         .cluster()
         .api()
         .order(
@@ -75,10 +75,10 @@ class ResizeScenariosTest {
 
   /** Makes the steps while they are of the wanted kind, each one on a whole set. */
   private void makeWhile(Predicate<ResizeStep> wanted) {
-    story.until(
+    scenario.until(
         "the steps are made",
         () -> {
-          if (story.cluster().lacks().isPresent() || !areReady() || !areAsWished()) {
+          if (scenario.cluster().lacks().isPresent() || !areReady() || !areAsWished()) {
             return false;
           }
           List<ResizeStep> left = left();
@@ -92,7 +92,7 @@ class ResizeScenariosTest {
 
   /** A pod is ready when its member has data. The primary may not know yet that it has none. */
   private boolean areReady() {
-    return story.cluster().nodes().pods().stream()
+    return scenario.cluster().nodes().pods().stream()
         .allMatch(pod -> pod.mongod().isPresent() && pod.volume().oplog() != Entry.NONE);
   }
 
@@ -104,7 +104,7 @@ class ResizeScenariosTest {
         .filter(ordinal -> !held.contains(ordinal))
         .allMatch(
             ordinal -> {
-              Member member = story.config().member(Names.host(ordinal)).orElseThrow();
+              Member member = scenario.config().member(Names.host(ordinal)).orElseThrow();
               MemberSpec wish = wish(ordinal);
               return member.votes() == wish.votes().orElse(1)
                   && member.priority() == wish.priority().orElse(1)
@@ -120,9 +120,9 @@ class ResizeScenariosTest {
             ordinal, settings(OptionalInt.of(0), OptionalDouble.of(0), wish(ordinal).hidden()));
       }
       case ResizeStep.RenewVolume(int ordinal) -> {
-        assertThat(story.config().voters()).hasSizeGreaterThanOrEqualTo(2);
+        assertThat(scenario.config().voters()).hasSizeGreaterThanOrEqualTo(2);
         renewed.add(ordinal);
-        story.cluster().wipe(story.pod(ordinal));
+        scenario.cluster().wipe(scenario.pod(ordinal));
       }
       case ResizeStep.ReturnVote(int ordinal) -> {
         held.remove(ordinal);
@@ -138,13 +138,13 @@ class ResizeScenariosTest {
     makeWhile(_ -> true);
 
     assertThat(renewed).containsExactlyInAnyOrder(0, 1, 2);
-    assertThat(story.config().voters()).hasSize(3);
+    assertThat(scenario.config().voters()).hasSize(3);
   }
 
   @Test
   void eachMemberComesBackWithTheSettingsOfItsAnnotation() {
-    story.scaleTo(4);
-    story.untilWhole();
+    scenario.scaleTo(4);
+    scenario.untilWhole();
     wish(1, settings(OptionalInt.empty(), OptionalDouble.of(0), Optional.of(true)));
     wish(2, settings(OptionalInt.empty(), OptionalDouble.of(5), Optional.empty()));
     wish(3, settings(OptionalInt.of(0), OptionalDouble.of(0), Optional.empty()));
@@ -153,7 +153,7 @@ class ResizeScenariosTest {
 
     assertThat(renewed).containsExactlyInAnyOrder(0, 1, 2, 3);
     assertThat(areAsWished()).isTrue();
-    assertThat(story.config().voters()).hasSize(3);
+    assertThat(scenario.config().voters()).hasSize(3);
   }
 
   /** The members that are left have every acknowledged write, so the set waits for one of them. */
@@ -161,17 +161,17 @@ class ResizeScenariosTest {
   void aPrimaryThatDiesWhileAnotherMemberHasNoDataTakesNoWriteWithIt() {
     makeWhile(step -> !(step instanceof ResizeStep.RenewVolume));
     PodRun primary =
-        story.cluster().nodes().pods().stream()
-            .filter(pod -> story.mongod(pod.ordinal()).writable())
+        scenario.cluster().nodes().pods().stream()
+            .filter(pod -> scenario.mongod(pod.ordinal()).writable())
             .findFirst()
             .orElseThrow();
 
     make(left().getFirst());
-    story.cluster().nodes().powerOff(primary);
-    story.pass(30_000);
-    assertThat(story.cluster().primary()).isEmpty();
+    scenario.cluster().nodes().powerOff(primary);
+    scenario.pass(30_000);
+    assertThat(scenario.cluster().primary()).isEmpty();
 
-    story.cluster().nodes().powerOn(primary);
-    story.untilWhole();
+    scenario.cluster().nodes().powerOn(primary);
+    scenario.untilWhole();
   }
 }

@@ -41,52 +41,52 @@ class ScenariosTest {
 
   @Test
   void aMinorityNeverForcesAConfig() {
-    Story story = Story.ofAWholeSet(SimulationSettings.calm());
-    String lonely = story.cluster().primary().orElseThrow().place();
-    int configs = story.written().size();
+    Scenario scenario = Scenario.ofAWholeSet(SimulationSettings.calm());
+    String lonely = scenario.cluster().primary().orElseThrow().place();
+    int configs = scenario.written().size();
 
-    others(story, lonely).forEach(other -> story.cut(lonely, other));
-    story.pass(60_000);
+    others(scenario, lonely).forEach(other -> scenario.cut(lonely, other));
+    scenario.pass(60_000);
 
-    assertThat(story.reason(lonely)).contains("Waiting for a majority");
-    assertThat(story.forced()).isZero();
-    assertThat(story.written().subList(configs, story.written().size()))
+    assertThat(scenario.reason(lonely)).contains("Waiting for a majority");
+    assertThat(scenario.forced()).isZero();
+    assertThat(scenario.written().subList(configs, scenario.written().size()))
         .allSatisfy(config -> assertThat(config.members()).hasSize(3));
-    story.cluster().network().healAll();
-    story.untilWhole();
+    scenario.cluster().network().healAll();
+    scenario.untilWhole();
   }
 
   @Test
   void aSecondSetIsNeverInitiated() {
-    Story story = Story.ofAWholeSet(SimulationSettings.calm());
+    Scenario scenario = Scenario.ofAWholeSet(SimulationSettings.calm());
     for (String other : List.of("mongo-1", "mongo-2")) {
-      story.cut("mongo-0", other);
-      story.cut(other, Network.API);
+      scenario.cut("mongo-0", other);
+      scenario.cut(other, Network.API);
     }
-    story.cluster().api().deleteRecord();
+    scenario.cluster().api().deleteRecord();
 
-    story.cluster().wipe(story.pod(0));
-    story.pass(60_000);
+    scenario.cluster().wipe(scenario.pod(0));
+    scenario.pass(60_000);
 
-    assertThat(story.reason("mongo-0")).contains("does not answer yet");
-    assertThat(story.initiations()).isEqualTo(1);
-    story.cluster().network().healAll();
-    story.untilWhole();
-    assertThat(story.initiations()).isEqualTo(1);
+    assertThat(scenario.reason("mongo-0")).contains("does not answer yet");
+    assertThat(scenario.initiations()).isEqualTo(1);
+    scenario.cluster().network().healAll();
+    scenario.untilWhole();
+    assertThat(scenario.initiations()).isEqualTo(1);
   }
 
   @Test
   void anInterruptedInitiationIsFinishedUnderFinalNames() {
-    Story story = new Story(SimulationSettings.calm());
-    story.until("the mongod is initiated", () -> story.initiations() > 0);
-    assertThat(story.cluster().api().state().record())
+    Scenario scenario = new Scenario(SimulationSettings.calm());
+    scenario.until("the mongod is initiated", () -> scenario.initiations() > 0);
+    assertThat(scenario.cluster().api().state().record())
         .isInstanceOf(PersistedState.Initiating.class);
-    story.cluster().nodes().crashSidecar(story.pod(0));
+    scenario.cluster().nodes().crashSidecar(scenario.pod(0));
 
-    story.untilWhole();
+    scenario.untilWhole();
 
-    assertThat(story.initiations()).isEqualTo(1);
-    assertThat(story.written())
+    assertThat(scenario.initiations()).isEqualTo(1);
+    assertThat(scenario.written())
         .allSatisfy(
             config ->
                 assertThat(config.members())
@@ -96,15 +96,15 @@ class ScenariosTest {
 
   @Test
   void aLateRecordOfALostSetStopsTheInitiationThatWasJustDecided() {
-    Story story = new Story(SimulationSettings.calm());
-    story
+    Scenario scenario = new Scenario(SimulationSettings.calm());
+    scenario
         .cluster()
         .observe(
             new SidecarObserver() {
               @Override
               public void acts(Snapshot snapshot, Action action, long readStart) {
                 if (action instanceof Action.Initiate) {
-                  story
+                  scenario
                       .cluster()
                       .api()
                       .write(snapshot.record(), new PersistedState.Initiated("", "lost", 2));
@@ -112,17 +112,17 @@ class ScenariosTest {
               }
             });
 
-    story.until("mongo-0 refuses", () -> story.refuses("mongo-0"));
+    scenario.until("mongo-0 refuses", () -> scenario.refuses("mongo-0"));
 
-    assertThat(story.initiations()).isZero();
-    assertThat(story.reason("mongo-0")).contains("set lost was initiated here");
+    assertThat(scenario.initiations()).isZero();
+    assertThat(scenario.reason("mongo-0")).contains("set lost was initiated here");
   }
 
   @Test
   void aPlanOnAnOldConfigChangesNothing() {
-    Story story = Story.ofAWholeSet(SimulationSettings.calm().replicas(1));
+    Scenario scenario = Scenario.ofAWholeSet(SimulationSettings.calm().replicas(1));
     List<ConfigVersion> plannedOn = new ArrayList<>();
-    story
+    scenario
         .cluster()
         .observe(
             new SidecarObserver() {
@@ -131,19 +131,19 @@ class ScenariosTest {
                 if (plannedOn.isEmpty() && action instanceof Action.Reconfig(var from, var to)) {
                   plannedOn.add(from.version());
                   // Another client is faster.
-                  story.mongod(0).reconfig(from, withTag(from), outcome -> {});
+                  scenario.mongod(0).reconfig(from, withTag(from), outcome -> {});
                 }
               }
             });
 
-    story.scaleTo(2);
-    story.until(
+    scenario.scaleTo(2);
+    scenario.until(
         "a plan is refused",
-        () -> story.outcomes().stream().anyMatch(Outcome.Stale.class::isInstance));
-    story.untilWhole();
+        () -> scenario.outcomes().stream().anyMatch(Outcome.Stale.class::isInstance));
+    scenario.untilWhole();
 
-    assertThat(story.hosts()).containsExactly(Names.host(0), Names.host(1));
-    assertThat(story.config().member(0).orElseThrow().tags()).containsKey("by");
+    assertThat(scenario.hosts()).containsExactly(Names.host(0), Names.host(1));
+    assertThat(scenario.config().member(0).orElseThrow().tags()).containsKey("by");
   }
 
   private static ReplicaSetConfig withTag(ReplicaSetConfig config) {
@@ -164,50 +164,51 @@ class ScenariosTest {
 
   @Test
   void aDeadNodeStaysAMemberAndTheConfigIsQuiet() {
-    Story story = Story.ofAWholeSet(SimulationSettings.calm());
-    PodRun dead = story.pod(follower(story));
-    ConfigVersion before = story.config().version();
+    Scenario scenario = Scenario.ofAWholeSet(SimulationSettings.calm());
+    PodRun dead = scenario.pod(follower(scenario));
+    ConfigVersion before = scenario.config().version();
 
-    story.cluster().nodes().powerOff(dead);
-    story.pass(120_000);
+    scenario.cluster().nodes().powerOff(dead);
+    scenario.pass(120_000);
 
-    assertThat(story.config().version()).isEqualTo(before);
-    assertThat(story.config().members()).hasSize(3);
+    assertThat(scenario.config().version()).isEqualTo(before);
+    assertThat(scenario.config().members()).hasSize(3);
   }
 
   @Test
   void aLongRestartEvictsNobody() {
-    Story story = Story.ofAWholeSet(SimulationSettings.calm());
-    PodRun away = story.pod(follower(story));
-    ConfigVersion before = story.config().version();
+    Scenario scenario = Scenario.ofAWholeSet(SimulationSettings.calm());
+    PodRun unavailable = scenario.pod(follower(scenario));
+    ConfigVersion before = scenario.config().version();
 
-    story.cluster().nodes().powerOff(away);
-    story.pass(58_000);
-    story.cluster().nodes().powerOn(away);
-    story.untilWhole();
+    scenario.cluster().nodes().powerOff(unavailable);
+    scenario.pass(58_000);
+    scenario.cluster().nodes().powerOn(unavailable);
+    scenario.untilWhole();
 
-    assertThat(story.config().version()).isEqualTo(before);
+    assertThat(scenario.config().version()).isEqualTo(before);
   }
 
   @Test
   void scalingDownKeepsAMajorityAllTheWay() {
-    Story story = Story.ofAWholeSet(SimulationSettings.calm().replicas(5));
+    Scenario scenario = Scenario.ofAWholeSet(SimulationSettings.calm().replicas(5));
 
-    story.scaleTo(1);
-    story.until(
+    scenario.scaleTo(1);
+    scenario.until(
         "one member is left",
         () -> {
-          assertThat(livingVoters(story)).isTrue();
-          return story.cluster().api().state().pods().size() == 1;
+          assertThat(livingVoters(scenario)).isTrue();
+          return scenario.cluster().api().state().pods().size() == 1;
         });
-    story.untilWhole();
+    scenario.untilWhole();
 
-    assertThat(story.hosts()).containsExactly(Names.host(0));
+    assertThat(scenario.hosts()).containsExactly(Names.host(0));
   }
 
   /** Returns whether a majority of the voters in the primary's config runs. */
-  private static boolean livingVoters(Story story) {
-    Optional<ReplicaSetConfig> config = story.cluster().primary().flatMap(SimulatedMongod::config);
+  private static boolean livingVoters(Scenario scenario) {
+    Optional<ReplicaSetConfig> config =
+        scenario.cluster().primary().flatMap(SimulatedMongod::config);
     if (config.isEmpty()) {
       return true; // between two primaries
     }
@@ -218,7 +219,7 @@ class ScenariosTest {
                 v ->
                     IntStream.range(0, 5)
                         .filter(i -> Names.host(i).equals(v.host()))
-                        .mapToObj(i -> story.cluster().nodes().pod(i).flatMap(PodRun::mongod))
+                        .mapToObj(i -> scenario.cluster().nodes().pod(i).flatMap(PodRun::mongod))
                         .anyMatch(Optional::isPresent))
             .count();
     return living > voters.size() / 2;
@@ -226,53 +227,53 @@ class ScenariosTest {
 
   @Test
   void manyNewcomersGetTheirVotesOneByOne() {
-    Story story = Story.ofAWholeSet(SimulationSettings.calm().inParallel().replicas(1));
+    Scenario scenario = Scenario.ofAWholeSet(SimulationSettings.calm().inParallel().replicas(1));
 
-    story.scaleTo(7);
-    story.untilWhole();
+    scenario.scaleTo(7);
+    scenario.untilWhole();
 
-    assertThat(story.config().voters()).hasSize(7);
-    for (int i = 1; i < story.written().size(); i++) {
+    assertThat(scenario.config().voters()).hasSize(7);
+    for (int i = 1; i < scenario.written().size(); i++) {
       int more =
-          story.written().get(i).voters().size() - story.written().get(i - 1).voters().size();
+          scenario.written().get(i).voters().size() - scenario.written().get(i - 1).voters().size();
       assertThat(more).isBetween(0, 1);
     }
   }
 
   @Test
   void theEighthMemberHasNoVote() {
-    Story story = Story.ofAWholeSet(SimulationSettings.calm().inParallel().replicas(9));
+    Scenario scenario = Scenario.ofAWholeSet(SimulationSettings.calm().inParallel().replicas(9));
 
-    assertThat(story.config().members()).hasSize(9);
-    assertThat(story.config().voters()).hasSize(7);
-    assertThat(story.config().members())
+    assertThat(scenario.config().members()).hasSize(9);
+    assertThat(scenario.config().voters()).hasSize(7);
+    assertThat(scenario.config().members())
         .filteredOn(m -> !m.voting())
         .allSatisfy(m -> assertThat(m.priority()).isZero());
   }
 
   @Test
   void allAddressesNewAtOnceIsRefusedExplainedAndFixedByAnOrder() {
-    Story story = ofASetNamedByAddresses();
+    Scenario scenario = ofASetNamedByAddresses();
 
-    List.copyOf(story.cluster().nodes().pods())
-        .forEach(pod -> story.cluster().nodes().delete(pod.name()));
-    story.until(
+    List.copyOf(scenario.cluster().nodes().pods())
+        .forEach(pod -> scenario.cluster().nodes().delete(pod.name()));
+    scenario.until(
         "it is refused, and an order is named",
-        () -> story.refuses("mongo-0") && order(story, "mongo-0").isPresent());
-    story.pass(30_000);
-    assertThat(story.cluster().primary()).isEmpty();
-    assertThat(story.forced()).isZero();
+        () -> scenario.refuses("mongo-0") && order(scenario, "mongo-0").isPresent());
+    scenario.pass(30_000);
+    assertThat(scenario.cluster().primary()).isEmpty();
+    assertThat(scenario.forced()).isZero();
 
-    RecoveryRequest order = order(story, "mongo-0").orElseThrow();
-    story
+    RecoveryRequest order = order(scenario, "mongo-0").orElseThrow();
+    scenario
         .cluster()
         .api()
         .order(
             "order", StatefulSetEdits.annotate(StatefulSetEdits.recoverFrom(Optional.of(order))));
-    story.untilWhole();
+    scenario.untilWhole();
 
-    assertThat(story.forced()).isEqualTo(1);
-    assertThat(story.hosts())
+    assertThat(scenario.forced()).isEqualTo(1);
+    assertThat(scenario.hosts())
         .containsExactlyInAnyOrder(Names.host(0), Names.host(1), Names.host(2));
   }
 
@@ -280,52 +281,53 @@ class ScenariosTest {
    * Creates a set as the old sidecar leaves it if no service is named: every member is under its
    * pod's IP.
    */
-  private static Story ofASetNamedByAddresses() {
-    Story story =
-        new Story(
+  private static Scenario ofASetNamedByAddresses() {
+    Scenario scenario =
+        new Scenario(
             SimulationSettings.calm()
                 .inParallel()
                 .annotated(StatefulSetEdits.paused(true).apply(AnnotationSpec.NONE)));
-    story.pass(15_000);
+    scenario.pass(15_000);
     List<Member> members =
-        story.cluster().api().state().pods().stream()
+        scenario.cluster().api().state().pods().stream()
             .map(pod -> Member.voter(pod.ordinal(), Names.at(pod.address().orElseThrow())))
             .toList();
-    story.mongod(0).initiate(ReplicaSetConfig.initial(Names.SET, members), outcome -> {});
-    story.until("a primary", () -> story.cluster().primary().isPresent());
-    story
+    scenario.mongod(0).initiate(ReplicaSetConfig.initial(Names.SET, members), outcome -> {});
+    scenario.until("a primary", () -> scenario.cluster().primary().isPresent());
+    scenario
         .cluster()
         .api()
         .order("unpaused", StatefulSetEdits.annotate(StatefulSetEdits.paused(false)));
-    return story;
+    return scenario;
   }
 
-  private static Optional<RecoveryRequest> order(Story story, String pod) {
-    Matcher matcher = Pattern.compile("recover-from='([^']+)'").matcher(story.reason(pod));
+  private static Optional<RecoveryRequest> order(Scenario scenario, String pod) {
+    Matcher matcher = Pattern.compile("recover-from='([^']+)'").matcher(scenario.reason(pod));
     return matcher.find() ? Optional.of(RecoveryRequest.parse(matcher.group(1))) : Optional.empty();
   }
 
   @Test
   void anIdIsNeverUsedTwice() {
-    Story story = Story.ofAWholeSet(SimulationSettings.calm());
+    Scenario scenario = Scenario.ofAWholeSet(SimulationSettings.calm());
     for (int replicas : List.of(5, 3, 5)) {
-      story.scaleTo(replicas);
-      story.until(
+      scenario.scaleTo(replicas);
+      scenario.until(
           "scaled",
           () ->
-              story.cluster().lacks().isEmpty()
-                  && story.cluster().api().state().pods().size() == replicas);
+              scenario.cluster().lacks().isEmpty()
+                  && scenario.cluster().api().state().pods().size() == replicas);
     }
 
-    assertThat(story.config().members()).extracting(Member::id).containsExactly(0, 1, 2, 5, 6);
+    assertThat(scenario.config().members()).extracting(Member::id).containsExactly(0, 1, 2, 5, 6);
   }
 
-  private static int follower(Story story) {
-    return Names.ordinal(others(story, story.cluster().primary().orElseThrow().place()).getFirst());
+  private static int follower(Scenario scenario) {
+    return Names.ordinal(
+        others(scenario, scenario.cluster().primary().orElseThrow().place()).getFirst());
   }
 
-  private static List<String> others(Story story, String pod) {
-    return story.cluster().nodes().pods().stream()
+  private static List<String> others(Scenario scenario, String pod) {
+    return scenario.cluster().nodes().pods().stream()
         .map(PodRun::name)
         .filter(name -> !name.equals(pod))
         .toList();

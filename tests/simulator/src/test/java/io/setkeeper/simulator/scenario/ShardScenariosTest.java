@@ -14,15 +14,16 @@ class ShardScenariosTest {
   @Test
   void anArbiterJoinsAShardOnceTheClusterHasADefaultWriteConcern() {
     AnnotationSpec arbiter = StatefulSetEdits.arbiter(2).apply(AnnotationSpec.NONE);
-    Story story = new Story(SimulationSettings.calm().annotated(arbiter));
-    story.cluster().mongods().joinShardedCluster();
+    Scenario scenario = new Scenario(SimulationSettings.calm().annotated(arbiter));
+    scenario.cluster().mongods().joinShardedCluster();
 
-    story.until("the arbiter is refused", () -> story.outcomes().stream().anyMatch(this::isAsked));
-    story.until("the others vote", () -> story.config().voters().size() == 2);
-    story.cluster().mongods().setDefaultWriteConcern();
-    story.untilWhole();
+    scenario.until(
+        "the arbiter is refused", () -> scenario.outcomes().stream().anyMatch(this::isAsked));
+    scenario.until("the others vote", () -> scenario.config().voters().size() == 2);
+    scenario.cluster().mongods().setDefaultWriteConcern();
+    scenario.untilWhole();
 
-    assertThat(story.config().members())
+    assertThat(scenario.config().members())
         .extracting(Member::arbiterOnly)
         .containsExactly(false, false, true);
   }

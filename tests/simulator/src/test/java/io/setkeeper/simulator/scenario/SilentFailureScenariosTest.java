@@ -19,10 +19,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SilentFailureScenariosTest {
   @Test
   void withMongodbsDefaultsAllFourWaitsAddUp() {
-    Story story = Story.ofAWholeSet(SimulationSettings.calm());
-    story.pass(10_000);
+    Scenario scenario = Scenario.ofAWholeSet(SimulationSettings.calm());
+    scenario.pass(10_000);
 
-    assertThat(stallAfterThePrimaryIsCutOff(story)).isGreaterThan(15_000);
+    assertThat(stallAfterThePrimaryIsCutOff(scenario)).isGreaterThan(15_000);
   }
 
   @Test
@@ -33,15 +33,15 @@ class SilentFailureScenariosTest {
   @ParameterizedTest
   @ValueSource(ints = {3, 4})
   void aPrimaryThatStandsStillForTwoSecondsStaysPrimary(int seconds) {
-    Story story = onSeveralNodes(Optional.of(Duration.ofSeconds(seconds)));
-    SimulatedMongod primary = story.cluster().primary().orElseThrow();
+    Scenario scenario = onSeveralNodes(Optional.of(Duration.ofSeconds(seconds)));
+    SimulatedMongod primary = scenario.cluster().primary().orElseThrow();
     long term = primary.term();
 
     for (int i = 0; i < 20; i++) {
       primary.freeze();
-      story.pass(2_000);
+      scenario.pass(2_000);
       primary.thaw();
-      story.pass(1_130);
+      scenario.pass(1_130);
     }
 
     assertThat(primary.writable()).isTrue();
@@ -49,17 +49,17 @@ class SilentFailureScenariosTest {
   }
 
   @Test
-  void aSecondaryThatIsCutOffElectsNobodyWhileItIsAwayOrWhenItIsBack() {
-    Story story = onSeveralNodes(Optional.empty());
-    SimulatedMongod primary = story.cluster().primary().orElseThrow();
+  void aSecondaryThatIsCutOffElectsNobodyWhileItIsUnavailableOrWhenItIsBack() {
+    Scenario scenario = onSeveralNodes(Optional.empty());
+    SimulatedMongod primary = scenario.cluster().primary().orElseThrow();
     long term = primary.term();
 
-    story.cut("mongo-2", "mongo-0");
-    story.cut("mongo-2", "mongo-1");
-    story.cut("mongo-2", Network.API);
-    story.pass(60_000);
-    story.cluster().network().healAll();
-    story.pass(30_000);
+    scenario.cut("mongo-2", "mongo-0");
+    scenario.cut("mongo-2", "mongo-1");
+    scenario.cut("mongo-2", Network.API);
+    scenario.pass(60_000);
+    scenario.cluster().network().healAll();
+    scenario.pass(30_000);
 
     assertThat(primary.writable()).isTrue();
     assertThat(primary.term()).isEqualTo(term);
@@ -67,39 +67,41 @@ class SilentFailureScenariosTest {
 
   @Test
   void theAnnotationBringsMongodbsDefaultsBack() {
-    Story story = onSeveralNodes(Optional.empty());
+    Scenario scenario = onSeveralNodes(Optional.empty());
 
-    ask(story, Optional.of(Duration.ofSeconds(10)));
+    ask(scenario, Optional.of(Duration.ofSeconds(10)));
 
-    assertThat(story.config().failover()).isEqualTo(FailoverSettings.MONGODB);
+    assertThat(scenario.config().failover()).isEqualTo(FailoverSettings.MONGODB);
   }
 
-  private static Story onSeveralNodes(Optional<Duration> timeout) {
-    Story story = new Story(SimulationSettings.calm());
-    story.cluster().spreadOverNodes();
-    story.untilWhole();
-    ask(story, timeout);
-    assertThat(story.config().failover().electionTimeout())
+  private static Scenario onSeveralNodes(Optional<Duration> timeout) {
+    Scenario scenario = new Scenario(SimulationSettings.calm());
+    scenario.cluster().spreadOverNodes();
+    scenario.untilWhole();
+    ask(scenario, timeout);
+    assertThat(scenario.config().failover().electionTimeout())
         .isEqualTo(timeout.orElse(Duration.ofSeconds(4)));
-    return story;
+    return scenario;
   }
 
-  private static void ask(Story story, Optional<Duration> timeout) {
-    story.cluster().annotate("a timeout is asked for", asked -> asked.withElectionTimeout(timeout));
-    story.pass(10_000);
+  private static void ask(Scenario scenario, Optional<Duration> timeout) {
+    scenario
+        .cluster()
+        .annotate("a timeout is asked for", asked -> asked.withElectionTimeout(timeout));
+    scenario.pass(10_000);
   }
 
-  private static long stallAfterThePrimaryIsCutOff(Story story) {
-    SimulatedMongod former = story.cluster().primary().orElseThrow();
-    long start = story.cluster().timeline().now();
-    story.cluster().nodes().pods().forEach(pod -> story.cut(former.place(), pod.name()));
+  private static long stallAfterThePrimaryIsCutOff(Scenario scenario) {
+    SimulatedMongod former = scenario.cluster().primary().orElseThrow();
+    long start = scenario.cluster().timeline().now();
+    scenario.cluster().nodes().pods().forEach(pod -> scenario.cut(former.place(), pod.name()));
 
-    story.until(
+    scenario.until(
         "another member is primary",
-        () -> story.cluster().primary().filter(now -> now.term() > former.term()).isPresent());
+        () -> scenario.cluster().primary().filter(now -> now.term() > former.term()).isPresent());
     List<Ack> answers = new ArrayList<>();
-    story.cluster().primary().orElseThrow().write(Long.MAX_VALUE, answers::add);
-    story.until("a write is acknowledged", () -> answers.contains(Ack.ACKNOWLEDGED));
-    return story.cluster().timeline().now() - start;
+    scenario.cluster().primary().orElseThrow().write(Long.MAX_VALUE, answers::add);
+    scenario.until("a write is acknowledged", () -> answers.contains(Ack.ACKNOWLEDGED));
+    return scenario.cluster().timeline().now() - start;
   }
 }

@@ -17,51 +17,52 @@ class UpgradeScenariosTest {
 
   @Test
   void thePlanReplacesEveryPodAndThenRaisesTheFeatures() {
-    Story story = Story.ofAWholeSet(SimulationSettings.calm());
+    Scenario scenario = Scenario.ofAWholeSet(SimulationSettings.calm());
 
-    Command.upgrade(story.cluster(), false);
-    story.until("the features are raised", () -> features(story).equals(V6));
-    story.untilWhole();
+    Command.upgrade(scenario.cluster(), false);
+    scenario.until("the features are raised", () -> features(scenario).equals(V6));
+    scenario.untilWhole();
 
-    assertThat(story.cluster().nodes().pods()).allMatch(pod -> pod.release().equals(V6));
+    assertThat(scenario.cluster().nodes().pods()).allMatch(pod -> pod.release().equals(V6));
   }
 
   @Test
   void anOrderThatComesWithTheNewImageWaitsForTheLastPod() {
-    Story story = Story.ofAWholeSet(SimulationSettings.calm());
+    Scenario scenario = Scenario.ofAWholeSet(SimulationSettings.calm());
 
-    story
+    scenario
         .cluster()
         .api()
         .order(
             "features of 6.0",
             StatefulSetEdits.annotate(
                 a -> a.withCompatibility(new CompatibilityRequest.Exactly(V6))));
-    story.cluster().nodes().rollOut(V6);
+    scenario.cluster().nodes().rollOut(V6);
 
     // A member of the former release would end, and that violates an invariant.
-    story.until("the features are raised", () -> features(story).equals(V6));
+    scenario.until("the features are raised", () -> features(scenario).equals(V6));
   }
 
   @Test
   void aUserWhoGoesBackGetsTheFormerReleaseWithItsFeatures() {
-    Story story = Story.ofAWholeSet(SimulationSettings.calm());
+    Scenario scenario = Scenario.ofAWholeSet(SimulationSettings.calm());
 
-    Command.upgrade(story.cluster(), true);
-    story.until("all pods are upgraded", () -> allRun(story, V6));
-    story.until("all pods are back", () -> allRun(story, V5));
-    story.untilWhole();
+    Command.upgrade(scenario.cluster(), true);
+    scenario.until("all pods are upgraded", () -> allRun(scenario, V6));
+    scenario.until("all pods are back", () -> allRun(scenario, V5));
+    scenario.untilWhole();
 
-    assertThat(features(story)).isEqualTo(V5);
+    assertThat(features(scenario)).isEqualTo(V5);
   }
 
-  private static boolean allRun(Story story, MongoVersion release) {
-    return story.cluster().nodes().areAllReady()
-        && story.cluster().nodes().pods().stream().allMatch(pod -> pod.release().equals(release));
+  private static boolean allRun(Scenario scenario, MongoVersion release) {
+    return scenario.cluster().nodes().areAllReady()
+        && scenario.cluster().nodes().pods().stream()
+            .allMatch(pod -> pod.release().equals(release));
   }
 
-  private static MongoVersion features(Story story) {
-    return story
+  private static MongoVersion features(Scenario scenario) {
+    return scenario
         .cluster()
         .primary()
         .map(SimulatedMongod::volume)

@@ -29,7 +29,7 @@ public final class StatefulSetController {
   private final FakeObjects objects;
   private final String sets;
   private final String pods;
-  private final String claims;
+  private final String pvcs;
   private final Map<String, List<JsonNode>> templates = new HashMap<>();
   private Predicate<String> isHeld = _ -> false;
   private Predicate<ObjectNode> isAdmitted = _ -> true;
@@ -39,7 +39,7 @@ public final class StatefulSetController {
     this.objects = objects;
     sets = "/apis/apps/v1/namespaces/" + namespace + "/statefulsets";
     pods = "/api/v1/namespaces/" + namespace + "/pods";
-    claims = "/api/v1/namespaces/" + namespace + "/persistentvolumeclaims";
+    pvcs = "/api/v1/namespaces/" + namespace + "/persistentvolumeclaims";
   }
 
   /** Leaves the pods and PVCs with these names as they are. */
@@ -70,12 +70,12 @@ public final class StatefulSetController {
   /** Makes at most one step for each pod and PVC. */
   public void sync() {
     objects.list(sets).forEach(this::syncSet);
-    objects.list(claims).stream().filter(it -> !isHeld.test(name(it))).forEach(this::protect);
+    objects.list(pvcs).stream().filter(it -> !isHeld.test(name(it))).forEach(this::protect);
   }
 
   private void syncSet(ObjectNode set) {
     if (isTerminating(set)) {
-      Stream.concat(objects.list(pods).stream(), objects.list(claims).stream())
+      Stream.concat(objects.list(pods).stream(), objects.list(pvcs).stream())
           .forEach(it -> own(set, it, false));
       removeFinalizer(sets, set, "orphan");
       return;
@@ -118,14 +118,14 @@ public final class StatefulSetController {
       }
     } else if (isTerminating(pod)) {
       objects.remove(path);
-      if (!isWanted && deletesClaims(set, "whenScaled")) {
-        claimsOf(pod).forEach(it -> objects.delete(claims + "/" + name(it)));
+      if (!isWanted && deletesPvcs(set, "whenScaled")) {
+        pvcsOf(pod).forEach(it -> objects.delete(pvcs + "/" + name(it)));
       }
     } else if (!isWanted) {
       objects.delete(path);
     } else {
       own(set, pod, true);
-      claimsOf(pod).forEach(it -> own(set, it, deletesClaims(set, "whenDeleted")));
+      pvcsOf(pod).forEach(it -> own(set, it, deletesPvcs(set, "whenDeleted")));
       if (fails.test(pod)) {
         pod.withObject("/status/conditions/0").put("status", "False");
       }
@@ -139,19 +139,19 @@ public final class StatefulSetController {
     pod.withObject("/metadata/labels").put(REVISION, updateRevision(set));
     pod.withObjectProperty("spec").put("nodeName", "node-" + ordinal(pod));
     for (JsonNode template : set.at("/spec/volumeClaimTemplates")) {
-      String claim = name(template) + "-" + name;
+      String pvc = name(template) + "-" + name;
       pod.withArray("/spec/volumes")
           .addObject()
           .put("name", name(template))
           .putObject("persistentVolumeClaim")
-          .put("claimName", claim);
-      if (objects.find(claims + "/" + claim).isEmpty()) {
+          .put("claimName", pvc);
+      if (objects.find(pvcs + "/" + pvc).isEmpty()) {
         ObjectNode created = template.deepCopy().asObject();
         metadata(created)
-            .put("name", claim)
+            .put("name", pvc)
             .set("labels", set.withObject("/spec/selector/matchLabels").deepCopy());
         created.putObject("status").put("phase", "Pending");
-        protect(objects.create(claims, created));
+        protect(objects.create(pvcs, created));
       }
     }
     ObjectNode status = pod.putObject("status").put("phase", "Running").put("podIP", "127.0.0.1");
@@ -169,19 +169,19 @@ public final class StatefulSetController {
           .withObject("/state/running");
     }
     own(set, pod, true);
-    if (claimsOf(pod).noneMatch(FakeObjects::isTerminating) && isAdmitted.test(pod)) {
+    if (pvcsOf(pod).noneMatch(FakeObjects::isTerminating) && isAdmitted.test(pod)) {
       objects.create(pods, pod);
     }
   }
 
-  private void protect(ObjectNode claim) {
-    if (!isTerminating(claim)) {
-      ArrayNode finalizers = metadata(claim).withArrayProperty("finalizers");
+  private void protect(ObjectNode pvc) {
+    if (!isTerminating(pvc)) {
+      ArrayNode finalizers = metadata(pvc).withArrayProperty("finalizers");
       if (finalizers.valueStream().noneMatch(it -> it.asString().equals(PVC_PROTECTION))) {
         finalizers.add(PVC_PROTECTION);
       }
-    } else if (objects.list(pods).stream().flatMap(this::claimsOf).noneMatch(claim::equals)) {
-      removeFinalizer(claims, claim, PVC_PROTECTION);
+    } else if (objects.list(pods).stream().flatMap(this::pvcsOf).noneMatch(pvc::equals)) {
+      removeFinalizer(pvcs, pvc, PVC_PROTECTION);
     }
   }
 
@@ -224,9 +224,9 @@ public final class StatefulSetController {
         .toList();
   }
 
-  private Stream<ObjectNode> claimsOf(JsonNode pod) {
+  private Stream<ObjectNode> pvcsOf(JsonNode pod) {
     return pod.path("spec").path("volumes").findValuesAsString("claimName").stream()
-        .flatMap(it -> objects.find(claims + "/" + it).stream());
+        .flatMap(it -> objects.find(pvcs + "/" + it).stream());
   }
 
   private static int replicas(JsonNode set) {
@@ -238,7 +238,7 @@ public final class StatefulSetController {
     return Integer.parseInt(name(pod).substring(name(pod).lastIndexOf('-') + 1));
   }
 
-  private static boolean deletesClaims(JsonNode set, String when) {
+  private static boolean deletesPvcs(JsonNode set, String when) {
     return set.path("spec")
         .path("persistentVolumeClaimRetentionPolicy")
         .path(when)

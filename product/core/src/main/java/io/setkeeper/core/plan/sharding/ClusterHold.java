@@ -56,7 +56,7 @@ public record ClusterHold(
   /**
    * What must precede a change; empty if nothing does.
    *
-   * @param isUrgent whether the change goes on although the balancer is not known to rest
+   * @param isUrgent whether the change continues although the balancer is not known to rest
    */
   <S> Optional<Next<ClusterStep<S>>> before(boolean isUrgent) {
     if (!present.equals(Optional.of(command))) {

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  *
  * <p>A new mongos refuses old config servers and shards, so the routers come last. An old mongos
  * hangs under a new FCV, so the FCV is the shared step. The sets reach a new FCV at different
- * moments. Each part's plan sees the lowest, so none goes on to the next release before all have
+ * moments. Each part's plan sees the lowest, so none proceeds to the next version before all have
  * it.
  *
  * @param parts config servers, shards, routers. Routers have the FCV of the config servers

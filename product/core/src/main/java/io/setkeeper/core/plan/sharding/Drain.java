@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * The plan that orders the drain of a shard, and follows it. The coordinator moves the data ({@link
  * ShardDrain}).
  *
- * <p>Before MongoDB 8.3 nothing cancels a drain, so every check precedes the order. The plan ends
+ * <p>Before MongoDB 8.3 nothing cancels a drain, so every check precedes the request. The plan ends
  * only on the evidence that the cluster has removed the shard, because a person then deletes its
  * volumes.
  */
@@ -44,7 +44,7 @@ public record Drain(ClusterSnapshot cluster, String statefulSet) {
     ORDER
   }
 
-  /** Whether the StatefulSet has the order. */
+  /** Whether the StatefulSet has the request. */
   public boolean isOrdered() {
     return cluster.layout().part(statefulSet).filter(it -> it.orders().drain()).isPresent();
   }
@@ -74,7 +74,7 @@ public record Drain(ClusterSnapshot cluster, String statefulSet) {
     };
   }
 
-  /** An order that has to wait would take effect when its checks are out of date. */
+  /** A request that has to wait would take effect when its checks are out of date. */
   private Optional<StepReason> obstacle() {
     List<ClusterPart> involved =
         cluster.layout().parts().stream()

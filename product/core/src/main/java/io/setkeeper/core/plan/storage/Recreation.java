@@ -33,17 +33,16 @@ public final class Recreation {
    * @param exists whether there is a StatefulSet
    * @param ends whether it is being deleted
    * @param fits whether it is as wanted
-   * @param ownsClaims whether its deletion could delete claims
+   * @param ownsPvcs whether its deletion could delete PVCs
    */
-  public record State(
-      boolean exists, boolean ends, boolean fits, boolean ownsClaims, Saved saved) {}
+  public record State(boolean exists, boolean ends, boolean fits, boolean ownsPvcs, Saved saved) {}
 
   /** What to do next. */
   public enum Step {
     /** Save the new StatefulSet. */
     SAVE,
     /** Change the retention policy, and wait until no PVC is owned. */
-    RELEASE_CLAIMS,
+    RELEASE_PVCS,
     /** Delete the old StatefulSet without its pods. */
     DELETE,
     /** Wait until the old one is gone. */
@@ -72,7 +71,7 @@ public final class Recreation {
     if (now.saved() != Saved.CURRENT) {
       return Step.SAVE;
     }
-    return now.ownsClaims() ? Step.RELEASE_CLAIMS : Step.DELETE;
+    return now.ownsPvcs() ? Step.RELEASE_PVCS : Step.DELETE;
   }
 
   /**
@@ -82,7 +81,7 @@ public final class Recreation {
   public static Step finishing(State now) {
     Step next = next(now);
     return switch (next) {
-      case SAVE, RELEASE_CLAIMS, DELETE -> Step.DONE;
+      case SAVE, RELEASE_PVCS, DELETE -> Step.DONE;
       case AWAIT_END, CREATE, FORGET, DONE, LOST -> next;
     };
   }

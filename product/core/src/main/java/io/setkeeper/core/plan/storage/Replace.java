@@ -31,7 +31,7 @@ import java.util.Optional;
  * primary sees it caught up.
  *
  * <p><em>Why the old mongod does not count beside the new one.</em> A pod that is removed without
- * its kubelet may go on running, under the same name and {@code _id}.
+ * its kubelet may keep running, under the same name and {@code _id}.
  *
  * <ul>
  *   <li>The pod is removed only while no member reaches its mongod or hears from it. Otherwise
@@ -50,8 +50,8 @@ import java.util.Optional;
  * apart. A write that it acknowledges then is lost if the primary fails before another member has
  * copied it. Only a person can rule that out, by switching the node off, so the command says so.
  *
- * <p>A pod that is removed runs no preStop hook, and needs no entry in the record's departures: its
- * member has no vote. If it has an entry, the sidecar of the new pod removes that.
+ * <p>A pod that is removed runs no preStop hook, and needs no entry in the state ConfigMap's
+ * departures: its member has no vote. If it has an entry, the sidecar of the new pod removes that.
  */
 public final class Replace {
   private Replace() {}
@@ -80,7 +80,7 @@ public final class Replace {
 
   /**
    * Decides what to do next. An obstacle stops a replacement that has not begun. One that has begun
-   * waits, because a handover leaves the set without a primary for a moment.
+   * waits, because a step-down leaves the set without a primary for a moment.
    *
    * @param left the steps that are left; not empty
    */
@@ -165,10 +165,10 @@ public final class Replace {
   private static Optional<Next<ReplaceStep>> awaitData(ReplaceState state) {
     if (state.stage() != Stage.RENEWED) {
       ReplacePlanReason code =
-          state.hasPod() ? ReplacePlanReason.OLD_POD_ENDING : ReplacePlanReason.OLD_CLAIM_ENDING;
+          state.hasPod() ? ReplacePlanReason.OLD_POD_ENDING : ReplacePlanReason.OLD_PVC_ENDING;
       return Optional.of(new Next.Wait<>(code.with(state.pod())));
     }
-    if (state.withoutClaim().compareTo(Resize.NEW_CLAIM) > 0) {
+    if (state.withoutPvc().compareTo(Resize.NEW_PVC) > 0) {
       return Optional.of(new Next.DeletePod<>(state.pod()));
     }
     return state.reportsData()
@@ -177,10 +177,10 @@ public final class Replace {
   }
 
   /**
-   * Not every member gets a vote, and the set does not become healthy while another member is away.
-   * So the vote is waited for only while all others are there.
+   * Not every member gets a vote, and the set does not become healthy while another member is
+   * unavailable. So the vote is waited for only while all others are there.
    */
   private static boolean isVoteSettled(SetState set, ReplaceState state) {
-    return set.obstacle().isEmpty() || state.isOtherAway();
+    return set.obstacle().isEmpty() || state.isOtherUnavailable();
   }
 }

@@ -15,7 +15,7 @@ public enum ReplacePlanReason implements StepReason.Code {
   STILL_RUNS("pod"),
   NOT_COMMITTED("pod"),
   OLD_POD_ENDING("pod"),
-  OLD_CLAIM_ENDING("pod"),
+  OLD_PVC_ENDING("pod"),
   NEW_POD_STARTING("pod"),
   VOTE_RETURNING("pod");
 

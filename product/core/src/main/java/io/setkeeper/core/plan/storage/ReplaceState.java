@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  * @param held the wanted ordinals whose members a plan keeps from voting
  * @param isKubeletSilent whether the pod's node has stopped reporting, or the pod is still there
  *     long after its grace period
- * @param withoutClaim the age of the pod if it is pending and has no PVC; else zero
+ * @param withoutPvc the age of the pod if it is pending and has no PVC; else zero
  */
 public record ReplaceState(
     Snapshot snapshot,
@@ -36,12 +36,12 @@ public record ReplaceState(
     Stage stage,
     Set<Integer> held,
     boolean isKubeletSilent,
-    Duration withoutClaim) {
+    Duration withoutPvc) {
 
   /** How far the replacement has come. */
   public enum Stage {
     NOT_BEGUN,
-    /** The sidecars have the order to take the vote. */
+    /** The sidecars have the request to take the vote. */
     BEGUN,
     /** The old PVCs and their pod are deleted, but not gone. */
     DELETED,
@@ -159,7 +159,7 @@ public record ReplaceState(
   }
 
   /** Whether the set has a primary, and another member is not there. */
-  boolean isOtherAway() {
+  boolean isOtherUnavailable() {
     return members().anyMatch(member -> !isReplaced(member) && !stays(member));
   }
 

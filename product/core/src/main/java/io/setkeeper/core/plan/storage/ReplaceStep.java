@@ -2,7 +2,7 @@ package io.setkeeper.core.plan.storage;
 
 /** One change while a member is replaced. */
 public enum ReplaceStep {
-  /** Records which claims and which pod are to go, and orders the sidecars to take the vote. */
+  /** Records which PVCs and which pod are to go, and asks the sidecars to take the vote. */
   TAKE_VOTE,
   /** Deletes the PVCs and the pod of the member without a vote. */
   DELETE_VOLUME,

@@ -37,9 +37,9 @@ public final class Resize {
   private static final Duration ONLINE_GROWTH = Duration.ofMinutes(1);
 
   /** How long the StatefulSet may take to make a PVC. */
-  static final Duration NEW_CLAIM = Duration.ofSeconds(30);
+  static final Duration NEW_PVC = Duration.ofSeconds(30);
 
-  /** The primary comes last. Taking its vote makes it hand over. */
+  /** The primary comes last. Taking its vote makes it step down. */
   private static final Comparator<Volume> ORDER =
       Comparator.comparing((Volume volume) -> !volume.held())
           .thenComparing(Volume::primary)
@@ -125,8 +125,8 @@ public final class Resize {
   }
 
   /**
-   * Some drivers grow a file system only when a pod starts. The deletion of the pod takes a member
-   * away, so it needs a healthy set.
+   * Some drivers grow a file system only when a pod starts. The deletion of the pod makes a member
+   * unavailable, so it needs a healthy set.
    */
   private static Next<ResizeStep> grow(SetState set, ResizeState.Replica replica) {
     return set.obstacle().isEmpty() && replica.fileSystemPending().compareTo(ONLINE_GROWTH) > 0
@@ -150,12 +150,12 @@ public final class Resize {
 
   /**
    * Deletes a pod that waits for a PVC that nobody makes. Kubernetes may have created the pod while
-   * the old PVC was still there, and some versions make no other claim for a pod that exists. Such
-   * a pod runs no member, so the set loses nothing.
+   * the old PVC was still there, and some versions make no other PVC for a pod that exists. Such a
+   * pod runs no member, so the set loses nothing.
    */
   private static Optional<Next<ResizeStep>> revive(ResizeState state) {
     return state.replicas().stream()
-        .filter(replica -> replica.withoutClaim().compareTo(NEW_CLAIM) > 0)
+        .filter(replica -> replica.withoutPvc().compareTo(NEW_PVC) > 0)
         .findFirst()
         .map(replica -> new Next.DeletePod<>(replica.pod()));
   }

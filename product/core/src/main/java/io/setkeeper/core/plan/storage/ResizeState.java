@@ -20,7 +20,7 @@ public record ResizeState(List<Member> members, List<Replica> replicas) {
    * @param held whether this plan keeps the member from voting
    * @param fileSystemPending how long its volume has been larger than the file system on it; zero
    *     if it is not, or if the pod was created since
-   * @param withoutClaim the age of a pod that is pending and has no PVC; zero for any other
+   * @param withoutPvc the age of a pod that is pending and has no PVC; zero for any other
    */
   public record Replica(
       int ordinal,
@@ -28,7 +28,7 @@ public record ResizeState(List<Member> members, List<Replica> replicas) {
       Optional<Member> member,
       boolean held,
       Duration fileSystemPending,
-      Duration withoutClaim) {}
+      Duration withoutPvc) {}
 
   Replica replica(int ordinal) {
     return replicas.stream().filter(it -> it.ordinal() == ordinal).findFirst().orElseThrow();

@@ -2,7 +2,7 @@ package io.setkeeper.core.plan.storage;
 
 /** One change of the volumes of a running set. */
 public sealed interface ResizeStep {
-  /** Grows the volume of a pod. Its member goes on. */
+  /** Grows the volume of a pod. Its member keeps running. */
   record GrowVolume(int ordinal) implements ResizeStep {}
 
   /** Replaces the StatefulSet by one with other claim templates. The pods stay. */

@@ -47,7 +47,7 @@ class ConversionTest {
 
   @Test
   void afterTheLastStepItOnlyWaitsForTheSecrets() {
-    Set<ConversionStep> done = Set.of(ConversionStep.HAND_OVER);
+    Set<ConversionStep> done = Set.of(ConversionStep.SWITCH_OVER);
 
     assertThat(new Conversion(done, NONE, NONE, LACK).next(HEALTHY)).isInstanceOf(Next.Wait.class);
     assertThat(new Conversion(done, NONE, NONE, NONE).next(HEALTHY))

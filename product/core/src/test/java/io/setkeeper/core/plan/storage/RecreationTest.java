@@ -15,14 +15,13 @@ class RecreationTest {
   /** The state after a step, and after everything that Kubernetes does then. */
   private static State after(Step step, State now) {
     return switch (step) {
-      case SAVE -> new State(now.exists(), now.ends(), now.fits(), now.ownsClaims(), Saved.CURRENT);
-      case RELEASE_CLAIMS -> new State(true, now.ends(), now.fits(), false, now.saved());
-      case DELETE -> new State(true, true, now.fits(), now.ownsClaims(), now.saved());
+      case SAVE -> new State(now.exists(), now.ends(), now.fits(), now.ownsPvcs(), Saved.CURRENT);
+      case RELEASE_PVCS -> new State(true, now.ends(), now.fits(), false, now.saved());
+      case DELETE -> new State(true, true, now.fits(), now.ownsPvcs(), now.saved());
       case AWAIT_END -> new State(false, false, false, false, now.saved());
       case CREATE ->
-          new State(true, false, now.saved() == Saved.CURRENT, now.ownsClaims(), now.saved());
-      case FORGET ->
-          new State(now.exists(), now.ends(), now.fits(), now.ownsClaims(), Saved.NOTHING);
+          new State(true, false, now.saved() == Saved.CURRENT, now.ownsPvcs(), now.saved());
+      case FORGET -> new State(now.exists(), now.ends(), now.fits(), now.ownsPvcs(), Saved.NOTHING);
       case DONE, LOST -> now;
     };
   }
@@ -48,7 +47,7 @@ class RecreationTest {
     assertThat(steps(new State(true, false, false, true, Saved.NOTHING)))
         .containsExactly(
             Step.SAVE,
-            Step.RELEASE_CLAIMS,
+            Step.RELEASE_PVCS,
             Step.DELETE,
             Step.AWAIT_END,
             Step.CREATE,
@@ -78,8 +77,8 @@ class RecreationTest {
   }
 
   @Test
-  void noStatefulSetIsDeletedWhileItOwnsClaims() {
+  void noStatefulSetIsDeletedWhileItOwnsPvcs() {
     assertThat(Recreation.next(new State(true, false, false, true, Saved.CURRENT)))
-        .isEqualTo(Step.RELEASE_CLAIMS);
+        .isEqualTo(Step.RELEASE_PVCS);
   }
 }

@@ -53,7 +53,7 @@ class ReplaceTest {
   private boolean isCommitted = true;
   private boolean isKubeletSilent = true;
   private long termOfSecondaries = 1;
-  private Duration withoutClaim = Duration.ZERO;
+  private Duration withoutPvc = Duration.ZERO;
 
   ReplaceTest() {
     grow(3);
@@ -208,9 +208,9 @@ class ReplaceTest {
   }
 
   @Test
-  void aNewPodThatGetsNoClaimIsCreatedAgain() {
+  void aNewPodThatGetsNoPvcIsCreatedAgain() {
     withoutVote(Stage.RENEWED);
-    withoutClaim = LONG;
+    withoutPvc = LONG;
 
     assertThat(next()).isEqualTo(new Next.DeletePod<>(POD));
   }
@@ -292,7 +292,7 @@ class ReplaceTest {
             record,
             new LeaseView.Free(),
             mongods);
-    return new ReplaceState(snapshot, 2, POD, stage, held, isKubeletSilent, withoutClaim);
+    return new ReplaceState(snapshot, 2, POD, stage, held, isKubeletSilent, withoutPvc);
   }
 
   private Mongod answer(int id, MemberState state) {

@@ -27,7 +27,7 @@ class ResizeDecisionTest {
 
   /** A set whose members have these votes. The other arguments describe its first pod. */
   private static ResizeState state(
-      List<Integer> votes, boolean held, int fileSystemPending, int withoutClaim) {
+      List<Integer> votes, boolean held, int fileSystemPending, int withoutPvc) {
     List<Member> members =
         IntStream.range(0, votes.size())
             .mapToObj(
@@ -52,7 +52,7 @@ class ResizeDecisionTest {
                 Optional.of(members.getFirst()),
                 held,
                 Duration.ofSeconds(fileSystemPending),
-                Duration.ofSeconds(withoutClaim))));
+                Duration.ofSeconds(withoutPvc))));
   }
 
   private static Next<ResizeStep> next(SetState set, ResizeStep step, ResizeState state) {
@@ -93,13 +93,13 @@ class ResizeDecisionTest {
 
   /** A second order would overwrite the settings that the first one remembers. */
   @Test
-  void aVoteIsOrderedAwayOnlyOnce() {
+  void theRemovalOfAVoteIsRequestedOnlyOnce() {
     assertThat(next(HEALTHY, TAKE, state(List.of(1, 1, 1), true, 0, 0)))
         .isEqualTo(new Next.Wait<>(ResizeReason.VOTE_PENDING.with("db-0")));
   }
 
   @Test
-  void aPodThatGetsNoClaimIsCreatedAgain() {
+  void aPodThatGetsNoPvcIsCreatedAgain() {
     ResizeStep last = new ResizeStep.ReturnVote(0);
 
     assertThat(next(UNHEALTHY, last, state(List.of(0, 1, 1), true, 0, 29))).isEqualTo(WAIT);

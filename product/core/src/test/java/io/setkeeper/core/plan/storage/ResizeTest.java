@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ResizeTest {
-  /** A healthy set that follows each step. Its primary hands over when it loses its vote. */
+  /** A healthy set that follows each step. Its primary steps down when it loses its vote. */
   private record World(boolean templateFits, List<Volume> volumes) {
     World after(ResizeStep step) {
       return switch (step) {
@@ -20,10 +20,10 @@ class ResizeTest {
         case ResizeStep.GrowVolume(int ordinal) ->
             change(ordinal, v -> new Volume(v.ordinal(), true, v.votes(), v.held(), v.primary()));
         case ResizeStep.TakeVote(int ordinal) -> {
-          boolean handsOver = volume(ordinal).primary();
+          boolean stepsDown = volume(ordinal).primary();
           int successor = ordinal == 0 ? 1 : 0;
           World taken = change(ordinal, v -> new Volume(v.ordinal(), v.fits(), false, true, false));
-          yield handsOver
+          yield stepsDown
               ? taken.change(
                   successor, v -> new Volume(v.ordinal(), v.fits(), v.votes(), v.held(), true))
               : taken;

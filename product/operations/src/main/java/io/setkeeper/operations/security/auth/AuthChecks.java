@@ -29,7 +29,7 @@ import java.util.regex.Pattern;
  * What the objects and the config must be like before the first of the steps that are left. Pure.
  */
 record AuthChecks(ObservedSet set, PodTemplate template, AuthTransition plan, AuthRequest request) {
-  /** A login, or a command that needs none. */
+  /** An authentication, or a command that needs none. */
   private static final Pattern SHELL_THAT_WORKS =
       Pattern.compile(
           "\\s(-u|--username|--authenticationMechanism)|://[^/\\s]+@|\\.auth\\(|(?i)\\b(ping|hello|ismaster)\\b");
@@ -107,8 +107,9 @@ record AuthChecks(ObservedSet set, PodTemplate template, AuthTransition plan, Au
           .forEach(name -> found.add(AuthReason.NAME_TAKEN.with(name)));
     } else {
       template.clients().stream()
-          .filter(client -> !SidecarCredentials.hasLogin(client))
-          .forEach(client -> found.add(AuthReason.CONTAINER_WITHOUT_LOGIN.with(client.name())));
+          .filter(client -> !SidecarCredentials.hasCredentials(client))
+          .forEach(
+              client -> found.add(AuthReason.CONTAINER_WITHOUT_CREDENTIALS.with(client.name())));
     }
     if (plan.target() == AuthMode.REQUIRED && !request.shutOut()) {
       found.addAll(

@@ -61,18 +61,18 @@ final class AuthClient implements AuthMembers {
         .orElseGet(() -> new MongodAccess(Optional.empty(), given.tls()));
   }
 
-  private SetCredentials logins(PodTemplate pod) {
+  private SetCredentials credentialsOf(PodTemplate pod) {
     return SetCredentials.of(
         pod, (kind, name) -> target.kube().find(Ref.to(kind, target.set().namespace(), name)));
   }
 
   @Override
   public Optional<Credentials> sidecarUser(PodTemplate template) {
-    return logins(template).user().filter(Credentials::canBeCreated);
+    return credentialsOf(template).user().filter(Credentials::canBeCreated);
   }
 
   private MongodAccess accessTo(PodTemplate pod) {
-    SetCredentials own = logins(pod);
+    SetCredentials own = credentialsOf(pod);
     return new MongodAccess(own.key().or(given::credentials).or(own::user), given.tls());
   }
 
@@ -85,11 +85,12 @@ final class AuthClient implements AuthMembers {
       access = wanted;
     }
     ObservedSet seen = client.read();
-    // A pod may have begun to require the login during the read.
-    Diagnostic login = CredentialsProblem.of(target.set());
-    if (seen.status().problems().contains(login) && accessNow().equals(access)) {
+    // A pod may have begun to require authentication during the read.
+    Diagnostic problem = CredentialsProblem.of(target.set());
+    if (seen.status().problems().contains(problem) && accessNow().equals(access)) {
       throw new BlockedException(
-          OperationReason.NO_ACCESS.with(login.object() + ": " + login.cause(), login.remedy()));
+          OperationReason.NO_ACCESS.with(
+              problem.object() + ": " + problem.cause(), problem.remedy()));
     }
     return seen;
   }
@@ -114,8 +115,9 @@ final class AuthClient implements AuthMembers {
   }
 
   @Override
-  public Optional<Boolean> accepts(ObservedSet seen, Credentials login) {
-    try (SetClient asUser = target.openAsUser(new MongodAccess(Optional.of(login), given.tls()))) {
+  public Optional<Boolean> accepts(ObservedSet seen, Credentials credentials) {
+    try (SetClient asUser =
+        target.openAsUser(new MongodAccess(Optional.of(credentials), given.tls()))) {
       return askPrimary(asUser, seen, AuthCommands::isAccepted);
     }
   }
@@ -137,7 +139,7 @@ final class AuthClient implements AuthMembers {
 
   @Override
   public Optional<Outcome> createUser(ObservedSet seen, Credentials user) {
-    return askPrimary(client, seen, logins -> Optional.of(logins.createRoot(user)));
+    return askPrimary(client, seen, commands -> Optional.of(commands.createRoot(user)));
   }
 
   /** A router that does not answer only takes longer to exit. */
@@ -150,12 +152,12 @@ final class AuthClient implements AuthMembers {
 
   private static <T> Optional<T> askPrimary(
       SetClient client, ObservedSet seen, Function<AuthCommands, Optional<T>> request) {
-    return client.toPrimary(seen, (mongods, at) -> request.apply(mongods.logins(at)));
+    return client.toPrimary(seen, (mongods, at) -> request.apply(mongods.authCommands(at)));
   }
 
   private static <T> Optional<T> ask(
       SetClient client, Pod pod, Function<AuthCommands, Optional<T>> request) {
-    return client.send(pod, (mongods, at) -> request.apply(mongods.logins(at)));
+    return client.send(pod, (mongods, at) -> request.apply(mongods.authCommands(at)));
   }
 
   @Override

@@ -28,8 +28,8 @@ interface AuthMembers extends AutoCloseable {
   /** The user that the sidecars of a template have, if it is one with a password in admin. */
   Optional<Credentials> sidecarUser(PodTemplate template);
 
-  /** Whether the primary accepts a login. */
-  Optional<Boolean> accepts(ObservedSet seen, Credentials login);
+  /** Whether the primary accepts credentials. */
+  Optional<Boolean> accepts(ObservedSet seen, Credentials credentials);
 
   /** The clients' connections to all members. */
   Optional<List<ClientConnection>> connections(ObservedSet seen);

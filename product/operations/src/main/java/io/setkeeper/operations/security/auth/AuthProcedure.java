@@ -119,7 +119,10 @@ final class AuthProcedure implements SetProcedure {
         next, set, patches, step -> checkAndApply(now, step), () -> summary(now.template()));
   }
 
-  /** A replacement of pods is turned around without the members' answers: one of them is away. */
+  /**
+   * A replacement of pods is turned around without the members' answers: one of them is
+   * unavailable.
+   */
   private StepResult checkAndApply(State now, AuthStep step) {
     boolean isTurn = now.set().isRollingOut();
     Optional<Findings> found = isTurn ? Optional.of(new Findings(List.of(), List.of())) : ask(now);
@@ -200,7 +203,7 @@ final class AuthProcedure implements SetProcedure {
   private StepResult createUser(State now) {
     String name = now.user().name();
     return switch (members
-        .createUser(now.set(), now.user().login().orElseThrow())
+        .createUser(now.set(), now.user().credentials().orElseThrow())
         .orElse(new Outcome.Unknown(""))) {
       case Outcome.Done _ -> new StepResult.Applied(AuthReason.USER_CREATED.with(name));
       case Outcome.Refused(String why) ->
@@ -213,7 +216,7 @@ final class AuthProcedure implements SetProcedure {
   /** Asks the members about the sidecars' user and the clients; empty if one does not answer. */
   private Optional<Findings> ask(State now) {
     Optional<List<StepReason>> ofUser =
-        now.user().obstacles(login -> members.accepts(now.set(), login));
+        now.user().obstacles(credentials -> members.accepts(now.set(), credentials));
     if (target != AuthMode.REQUIRED || ofUser.filter(List::isEmpty).isEmpty()) {
       return ofUser.map(obstacles -> new Findings(obstacles, List.of()));
     }
@@ -223,7 +226,7 @@ final class AuthProcedure implements SetProcedure {
   }
 
   private Findings findings(ClientAccessCheck clients) {
-    List<StepReason> notes = new ArrayList<>(clients.rights().stream().toList());
+    List<StepReason> notes = new ArrayList<>(clients.permissions().stream().toList());
     if (request.shutOut()) {
       notes.addAll(clients.obstacles());
       return new Findings(List.of(), notes);

@@ -59,7 +59,7 @@ public enum AuthReason implements StepReason.Code {
   MEMBER_WITHOUT_POD("host"),
   REACHED_FROM_OUTSIDE(""),
   NAME_TAKEN("name"),
-  CONTAINER_WITHOUT_LOGIN("container"),
+  CONTAINER_WITHOUT_CREDENTIALS("container"),
   USER_TAKEN("user"),
   USER_IS_NOT_ROOT("user"),
   OTHER_PASSWORD("user"),

@@ -12,12 +12,12 @@ import java.util.Optional;
  */
 public record AuthRequest(
     Change change, Optional<String> secret, boolean shutOut, boolean acceptsDoubles) {
-  /** The change of the login. */
+  /** The change of the authentication mode. */
   public enum Change {
-    /** Members and sidecars log in. A set that requires a login goes on to do so. */
+    /** Members and sidecars log in. A set that requires authentication continues to do so. */
     ON,
     REQUIRE,
-    /** Clients may do without a login again. */
+    /** Clients may connect without authentication again. */
     OFF_FOR_CLIENTS,
     OFF
   }

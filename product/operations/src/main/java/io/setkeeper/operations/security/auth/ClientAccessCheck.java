@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The clients of a set, before it requires a login. Pure.
+ * The clients of a set, before it requires authentication. Pure.
  *
  * @param connections those to all members
  * @param roles the roles of each user
@@ -34,7 +34,7 @@ record ClientAccessCheck(List<ClientConnection> connections, Map<String, List<St
   }
 
   /** What their users may do from now on; empty if none is logged in. */
-  Optional<StepReason> rights() {
+  Optional<StepReason> permissions() {
     List<StepReason> users =
         users()
             .filter(roles::containsKey)
@@ -59,8 +59,8 @@ record ClientAccessCheck(List<ClientConnection> connections, Map<String, List<St
   }
 
   /**
-   * A driver's monitors never log in, so one login counts for all connections of a client. Another
-   * client with the same address and name shows only while it runs a command.
+   * A driver's monitors never authenticate, so one authentication counts for all connections of a
+   * client. Another client with the same address and name shows only while it runs a command.
    */
   private static boolean isAnonymous(List<ClientConnection> own) {
     return own.stream().allMatch(it -> it.user().isEmpty())

@@ -1,4 +1,4 @@
-/** The operation that switches the login on or off in a running set. */
+/** The operation that enables or disables authentication in a running set. */
 @NullMarked
 package io.setkeeper.operations.security.auth;
 

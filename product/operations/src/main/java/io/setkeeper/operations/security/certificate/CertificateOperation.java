@@ -89,7 +89,7 @@ public final class CertificateOperation {
         stored,
         files,
         procedure(rotation, files, renewal.trusted(), renewal.certificate()),
-        new RemedyCommands(target.place(), target.set().namespace()));
+        new RemedyCommands(target.runtime(), target.set().namespace()));
   }
 
   private static RotationProcedure<?, ?> procedure(

@@ -140,7 +140,7 @@ record CertificateRotator(
   public boolean hasBegun(Read now, ObservedSet set) {
     return now.state().isWritten()
         || now.state().trust() == CertificateState.Trust.BOTH
-        || pods().isUnderWay(set);
+        || pods().isInProgress(set);
   }
 
   @Override

@@ -95,13 +95,14 @@ record TlsSecretRepair(
       CertificateAuthority ca) {
     List<ObservedSet> sets = new ArrayList<>();
     List<CertificateText> served = new ArrayList<>();
-    try (PrivateDirectory folder = PrivateDirectory.create()) {
+    try (PrivateDirectory directory = PrivateDirectory.create()) {
       // The CA only spares the reading its timeouts. The certificates can be read without
       // credentials.
       MongodAccess access =
           new MongodAccess(
               Optional.empty(),
-              Optional.of(TlsSettings.trusting(folder.write("ca.pem", ca.certificate().text()))));
+              Optional.of(
+                  TlsSettings.trusting(directory.write("ca.pem", ca.certificate().text()))));
       for (MongoSet set : target.deployment().replicaSets()) {
         try (SetClient client = target.of(target.deployment().open(set)).open(access)) {
           sets.add(client.read());

@@ -4,7 +4,7 @@ import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.engine.certificate.CertificateSecrets;
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.MongodSpec;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.SecretEntry;
 import io.setkeeper.mongodb.tls.CertificateText;
@@ -44,7 +44,7 @@ public record CertificateEntries(
    *     Secret
    */
   public static CertificateEntries of(Kube kube, String namespace, PodTemplate template) {
-    Mongod member =
+    MongodSpec member =
         template
             .server()
             .filter(it -> it.value(CERTIFICATE).isPresent())
@@ -67,7 +67,7 @@ public record CertificateEntries(
     }
   }
 
-  private static SecretEntry entry(PodTemplate template, Mongod member, String... flags) {
+  private static SecretEntry entry(PodTemplate template, MongodSpec member, String... flags) {
     String path =
         member
             .value(flags)
@@ -84,7 +84,7 @@ public record CertificateEntries(
 
   /** Kubernetes never updates a mount with a subPath. */
   private static boolean isSeenBySidecar(
-      PodTemplate template, Mongod member, SecretEntry certificate) {
+      PodTemplate template, MongodSpec member, SecretEntry certificate) {
     boolean isUpdated =
         member
             .mount(template.spec(), member.value(CERTIFICATE).orElseThrow())

@@ -2,7 +2,7 @@ package io.setkeeper.operations.security.rotate;
 
 import io.setkeeper.core.state.MemberKeys;
 import io.setkeeper.engine.BlockedException;
-import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.MongodSpec;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.SecretEntry;
 import io.setkeeper.mongodb.connection.Credentials;
@@ -13,9 +13,10 @@ public record KeyFileEntry(Kube kube, String namespace, SecretEntry entry) {
   /** The key file as it is now. */
   record Read(ObservedSecret secret, MemberKeys keys) {
     /**
-     * The members' own login with the first key. During a whole rotation, every member accepts it.
+     * The members' own credentials, with the first key. During a whole rotation, every member
+     * accepts it.
      */
-    Credentials login() {
+    Credentials credentials() {
       return Credentials.ofMembers(keys.keys().getFirst());
     }
   }
@@ -26,7 +27,7 @@ public record KeyFileEntry(Kube kube, String namespace, SecretEntry entry) {
    * @throws BlockedException if it has none, or if it does not come from a Secret
    */
   static KeyFileEntry of(Kube kube, String namespace, PodTemplate template) {
-    Mongod member =
+    MongodSpec member =
         template
             .server()
             .filter(mongod -> mongod.value("--keyFile").isPresent())

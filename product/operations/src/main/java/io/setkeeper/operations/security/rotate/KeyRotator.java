@@ -55,7 +55,7 @@ final class KeyRotator implements Rotator<KeyFileEntry.Read, KeyStep> {
   @Override
   public boolean hasBegun(KeyFileEntry.Read now, ObservedSet set) {
     // No key is due yet, so only an earlier rotation has steps left.
-    return pods.isUnderWay(set) || !left(now, set).isEmpty();
+    return pods.isInProgress(set) || !left(now, set).isEmpty();
   }
 
   @Override

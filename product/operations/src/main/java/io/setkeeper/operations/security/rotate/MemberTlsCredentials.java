@@ -2,7 +2,7 @@ package io.setkeeper.operations.security.rotate;
 
 import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.engine.PrivateDirectory;
-import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.MongodSpec;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.connection.Credentials;
 import io.setkeeper.mongodb.connection.MongodAccess;
@@ -16,16 +16,16 @@ import java.util.Optional;
  * The use of TLS with members, also while their certificates and CAs change. It takes the files
  * from the members' Secrets, because the user need not have any.
  *
- * @param given the login that is used, and the user's settings for TLS
+ * @param given the credentials that are used, and the user's settings for TLS
  * @param files empty if the members use no TLS, or have their files from elsewhere
  * @param next the members' next certificate; empty if they keep theirs
- * @param folder has the trusted CAs, and the members' certificate
+ * @param directory has the trusted CAs, and the members' certificate
  */
 public record MemberTlsCredentials(
     MongodAccess given,
     Optional<CertificateEntries> files,
     Optional<CertificateText> next,
-    PrivateDirectory folder,
+    PrivateDirectory directory,
     InstantSource clock)
     implements AutoCloseable {
   private static final String TRUSTED = "ca.pem";
@@ -35,7 +35,7 @@ public record MemberTlsCredentials(
       OperationTarget target, PodTemplate template, MongodAccess given) {
     return template
         .member()
-        .map(Mongod::tlsMode)
+        .map(MongodSpec::tlsMode)
         .filter(mode -> mode.connectsWithTls())
         .flatMap(_ -> CertificateEntries.find(target, template))
         .map(files -> of(given, files, files.read().ca(), Optional.empty(), target.clock()))
@@ -60,9 +60,9 @@ public record MemberTlsCredentials(
       CertificateText cas,
       Optional<CertificateText> next,
       InstantSource clock) {
-    PrivateDirectory folder = PrivateDirectory.create();
-    folder.write(TRUSTED, cas.text());
-    return new MemberTlsCredentials(given, Optional.of(files), next, folder, clock);
+    PrivateDirectory directory = PrivateDirectory.create();
+    directory.write(TRUSTED, cas.text());
+    return new MemberTlsCredentials(given, Optional.of(files), next, directory, clock);
   }
 
   /** What all members accept now. */
@@ -70,9 +70,10 @@ public record MemberTlsCredentials(
     return files.map(it -> settings(it.read())).or(given::tls);
   }
 
-  /** The same with the login: that of the key file, or else the given one. */
+  /** The same with the credentials: those of the key file, or else the given ones. */
   MongodAccess access(Optional<KeyFileEntry> keyFile) {
-    return new MongodAccess(keyFile.map(it -> it.read().login()).or(given::credentials), now());
+    return new MongodAccess(
+        keyFile.map(it -> it.read().credentials()).or(given::credentials), now());
   }
 
   /** The user's own certificate is needed only to log in with it. */
@@ -80,7 +81,7 @@ public record MemberTlsCredentials(
     Optional<TlsSettings> own =
         given.tls().filter(_ -> given.credentials().filter(Credentials::isCertificate).isPresent());
     return new TlsSettings(
-        Optional.of(folder.path().resolve(TRUSTED)),
+        Optional.of(directory.path().resolve(TRUSTED)),
         own.isPresent() ? own.flatMap(TlsSettings::certificate) : Optional.of(ofMembers(read)),
         own.flatMap(TlsSettings::key),
         own.flatMap(TlsSettings::keyPassword),
@@ -96,11 +97,11 @@ public record MemberTlsCredentials(
   private Path ofMembers(CertificateEntries.Read read) {
     boolean isExpired = clock.instant().isAfter(read.view().until());
     CertificateText certificate = next.filter(_ -> isExpired).orElse(read.certificate());
-    return folder.write(certificate.hash() + ".pem", certificate.text());
+    return directory.write(certificate.hash() + ".pem", certificate.text());
   }
 
   @Override
   public void close() {
-    folder.close();
+    directory.close();
   }
 }

@@ -35,8 +35,8 @@ record PasswordEntry(Kube kube, String namespace, SecretEntry entry, String user
   /**
    * Finds the password of a set's sidecars.
    *
-   * @throws BlockedException if they have none that can be changed without leaving them without a
-   *     login
+   * @throws BlockedException if they have none that can be changed without leaving them without
+   *     credentials
    */
   static PasswordEntry of(Kube kube, String namespace, PodTemplate template) {
     Container sidecar =

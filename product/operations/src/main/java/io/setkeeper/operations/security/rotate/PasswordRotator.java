@@ -66,7 +66,7 @@ final class PasswordRotator implements Rotator<PasswordEntry.Read, PasswordStep>
   @Override
   public boolean hasBegun(PasswordEntry.Read now, ObservedSet set) {
     // No password is due yet, so only an earlier rotation has steps left.
-    return pods.isUnderWay(set)
+    return pods.isInProgress(set)
         || now.next().isPresent()
         || (!left(now, set).isEmpty() && !PasswordEntry.isNewer(set.statefulSet(), now.mark()));
   }

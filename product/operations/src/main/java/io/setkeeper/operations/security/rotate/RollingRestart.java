@@ -23,7 +23,7 @@ public record RollingRestart(StatefulSetPatches patches, String annotation) {
   }
 
   /** Whether a replacement is in progress: some pods have another mark than new ones get. */
-  public boolean isUnderWay(ObservedSet set) {
+  public boolean isInProgress(ObservedSet set) {
     String mark = mark(set);
     return !mark.isEmpty()
         && set.podObjects().stream()

@@ -98,23 +98,23 @@ public record Rotation(OperationTarget target, PodTemplate template) {
   /**
    * Checks that all parts have the secret from one place.
    *
-   * @param place finds it in a template
+   * @param runtime finds it in a template
    * @param withRouters whether the routers have it, too
    * @throws BlockedException if not
    */
-  public void requireShared(Function<PodTemplate, Object> place, boolean withRouters) {
+  public void requireShared(Function<PodTemplate, Object> runtime, boolean withRouters) {
     for (ShardedCluster.Part part : target.parts()) {
       if ((withRouters || part.role() != ClusterRole.ROUTER)
-          && !placeIn(part, place).equals(place.apply(target.template()))) {
+          && !placeIn(part, runtime).equals(runtime.apply(target.template()))) {
         throw new BlockedException(
             ClusterReason.OTHER_SECRET.with(part.name(), target.set().name()));
       }
     }
   }
 
-  private Object placeIn(ShardedCluster.Part part, Function<PodTemplate, Object> place) {
+  private Object placeIn(ShardedCluster.Part part, Function<PodTemplate, Object> runtime) {
     try {
-      return place.apply(MongoSet.template(target.kube(), part.statefulSet()));
+      return runtime.apply(MongoSet.template(target.kube(), part.statefulSet()));
     } catch (BlockedException e) {
       throw new BlockedException(ClusterPlanReason.IN_PART.with(part.name(), e.blocked().why()));
     }

@@ -32,7 +32,10 @@ public interface RotationMembers extends AutoCloseable {
   /** What a person should know before the pods are replaced. */
   List<StepReason> warnings(ObservedSet set);
 
-  /** The key file with which the rotation logs in; empty if it has another login, or needs none. */
+  /**
+   * The key file with which the rotation authenticates; empty if it has other credentials, or needs
+   * none.
+   */
   Optional<SecretEntry> keyFile();
 
   /** Gives a user a password, on the primary of each set. */

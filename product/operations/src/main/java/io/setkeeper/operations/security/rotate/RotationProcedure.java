@@ -157,7 +157,7 @@ public final class RotationProcedure<R, S> implements SetProcedure {
     return plan.notes();
   }
 
-  /** With the wrong key as the login, a healthy set does not seem so. */
+  /** To a client with the wrong key, a healthy set does not seem so. */
   private StepReason whenUnhealthy() {
     return members
         .keyFile()
@@ -194,7 +194,7 @@ public final class RotationProcedure<R, S> implements SetProcedure {
   }
 
   private List<StepReason> summary() {
-    RemedyCommands commands = new RemedyCommands(target.place(), target.set().namespace());
+    RemedyCommands commands = new RemedyCommands(target.runtime(), target.set().namespace());
     return Stream.concat(
             Stream.concat(Stream.of(rotator.reached()), members.afterwards().stream()),
             rotator.entries().stream()

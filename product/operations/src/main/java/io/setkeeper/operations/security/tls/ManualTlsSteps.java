@@ -4,8 +4,8 @@ import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.TlsUse;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.StepResult;
-import io.setkeeper.manifests.template.Mongod;
 import io.setkeeper.manifests.template.MongodOption;
+import io.setkeeper.manifests.template.MongodSpec;
 import io.setkeeper.manifests.template.Origin;
 import io.setkeeper.manifests.template.PodTemplate;
 import java.util.ArrayList;
@@ -23,11 +23,11 @@ final class ManualTlsSteps {
    * @throws BlockedException with the lines to write by hand
    */
   static void requireNone(PodTemplate template, TlsGoal goal, StepReason... more) {
-    Optional<Mongod> member = template.server();
+    Optional<MongodSpec> member = template.server();
     if (member.isEmpty()) {
       return;
     }
-    Mongod mongod = member.get();
+    MongodSpec mongod = member.get();
     List<TlsUse> uses = goal.uses(template);
     List<TlsUse> steps = uses.isEmpty() ? List.of(TlsUse.of(goal.mode())) : uses;
     boolean isAllShown = !mongod.has("--config") && mongod.showsAllOptions();
@@ -50,7 +50,7 @@ final class ManualTlsSteps {
   }
 
   /** Where the options are, as a fact of a reason. */
-  private static Object place(Mongod mongod) {
+  private static Object place(MongodSpec mongod) {
     return mongod.options().stream()
         .map(MongodOption::origin)
         .filter(origin -> !(origin instanceof Origin.Item))

@@ -76,7 +76,7 @@ public final class TlsOperation {
     List<StepReason> summary = new ArrayList<>();
     summary.add(
         IssuanceReason.GIVE_CA.with(
-            new RemedyCommands(target.place(), names.namespace())
+            new RemedyCommands(target.runtime(), names.namespace())
                 .secret(names.secret(), TlsSecret.CA)));
     if (issuance.isOwn()) {
       summary.add(IssuanceReason.RENEW.with(CertificateAuthority.CERTIFICATE_LIFE.toDays() / 365));

@@ -60,10 +60,10 @@ final class TlsProcedure implements SetProcedure {
     if (set.status().mongodb().standIn()) {
       throw new BlockedException(TlsReason.STAND_IN.with());
     }
-    Diagnostic login = CredentialsProblem.of(reader.set());
-    if (set.status().problems().contains(login)) {
+    Diagnostic problem = CredentialsProblem.of(reader.set());
+    if (set.status().problems().contains(problem)) {
       throw new BlockedException(
-          TlsReason.NO_LOGIN.with(login.object(), login.cause(), login.remedy()));
+          TlsReason.NO_CREDENTIALS.with(problem.object(), problem.cause(), problem.remedy()));
     }
     return checks.changesConnectionSecrets(set, reader.template(set))
         ? Stream.concat(notes.stream(), Stream.of(TlsReason.USERS_NEED_CA.with())).toList()

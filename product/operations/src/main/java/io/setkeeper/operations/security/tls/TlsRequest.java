@@ -7,7 +7,7 @@ import java.util.Optional;
 /** What the user wants of {@link TlsOperation}. */
 public sealed interface TlsRequest {
   /**
-   * Switch TLS on. A set that requires it already goes on to do so.
+   * Switch TLS on. A set that requires it already continues to do so.
    *
    * @param secret empty to keep the present Secret, or to make one if the set has none
    * @param source who makes it

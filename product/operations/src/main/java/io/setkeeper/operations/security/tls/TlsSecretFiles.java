@@ -53,11 +53,11 @@ record TlsSecretFiles(CertificateText certificate, CertificateText ca) {
 
   /** Does some work with the files, which are deleted at its end. */
   <T> T with(Function<TlsSettings, T> work) {
-    try (PrivateDirectory folder = PrivateDirectory.create()) {
+    try (PrivateDirectory directory = PrivateDirectory.create()) {
       return work.apply(
           new TlsSettings(
-              Optional.of(folder.write(ca.name(), ca.text())),
-              Optional.of(folder.write(certificate.name(), certificate.text())),
+              Optional.of(directory.write(ca.name(), ca.text())),
+              Optional.of(directory.write(certificate.name(), certificate.text())),
               Optional.empty(),
               Optional.empty(),
               Optional.empty(),

@@ -243,7 +243,8 @@ public final class UserPasswordProcedure implements SetProcedure {
         UserPasswordReason.UPDATE_MANIFEST.with(
             name,
             now.user().name(),
-            new RemedyCommands(target.place(), target.set().namespace()).secret(name, "password")),
+            new RemedyCommands(target.runtime(), target.set().namespace())
+                .secret(name, "password")),
         UserPasswordReason.MOVE_CLIENTS.with(name));
   }
 
@@ -258,7 +259,7 @@ public final class UserPasswordProcedure implements SetProcedure {
   private static final class UserCensusReader {
     private final Map<String, Set<String>> users = new HashMap<>();
     private final Map<String, Set<String>> clients = new HashMap<>();
-    private final Map<String, Set<String>> logins = new HashMap<>();
+    private final Map<String, Set<String>> credentials = new HashMap<>();
     private final Set<String> silent = new LinkedHashSet<>();
 
     /** A member that is no pod of the StatefulSet can't be asked, and counts as silent. */
@@ -275,7 +276,7 @@ public final class UserPasswordProcedure implements SetProcedure {
             pod.flatMap(it -> reader.send(it, UserCensusReader::connections)),
             pod.flatMap(it -> reader.send(it, UserCensusReader::recent)));
         pod.filter(_ -> !member.hidden() && member.delaySecs() == 0)
-            .flatMap(it -> reader.send(it, (mongods, at) -> mongods.logins(at).roles()))
+            .flatMap(it -> reader.send(it, (mongods, at) -> mongods.authCommands(at).roles()))
             .ifPresent(roles -> users.put(name, roles.keySet()));
       }
     }
@@ -294,7 +295,7 @@ public final class UserPasswordProcedure implements SetProcedure {
      * @param hasOtherRouters whether clients may log in at a router that was not asked
      */
     UserCensus census(boolean hasOtherRouters) {
-      return new UserCensus(users, clients, logins, List.copyOf(silent), hasOtherRouters);
+      return new UserCensus(users, clients, credentials, List.copyOf(silent), hasOtherRouters);
     }
 
     private void add(
@@ -312,15 +313,16 @@ public final class UserPasswordProcedure implements SetProcedure {
       recent
           .orElse(Map.of())
           .forEach(
-              (user, hosts) -> logins.computeIfAbsent(user, _ -> new HashSet<>()).addAll(hosts));
+              (user, hosts) ->
+                  credentials.computeIfAbsent(user, _ -> new HashSet<>()).addAll(hosts));
     }
 
     private static Optional<List<ClientConnection>> connections(Mongods mongods, HostPort at) {
-      return mongods.logins(at).connections();
+      return mongods.authCommands(at).connections();
     }
 
     private static Optional<Map<String, Set<String>>> recent(Mongods mongods, HostPort at) {
-      return mongods.logins(at).recent(UserCensus.RECENT);
+      return mongods.authCommands(at).recent(UserCensus.RECENT);
     }
   }
 }

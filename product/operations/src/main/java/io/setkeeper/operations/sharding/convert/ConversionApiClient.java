@@ -50,7 +50,7 @@ record ConversionApiClient(Kube kube, String namespace, ConversionManifests clus
         .toList();
   }
 
-  /** Claims and a record of earlier config servers would bring another cluster back. */
+  /** PVCs and a state ConfigMap of earlier config servers would bring another cluster back. */
   private Stream<Ref> taken(List<ObjectNode> objects, JsonNode config) {
     MongoSet servers = MongoSet.of(config).orElseThrow();
     Ref record = Ref.to(Kind.CONFIG_MAP, namespace, DeclaredSet.recordName(servers.name()));
@@ -59,7 +59,7 @@ record ConversionApiClient(Kube kube, String namespace, ConversionManifests clus
                 .filter(it -> kube.find(it).isPresent()),
             kube.list(Kind.PERSISTENT_VOLUME_CLAIM, namespace).stream()
                 .map(Json::name)
-                .filter(servers::ownsClaim)
+                .filter(servers::ownsPvc)
                 .map(it -> Ref.to(Kind.PERSISTENT_VOLUME_CLAIM, namespace, it)),
             ShardedCluster.find(kube, namespace, Json.name(cluster.set())).stream()
                 .flatMap(it -> it.parts().stream())

@@ -126,7 +126,7 @@ record ConversionChecks(ObservedSet set, PodTemplate template) {
         : Optional.of(ConversionReason.OLD_FEATURES.with(versions.features(), versions.release()));
   }
 
-  /** Who would take the role away again. Setkeeper's chart stops instead. */
+  /** Who would remove the role again. Setkeeper's chart stops instead. */
   private Optional<StepReason> owner(boolean isSuspended) {
     JsonNode object = set.statefulSet();
     Optional<ObjectNode> operator = Meta.controller(object);

@@ -39,15 +39,18 @@ final class ConversionClient implements AutoCloseable {
   /** New config servers know only the sidecar's user. */
   private MongodAccess access(MongoSet part) {
     MongodAccess given = target.access(part);
-    return new MongodAccess(sidecarLogin().or(given::credentials), given.tls(), given.keyFile());
+    return new MongodAccess(
+        sidecarCredentials().or(given::credentials), given.tls(), given.keyFile());
   }
 
-  /** The sidecar's user; empty if the set has no login, or if its Secrets do not show one. */
-  Optional<Credentials> sidecarLogin() {
+  /**
+   * The sidecar's user; empty if the set has no authentication, or if its Secrets do not show one.
+   */
+  Optional<Credentials> sidecarCredentials() {
     return SetCredentials.of(
             target.template(), SidecarSecrets.readable(target.kube(), target.set().namespace()))
         .user()
-        .filter(_ -> target.set().demandsLogin());
+        .filter(_ -> target.set().requiresAuth());
   }
 
   SetClient set() {
@@ -88,11 +91,11 @@ final class ConversionClient implements AutoCloseable {
    */
   Optional<StepReason> copyGlobals(MongoSet config) {
     Optional<Principal> sidecar =
-        sidecarLogin().map(it -> Principal.user(it.user(), it.authSource()));
+        sidecarCredentials().map(it -> Principal.user(it.user(), it.authSource()));
     if (ask(config, ShardCommands::globals)
         .filter(it -> sidecar.stream().allMatch(it::has))
         .isEmpty()) {
-      return Optional.of(ConversionReason.AWAIT_LOGIN.with());
+      return Optional.of(ConversionReason.AWAIT_AUTH.with());
     }
     return ask(ShardCommands::globals)
         .map(

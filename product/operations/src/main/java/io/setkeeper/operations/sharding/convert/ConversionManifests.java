@@ -16,7 +16,7 @@ import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.pod.PodEditor;
 import io.setkeeper.manifests.sharding.ClusterParts;
 import io.setkeeper.manifests.sharding.PartFile;
-import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.MongodSpec;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.text.ParsedFile;
 import io.setkeeper.manifests.text.Yaml;
@@ -116,7 +116,7 @@ record ConversionManifests(
 
   /** The options that mongod gets. The role would change its default port. */
   List<List<String>> options() {
-    Mongod mongod = template.member().orElseThrow();
+    MongodSpec mongod = template.member().orElseThrow();
     List<String> role = List.of("--shardsvr");
     return mongod.has("--port")
         ? List.of(role)
@@ -146,13 +146,13 @@ record ConversionManifests(
    * The NetworkPolicies of a converted set's cluster. Pure.
    *
    * <p>The routers admit exactly those who could reach the set. A stricter policy would cut clients
-   * off, and a wider one would open a set without a login. Where the set's traffic is limited, the
-   * cluster's pods may also reach each other.
+   * off, and a wider one would open a set without authentication. Where the set's traffic is
+   * limited, the cluster's pods may also reach each other.
    *
    * @param set the StatefulSet, whose name is the cluster's
    * @param existing the policies of the namespace
    */
-  private record ClusterPolicies(JsonNode set, Mongod mongod, List<JsonNode> existing) {
+  private record ClusterPolicies(JsonNode set, MongodSpec mongod, List<JsonNode> existing) {
     private static final String INGRESS = "Ingress";
     private static final String EGRESS = "Egress";
 

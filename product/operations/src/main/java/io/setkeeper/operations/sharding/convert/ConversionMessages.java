@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** What a person reads before and after a conversion. Pure. */
-record ConversionMessages(ObservedConversion now, Path folder) {
+record ConversionMessages(ObservedConversion now, Path directory) {
   StepReason describe(ConversionStep step) {
     ObservedSet set = now.set();
     return switch (step) {
@@ -33,11 +33,11 @@ record ConversionMessages(ObservedConversion now, Path folder) {
                   .collect(Collectors.joining(" ")),
               set.rollOutTime());
       case ADMIT -> ConversionReason.ADMIT.with();
-      case HAND_OVER ->
+      case SWITCH_OVER ->
           (now.wanted().users().isAbsent()
                   ? ConversionReason.WRITE_MANIFESTS
-                  : ConversionReason.HAND_OVER)
-              .with(folder);
+                  : ConversionReason.SWITCH_OVER)
+              .with(directory);
     };
   }
 
@@ -54,9 +54,9 @@ record ConversionMessages(ObservedConversion now, Path folder) {
     List<String> connections = now.movedUsers().connections();
     List<StepReason> lines = new ArrayList<>(List.of(ConversionReason.CONVERTED.with()));
     if (ChartValues.isOfChart(set.statefulSet())) {
-      lines.add(ConversionReason.KEEP_PARTS.with(folder));
+      lines.add(ConversionReason.KEEP_PARTS.with(directory));
     } else {
-      lines.add(ConversionReason.KEEP_MANIFESTS.with(folder));
+      lines.add(ConversionReason.KEEP_MANIFESTS.with(directory));
       if (!connections.isEmpty()) {
         lines.add(ConversionReason.REMOVE_USER_OBJECTS.with(connections));
       }

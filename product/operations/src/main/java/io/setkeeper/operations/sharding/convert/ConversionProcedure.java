@@ -108,7 +108,7 @@ public final class ConversionProcedure implements SetProcedure {
   @Override
   public Plan plan(ObservedSet set) {
     ObservedConversion now = observe(set);
-    ConversionMessages lines = new ConversionMessages(now, request.folder());
+    ConversionMessages lines = new ConversionMessages(now, request.directory());
     List<ConversionStep> left = now.forPlan().left();
     return new Plan(
         List.of(),
@@ -131,7 +131,7 @@ public final class ConversionProcedure implements SetProcedure {
     BlockedException.throwIfAny(obstacles, UnaryOperator.identity());
   }
 
-  /** Once the pods get their role, going on is safer than stopping. */
+  /** Once the pods get their role, continuing is safer than stopping. */
   private List<StepReason> obstacles(ObservedConversion now) {
     ObservedSet set = now.set();
     if (now.isDone(ConversionStep.GIVE_ROLE)) {
@@ -141,8 +141,8 @@ public final class ConversionProcedure implements SetProcedure {
     List<StepReason> found = new ArrayList<>(checks.obstacles(request.isSuspended()));
     checks.otherRelease(now.versionsOfParts()).ifPresent(found::add);
     now.certificate().flatMap(ClusterCertificate::obstacle).ifPresent(found::add);
-    if (target.set().demandsLogin()
-        && client.sidecarLogin().filter(Credentials::canBeCreated).isEmpty()) {
+    if (target.set().requiresAuth()
+        && client.sidecarCredentials().filter(Credentials::canBeCreated).isEmpty()) {
       found.add(ConversionReason.NO_SIDECAR_USER.with());
     }
     if (!found.isEmpty()) {
@@ -163,7 +163,7 @@ public final class ConversionProcedure implements SetProcedure {
           .ifPresent(found::add);
     }
     var _ = now.wanted().rolePatch();
-    folder(now).obstacle().ifPresent(found::add);
+    directory(now).obstacle().ifPresent(found::add);
     if (!now.isDone(ConversionStep.BEGIN)) {
       found.addAll(objects(now).obstacles());
     }
@@ -173,7 +173,7 @@ public final class ConversionProcedure implements SetProcedure {
   @Override
   public StepResult step(ObservedSet set) {
     ObservedConversion now = observe(set);
-    ConversionMessages lines = new ConversionMessages(now, request.folder());
+    ConversionMessages lines = new ConversionMessages(now, request.directory());
     Optional<Next<ConversionStep>> retry =
         isFirstStep && now.isDone(ConversionStep.GIVE_ROLE) && !now.isDone(ConversionStep.ADMIT)
             ? Next.retrying(set.forPlan())
@@ -215,13 +215,13 @@ public final class ConversionProcedure implements SetProcedure {
       case CREATE_PARTS -> objects(now).create();
       case GIVE_ROLE -> target.patches().replacePods(now.set(), now.wanted().rolePatch());
       case ADMIT -> objects(now).releaseHold(now.config());
-      case HAND_OVER -> handOver(now);
+      case SWITCH_OVER -> switchOver(now);
     }
     return new StepResult.Applied(lines.describe(step));
   }
 
-  private void handOver(ObservedConversion now) {
-    folder(now).write();
+  private void switchOver(ObservedConversion now) {
+    directory(now).write();
     objects(now).declareUsers(now.config());
     Map<String, Optional<String>> removed =
         new HashMap<>(Map.of(Annotations.CONVERSION, Optional.empty()));
@@ -233,12 +233,12 @@ public final class ConversionProcedure implements SetProcedure {
     return new ConversionApiClient(target.kube(), target.set().namespace(), now.wanted());
   }
 
-  private ConversionFiles folder(ObservedConversion now) {
+  private ConversionFiles directory(ObservedConversion now) {
     List<PartFile> files = new ArrayList<>(now.wanted().parts());
     if (!request.editsManifest() && !ChartValues.isOfChart(now.set().statefulSet())) {
       files.add(now.wanted().shard());
     }
-    return new ConversionFiles(request.folder(), files);
+    return new ConversionFiles(request.directory(), files);
   }
 
   @Override

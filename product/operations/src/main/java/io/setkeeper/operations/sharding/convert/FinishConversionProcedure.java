@@ -188,7 +188,7 @@ public final class FinishConversionProcedure implements SetProcedure {
                 ConversionChecks.named(
                     ConversionReason.ONLY_ON_SHARD, missing.stream().map(Principal::described)))
         .ifPresent(notes::add);
-    if (target.set().demandsLogin()) {
+    if (target.set().requiresAuth()) {
       notes.add(ConversionReason.FORMER_USERS.with());
     }
     return notes;

@@ -52,7 +52,7 @@ record ObservedConversion(
                           .hold()
                           .equals(Optional.of(ConversionManifests.hold(set.view().name()))))
               .isPresent();
-      case HAND_OVER -> isDone(ConversionStep.GIVE_ROLE) && !isDone(ConversionStep.BEGIN);
+      case SWITCH_OVER -> isDone(ConversionStep.GIVE_ROLE) && !isDone(ConversionStep.BEGIN);
     };
   }
 

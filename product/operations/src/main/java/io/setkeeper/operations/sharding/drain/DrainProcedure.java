@@ -84,14 +84,14 @@ public final class DrainProcedure implements SetProcedure {
   }
 
   /** The drain that a set's StatefulSet orders. Only the routers know how far it has come. */
-  public static Optional<OperationProgress> underWay(ObservedSet set) {
+  public static Optional<OperationProgress> inProgress(ObservedSet set) {
     return Optional.of(set.statefulSet())
         .filter(DrainProcedure::isRequested)
         .map(
             _ ->
                 OperationProgress.of(
                         OperationKind.DRAIN,
-                        DrainReason.UNDER_WAY.with(),
+                        DrainReason.IN_PROGRESS.with(),
                         List.of(DrainReason.MOVE.with(), DrainReason.DELETION.with()),
                         0,
                         false)
@@ -274,10 +274,10 @@ public final class DrainProcedure implements SetProcedure {
     MongoSet shard = target.set();
     OptionalInt ordinal = StatefulSetObject.ordinal(shard.name(), cluster.name() + "-shard");
     String record = DeclaredSet.recordName(shard.name());
-    Stream<String> claims =
+    Stream<String> pvcs =
         target.kube().list(Kind.PERSISTENT_VOLUME_CLAIM, shard.namespace()).stream()
             .map(Json::name)
-            .filter(shard::ownsClaim)
+            .filter(shard::ownsPvc)
             .map("pvc/"::concat);
     List<StepReason> lines = new ArrayList<>();
     lines.addAll(RollbackFilesReason.of(set.podObjects()));
@@ -292,7 +292,7 @@ public final class DrainProcedure implements SetProcedure {
             .orElse(DrainReason.DELETE.with()));
     lines.add(
         DrainReason.DELETE_DATA.with(
-            Stream.concat(claims, Stream.of("configmap/" + record, "lease/" + record))
+            Stream.concat(pvcs, Stream.of("configmap/" + record, "lease/" + record))
                 .collect(Collectors.joining(" "))));
     set.status().backup().ifPresent(_ -> lines.add(DrainReason.KEEP_BACKUPS.with()));
     return lines;
@@ -300,13 +300,15 @@ public final class DrainProcedure implements SetProcedure {
 
   @Override
   public int progress(ObservedSet set) {
-    return underWay(set).isPresent() ? 1 : 0;
+    return inProgress(set).isPresent() ? 1 : 0;
   }
 
   @Override
   public List<StepReason> advice(ObservedSet set) {
     return List.of(
-        underWay(set).isPresent() ? DrainReason.GOES_ON.with() : OperationReason.SET_STAYS.with());
+        inProgress(set).isPresent()
+            ? DrainReason.CONTINUES.with()
+            : OperationReason.SET_STAYS.with());
   }
 
   @Override

@@ -24,7 +24,7 @@ public enum DrainReason implements StepReason.Code {
   SIZES_UNKNOWN(""),
   ROOM_UNKNOWN("pod"),
   ORDERED(""),
-  GOES_ON(""),
+  CONTINUES(""),
   REMOVED("cluster"),
   DELETE(""),
   DELETE_BY_HELM("release ordinal"),
@@ -33,7 +33,7 @@ public enum DrainReason implements StepReason.Code {
   KEEP_RELEASE("release"),
   DELETE_DATA("objects"),
   KEEP_BACKUPS(""),
-  UNDER_WAY(""),
+  IN_PROGRESS(""),
   DELETION("");
 
   private final String facts;

@@ -1,4 +1,4 @@
-/** The order to drain a shard, with its checks and its progress. */
+/** The request to drain a shard, with its checks and its progress. */
 @NullMarked
 package io.setkeeper.operations.sharding.drain;
 

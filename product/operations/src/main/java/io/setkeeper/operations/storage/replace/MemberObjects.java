@@ -26,10 +26,10 @@ import tools.jackson.databind.JsonNode;
  * The pod and the PVCs of the member that is replaced, at one moment. Their successors have the
  * same names, so an annotation of the StatefulSet records the UIDs of the old ones. Pure.
  *
- * @param claims those of the member's PVCs that exist
+ * @param pvcs those of the member's PVCs that exist
  * @param isNodeSilent whether the pod's node is known to be gone, or to have stopped reporting
  */
-record MemberObjects(ObservedSet set, int ordinal, List<JsonNode> claims, boolean isNodeSilent) {
+record MemberObjects(ObservedSet set, int ordinal, List<JsonNode> pvcs, boolean isNodeSilent) {
   /** A kubelet that works has removed a pod this long after its grace period. */
   private static final Duration OVERDUE = Duration.ofSeconds(30);
 
@@ -46,8 +46,8 @@ record MemberObjects(ObservedSet set, int ordinal, List<JsonNode> claims, boolea
   /** Whether none of the old PVCs was deleted yet. */
   boolean hasOldData() {
     return stage() != Stage.RENEWED
-        && claims.size() == set.view().claimTemplates().size()
-        && claims.stream().noneMatch(Json::terminating);
+        && pvcs.size() == set.view().claimTemplates().size()
+        && pvcs.stream().noneMatch(Json::terminating);
   }
 
   /** Whether the current pod has shown that the member can't rejoin with its data. */
@@ -133,10 +133,10 @@ record MemberObjects(ObservedSet set, int ordinal, List<JsonNode> claims, boolea
             .flatMap(it -> Fields.optional(it, "metadata", "deletionTimestamp"))
             .filter(deadline -> Instant.parse(deadline).plus(OVERDUE).isBefore(now))
             .isPresent();
-    Optional<Instant> withoutClaim =
+    Optional<Instant> withoutPvc =
         pod()
             .filter(it -> new PodObject(it).phase().equals("Pending") && !Json.terminating(it))
-            .filter(_ -> claims.size() < set.view().claimTemplates().size())
+            .filter(_ -> pvcs.size() < set.view().claimTemplates().size())
             .map(Meta::created);
     return new ReplaceState(
         set.snapshot(),
@@ -145,7 +145,7 @@ record MemberObjects(ObservedSet set, int ordinal, List<JsonNode> claims, boolea
         stage,
         set.ordinals().filter(it -> VoteHold.isOn(set, it)).boxed().collect(toUnmodifiableSet()),
         isNodeSilent || isOverdue,
-        Duration.between(withoutClaim.orElse(now), now));
+        Duration.between(withoutPvc.orElse(now), now));
   }
 
   private String key() {
@@ -153,6 +153,6 @@ record MemberObjects(ObservedSet set, int ordinal, List<JsonNode> claims, boolea
   }
 
   private Stream<JsonNode> objects() {
-    return Stream.concat(claims.stream(), pod().stream());
+    return Stream.concat(pvcs.stream(), pod().stream());
   }
 }

@@ -25,7 +25,7 @@ import tools.jackson.databind.node.ObjectNode;
 record MemberReader(Kube kube, String namespace) {
   MemberObjects read(ObservedSet set, int ordinal) {
     MemberObjects bare = new MemberObjects(set, ordinal, List.of(), false);
-    List<JsonNode> claims =
+    List<JsonNode> pvcs =
         set.view().claimTemplates().stream()
             .map(template -> Json.name(template) + "-" + bare.name())
             .map(name -> Ref.to(Kind.PERSISTENT_VOLUME_CLAIM, namespace, name))
@@ -36,7 +36,7 @@ record MemberReader(Kube kube, String namespace) {
             .flatMap(
                 node -> ask(Kind.NODE, node, it -> it.map(MemberReader::isSilent).orElse(true)))
             .orElseGet(() -> bare.pod().filter(MemberReader::isUnreported).isPresent());
-    return new MemberObjects(set, ordinal, claims, isSilent);
+    return new MemberObjects(set, ordinal, pvcs, isSilent);
   }
 
   private static boolean isUnreported(JsonNode pod) {
@@ -51,17 +51,17 @@ record MemberReader(Kube kube, String namespace) {
 
   /** Whether another node can mount all of the member's volumes; empty if that is not known. */
   Optional<Boolean> canFollow(MemberObjects member) {
-    for (JsonNode claim : member.claims()) {
-      String volume = Json.text(claim, "spec", "volumeName");
+    for (JsonNode pvc : member.pvcs()) {
+      String volume = Json.text(pvc, "spec", "volumeName");
       Optional<Boolean> can =
-          volume.isEmpty() || Json.terminating(claim)
+          volume.isEmpty() || Json.terminating(pvc)
               ? Optional.of(false)
               : ask(Kind.PERSISTENT_VOLUME, volume, MemberReader::canFollow).flatMap(it -> it);
       if (!can.orElse(false)) {
         return can;
       }
     }
-    return Optional.of(!member.claims().isEmpty());
+    return Optional.of(!member.pvcs().isEmpty());
   }
 
   private static Optional<Boolean> canFollow(Optional<ObjectNode> volume) {

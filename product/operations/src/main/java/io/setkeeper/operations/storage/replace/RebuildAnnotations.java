@@ -28,12 +28,12 @@ public record RebuildAnnotations(ObservedSet set, int ordinal) {
   }
 
   /** The progress, given the PVCs of the namespace. */
-  public RebuildStage stage(List<JsonNode> claims) {
+  public RebuildStage stage(List<JsonNode> pvcs) {
     if (set.annotation(IN_PROGRESS + ordinal).isEmpty()
         || set.annotation(Annotations.REPLACED_MEMBER + ordinal).isEmpty()) {
       return RebuildStage.NONE;
     }
-    return MemberObjects.among(set, ordinal, claims).hasOldData()
+    return MemberObjects.among(set, ordinal, pvcs).hasOldData()
         ? RebuildStage.BEGUN
         : RebuildStage.VOLUME_DELETED;
   }

@@ -27,7 +27,7 @@ record ReplacePlan(
     Optional<InitialSync> sync,
     Optional<Boolean> canFollow) {
 
-  /** What a step does; empty if it changes only the record of the progress. */
+  /** What a step does; empty if it changes only the stored progress. */
   Optional<StepReason> of(ReplaceStep step) {
     String pod = member.name();
     return switch (step) {

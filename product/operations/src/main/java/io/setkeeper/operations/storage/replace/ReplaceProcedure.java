@@ -79,7 +79,7 @@ public final class ReplaceProcedure implements SetProcedure {
       throw new BlockedException(ReplaceReason.NOT_WANTED.with(member.name()));
     }
     if (set.view().claimTemplates().isEmpty()) {
-      throw new BlockedException(ReplaceReason.NO_CLAIMS.with(member.name()));
+      throw new BlockedException(ReplaceReason.NO_PVCS.with(member.name()));
     }
     return member;
   }
@@ -142,8 +142,8 @@ public final class ReplaceProcedure implements SetProcedure {
 
   /** The new PVC has the old one's name, so it can be expanded only when the old data is gone. */
   private void checkExpansion(MemberObjects member, ExpandedStorage storage) {
-    if (member.claims().stream()
-        .filter(it -> Json.name(it).equals(storage.claimOf(member.name())))
+    if (member.pvcs().stream()
+        .filter(it -> Json.name(it).equals(storage.pvcOf(member.name())))
         .map(PvcExpansion::new)
         .filter(PvcExpansion::isPossible)
         .anyMatch(
@@ -178,9 +178,9 @@ public final class ReplaceProcedure implements SetProcedure {
             () -> summary(member));
     return switch (next) {
       case Next.Wait<ReplaceStep> _ when reached == Stage.RENEWED ->
-          InitialSync.underWay(set, clock.instant()).orElse(result);
+          InitialSync.inProgress(set, clock.instant()).orElse(result);
       case Next.DeletePod<ReplaceStep>(String pod) ->
-          new StepResult.Applied(VolumeReason.POD_WITHOUT_CLAIM.with(pod));
+          new StepResult.Applied(VolumeReason.POD_WITHOUT_PVC.with(pod));
       default -> result;
     };
   }
@@ -188,11 +188,11 @@ public final class ReplaceProcedure implements SetProcedure {
   /** Gives the new PVC the size of the others as soon as it is bound, before the sync fills it. */
   private Optional<StepResult> expand(MemberObjects member) {
     Optional<ExpandedStorage> storage = ExpandedStorage.of(member.set().statefulSet());
-    for (JsonNode claim : member.claims()) {
-      PvcExpansion expansion = new PvcExpansion(claim);
+    for (JsonNode pvc : member.pvcs()) {
+      PvcExpansion expansion = new PvcExpansion(pvc);
       if (storage.isPresent()
-          && storage.get().claimOf(member.name()).equals(Json.name(claim))
-          && storage.get().exceeds(claim)
+          && storage.get().pvcOf(member.name()).equals(Json.name(pvc))
+          && storage.get().exceeds(pvc)
           && expansion.isPossible()) {
         expansion.request(
             patches.kube(),
@@ -254,13 +254,13 @@ public final class ReplaceProcedure implements SetProcedure {
   }
 
   private StepResult delete(MemberObjects member) {
-    List<JsonNode> claims = member.claims();
-    deletion.delete(claims, member.name());
+    List<JsonNode> pvcs = member.pvcs();
+    deletion.delete(pvcs, member.name());
     return new StepResult.Applied(
-        ReplaceReason.DELETING.with(member.name(), claims.stream().map(Json::name).toList()),
-        claims.stream()
-            .filter(claim -> !Json.terminating(claim))
-            .map(claim -> Json.text(claim, "spec", "volumeName"))
+        ReplaceReason.DELETING.with(member.name(), pvcs.stream().map(Json::name).toList()),
+        pvcs.stream()
+            .filter(pvc -> !Json.terminating(pvc))
+            .map(pvc -> Json.text(pvc, "spec", "volumeName"))
             .filter(volume -> !volume.isEmpty())
             .map(ReplaceReason.VOLUME_MAY_STAY::with)
             .toList());

@@ -16,18 +16,18 @@ public final class ReplaceProgress {
 
   /** The replacements that have begun, given the PVCs of the namespace. */
   public static List<OperationProgress> of(
-      ObservedSet set, List<JsonNode> claims, IntPredicate ordinals) {
+      ObservedSet set, List<JsonNode> pvcs, IntPredicate ordinals) {
     int first = set.view().firstOrdinal();
     return IntStream.range(first, first + set.pods())
         .filter(ordinals)
         .filter(ordinal -> set.annotation(Annotations.REPLACED_MEMBER + ordinal).isPresent())
-        .mapToObj(ordinal -> of(set, ordinal, claims))
+        .mapToObj(ordinal -> of(set, ordinal, pvcs))
         .toList();
   }
 
-  private static OperationProgress of(ObservedSet set, int ordinal, List<JsonNode> claims) {
+  private static OperationProgress of(ObservedSet set, int ordinal, List<JsonNode> pvcs) {
     String pod = set.view().name() + "-" + ordinal;
-    MemberObjects member = MemberObjects.among(set, ordinal, claims);
+    MemberObjects member = MemberObjects.among(set, ordinal, pvcs);
     int done =
         switch (member.stage()) {
           case NOT_BEGUN, BEGUN -> 0;

@@ -18,7 +18,7 @@ public enum ReplaceReason implements StepReason.Code {
   REPLACED("pod"),
   NOT_HEALTHY_YET("obstacle"),
   NOT_WANTED("pod"),
-  NO_CLAIMS("pod"),
+  NO_PVCS("pod"),
   VOLUME_CAN_FOLLOW("pod node"),
   VOLUME_UNKNOWN("pod node"),
   LOWER_POD_NOT_READY("pod other"),

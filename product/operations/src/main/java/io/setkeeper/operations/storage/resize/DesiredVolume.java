@@ -19,18 +19,18 @@ import tools.jackson.databind.node.ObjectNode;
 record DesiredVolume(String template, Quantity size, Optional<String> storageClass) {
 
   /** The storage that a PVC or a claim template asks for. */
-  static Quantity requested(JsonNode claim) {
-    return Quantity.parse(Json.text(claim, "spec", "resources", "requests", "storage"))
+  static Quantity requested(JsonNode pvc) {
+    return Quantity.parse(Json.text(pvc, "spec", "resources", "requests", "storage"))
         .orElse(Quantity.NONE);
   }
 
   /** The storage that a PVC has. */
-  static Quantity capacity(JsonNode claim) {
-    return Quantity.parse(Json.text(claim, "status", "capacity", "storage")).orElse(Quantity.NONE);
+  static Quantity capacity(JsonNode pvc) {
+    return Quantity.parse(Json.text(pvc, "status", "capacity", "storage")).orElse(Quantity.NONE);
   }
 
   /** The name of the PVC of a pod. */
-  String claimOf(String pod) {
+  String pvcOf(String pod) {
     return template + "-" + pod;
   }
 
@@ -40,25 +40,25 @@ record DesiredVolume(String template, Quantity size, Optional<String> storageCla
   }
 
   /** Whether a PVC, or a claim template, asks for exactly such a volume. */
-  boolean isAskedFor(JsonNode claim) {
-    return requested(claim).bytes() == size.bytes()
-        && (storageClass.isEmpty() || storageClass.equals(PvcStorageClasses.of(claim)));
+  boolean isAskedFor(JsonNode pvc) {
+    return requested(pvc).bytes() == size.bytes()
+        && (storageClass.isEmpty() || storageClass.equals(PvcStorageClasses.of(pvc)));
   }
 
   /** Whether a PVC has got as much storage. */
-  boolean isReachedBy(JsonNode claim) {
-    return capacity(claim).compareTo(size) >= 0 && requested(claim).compareTo(size) >= 0;
+  boolean isReachedBy(JsonNode pvc) {
+    return capacity(pvc).compareTo(size) >= 0 && requested(pvc).compareTo(size) >= 0;
   }
 
   /** Changes the claim template of a StatefulSet. */
   void writeInto(ObjectNode statefulSet) {
-    ObjectNode claim = in(statefulSet).orElseThrow();
-    Json.with(claim, "spec", "resources", "requests").put("storage", size.text());
+    ObjectNode pvc = in(statefulSet).orElseThrow();
+    Json.with(pvc, "spec", "resources", "requests").put("storage", size.text());
     storageClass.ifPresent(
         name -> {
-          Json.with(claim, "spec").put("storageClassName", name);
-          if (Json.has(claim, "metadata", "annotations", WellKnownKeys.BETA_STORAGE_CLASS)) {
-            Json.with(claim, "metadata", "annotations").remove(WellKnownKeys.BETA_STORAGE_CLASS);
+          Json.with(pvc, "spec").put("storageClassName", name);
+          if (Json.has(pvc, "metadata", "annotations", WellKnownKeys.BETA_STORAGE_CLASS)) {
+            Json.with(pvc, "metadata", "annotations").remove(WellKnownKeys.BETA_STORAGE_CLASS);
           }
         });
   }
@@ -66,7 +66,7 @@ record DesiredVolume(String template, Quantity size, Optional<String> storageCla
   /** The claim template in a StatefulSet. */
   Optional<ObjectNode> in(JsonNode statefulSet) {
     return new StatefulSetObject(statefulSet)
-        .claimTemplates().stream().filter(claim -> Json.name(claim).equals(template)).findFirst();
+        .claimTemplates().stream().filter(pvc -> Json.name(pvc).equals(template)).findFirst();
   }
 
   /** The size and the class as a fact. */

@@ -56,7 +56,7 @@ public record InitialSync(StoredData data) {
   }
 
   /** The wait for a member that is in its initial sync; empty if none is. */
-  public static Optional<StepResult> underWay(ObservedSet set, Instant now) {
+  public static Optional<StepResult> inProgress(ObservedSet set, Instant now) {
     return set.status().members().stream()
         .filter(member -> member.state().equals(MemberState.STARTUP2.name()))
         .flatMap(member -> member.pod().stream())

@@ -20,11 +20,11 @@ import tools.jackson.databind.JsonNode;
 /**
  * The volumes of a set's members at one moment. Pure.
  *
- * @param claims the namespace's PVCs, by name
+ * @param pvcs the namespace's PVCs, by name
  */
-record MemberVolumes(ObservedSet set, DesiredVolume wanted, Map<String, JsonNode> claims) {
+record MemberVolumes(ObservedSet set, DesiredVolume wanted, Map<String, JsonNode> pvcs) {
   MemberVolumes {
-    claims = Map.copyOf(claims);
+    pvcs = Map.copyOf(pvcs);
   }
 
   /** The volumes as the plan sees them, where they can grow. */
@@ -41,7 +41,7 @@ record MemberVolumes(ObservedSet set, DesiredVolume wanted, Map<String, JsonNode
   }
 
   List<Resize.Volume> renewing(Predicate<JsonNode> isNew) {
-    return volumes(claim -> isNew.test(claim) && !Json.terminating(claim));
+    return volumes(pvc -> isNew.test(pvc) && !Json.terminating(pvc));
   }
 
   private List<Resize.Volume> volumes(Predicate<JsonNode> fits) {
@@ -56,7 +56,7 @@ record MemberVolumes(ObservedSet set, DesiredVolume wanted, Map<String, JsonNode
     Optional<Member> member = member(ordinal);
     return new Resize.Volume(
         ordinal,
-        claim(ordinal).filter(fits.negate()).isEmpty(),
+        pvc(ordinal).filter(fits.negate()).isEmpty(),
         member.map(Member::voting).orElse(true),
         VoteHold.isOn(set, ordinal),
         set.primary()
@@ -73,13 +73,13 @@ record MemberVolumes(ObservedSet set, DesiredVolume wanted, Map<String, JsonNode
   private ResizeState.Replica replica(int ordinal, Instant now) {
     Optional<JsonNode> pod = set.pod(pod(ordinal));
     Optional<Instant> fileSystemPending =
-        claim(ordinal)
-            .filter(claim -> DesiredVolume.requested(claim).compareTo(wanted.size()) >= 0)
+        pvc(ordinal)
+            .filter(pvc -> DesiredVolume.requested(pvc).compareTo(wanted.size()) >= 0)
             .flatMap(MemberVolumes::fileSystemPendingSince)
             .filter(since -> pod.filter(it -> Meta.created(it).isBefore(since)).isPresent());
-    Optional<Instant> withoutClaim =
+    Optional<Instant> withoutPvc =
         pod.filter(it -> new PodObject(it).phase().equals("Pending") && !Json.terminating(it))
-            .filter(_ -> claim(ordinal).isEmpty())
+            .filter(_ -> pvc(ordinal).isEmpty())
             .map(Meta::created);
     return new ResizeState.Replica(
         ordinal,
@@ -87,11 +87,11 @@ record MemberVolumes(ObservedSet set, DesiredVolume wanted, Map<String, JsonNode
         member(ordinal),
         VoteHold.isOn(set, ordinal),
         Duration.between(fileSystemPending.orElse(now), now),
-        Duration.between(withoutClaim.orElse(now), now));
+        Duration.between(withoutPvc.orElse(now), now));
   }
 
-  static Optional<Instant> fileSystemPendingSince(JsonNode claim) {
-    return Fields.objects(claim, "status", "conditions").stream()
+  static Optional<Instant> fileSystemPendingSince(JsonNode pvc) {
+    return Fields.objects(pvc, "status", "conditions").stream()
         .filter(it -> Json.text(it, "type").equals("FileSystemResizePending"))
         .map(it -> Json.text(it, "lastTransitionTime"))
         .filter(time -> !time.isEmpty())
@@ -114,15 +114,15 @@ record MemberVolumes(ObservedSet set, DesiredVolume wanted, Map<String, JsonNode
 
   /** The PVCs of the pods that the StatefulSet wants. */
   List<JsonNode> ofPods() {
-    return set.ordinals().boxed().flatMap(ordinal -> claim(ordinal).stream()).toList();
+    return set.ordinals().boxed().flatMap(ordinal -> pvc(ordinal).stream()).toList();
   }
 
-  Optional<JsonNode> claim(int ordinal) {
-    return claim(pod(ordinal));
+  Optional<JsonNode> pvc(int ordinal) {
+    return pvc(pod(ordinal));
   }
 
-  Optional<JsonNode> claim(String pod) {
-    return Optional.ofNullable(claims.get(wanted.claimOf(pod)));
+  Optional<JsonNode> pvc(String pod) {
+    return Optional.ofNullable(pvcs.get(wanted.pvcOf(pod)));
   }
 
   /** The name of a pod. */

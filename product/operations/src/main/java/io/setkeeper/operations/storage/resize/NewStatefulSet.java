@@ -14,7 +14,7 @@ import tools.jackson.databind.node.ObjectNode;
  * <p>It is the live object without the fields that only the API server sets. So the new StatefulSet
  * has the same selector and the same pod template, down to the defaults. Its controller finds the
  * template's ControllerRevision again, and replaces no pod. Labels, annotations, owners and the
- * fields' managers stay, so Helm and kubectl go on with it as before.
+ * fields' managers stay, so Helm and kubectl manage it as before.
  */
 final class NewStatefulSet {
 
@@ -91,7 +91,7 @@ final class NewStatefulSet {
   }
 
   /** Whether the deletion of a StatefulSet deletes its PVCs. */
-  static boolean deletesClaims(JsonNode live) {
+  static boolean deletesPvcs(JsonNode live) {
     return Json.text(live, "spec", POLICY, "whenDeleted").equals("Delete");
   }
 }

@@ -16,12 +16,12 @@ public record PvcDeletion(Kube kube, String namespace) {
   /** Asks whether the API server would create a pod's new PVCs, before the old ones go. */
   public void askForSuccessors(JsonNode statefulSet, String pod) {
     for (ObjectNode template : new StatefulSetObject(statefulSet).claimTemplates()) {
-      ObjectNode claim = template.deepCopy();
-      claim.put("apiVersion", "v1").put("kind", "PersistentVolumeClaim").remove("status");
+      ObjectNode pvc = template.deepCopy();
+      pvc.put("apiVersion", "v1").put("kind", "PersistentVolumeClaim").remove("status");
       String name = "%s-%s-trial".formatted(Json.name(template), pod);
-      Json.with(claim, "metadata").put("name", name).put("namespace", namespace);
+      Json.with(pvc, "metadata").put("name", name).put("namespace", namespace);
       try {
-        kube.askToCreate(claim(name), claim);
+        kube.askToCreate(pvc(name), pvc);
       } catch (ApiException e) {
         throw PvcExpansion.quotaRefusal(e);
       }
@@ -29,9 +29,9 @@ public record PvcDeletion(Kube kube, String namespace) {
   }
 
   /** Deletes the PVCs and then their pod. Kubernetes keeps a PVC until the pod is gone. */
-  public void delete(List<JsonNode> claims, String pod) {
+  public void delete(List<JsonNode> pvcs, String pod) {
     Optional<ObjectNode> user = kube.find(pod(pod));
-    claims.forEach(old -> unlessGone(() -> kube.delete(claim(Json.name(old)), old)));
+    pvcs.forEach(old -> unlessGone(() -> kube.delete(pvc(Json.name(old)), old)));
     user.ifPresent(old -> unlessGone(() -> kube.delete(pod(pod), old)));
   }
 
@@ -50,7 +50,7 @@ public record PvcDeletion(Kube kube, String namespace) {
     }
   }
 
-  private Ref claim(String name) {
+  private Ref pvc(String name) {
     return Ref.to(Kind.PERSISTENT_VOLUME_CLAIM, namespace, name);
   }
 

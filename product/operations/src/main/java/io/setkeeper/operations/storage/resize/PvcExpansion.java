@@ -18,23 +18,23 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The expansion of one PVC, as it was read. */
-public record PvcExpansion(JsonNode claim) {
+public record PvcExpansion(JsonNode pvc) {
   private static final String EXPANDED_AT = MaintenanceAnnotations.STATUS + "expanded-at";
 
   /** Kubernetes expands only a bound PVC. */
   public boolean isPossible() {
-    return DesiredVolume.capacity(claim).bytes() > 0 && !Json.terminating(claim);
+    return DesiredVolume.capacity(pvc).bytes() > 0 && !Json.terminating(pvc);
   }
 
   /** The PVC as the maintenance rules need it. */
   public Volume forMaintenance(Optional<JsonNode> pod, Optional<DiskUse> use) {
     return new Volume(
-        Json.name(claim),
-        DesiredVolume.requested(claim).bytes(),
-        DesiredVolume.capacity(claim).bytes(),
+        Json.name(pvc),
+        DesiredVolume.requested(pvc).bytes(),
+        DesiredVolume.capacity(pvc).bytes(),
         use,
-        MaintenanceAnnotations.time(Meta.annotation(claim, EXPANDED_AT)),
-        MemberVolumes.fileSystemPendingSince(claim)
+        MaintenanceAnnotations.time(Meta.annotation(pvc, EXPANDED_AT)),
+        MemberVolumes.fileSystemPendingSince(pvc)
             .filter(
                 since ->
                     pod.filter(it -> !Json.terminating(it) && Meta.created(it).isBefore(since))
@@ -56,15 +56,15 @@ public record PvcExpansion(JsonNode claim) {
   }
 
   void request(Kube kube, String namespace, Quantity size, Instant now, ResizeRequest forRemedy) {
-    ObjectNode patch = Kube.patchOf(claim);
+    ObjectNode patch = Kube.patchOf(pvc);
     Json.with(patch, "metadata", "annotations")
         .put(EXPANDED_AT, now.truncatedTo(ChronoUnit.SECONDS).toString());
     Json.with(patch, "spec", "resources", "requests").put("storage", size.text());
     try {
-      kube.patch(Ref.to(Kind.PERSISTENT_VOLUME_CLAIM, namespace, Json.name(claim)), patch);
+      kube.patch(Ref.to(Kind.PERSISTENT_VOLUME_CLAIM, namespace, Json.name(pvc)), patch);
     } catch (ApiException e) {
       if (isUnsupported(e)) {
-        throw new BlockedException(ResizeChecks.cantGrow(claim, forRemedy.asFact()));
+        throw new BlockedException(ResizeChecks.cantGrow(pvc, forRemedy.asFact()));
       }
       throw quotaRefusal(e);
     }
@@ -77,13 +77,13 @@ public record PvcExpansion(JsonNode claim) {
    * @throws BlockedException if a quota does not allow it
    */
   public boolean allowsSuccessor(Kube kube, String namespace, Quantity size) {
-    long requested = DesiredVolume.requested(claim).bytes();
+    long requested = DesiredVolume.requested(pvc).bytes();
     ObjectNode patch = Json.object();
     // Kubernetes checks the StorageClass only if the request grows.
     Json.with(patch, "spec", "resources", "requests")
         .put("storage", Long.toString(Math.max(size.bytes(), requested + 1)));
     try {
-      kube.askToPatch(Ref.to(Kind.PERSISTENT_VOLUME_CLAIM, namespace, Json.name(claim)), patch);
+      kube.askToPatch(Ref.to(Kind.PERSISTENT_VOLUME_CLAIM, namespace, Json.name(pvc)), patch);
       return true;
     } catch (ApiException e) {
       if (isUnsupported(e)) {

@@ -35,31 +35,31 @@ record ResizeChecks(
       return List.of(VolumeReason.CLASS_IS_FIXED.with(request));
     }
     List<StepReason> found = new ArrayList<>();
-    for (JsonNode claim : volumes.ofPods()) {
-      Quantity size = DesiredVolume.requested(claim);
+    for (JsonNode pvc : volumes.ofPods()) {
+      Quantity size = DesiredVolume.requested(pvc);
       if (size.compareTo(wanted.size()) > 0) {
-        return List.of(VolumeReason.CANT_SHRINK.with(Json.name(claim), size, request));
+        return List.of(VolumeReason.CANT_SHRINK.with(Json.name(pvc), size, request));
       }
-      if (size.compareTo(wanted.size()) < 0 && found.isEmpty() && !mayGrow(claim)) {
-        found.add(cantGrow(claim, request));
+      if (size.compareTo(wanted.size()) < 0 && found.isEmpty() && !mayGrow(pvc)) {
+        found.add(cantGrow(pvc, request));
       }
     }
     return List.copyOf(found);
   }
 
   /** The refusal of a PVC whose StorageClass does not let it grow. */
-  static StepReason cantGrow(JsonNode claim, StepReason request) {
-    Optional<String> name = classOf(claim);
+  static StepReason cantGrow(JsonNode pvc, StepReason request) {
+    Optional<String> name = classOf(pvc);
     return VolumeReason.CANT_GROW.with(
         name.isPresent() ? name.get() : VolumeReason.NO_CLASS.with(), request);
   }
 
-  private static Optional<String> classOf(JsonNode claim) {
-    return PvcStorageClasses.of(claim).filter(name -> !name.isEmpty());
+  private static Optional<String> classOf(JsonNode pvc) {
+    return PvcStorageClasses.of(pvc).filter(name -> !name.isEmpty());
   }
 
-  private boolean mayGrow(JsonNode claim) {
-    return classOf(claim)
+  private boolean mayGrow(JsonNode pvc) {
+    return classOf(pvc)
         .flatMap(storageClass)
         .filter(found -> Fields.flag(found, "allowVolumeExpansion"))
         .isPresent();

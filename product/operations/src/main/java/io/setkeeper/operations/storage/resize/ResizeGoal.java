@@ -15,7 +15,7 @@ import tools.jackson.databind.JsonNode;
  */
 final class ResizeGoal {
   private final ResizeRequest request;
-  private final Set<String> newClaimUids = new HashSet<>();
+  private final Set<String> newPvcUids = new HashSet<>();
   private Optional<DesiredVolume> wanted = Optional.empty();
 
   ResizeGoal(ResizeRequest request) {
@@ -37,7 +37,7 @@ final class ResizeGoal {
     volumes.ofPods().stream()
         .filter(volumes.wanted()::isAskedFor)
         .map(Json::uid)
-        .forEach(newClaimUids::add);
-    return volumes.renewing(claim -> newClaimUids.contains(Json.uid(claim)));
+        .forEach(newPvcUids::add);
+    return volumes.renewing(pvc -> newPvcUids.contains(Json.uid(pvc)));
   }
 }

@@ -54,7 +54,7 @@ public final class ResizeProcedure implements SetProcedure {
   public static Operation of(OperationTarget target, ResizeRequest request) {
     return new Operation(
         () -> {
-          if (request.anew()) {
+          if (request.recreate()) {
             OperationGuard.of(target)
                 .admit(OperationKind.VOLUME_REPLACEMENT, "resize --new-volumes");
           } else {
@@ -79,7 +79,7 @@ public final class ResizeProcedure implements SetProcedure {
 
   private List<ResizeStep> left(MemberVolumes volumes) {
     boolean fits = volumes.wanted().isIn(volumes.set().statefulSet());
-    return request.anew()
+    return request.recreate()
         ? Resize.renewing(fits, goal.renewing(volumes))
         : Resize.growing(fits, volumes.growing());
   }
@@ -124,7 +124,7 @@ public final class ResizeProcedure implements SetProcedure {
   }
 
   private Optional<InitialSync> sync(ObservedSet set) {
-    return request.anew() ? client.storedData(set).map(InitialSync::new) : Optional.empty();
+    return request.recreate() ? client.storedData(set).map(InitialSync::new) : Optional.empty();
   }
 
   private List<StepReason> obstacles(MemberVolumes volumes, Optional<InitialSync> sync) {
@@ -136,7 +136,7 @@ public final class ResizeProcedure implements SetProcedure {
     }
     ResizeChecks requirements = new ResizeChecks(volumes, this::storageClass);
     found.addAll(
-        request.anew()
+        request.recreate()
             ? requirements.obstaclesToRenewal(client.template(set), sync)
             : requirements.obstaclesToGrowth(request.asFact()));
     return List.copyOf(found);
@@ -172,12 +172,12 @@ public final class ResizeProcedure implements SetProcedure {
             step -> apply(step, volumes),
             () -> List.of(VolumeReason.RESIZED.with(volumes.wanted().asFact())));
     return switch (next) {
-      case Next.Wait<ResizeStep> _ -> InitialSync.underWay(set, now).orElse(result);
+      case Next.Wait<ResizeStep> _ -> InitialSync.inProgress(set, now).orElse(result);
       case Next.DeletePod<ResizeStep>(String pod) ->
           new StepResult.Applied(
-              volumes.claim(pod).isPresent()
+              volumes.pvc(pod).isPresent()
                   ? VolumeReason.RESTARTING_TO_GROW.with(pod)
-                  : VolumeReason.POD_WITHOUT_CLAIM.with(pod));
+                  : VolumeReason.POD_WITHOUT_PVC.with(pod));
       default -> result;
     };
   }
@@ -199,7 +199,7 @@ public final class ResizeProcedure implements SetProcedure {
       case ResizeStep.GrowVolume(int ordinal) ->
           VolumeReason.GROW.with(
               volumes.pod(ordinal),
-              volumes.claim(ordinal).map(DesiredVolume::requested).orElseThrow(),
+              volumes.pvc(ordinal).map(DesiredVolume::requested).orElseThrow(),
               volumes.wanted().size());
       case ResizeStep.ReplaceStatefulSet() -> VolumeReason.REPLACE.with(volumes.wanted().asFact());
       case ResizeStep.TakeVote(int ordinal) ->
@@ -220,24 +220,24 @@ public final class ResizeProcedure implements SetProcedure {
    * also helps a member that has stopped because its volume is full.
    */
   private StepResult grow(MemberVolumes volumes, int ordinal) {
-    JsonNode claim = volumes.claim(ordinal).orElseThrow();
+    JsonNode pvc = volumes.pvc(ordinal).orElseThrow();
     String pod = volumes.pod(ordinal);
     Quantity size = volumes.wanted().size();
-    if (DesiredVolume.requested(claim).compareTo(size) < 0) {
-      new PvcExpansion(claim)
+    if (DesiredVolume.requested(pvc).compareTo(size) < 0) {
+      new PvcExpansion(pvc)
           .request(
               target.kube(), target.set().namespace(), size, target.clock().instant(), request);
       return new StepResult.Applied(
-          VolumeReason.GROWING.with(pod, DesiredVolume.requested(claim), size));
+          VolumeReason.GROWING.with(pod, DesiredVolume.requested(pvc), size));
     }
     return new StepResult.Waiting(
-        new ProblemReader(target.kube(), target.place(), target.set().namespace())
-            .ofGrowth(target.set().name(), claim)
-            .map(problem -> VolumeReason.GROWTH_PROBLEM.with(Json.name(claim), problem.cause()))
+        new ProblemReader(target.kube(), target.runtime(), target.set().namespace())
+            .ofGrowth(target.set().name(), pvc)
+            .map(problem -> VolumeReason.GROWTH_PROBLEM.with(Json.name(pvc), problem.cause()))
             .orElseGet(() -> VolumeReason.GROWTH_PENDING.with(pod)));
   }
 
-  /** Orders the sidecars to take a member's vote. A primary hands over first. */
+  /** Orders the sidecars to take a member's vote. A primary steps down first. */
   private StepResult takeVote(MemberVolumes volumes, int ordinal) {
     checkSettings(volumes);
     target.patches().annotate(volumes.set(), VoteHold.begun(volumes.set(), ordinal));
@@ -256,11 +256,11 @@ public final class ResizeProcedure implements SetProcedure {
    */
   private StepResult renew(MemberVolumes volumes, int ordinal) {
     checkSettings(volumes);
-    JsonNode claim = volumes.claim(ordinal).orElseThrow();
+    JsonNode pvc = volumes.pvc(ordinal).orElseThrow();
     String pod = volumes.pod(ordinal);
     PvcDeletion deletion = new PvcDeletion(target.kube(), target.set().namespace());
     deletion.askForSuccessors(volumes.set().statefulSet(), pod);
-    deletion.delete(List.of(claim), pod);
+    deletion.delete(List.of(pvc), pod);
     return new StepResult.Applied(VolumeReason.RENEWING.with(pod, volumes.wanted().asFact()));
   }
 

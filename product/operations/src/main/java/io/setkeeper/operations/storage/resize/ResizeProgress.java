@@ -28,8 +28,8 @@ public final class ResizeProgress {
   private ResizeProgress() {}
 
   /** The resize that has begun, given the PVCs of the namespace. */
-  public static Optional<OperationProgress> of(ObservedSet set, List<JsonNode> claims) {
-    Map<String, JsonNode> byName = claims.stream().collect(Collectors.toMap(Json::name, it -> it));
+  public static Optional<OperationProgress> of(ObservedSet set, List<JsonNode> pvcs) {
+    Map<String, JsonNode> byName = pvcs.stream().collect(Collectors.toMap(Json::name, it -> it));
     List<MemberVolumes> all =
         set.view().claimTemplates().stream()
             .map(
@@ -107,7 +107,7 @@ public final class ResizeProgress {
                   new MemberVolumes(
                           volumes.set(),
                           new DesiredVolume(template, size, Optional.empty()),
-                          volumes.claims())
+                          volumes.pvcs())
                       .growing();
               List<StepReason> steps =
                   Stream.concat(

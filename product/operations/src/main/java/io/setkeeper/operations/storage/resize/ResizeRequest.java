@@ -17,15 +17,15 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param storage the size of each member's volume; empty to keep it
  * @param storageClass the StorageClass; empty to keep it
- * @param claim the claim template; empty if there is only one
- * @param anew whether the members may move onto new volumes
+ * @param claimTemplate the claim template; empty if there is only one
+ * @param recreate whether the members may move onto new volumes
  * @param suspended whether Argo CD or Flux leaves the StatefulSet alone now
  */
 public record ResizeRequest(
     Optional<Quantity> storage,
     Optional<String> storageClass,
-    Optional<String> claim,
-    boolean anew,
+    Optional<String> claimTemplate,
+    boolean recreate,
     boolean suspended) {
 
   /** The volumes that this means for a StatefulSet. */
@@ -45,10 +45,10 @@ public record ResizeRequest(
     if (templates.isEmpty()) {
       throw new BlockedException(VolumeReason.NO_CLAIM_TEMPLATES.with());
     }
-    if (claim.isEmpty() && templates.size() > 1) {
+    if (claimTemplate.isEmpty() && templates.size() > 1) {
       throw new BlockedException(VolumeReason.SEVERAL_CLAIM_TEMPLATES.with(names));
     }
-    String name = claim.orElse(names.getFirst());
+    String name = claimTemplate.orElse(names.getFirst());
     if (!names.contains(name)) {
       throw new BlockedException(VolumeReason.UNKNOWN_CLAIM_TEMPLATE.with(name, names));
     }
@@ -60,8 +60,8 @@ public record ResizeRequest(
     return VolumeReason.REQUEST.with(
         storage.map(VolumeReason.WITH_SIZE::with).stream().toList(),
         storageClass.map(VolumeReason.WITH_CLASS::with).stream().toList(),
-        claim.map(VolumeReason.WITH_CLAIM::with).stream().toList(),
-        anew ? List.of(VolumeReason.WITH_NEW_VOLUMES.with()) : List.of());
+        claimTemplate.map(VolumeReason.WITH_PVC::with).stream().toList(),
+        recreate ? List.of(VolumeReason.WITH_NEW_VOLUMES.with()) : List.of());
   }
 
   /** Parses the value of {@code --storage}. */

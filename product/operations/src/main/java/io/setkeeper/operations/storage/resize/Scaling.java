@@ -13,8 +13,8 @@ import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.ObjectArgument;
-import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.remote.cluster.RuntimeTarget;
 import io.setkeeper.remote.cluster.UnfinishedMigration;
 import io.setkeeper.status.external.ExternalWarnings;
 import java.util.ArrayList;
@@ -55,13 +55,13 @@ public record Scaling(Kube kube, Ref ref, ObjectNode current, int replicas, bool
   }
 
   /** Refuses to stop the members whose votes the source of a migration needs. */
-  public void checkMigration(Place place) {
+  public void checkMigration(RuntimeTarget runtime) {
     if (replicas == 0 && UnfinishedMigration.read(kube, ref).filter(Join::needsPods).isPresent()) {
       throw new CommandException(
           ref + " is being migrated, and the source would have no primary without its votes",
           "Finish the migration, or return the votes first: setkeeper migrate --back statefulset/"
               + ref.name()
-              + place.options(ref.namespace()));
+              + runtime.options(ref.namespace()));
     }
   }
 
@@ -73,22 +73,22 @@ public record Scaling(Kube kube, Ref ref, ObjectNode current, int replicas, bool
   }
 
   public void apply() {
-    ExpandedStorage.of(current).ifPresent(this::createClaims);
+    ExpandedStorage.of(current).ifPresent(this::createPvcs);
     kube.scale(ref, replicas);
   }
 
-  private void createClaims(ExpandedStorage storage) {
+  private void createPvcs(ExpandedStorage storage) {
     int existing = new StatefulSetObject(current).replicas();
-    for (ObjectNode claim : storage.claims(scaled()).skip(existing).toList()) {
-      Ref name = Ref.to(Kind.PERSISTENT_VOLUME_CLAIM, ref.namespace(), Json.name(claim));
+    for (ObjectNode pvc : storage.pvcs(scaled()).skip(existing).toList()) {
+      Ref name = Ref.to(Kind.PERSISTENT_VOLUME_CLAIM, ref.namespace(), Json.name(pvc));
       if (kube.find(name).isEmpty()) {
-        kube.create(name, claim);
+        kube.create(name, pvc);
       }
     }
   }
 
   /** The notes about rollback files on the volumes that Kubernetes deletes with their pods. */
-  public List<String> deletedRollbackFiles(Place place) {
+  public List<String> deletedRollbackFiles(RuntimeTarget runtime) {
     Optional<MongoSet> set = MongoSet.of(current);
     if (set.isEmpty()
         || !Json.text(current, "spec", "persistentVolumeClaimRetentionPolicy", "whenScaled")
@@ -100,7 +100,9 @@ public record Scaling(Kube kube, Ref ref, ObjectNode current, int replicas, bool
         set.get().pods(kube).stream()
             .filter(it -> StatefulSetObject.ordinal(Json.name(it), ref.name()).orElse(0) >= end)
             .toList();
-    return RollbackFilesReason.of(leaving).stream().map(new Wording(place, set.get())::of).toList();
+    return RollbackFilesReason.of(leaving).stream()
+        .map(new Wording(runtime, set.get())::of)
+        .toList();
   }
 
   /** What the user must do so that clients reach the new pods. */

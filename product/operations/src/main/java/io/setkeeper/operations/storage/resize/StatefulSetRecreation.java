@@ -83,7 +83,7 @@ final class StatefulSetRecreation {
 
   private Optional<StepResult> result(Recreation.Step step, Seen seen) {
     return switch (step) {
-      case SAVE, RELEASE_CLAIMS, DELETE, AWAIT_END, CREATE -> Optional.of(waiting());
+      case SAVE, RELEASE_PVCS, DELETE, AWAIT_END, CREATE -> Optional.of(waiting());
       case LOST -> Optional.of(StepResult.Blocked.refused(VolumeReason.STATEFUL_SET_LOST.with()));
       case FORGET, DONE -> {
         boolean isNews = step == Recreation.Step.FORGET || phase == Phase.REPLACING;
@@ -122,7 +122,7 @@ final class StatefulSetRecreation {
         askToCreate(next);
         saved().save(next);
       }
-      case RELEASE_CLAIMS -> release(seen.there().orElseThrow());
+      case RELEASE_PVCS -> release(seen.there().orElseThrow());
       case DELETE -> delete(seen.there().orElseThrow(), seen.saved().orElseThrow());
       case CREATE -> saved().create(seen.saved().orElseThrow());
       case FORGET -> {
@@ -143,7 +143,7 @@ final class StatefulSetRecreation {
             there.isPresent(),
             there.filter(Json::terminating).isPresent(),
             there.filter(live -> goal.of(live).isIn(live)).isPresent(),
-            there.filter(this::ownsClaims).isPresent(),
+            there.filter(this::ownsPvcs).isPresent(),
             saved
                 .map(manifest -> there.filter(live -> !isNext(manifest, live)).isEmpty())
                 .map(isNext -> isNext ? Recreation.Saved.CURRENT : Recreation.Saved.OUTDATED)
@@ -162,15 +162,15 @@ final class StatefulSetRecreation {
     return new SavedStatefulSet(kube, statefulSet);
   }
 
-  private boolean ownsClaims(JsonNode live) {
-    return NewStatefulSet.deletesClaims(live)
+  private boolean ownsPvcs(JsonNode live) {
+    return NewStatefulSet.deletesPvcs(live)
         || kube.list(Kind.PERSISTENT_VOLUME_CLAIM, statefulSet.namespace()).stream()
             .anyMatch(new StatefulSetObject(live)::owns);
   }
 
   /** The controller then takes the StatefulSet from the PVCs' owners. */
   private void release(JsonNode live) {
-    if (NewStatefulSet.deletesClaims(live)) {
+    if (NewStatefulSet.deletesPvcs(live)) {
       kube.patch(statefulSet, NewStatefulSet.releasing(live));
     }
   }

@@ -193,7 +193,7 @@ class AuthProcedureTest {
     "3, 1, 2, Done",
     "0, 1, 1, Done"
   })
-  void prioritiesDecideWhetherASidecarMakesTheHandOver(
+  void prioritiesDecideWhetherASidecarMakesTheSwitchover(
       int first, int second, int third, String result) {
     members.prioritize(first, second, third);
 
@@ -225,7 +225,7 @@ class AuthProcedureTest {
   }
 
   @Test
-  void aSetThatIsReachedFromOutsideKeepsItsLogin() {
+  void aSetThatIsReachedFromOutsideKeepsAuthentication() {
     set.mongod().withArray("command").add("--keyFile=/key");
     members.addHorizons();
 

@@ -83,7 +83,7 @@ final class FakeMembers implements AuthMembers {
   }
 
   @Override
-  public Optional<Boolean> accepts(ObservedSet seen, Credentials login) {
+  public Optional<Boolean> accepts(ObservedSet seen, Credentials credentials) {
     return Optional.of(acceptsPassword);
   }
 

@@ -91,7 +91,7 @@ class RenewalTest {
                 target.patches(),
                 target.clock()));
     return new RenewalProcedure(
-        renewal, stored(), files, rotation, new RemedyCommands(target.place(), "shop"));
+        renewal, stored(), files, rotation, new RemedyCommands(target.runtime(), "shop"));
   }
 
   private void run(RotatingMembers objects) {

@@ -40,12 +40,12 @@ class MemberTlsCredentialsTest {
   }
 
   @Test
-  void theFilesComeFromTheMembersSecretAndAreDeletedAtTheEnd(@TempDir Path folder)
+  void theFilesComeFromTheMembersSecretAndAreDeletedAtTheEnd(@TempDir Path directory)
       throws Exception {
     TestCertificate certificate = TestCertificate.of("db", "db");
     String both = certificate.pem() + certificate.keyPem();
     try (FakeApi api = new FakeApi();
-        Kube kube = Kube.open(api.kubeconfig(folder))) {
+        Kube kube = Kube.open(api.kubeconfig(directory))) {
       api.with(
           "GET /api/v1/namespaces/shop/secrets/mongo-tls",
           "{\"data\": {\"tls.pem\": \"%s\", \"ca.crt\": \"%s\"}}"

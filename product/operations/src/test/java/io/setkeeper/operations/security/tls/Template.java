@@ -8,7 +8,9 @@ import java.util.List;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A pod template as Setkeeper's chart makes it with a login, and what patches make of it. */
+/**
+ * A pod template as Setkeeper's chart makes it with authentication, and what patches make of it.
+ */
 final class Template {
   static final TlsSecret SECRET = new TlsSecret("mongo-tls", "tls-combined.pem", "ca.crt");
 

@@ -20,7 +20,7 @@ import io.setkeeper.manifests.pod.PodTls;
 import io.setkeeper.manifests.pod.TlsSecret;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.remote.cluster.MongoSet;
-import io.setkeeper.remote.cluster.Place;
+import io.setkeeper.remote.cluster.RuntimeTarget;
 import io.setkeeper.testkit.kubernetes.StrategicMerge;
 import java.util.ArrayList;
 import java.util.List;
@@ -285,7 +285,7 @@ class TlsProcedureTest {
 
   @Test
   void eachStepAndTheNextCommandAreReported() {
-    Place place = fixture.place();
+    RuntimeTarget runtime = fixture.runtime();
     Operation operation = operation(TlsMode.PREFER);
     List<StepReason> reasons = new ArrayList<>(operation.plan().state());
     for (StepResult result : ProcedureFixture.results(operation)) {
@@ -297,7 +297,7 @@ class TlsProcedureTest {
     }
 
     assertThat(reasons)
-        .map(new Wording(place, SET)::of)
+        .map(new Wording(runtime, SET)::of)
         .startsWith(
             "rs0 runs with --tlsMode disabled",
             "Replacing the pods one at a time, restarting them with --tlsMode allowTLS",
@@ -305,7 +305,7 @@ class TlsProcedureTest {
             "rs0 runs with --tlsMode preferTLS: members and sidecars use TLS, and it is optional"
                 + " for clients",
             "When all clients connect with tls=true: setkeeper tls on --require statefulset/db"
-                + place.options("shop"));
+                + runtime.options("shop"));
   }
 
   @Test

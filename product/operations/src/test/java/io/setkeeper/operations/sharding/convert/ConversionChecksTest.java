@@ -64,7 +64,7 @@ class ConversionChecksTest {
   }
 
   @Test
-  void aToolThatWouldTakeTheRoleAwayMustBeSuspended() {
+  void aToolThatWouldRemoveTheRoleMustBeSuspended() {
     annotations().put("meta.helm.sh/release-name", "db");
     assertThat(obstacles(8, 8, false)).containsExactly("KEPT_BY");
     annotations().put("chart.setkeeper.io/applied-values", "{}");

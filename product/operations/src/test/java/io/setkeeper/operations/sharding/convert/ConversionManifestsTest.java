@@ -117,11 +117,11 @@ class ConversionManifestsTest {
 
   @Test
   void filesCanBeWrittenAgainButNoOtherOneIsOverwritten(@TempDir Path path) throws IOException {
-    ConversionFiles folder = new ConversionFiles(path, cluster().parts());
-    folder.write();
-    assertThat(folder.obstacle()).isEmpty();
+    ConversionFiles directory = new ConversionFiles(path, cluster().parts());
+    directory.write();
+    assertThat(directory.obstacle()).isEmpty();
     Path file = Files.writeString(path.resolve("db-router.yaml"), "mine");
-    assertThat(folder.obstacle()).contains(ConversionReason.FILE_EXISTS.with(file));
+    assertThat(directory.obstacle()).contains(ConversionReason.FILE_EXISTS.with(file));
   }
 
   @Test

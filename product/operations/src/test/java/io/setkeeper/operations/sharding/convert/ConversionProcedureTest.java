@@ -34,7 +34,7 @@ class ConversionProcedureTest {
   }
 
   @Test
-  void theSetRestartsAfterTheNewPartsWorkAndIsHandedOverOnceItIsAShard() {
+  void theSetRestartsAfterTheNewPartsWorkAndIsSwitchedOverOnceItIsAShard() {
     cluster.replies.put("db-config replSetGetStatus", "{ok: 0, code: 94, errmsg: 'no config'}");
     assertWaits(ShardPlanReason.AWAIT_PARTS);
     assertThat(cluster.changes).containsExactly("db-config created", "db-router created");

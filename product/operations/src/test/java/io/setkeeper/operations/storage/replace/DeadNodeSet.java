@@ -31,8 +31,8 @@ import tools.jackson.databind.node.ObjectNode;
 /** A {@link FakeSet} of three whose pod db-2 is on the dead node c, and what its members report. */
 final class DeadNodeSet implements ReplaceClient {
   static final String POD = "/api/v1/namespaces/shop/pods/db-2";
-  static final String CLAIMS = "/api/v1/namespaces/shop/persistentvolumeclaims";
-  static final String CLAIM = CLAIMS + "/data-db-2";
+  static final String PVCS = "/api/v1/namespaces/shop/persistentvolumeclaims";
+  static final String PVC = PVCS + "/data-db-2";
   static final String NODE = "GET /api/v1/nodes/c";
   static final String VOLUME = "GET /api/v1/persistentvolumes/pv-old";
   static final String CLASS = "GET /apis/storage.k8s.io/v1/storageclasses/";
@@ -47,15 +47,15 @@ final class DeadNodeSet implements ReplaceClient {
 
   DeadNodeSet(ProcedureFixture fixture) {
     objects = fixture.objects();
-    set = new FakeSet(fixture, "db", 3).withClaims("10Gi");
+    set = new FakeSet(fixture, "db", 3).withPvcs("10Gi");
     annotations = set.annotations();
     useStorageClass("local");
     ObjectNode pod = set.pod(2);
     Json.with(pod, "metadata").put("uid", "pod-2");
     Json.with(pod, "spec").put("nodeName", "c");
-    ObjectNode claim = objects.get(CLAIM);
-    Json.with(claim, "metadata").put("uid", "old-claim");
-    Json.with(claim, "spec")
+    ObjectNode pvc = objects.get(PVC);
+    Json.with(pvc, "metadata").put("uid", "old-claim");
+    Json.with(pvc, "spec")
         .put("volumeName", "pv-old")
         .withObject("/resources/requests")
         .put("storage", "35Gi");
@@ -100,8 +100,8 @@ final class DeadNodeSet implements ReplaceClient {
   public ObservedSet read() {
     List<ObjectNode> pods = IntStream.range(0, 3).mapToObj(set::pod).toList();
     boolean runs = !Json.uid(pods.getLast()).equals("pod-2");
-    ObjectNode claim = objects.get(CLAIM);
-    Json.preset(Json.with(claim, "status", "capacity"), "storage", runs ? "10Gi" : "35Gi");
+    ObjectNode pvc = objects.get(PVC);
+    Json.preset(Json.with(pvc, "status", "capacity"), "storage", runs ? "10Gi" : "35Gi");
     set.isHealthy = runs && votes();
     ObservedSet seen = set.read(snapshot(pods, runs));
     return new ObservedSet(

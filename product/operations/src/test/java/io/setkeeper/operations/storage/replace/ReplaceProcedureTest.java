@@ -34,7 +34,7 @@ class ReplaceProcedureTest {
       new StepResult.Done(List.of(ReplaceReason.REPLACED.with("db-2")));
   private static final List<String> DELETIONS =
       List.of(
-          "DELETE " + DeadNodeSet.CLAIM + " {\"preconditions\":{\"uid\":\"old-claim\"}}",
+          "DELETE " + DeadNodeSet.PVC + " {\"preconditions\":{\"uid\":\"old-claim\"}}",
           "DELETE " + DeadNodeSet.POD + " {\"preconditions\":{\"uid\":\"pod-2\"}}",
           "DELETE "
               + DeadNodeSet.POD
@@ -57,7 +57,7 @@ class ReplaceProcedureTest {
 
   @ParameterizedTest
   @ValueSource(ints = {2, 3, 4, 5})
-  void anInterruptedReplacementGoesOnAndDeletesNothingTwice(int steps) {
+  void anInterruptedReplacementResumesAndDeletesNothingTwice(int steps) {
     try (Operation first = operation()) {
       for (int i = 0; i < steps; i++) {
         assertThat(first.step()).isNotEqualTo(DONE);
@@ -177,7 +177,7 @@ class ReplaceProcedureTest {
 
   @Test
   void aFullQuotaIsFoundBeforeTheVoteIsTaken() {
-    fixture.api().forbidding("POST " + DeadNodeSet.CLAIMS, "exceeded quota: storage");
+    fixture.api().forbidding("POST " + DeadNodeSet.PVCS, "exceeded quota: storage");
 
     isRefused(VolumeReason.QUOTA_EXCEEDED);
   }
@@ -213,7 +213,7 @@ class ReplaceProcedureTest {
     assertThat(run(false)).endsWith(DONE);
 
     assertThat(requests)
-        .filteredOn(it -> it.startsWith("PATCH " + DeadNodeSet.CLAIM) && !it.contains("dryRun=All"))
+        .filteredOn(it -> it.startsWith("PATCH " + DeadNodeSet.PVC) && !it.contains("dryRun=All"))
         .singleElement()
         .asString()
         .contains("35Gi");
@@ -226,7 +226,7 @@ class ReplaceProcedureTest {
   })
   void aVolumeStaysIfItsSuccessorCouldNotBeExpanded(String size, String refusal, String code) {
     set.annotations.put(ExpandedStorage.KEY, "data=" + size);
-    fixture.api().forbidding("PATCH " + DeadNodeSet.CLAIM, refusal);
+    fixture.api().forbidding("PATCH " + DeadNodeSet.PVC, refusal);
 
     assertThat(run(false)).singleElement().asString().contains(code);
     assertThat(fixture.requests("DELETE")).isEmpty();

@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A set {@code db} whose pods have claims of 100Gi from the template {@code data}. */
+/** A set {@code db} whose pods have PVCs of 100Gi from the template {@code data}. */
 final class AnySet {
   static final StepReason REQUEST =
       new ResizeRequest(Quantity.parse("200Gi"), Optional.empty(), Optional.empty(), false, false)
@@ -32,7 +32,7 @@ final class AnySet {
              "spec": {"replicas": %d, "updateStrategy": {"type": "RollingUpdate"},
                "volumeClaimTemplates": [%s]}}
             """
-                .formatted(annotations, members.size(), claim("data")));
+                .formatted(annotations, members.size(), pvc("data")));
     Snapshot snapshot = FakeSet.snapshot(members);
     return new ObservedSet(statefulSet, "mongo", snapshot, SetStatus.unknown("rs0"), List.of());
   }
@@ -48,10 +48,10 @@ final class AnySet {
         wanted,
         IntStream.range(0, set.pods())
             .mapToObj(ordinal -> "data-db-" + ordinal)
-            .collect(Collectors.toMap(name -> name, AnySet::claim)));
+            .collect(Collectors.toMap(name -> name, AnySet::pvc)));
   }
 
-  private static JsonNode claim(String name) {
+  private static JsonNode pvc(String name) {
     return Json.parse(
         """
         {"metadata": {"name": "%s"},

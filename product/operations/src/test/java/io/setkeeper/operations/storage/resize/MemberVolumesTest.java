@@ -22,7 +22,7 @@ class MemberVolumesTest {
        "status": {"conditions": [{"type": "FileSystemResizePending", "lastTransitionTime": "2026-01-01T11:58:00Z"}]}}""");
 
   private static ResizeState.Replica replica(
-      String phase, String created, Map<String, JsonNode> claims) {
+      String phase, String created, Map<String, JsonNode> pvcs) {
     ObservedSet any = AnySet.ofVoters(1);
     JsonNode pod =
         Json.parse(
@@ -33,7 +33,7 @@ class MemberVolumesTest {
             new ObservedSet(
                 any.statefulSet(), any.container(), any.snapshot(), any.status(), List.of(pod)),
             new DesiredVolume("data", Quantity.parse("200Gi").orElseThrow(), Optional.empty()),
-            claims)
+            pvcs)
         .forPlan(NOW)
         .replicas()
         .getFirst();
@@ -48,9 +48,9 @@ class MemberVolumesTest {
   }
 
   @Test
-  void onlyAPendingPodWaitsForAMissingClaim() {
-    assertThat(replica("Pending", "11:59", Map.of()).withoutClaim()).hasMinutes(1);
-    assertThat(replica("Running", "11:59", Map.of()).withoutClaim()).isZero();
-    assertThat(replica("Pending", "11:59", Map.of("data-db-0", GROWN)).withoutClaim()).isZero();
+  void onlyAPendingPodWaitsForAMissingPvc() {
+    assertThat(replica("Pending", "11:59", Map.of()).withoutPvc()).hasMinutes(1);
+    assertThat(replica("Running", "11:59", Map.of()).withoutPvc()).isZero();
+    assertThat(replica("Pending", "11:59", Map.of("data-db-0", GROWN)).withoutPvc()).isZero();
   }
 }

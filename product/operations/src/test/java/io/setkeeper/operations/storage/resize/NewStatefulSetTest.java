@@ -60,7 +60,7 @@ class NewStatefulSetTest {
         .setAll(Json.with(patch, "metadata", "annotations"));
     Json.with(changed, "spec", "persistentVolumeClaimRetentionPolicy").put("whenDeleted", "Retain");
 
-    assertThat(NewStatefulSet.deletesClaims(changed)).isFalse();
+    assertThat(NewStatefulSet.deletesPvcs(changed)).isFalse();
     assertThat(NewStatefulSet.of(changed, WANTED)).isEqualTo(NewStatefulSet.of(live(), WANTED));
   }
 }

@@ -49,7 +49,7 @@ class ResizeGoalTest {
   }
 
   private boolean fits(String uid, String size) {
-    JsonNode claim =
+    JsonNode pvc =
         Json.parse(
             """
             {"metadata": {"uid": "%s"},
@@ -58,7 +58,7 @@ class ResizeGoalTest {
                 .formatted(uid, size));
     MemberVolumes volumes =
         new MemberVolumes(
-            AnySet.ofVoters(1), goal.of(statefulSet("10Gi")), Map.of("data-db-0", claim));
+            AnySet.ofVoters(1), goal.of(statefulSet("10Gi")), Map.of("data-db-0", pvc));
     return goal.renewing(volumes).getFirst().fits();
   }
 }

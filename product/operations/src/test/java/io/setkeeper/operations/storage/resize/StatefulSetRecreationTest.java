@@ -40,7 +40,7 @@ class StatefulSetRecreationTest {
   }
 
   StatefulSetRecreationTest() {
-    FakeSet set = new FakeSet(fixture, "db", 3).withClaims("1Gi");
+    FakeSet set = new FakeSet(fixture, "db", 3).withPvcs("1Gi");
     set.annotations().put("meta.helm.sh/release-name", "db");
     set.statefulSet.withObject("/metadata/labels").put("team", "shop");
     set.statefulSet
@@ -121,16 +121,16 @@ class StatefulSetRecreationTest {
   }
 
   @Test
-  void theNewStatefulSetTakesOverThePodsAndClaimsAndKeepsEverythingElse() {
+  void theNewStatefulSetTakesOverThePodsAndPvcsAndKeepsEverythingElse() {
     ObjectNode before = statefulSet();
     List<String> pods = owned(Kind.POD);
-    List<String> claims = owned(Kind.PERSISTENT_VOLUME_CLAIM);
+    List<String> pvcs = owned(Kind.PERSISTENT_VOLUME_CLAIM);
 
     assertThat(toItsEnd(begun())).contains(REPLACED);
 
     fixture.controller().settle();
     assertThat(owned(Kind.POD)).isEqualTo(pods);
-    assertThat(owned(Kind.PERSISTENT_VOLUME_CLAIM)).isEqualTo(claims);
+    assertThat(owned(Kind.PERSISTENT_VOLUME_CLAIM)).isEqualTo(pvcs);
     assertThat(Json.uid(statefulSet())).isNotEqualTo(Json.uid(before));
     assertThat(WANTED.isIn(statefulSet())).isTrue();
     assertThat(
@@ -144,7 +144,7 @@ class StatefulSetRecreationTest {
   @Test
   void aCommandThatWasKilledAfterAnyStepIsContinued() {
     List<String> pods = owned(Kind.POD);
-    List<String> claims = owned(Kind.PERSISTENT_VOLUME_CLAIM);
+    List<String> pvcs = owned(Kind.PERSISTENT_VOLUME_CLAIM);
 
     until(() -> begun().step(), Optional.of(REPLACED)::equals);
 
@@ -152,16 +152,16 @@ class StatefulSetRecreationTest {
     assertThat(new SavedStatefulSet(kube, SET).read()).isEmpty();
     fixture.controller().settle();
     assertThat(owned(Kind.POD)).isEqualTo(pods);
-    assertThat(owned(Kind.PERSISTENT_VOLUME_CLAIM)).isEqualTo(claims);
+    assertThat(owned(Kind.PERSISTENT_VOLUME_CLAIM)).isEqualTo(pvcs);
   }
 
   @Test
-  void theSuccessorIsSavedAndTheClaimsAreReleasedBeforeTheDeletion() {
+  void theSuccessorIsSavedAndThePvcsAreReleasedBeforeTheDeletion() {
     String uid = Json.uid(statefulSet());
 
     assertThat(begun().step()).isPresent();
     assertThat(new SavedStatefulSet(kube, SET).read()).isPresent();
-    stepUntil(() -> !NewStatefulSet.deletesClaims(statefulSet()));
+    stepUntil(() -> !NewStatefulSet.deletesPvcs(statefulSet()));
 
     assertThat(Json.uid(statefulSet())).isEqualTo(uid);
     assertThat(Json.terminating(statefulSet())).isFalse();

@@ -70,20 +70,20 @@ public final class BackupLog {
         cluster.isPresent(),
         new UndoCommands(
             cluster.map(ShardedCluster::toString).orElseGet(named::name),
-            named.place().options(named.namespace()),
-            named.place().isLocal() ? UndoCommands.Mode.SANDBOX : UndoCommands.Mode.KUBERNETES),
+            named.runtime().options(named.namespace()),
+            named.runtime().isLocal() ? UndoCommands.Mode.SANDBOX : UndoCommands.Mode.KUBERNETES),
         filter);
   }
 
   /**
    * The log of a deployment in a repository.
    *
-   * @param place the user's options that name a sandbox or a Kubernetes cluster, with a space
+   * @param runtime the user's options that name a sandbox or a Kubernetes cluster, with a space
    *     before each
    * @throws CommandException if several deployments are meant, or none
    */
   public static BackupLog of(
-      NamedRepository repository, StoredSets meant, String place, EventFilter filter) {
+      NamedRepository repository, StoredSets meant, String runtime, EventFilter filter) {
     Optional<StoredCluster> cluster = meant.cluster();
     List<StoredSet> sets =
         cluster
@@ -98,7 +98,7 @@ public final class BackupLog {
             .formatted(
                 ShellWord.of(meant.repository()),
                 ShellWord.of(meant.all().getFirst().namespace()),
-                place);
+                runtime);
     String ref = cluster.map(it -> "cluster/" + it.name()).orElseGet(() -> meant.one().name());
     return new BackupLog(
         sets.stream().<LogSource>map(it -> new LogSource.Stored(repository, it)).toList(),

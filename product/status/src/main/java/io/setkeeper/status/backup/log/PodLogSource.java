@@ -63,11 +63,11 @@ record PodLogSource(
           target.ref() + " has no backups",
           "Enable backups (docs/backup/configure.md), or specify a repository: --from REPOSITORY");
     }
-    Optional<BackupDirectory> folder =
-        SetBackups.folder(statefulSet).filter(_ -> target.place().isLocal());
+    Optional<BackupDirectory> directory =
+        SetBackups.directory(statefulSet).filter(_ -> target.runtime().isLocal());
     ClusterRepository theirs = new ClusterRepository(target.kube(), statefulSet);
     String password =
-        folder.isPresent() ? folder.get().open(environment).password() : password(theirs);
+        directory.isPresent() ? directory.get().open(environment).password() : password(theirs);
     Optional<String> unanswered = askPods(LogProtocol.request(query, password), out);
     if (unanswered.isEmpty()) {
       return;
@@ -77,7 +77,7 @@ record PodLogSource(
             .formatted(target.ref(), unanswered.get()));
     try {
       NamedRepository repository =
-          folder.isPresent() ? folder.get().open(environment) : theirs.open(environment);
+          directory.isPresent() ? directory.get().open(environment) : theirs.open(environment);
       StoredSets all = new StoredSets(repository.address().toString(), repository.sets());
       repository.search(
           all.only(Optional.of(target.namespace()), Optional.of(name())).one(), query, out);

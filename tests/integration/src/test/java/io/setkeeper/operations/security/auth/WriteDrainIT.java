@@ -41,13 +41,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Two real mongods, of which one requires a login, hand over to each other under writers. The
- * figures of tests/benchmarks/README.md are from here.
+ * Two real mongods, of which one requires authentication, switch over to each other under writers.
+ * The figures of tests/benchmarks/README.md are from here.
  */
 @Needs(Need.MONGOD)
 class WriteDrainIT {
   private static final String KEY = "TheMembersKnowEachOtherByThis";
-  private static final int HAND_OVERS = 10;
+  private static final int SWITCHOVERS = 10;
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
   private static final MongodAccess BY_KEY =
       new MongodAccess(Optional.of(Credentials.ofMembers(KEY)), Optional.empty());
@@ -83,19 +83,20 @@ class WriteDrainIT {
   }
 
   @Test
-  void aPlainStepDownDoublesWritesAndADrainedOneDoesNot(@TempDir Path folder) throws IOException {
-    Path key = Files.writeString(folder.resolve("key"), KEY);
+  void aPlainStepDownDoublesWritesAndADrainedOneDoesNot(@TempDir Path directory)
+      throws IOException {
+    Path key = Files.writeString(directory.resolve("key"), KEY);
     Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("r--------"));
     try (Server open = Server.start(key, "--transitionToAuth");
         Server strict = Server.start(key, "--auth");
         Mongods mongods = new Mongods(BY_KEY, Timeouts.HERE, HostPort::host, () -> {})) {
       initiate(open, strict);
-      assertThat(mongods.logins(open.address()).mode()).contains(AuthMode.TRANSITION);
-      assertThat(mongods.logins(strict.address()).mode()).contains(AuthMode.REQUIRED);
+      assertThat(mongods.authCommands(open.address()).mode()).contains(AuthMode.TRANSITION);
+      assertThat(mongods.authCommands(strict.address()).mode()).contains(AuthMode.REQUIRED);
 
-      Writer.Result plain = handOvers("plain", open, strict, mongods::stepDown);
+      Writer.Result plain = switchovers("plain", open, strict, mongods::stepDown);
       Writer.Result drained =
-          handOvers("drained", open, strict, at -> mongods.drainAndStepDown(at).outcome());
+          switchovers("drained", open, strict, at -> mongods.drainAndStepDown(at).outcome());
 
       assertThat(plain.failed()).anyMatch(line -> line.contains(" counts "));
       assertThat(drained.failedExceptForUnsignedClusterTimes()).isEmpty();
@@ -119,7 +120,7 @@ class WriteDrainIT {
     first.run("{createUser: 'shop', pwd: 'secret', roles: [{role: 'readWrite', db: 'story'}]}");
   }
 
-  private static Writer.Result handOvers(
+  private static Writer.Result switchovers(
       String name, Server one, Server other, Function<HostPort, Outcome> stepDown) {
     String uri =
         "mongodb://shop:secret@%s,%s/?replicaSet=rs0".formatted(one.address(), other.address());
@@ -128,7 +129,7 @@ class WriteDrainIT {
         Writer.start(
             new ProcessBuilder(
                 Writer.command(CounterMain.class, List.of(), uri, name, Duration.ofMillis(1))))) {
-      for (int i = 0; i < HAND_OVERS; i++) {
+      for (int i = 0; i < SWITCHOVERS; i++) {
         writer.awaitMore(100);
         Server primary = one.isPrimary() ? one : other;
         long start = System.nanoTime();

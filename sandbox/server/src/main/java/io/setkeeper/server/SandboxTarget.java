@@ -10,7 +10,7 @@ import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.ShellWord;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
-import io.setkeeper.remote.cluster.Place;
+import io.setkeeper.remote.cluster.RuntimeTarget;
 import io.setkeeper.remote.cluster.SetCredentials;
 import io.setkeeper.remote.cluster.ShardedCluster;
 import io.setkeeper.remote.cluster.SidecarSecrets;
@@ -28,15 +28,16 @@ import java.util.function.Supplier;
  * @param environment the variables that name the default directory
  * @param database the default database in its connection strings
  */
-public record SandboxPlace(
-    StateDirectory folder, Environment environment, Optional<String> database) implements Place {
+public record SandboxTarget(
+    StateDirectory directory, Environment environment, Optional<String> database)
+    implements RuntimeTarget {
   /** The sandbox, with connection strings that name no database. */
-  public SandboxPlace(StateDirectory folder, Environment environment) {
-    this(folder, environment, Optional.empty());
+  public SandboxTarget(StateDirectory directory, Environment environment) {
+    this(directory, environment, Optional.empty());
   }
 
   @Override
-  public CommandException refusal(ApiException e, String rights) {
+  public CommandException refusal(ApiException e, String permissions) {
     return new CommandException(
         "The sandbox refused: " + e.getMessage(), "Check it: setkeeper status");
   }
@@ -44,12 +45,12 @@ public record SandboxPlace(
   @Override
   public String options(String namespace) {
     return (namespace.equals(Manifests.DEFAULT_NAMESPACE) ? "" : " -n " + namespace)
-        + folder.option(environment);
+        + directory.option(environment);
   }
 
   @Override
   public String kubectlOptions() {
-    return " --kubeconfig " + ShellWord.of(folder.kubeconfig().toString());
+    return " --kubeconfig " + ShellWord.of(directory.kubeconfig().toString());
   }
 
   /**
@@ -58,22 +59,24 @@ public record SandboxPlace(
    */
   @Override
   public MongodAccess access(MongoSet set, Supplier<MongodAccess> given) {
-    if (!set.demandsLogin() && !set.demandsTls()) {
+    if (!set.requiresAuth() && !set.demandsTls()) {
       return MongodAccess.OPEN;
     }
     MongodAccess own = given.get();
     Optional<TlsSettings> tls =
-        set.demandsTls() ? own.tls().or(() -> SandboxTls.of(folder, set)) : Optional.empty();
-    if (!set.demandsLogin()) {
+        set.demandsTls() ? own.tls().or(() -> SandboxTls.of(directory, set)) : Optional.empty();
+    if (!set.requiresAuth()) {
       return new MongodAccess(Optional.empty(), tls);
     }
     if (own.credentials().isPresent()) {
       return new MongodAccess(own.credentials(), tls, own.keyFile());
     }
-    try (Kube kube = ServerProcess.connect(folder, _ -> {})) {
-      SetCredentials login = SetCredentials.of(kube, set);
+    try (Kube kube = ServerProcess.connect(directory, _ -> {})) {
+      SetCredentials credentials = SetCredentials.of(kube, set);
       return new MongodAccess(
-          login.preferred(), tls, login.user().flatMap(_ -> new SidecarSecrets(kube).keyFile(set)));
+          credentials.preferred(),
+          tls,
+          credentials.user().flatMap(_ -> new SidecarSecrets(kube).keyFile(set)));
     }
   }
 
@@ -102,7 +105,7 @@ public record SandboxPlace(
 
   @Override
   public Optional<String> connection(ShardedCluster cluster) {
-    Map<MemberAddress, Integer> proxies = ProxyFile.read(folder.proxies());
+    Map<MemberAddress, Integer> proxies = ProxyFile.read(directory.proxies());
     proxies.keySet().retainAll(ClientUri.routers(cluster));
     return Optional.of(proxies)
         .filter(it -> !it.isEmpty())
@@ -116,7 +119,7 @@ public record SandboxPlace(
 
   /** The ports of these pods' proxies. */
   public Map<MemberAddress, Integer> proxies(MongoSet set, List<String> pods) {
-    Map<MemberAddress, Integer> proxies = new HashMap<>(ProxyFile.read(folder.proxies()));
+    Map<MemberAddress, Integer> proxies = new HashMap<>(ProxyFile.read(directory.proxies()));
     List<String> hosts = pods.stream().map(set::host).toList();
     proxies.keySet().removeIf(member -> !hosts.contains(member.toString()));
     return proxies;
@@ -124,6 +127,6 @@ public record SandboxPlace(
 
   @Override
   public String toString() {
-    return "the sandbox in " + folder.path();
+    return "the sandbox in " + directory.path();
   }
 }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
-import io.setkeeper.glusterfs.provisioner.TaskRunner.Logins;
+import io.setkeeper.glusterfs.provisioner.TaskRunner.SigningKeys;
 import io.setkeeper.testkit.FakeApi;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,15 +17,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The key of a StorageClass that names a Secret. */
-class LoginsTest {
+class SigningKeysTest {
   private static final String TYPE = "kubernetes.io/glusterfs";
 
   private final FakeApi api;
   private final KubernetesClient client;
 
-  LoginsTest(@TempDir Path folder) throws IOException {
+  SigningKeysTest(@TempDir Path directory) throws IOException {
     api = new FakeApi();
-    Config config = Config.fromKubeconfig(Files.readString(api.kubeconfig(folder)));
+    Config config = Config.fromKubeconfig(Files.readString(api.kubeconfig(directory)));
     client = new KubernetesClientBuilder().withConfig(config).build();
   }
 
@@ -39,14 +39,14 @@ class LoginsTest {
   void theEntryKeyWinsOverOtherEntries() throws VolumeFailure {
     secret(TYPE, "{\"a\": \"b25l\", \"key\": \"dHdv\"}");
 
-    assertThat(find()).contains(new Credentials.Key("admin", "two"));
+    assertThat(find()).contains(new ServiceAuth.Key("admin", "two"));
   }
 
   @Test
   void theOnlyEntryMayHaveAnyName() throws VolumeFailure {
     secret(TYPE, "{\"password\": \"b25l\"}");
 
-    assertThat(find()).contains(new Credentials.Key("admin", "one"));
+    assertThat(find()).contains(new ServiceAuth.Key("admin", "one"));
   }
 
   @Test
@@ -83,7 +83,7 @@ class LoginsTest {
             .formatted(type, data));
   }
 
-  private Optional<Credentials.Key> find() throws VolumeFailure {
-    return new Logins(client).find(new Credentials.InSecret("admin", "storage", "heketi"));
+  private Optional<ServiceAuth.Key> find() throws VolumeFailure {
+    return new SigningKeys(client).find(new ServiceAuth.InSecret("admin", "storage", "heketi"));
   }
 }

@@ -11,16 +11,17 @@ import java.util.function.Supplier;
 /**
  * The cluster of a kubeconfig context.
  *
- * @param secrets completes the user's login and TLS settings; empty to take them as they are
+ * @param secrets completes the user's credentials and TLS settings; empty to take them as they are
  */
-public record ClusterPlace(KubeContext context, Optional<SidecarSecrets> secrets) implements Place {
+public record KubernetesTarget(KubeContext context, Optional<SidecarSecrets> secrets)
+    implements RuntimeTarget {
   /** The cluster for a caller that reads no Secrets. */
-  public ClusterPlace(KubeContext context) {
+  public KubernetesTarget(KubeContext context) {
     this(context, Optional.empty());
   }
 
   @Override
-  public CommandException refusal(ApiException e, String rights) {
+  public CommandException refusal(ApiException e, String permissions) {
     return switch (e.code()) {
       case 0 ->
           new CommandException("The API server can't be reached: " + e.getMessage(), target());
@@ -30,7 +31,8 @@ public record ClusterPlace(KubeContext context, Optional<SidecarSecrets> secrets
               "Test them: kubectl get pods");
       // The message names the account, the verb, the resource and the namespace.
       case HttpURLConnection.HTTP_FORBIDDEN ->
-          new CommandException("Not allowed: " + e.getMessage(), "This command needs " + rights);
+          new CommandException(
+              "Not allowed: " + e.getMessage(), "This command needs " + permissions);
       default ->
           new CommandException(
               "The API server refused: %d %s".formatted(e.code(), e.getMessage()), target());

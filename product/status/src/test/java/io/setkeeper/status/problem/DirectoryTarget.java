@@ -4,20 +4,20 @@ import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.MongoSet;
-import io.setkeeper.remote.cluster.Place;
+import io.setkeeper.remote.cluster.RuntimeTarget;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
 /** A place that commands name by a directory, as they name a sandbox. */
-public record FolderPlace(boolean isLocal) implements Place {
-  public FolderPlace() {
+public record DirectoryTarget(boolean isLocal) implements RuntimeTarget {
+  public DirectoryTarget() {
     this(true);
   }
 
   @Override
-  public CommandException refusal(ApiException e, String rights) {
-    return new CommandException("Refused: " + e.code(), rights);
+  public CommandException refusal(ApiException e, String permissions) {
+    return new CommandException("Refused: " + e.code(), permissions);
   }
 
   @Override

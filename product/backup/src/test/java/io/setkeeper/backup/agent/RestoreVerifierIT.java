@@ -45,14 +45,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Copies with a short oplog, and their proof. */
+/** Base backups with a short oplog, and their restore test. */
 @Needs({Need.MONGOD, Need.RESTIC})
 @Timeout(300)
-class ProofIT {
+class RestoreVerifierIT {
   private static final long MEGABYTE = 1024 * 1024;
   private static final String HOLD = "holdStableTimestampAtSpecificTimestamp";
 
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   private BaseBackup saveShort(BackedUpMongod set, Path files) throws Exception {
     OpTime at = set.copyTo(files);
@@ -60,17 +60,17 @@ class ProofIT {
     return set.repository().save(files, BackedUpMongod.SET, at, Optional.empty());
   }
 
-  private String prove(BackedUpMongod set, BaseBackup copy, Path files) throws Exception {
+  private String verify(BackedUpMongod set, BaseBackup copy, Path files) throws Exception {
     BackupCatalog catalog = new BackupCatalog(_ -> {});
     catalog.begin(set.repository().list(), Optional.of(BackedUpMongod.SET));
     new RestoreVerifier(
             Need.MONGOD.program(),
             set.repository(),
             catalog,
-            folder.resolve("proof"),
-            folder.toFile()::getTotalSpace)
-        .prove(copy, files);
-    return catalog.backups().lastProof().orElseThrow().fault();
+            directory.resolve("proof"),
+            directory.toFile()::getTotalSpace)
+        .verify(copy, files);
+    return catalog.backups().lastRestoreTest().orElseThrow().fault();
   }
 
   /** Leaves 30 MB in the oplog, and nothing in the data. */
@@ -88,9 +88,9 @@ class ProofIT {
   @Test
   @Tag("long")
   void neitherACopyNorARestoredVolumeKeepsTheOplogAndTheSpaceIsKnownBefore() throws Exception {
-    Path files = folder.resolve("copy");
-    Path volume = folder.resolve("volume");
-    try (BackedUpMongod set = new BackedUpMongod(folder)) {
+    Path files = directory.resolve("copy");
+    Path volume = directory.resolve("volume");
+    try (BackedUpMongod set = new BackedUpMongod(directory)) {
       var _ = churn(set);
       BaseBackup copy = saveShort(set, files);
       long bytes = DiskSpace.used(files);
@@ -103,14 +103,14 @@ class ProofIT {
       Backups backups = repository.list();
       assertThat(repository.contents().recordedSizes(Set.of(copy.id())))
           .containsEntry(copy.id(), bytes);
-      assertThat(RestoreSpace.obstacle(repository, backups, bytes + 240 * MEGABYTE, folder))
+      assertThat(RestoreSpace.obstacle(repository, backups, bytes + 240 * MEGABYTE, directory))
           .isEmpty();
       assertThat(
-              RestoreSpace.obstacle(repository, backups, bytes + 225 * MEGABYTE, folder)
+              RestoreSpace.obstacle(repository, backups, bytes + 225 * MEGABYTE, directory)
                   .orElseThrow())
           .contains("(31 MB of it for the oplog), and a member's volume has");
       FetchedBackup parts =
-          new FetchedBackup(repository, backups.plans(last.seconds()).getFirst(), folder);
+          new FetchedBackup(repository, backups.plans(last.seconds()).getFirst(), directory);
       DiskSpace small = new DiskSpace(files, OptionalLong.of(400 * MEGABYTE), false);
       assertThatThrownBy(() -> RestoreSpace.check(parts, small, files, files))
           .hasMessageContaining("31 MB for the oplog since");
@@ -125,9 +125,10 @@ class ProofIT {
 
   @Test
   @Tag("long")
-  void preparedTransactionsAnIndexBuildAndExpiredPreImagesLeaveTheProofGreen() throws Exception {
-    Path files = folder.resolve("second");
-    try (BackedUpMongod set = new BackedUpMongod(folder)) {
+  void preparedTransactionsAnIndexBuildAndExpiredPreImagesLeaveTheRestoreTestGreen()
+      throws Exception {
+    Path files = directory.resolve("second");
+    try (BackedUpMongod set = new BackedUpMongod(directory)) {
       MongoDatabase shop = set.client().getDatabase("shop");
       MongoDatabase admin = set.client().getDatabase("admin");
       run(shop, "{create: 'carts', changeStreamPreAndPostImages: {enabled: true}}");
@@ -144,7 +145,7 @@ class ProofIT {
               () -> run(shop, "{createIndexes: 'items', indexes: [{key: {name: 1}, name: 'n'}]}"));
       Awaitility.await().until(() -> count(set, "system.indexBuilds") == 1);
       var _ = set.insert("shop", "ticks", "{}");
-      BaseBackup first = saveShort(set, folder.resolve("first"));
+      BaseBackup first = saveShort(set, directory.resolve("first"));
 
       run(admin, "{configureFailPoint: 'hangAfterIndexBuildFirstDrain', mode: 'off'}");
       commit.run();
@@ -160,19 +161,19 @@ class ProofIT {
       BaseBackup second = saveShort(set, files);
       set.archive(first.at(), second.at());
 
-      assertThat(prove(set, second, files)).isEmpty();
+      assertThat(verify(set, second, files)).isEmpty();
       assertThat(files).isEmptyDirectory();
-      set.restore(second.at(), folder.resolve("volume"));
-      assertThat(BackedUpMongod.orders(folder.resolve("volume")))
+      set.restore(second.at(), directory.resolve("volume"));
+      assertThat(BackedUpMongod.orders(directory.resolve("volume")))
           .containsExactlyInAnyOrder("plain", "committed later");
     }
   }
 
   @Test
   @Tag("long")
-  void aCopyOfFormat1WithItsWholeOplogAndWithoutASizeIsProved() throws Exception {
-    Path files = folder.resolve("second");
-    try (BackedUpMongod set = new BackedUpMongod(folder)) {
+  void aBackupOfFormat1WithItsWholeOplogAndWithoutASizeIsVerified() throws Exception {
+    Path files = directory.resolve("second");
+    try (BackedUpMongod set = new BackedUpMongod(directory)) {
       BaseBackup first = set.saveCopy();
       Contents contents = set.repository().contents();
       set.forgetSizes(contents.recordedSizes(Set.of(first.id())).values());
@@ -182,25 +183,25 @@ class ProofIT {
       BaseBackup second = saveShort(set, files);
       set.archive(first.at(), second.at());
 
-      assertThat(prove(set, second, files)).isEmpty();
+      assertThat(verify(set, second, files)).isEmpty();
     }
   }
 
   @Test
   @Tag("long")
-  void thePodOfASnapshotSavesAShortOplogAndProvesItOnItsVolume() throws Exception {
-    Path volume = folder.resolve("snapshot");
-    try (BackedUpMongod set = new BackedUpMongod(folder)) {
+  void thePodOfASnapshotSavesAShortOplogAndVerifiesItOnItsVolume() throws Exception {
+    Path volume = directory.resolve("snapshot");
+    try (BackedUpMongod set = new BackedUpMongod(directory)) {
       BaseBackup first = set.saveCopy();
       var _ = churn(set);
       OpTime at = set.copyTo(volume);
       set.archive(first.at(), at);
 
       new SnapshotJob(BackedUpMongod.SET, at, Optional.empty(), 1024 * MEGABYTE)
-          .run(set.settings(volume), folder.resolve("work"));
+          .run(set.settings(volume), directory.resolve("work"));
 
       Backups backups = set.repository().list();
-      assertThat(backups.lastProof().orElseThrow().fault()).isEmpty();
+      assertThat(backups.lastRestoreTest().orElseThrow().fault()).isEmpty();
       long bytes =
           SegmentParts.bytes(set.repository().contents().files(backups.copies().getLast().id()));
       assertThat(bytes < 15 * MEGABYTE).as("%d bytes", bytes).isEqualTo(isTrimmed());
@@ -208,9 +209,9 @@ class ProofIT {
   }
 
   @Test
-  void aWriteThatTheOplogLacksFailsTheProof() throws Exception {
-    Path files = folder.resolve("second");
-    try (BackedUpMongod set = new BackedUpMongod(folder)) {
+  void aWriteThatTheOplogLacksFailsTheRestoreTest() throws Exception {
+    Path files = directory.resolve("second");
+    try (BackedUpMongod set = new BackedUpMongod(directory)) {
       var _ = set.insert("shop", "orders", "{_id: 'one'}");
       BaseBackup first = set.saveCopy();
       var _ = set.insert("shop", "ticks", "{}");
@@ -218,16 +219,16 @@ class ProofIT {
       set.archive(first.at(), second.at());
       BackedUpMongod.dropOrders(files);
 
-      assertThat(prove(set, second, files)).isEqualTo("shop.orders differ");
+      assertThat(verify(set, second, files)).isEqualTo("shop.orders differ");
     }
   }
 
   @Test
   @Tag("long")
   void writesAfterTheCheckpointSurviveTheTrimEvenInTheMiddleOfATransaction() throws Exception {
-    Path files = folder.resolve("copy");
-    Path volume = folder.resolve("volume");
-    try (BackedUpMongod set = new BackedUpMongod(folder)) {
+    Path files = directory.resolve("copy");
+    Path volume = directory.resolve("volume");
+    try (BackedUpMongod set = new BackedUpMongod(directory)) {
       MongoDatabase admin = set.client().getDatabase("admin");
       MongoCollection<Document> orders =
           set.client()
@@ -267,15 +268,15 @@ class ProofIT {
   }
 
   @Test
-  void aStretchThatWasReplacedWhileTheCopyWasFetchedIsReadFromItsSuccessor() throws Exception {
-    try (BackedUpMongod set = new BackedUpMongod(folder)) {
+  void aSegmentThatWasReplacedWhileTheBackupWasFetchedIsReadFromItsSuccessor() throws Exception {
+    try (BackedUpMongod set = new BackedUpMongod(directory)) {
       BaseBackup copy = set.saveCopy();
       OpTime wanted = set.insert("shop", "orders", "{_id: 'wanted'}");
       set.archive(copy.at(), wanted);
       RecoveryPlan plan = set.repository().list().plan(copy, Limit.at(wanted)).orElseThrow();
-      FetchedBackup parts = new FetchedBackup(set.repository(), plan, folder.resolve("oplog"));
+      FetchedBackup parts = new FetchedBackup(set.repository(), plan, directory.resolve("oplog"));
       set.archive(copy.at(), set.insert("shop", "ticks", "{}"));
-      set.repository().delete(List.of(plan.stretches().getLast().id()));
+      set.repository().delete(List.of(plan.segments().getLast().id()));
 
       assertThat(parts.read(copy.at(), _ -> {})).isEqualTo(wanted);
     }
@@ -283,33 +284,33 @@ class ProofIT {
 
   @Test
   @Tag("long")
-  void laterProofsFailForAsLongAsDamageBlocksSecondsThatAreOffered() throws Exception {
-    try (BackedUpMongod set = new BackedUpMongod(folder)) {
+  void laterRestoreTestsFailForAsLongAsDamageBlocksSecondsThatAreOffered() throws Exception {
+    try (BackedUpMongod set = new BackedUpMongod(directory)) {
       BaseBackup first = set.saveCopy();
 
       set.archive(first.at(), first.at());
-      ArchiveDamage damage = new ArchiveDamage(folder.resolve("repository"));
+      ArchiveDamage damage = new ArchiveDamage(directory.resolve("repository"));
       Files.writeString(damage.repository().resolve("password"), "secret");
       var _ = damage.changeOneByteOfACopy();
       ArchiveDamage.Change inOplog = damage.changeOneByte();
-      assertThat(nextProof(set)).isNotEmpty();
+      assertThat(nextRestoreTest(set)).isNotEmpty();
 
-      assertThat(nextProof(set)).startsWith("the archived oplog").endsWith("is identical");
+      assertThat(nextRestoreTest(set)).startsWith("the archived oplog").endsWith("is identical");
 
       inOplog.flip();
-      assertThat(nextProof(set)).startsWith("the base backup of " + first.at().words());
+      assertThat(nextRestoreTest(set)).startsWith("the base backup of " + first.at().words());
 
       set.repository().delete(List.of(first.id()));
-      assertThat(nextProof(set)).isEmpty();
+      assertThat(nextRestoreTest(set)).isEmpty();
     }
   }
 
-  private String nextProof(BackedUpMongod set) throws Exception {
-    Path files = folder.resolve("next");
+  private String nextRestoreTest(BackedUpMongod set) throws Exception {
+    Path files = directory.resolve("next");
     var _ = set.insert("shop", "ticks", "{}");
     BaseBackup copy = saveShort(set, files);
     set.archive(set.repository().list().archived(BackedUpMongod.SET).orElseThrow(), copy.at());
-    return prove(set, copy, files);
+    return verify(set, copy, files);
   }
 
   private static void holdCheckpoint(MongoDatabase admin, BsonTimestamp at) {
@@ -320,7 +321,7 @@ class ProofIT {
                 .append("data", new Document("timestamp", at)));
   }
 
-  /** Copies of 5.0 keep their oplog. */
+  /** Base backups of 5.0 keep their oplog. */
   private static boolean isTrimmed() {
     return Versions.release(Need.MONGOD.program()).orElseThrow().isSince(6, 0);
   }

@@ -23,8 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The CLI on a set in a cluster: its proxies, the kubectl plugin, and its refusals. */
 @Tag("long")
-class VerbsIT {
-  private static final List<List<String>> VERBS =
+class CommandsIT {
+  private static final List<List<String>> COMMANDS =
       List.of(
           List.of("status"),
           List.of("explain"),
@@ -46,7 +46,7 @@ class VerbsIT {
   @Test
   void aDriverAtTheProxiesLosesNothingWhileThePrimaryIsDeletedAndTheSetIsScaled() throws Exception {
     try (Writer writer = Route.throughConnect(set).startWriter("proxies")) {
-      set.deleteAndAwaitAnew(set.primary());
+      set.deleteAndAwaitRecreation(set.primary());
       writer.awaitMore(20);
       scale(5);
       writer.awaitMore(20);
@@ -79,20 +79,20 @@ class VerbsIT {
   }
 
   @Test
-  void anotherNamespaceIsRefusedByEveryVerb() {
-    for (List<String> verb : VERBS) {
-      refused(Target.cli(set.target().kubeconfig(), "nowhere").run(verb), "nowhere");
+  void anotherNamespaceIsRefusedByAllCommands() {
+    for (List<String> command : COMMANDS) {
+      refused(Target.cli(set.target().kubeconfig(), "nowhere").run(command), "nowhere");
     }
   }
 
   @Test
   @Tag("cluster")
-  @ClusterNeeds(ClusterNeeds.Thing.RIGHTS)
-  void aUserWithoutRightsSeesWhichAreMissingAndNothingIsChanged(@TempDir Path folder)
+  @ClusterNeeds(ClusterNeeds.Thing.PERMISSIONS)
+  void aUserWithoutPermissionsIsToldWhichAreMissingAndNothingIsChanged(@TempDir Path directory)
       throws IOException {
-    Cli stranger = Target.cli(Stranger.kubeconfig(set, folder), set.namespace());
-    for (List<String> verb : VERBS) {
-      refused(stranger.run(verb), "Not allowed", Stranger.account(set));
+    Cli stranger = Target.cli(Stranger.kubeconfig(set, directory), set.namespace());
+    for (List<String> command : COMMANDS) {
+      refused(stranger.run(command), "Not allowed", Stranger.account(set));
     }
     assertThat(set.statefulSet().get().getSpec().getReplicas()).isEqualTo(3);
   }

@@ -19,11 +19,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The handover of the primary role to another member: replSetStepDown, replSetStepUp,
+ * The transfer of the primary role to another member: replSetStepDown, replSetStepUp,
  * replSetFreeze, and the step-down at shutdown.
  */
-record Handover(Member member) {
-  private static final Logger LOG = LoggerFactory.getLogger(Handover.class);
+record Switchover(Member member) {
+  private static final Logger LOG = LoggerFactory.getLogger(Switchover.class);
   private static final Duration ELECTION = Duration.ofSeconds(5);
   private static final Duration PAUSE = Duration.ofMillis(20);
 
@@ -35,14 +35,14 @@ record Handover(Member member) {
   }
 
   private Document stepDown(StepDown.Begin begin) throws InterruptedException {
-    if (!member.handover().tryLock()) {
+    if (!member.switchover().tryLock()) {
       return member.refuse(
           MongoError.CONFLICTING_OPERATION_IN_PROGRESS,
           "This node is already in the process of stepping down");
     }
     try {
       var until = Instant.now().plus(begin.period());
-      if (handOver(begin.catchUp(), until)) {
+      if (switchOver(begin.catchUp(), until)) {
         return Replies.ok();
       }
       if (begin.force() && member.raft().isPresent()) {
@@ -53,7 +53,7 @@ record Handover(Member member) {
       }
       return member.refuse(StepDown.noneCaughtUp(Instant.now()));
     } finally {
-      member.handover().unlock();
+      member.switchover().unlock();
     }
   }
 
@@ -65,11 +65,11 @@ record Handover(Member member) {
     if (member.saved().filter(saved -> saved.config().members().size() > 1).isEmpty()) {
       return;
     }
-    member.handover().lockInterruptibly();
+    member.switchover().lockInterruptibly();
     try {
-      var _ = handOver(Duration.ZERO, Instant.MAX);
+      var _ = switchOver(Duration.ZERO, Instant.MAX);
     } finally {
-      member.handover().unlock();
+      member.switchover().unlock();
     }
   }
 
@@ -78,17 +78,17 @@ record Handover(Member member) {
    * in time. If the process is shutting down, the shutdown timeout sets that time. Returns true at
    * once if this member is no longer primary.
    */
-  private boolean handOver(Duration timeout, Instant restUntil) throws InterruptedException {
+  private boolean switchOver(Duration timeout, Instant restUntil) throws InterruptedException {
     var raft = member.raft();
     if (raft.isEmpty()) {
       return false;
     }
-    member.handingOver(true);
+    member.switchingOver(true);
     try {
       var end = Instant.now().plus(timeout);
       do {
         if (raft.get().role() != RaftNode.Role.LEADER) {
-          return true; // another handover came first, or another member was elected
+          return true; // another switchover came first, or another member was elected
         }
         var successor = successor(raft.get());
         if (successor.isPresent() && requestStepUp(successor.get())) {
@@ -99,7 +99,7 @@ record Handover(Member member) {
       } while (Instant.now().isBefore(member.departure().by().orElse(end)));
       return false;
     } finally {
-      member.handingOver(false);
+      member.switchingOver(false);
     }
   }
 

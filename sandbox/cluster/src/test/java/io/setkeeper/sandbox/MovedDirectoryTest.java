@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.node.ObjectNode;
 
 /** State directories that were moved, copied or restored elsewhere. */
-class MovedFolderTest {
+class MovedDirectoryTest {
   private static final String POD =
       """
       apiVersion: v1
@@ -29,7 +29,7 @@ class MovedFolderTest {
         containers: [{name: db, image: db}]
         volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
       """;
-  private static final String CLAIM =
+  private static final String PVC =
       """
       apiVersion: v1
       kind: PersistentVolumeClaim
@@ -38,17 +38,17 @@ class MovedFolderTest {
       """;
   private static final String FILE = "volumes/default/data/file";
 
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
   private Path first = Path.of("");
   private Path second = Path.of("");
 
   /** Leaves a closed sandbox whose only volume has a file. */
   @BeforeEach
   void fillAVolume() throws IOException {
-    first = folder.resolve("first");
-    second = folder.resolve("second");
+    first = directory.resolve("first");
+    second = directory.resolve("second");
     try (Sandbox sandbox = start(first)) {
-      sandbox.store().create(Kinds.PERSISTENT_VOLUME_CLAIM, Yaml.parse(CLAIM));
+      sandbox.store().create(Kinds.PERSISTENT_VOLUME_CLAIM, Yaml.parse(PVC));
       await().atMost(Duration.ofSeconds(30)).until(() -> volumes(sandbox.store()).size() == 1);
       Files.writeString(first.resolve(FILE), "kept");
     }
@@ -119,8 +119,8 @@ class MovedFolderTest {
   }
 
   @Test
-  void aFolderThatAUserHasNamedStays() throws IOException {
-    Path own = folder.resolve("volumes/mine/data");
+  void aDirectoryThatAUserHasNamedStays() throws IOException {
+    Path own = directory.resolve("volumes/mine/data");
     try (Sandbox sandbox = start(first)) {
       ObjectNode volume = volumes(sandbox.store()).getFirst();
       ObjectNode byHand = Json.object();

@@ -9,7 +9,7 @@ import java.util.Map;
  *
  * @param size in GiB
  */
-record VolumeRequest(
+record ProvisionRequest(
     String name,
     int size,
     int gid,

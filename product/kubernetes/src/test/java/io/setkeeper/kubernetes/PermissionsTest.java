@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests of what is known and reported when RBAC refuses a request. */
-class RightsTest {
+class PermissionsTest {
   private static final SetScope SCOPE =
       new SetScope("default", "mongo", Map.of(), "mongo", "cluster.local", 27017);
 
@@ -65,11 +65,11 @@ class RightsTest {
   @AutoClose private final KubernetesClient client = ReadingProgram.client(api);
 
   @Test
-  void withAllRightsEverythingIsKnown() {
+  void withAllPermissionsEverythingIsKnown() {
     ClusterView view = new ClusterReader(client, SCOPE).read();
     assertThat(view.statefulSet()).isInstanceOf(StatefulSetView.Known.class);
     assertThat(view.pods()).extracting(Pod::zone).containsOnly(Optional.of("b"));
-    assertThat(view.claims()).isEmpty();
+    assertThat(view.pvcs()).isEmpty();
     assertThat(view.record()).isEqualTo(new PersistedState.None());
     assertThat(view.lease()).isEqualTo(new LeaseView.Free());
   }
@@ -110,10 +110,10 @@ class RightsTest {
   }
 
   @Test
-  void withoutTheRightToListClaimsOnlyTheClaimsAreMissing() {
+  void withoutThePermissionToListPvcsOnlyThePvcsAreMissing() {
     api.forbidding("list persistentvolumeclaims");
     ClusterView view = new ClusterReader(client, SCOPE).read();
-    assertThat(view.claims()).containsExactly(Pvc.unlisted(NOT_LISTED));
+    assertThat(view.pvcs()).containsExactly(Pvc.unlisted(NOT_LISTED));
     assertThat(view.statefulSet()).isInstanceOf(StatefulSetView.Known.class);
     assertThat(view.pods()).hasSize(2);
   }

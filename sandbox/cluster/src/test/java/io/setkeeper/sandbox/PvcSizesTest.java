@@ -16,8 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The changes of a PVC's size that the API server takes. */
-class ClaimSizesTest {
-  private static ObjectNode claim(ObjectStore store, boolean mayGrow) {
+class PvcSizesTest {
+  private static ObjectNode pvc(ObjectStore store, boolean mayGrow) {
     store.create(Kinds.NAMESPACE, Yaml.parse("metadata: {name: shop}"));
     store.create(
         Kinds.STORAGE_CLASS,
@@ -36,32 +36,32 @@ class ClaimSizesTest {
             """));
   }
 
-  private static void resize(ObjectStore store, ObjectNode claim, String size) {
-    ObjectNode changed = claim.deepCopy();
+  private static void resize(ObjectStore store, ObjectNode pvc, String size) {
+    ObjectNode changed = pvc.deepCopy();
     Json.with(changed, "spec", "resources", "requests").put("storage", size);
     store.replace(Kinds.PERSISTENT_VOLUME_CLAIM, changed, Part.MAIN, Mode.DRY_RUN);
   }
 
-  private static ObjectStore open(Path folder) {
+  private static ObjectStore open(Path directory) {
     return ObjectStore.open(
-        folder, Kinds.all(), new ClusterAdmission("127.3.4"), Clock.systemUTC());
+        directory, Kinds.all(), new ClusterAdmission("127.3.4"), Clock.systemUTC());
   }
 
   @Test
-  void aClaimGrowsIfItsClassAllowsThatAndNeverShrinks(@TempDir Path folder) {
-    try (ObjectStore store = open(folder)) {
-      ObjectNode claim = claim(store, true);
-      assertThatCode(() -> resize(store, claim, "2Gi")).doesNotThrowAnyException();
-      assertThatThrownBy(() -> resize(store, claim, "900Mi"))
+  void aPvcGrowsIfItsClassAllowsThatAndNeverShrinks(@TempDir Path directory) {
+    try (ObjectStore store = open(directory)) {
+      ObjectNode pvc = pvc(store, true);
+      assertThatCode(() -> resize(store, pvc, "2Gi")).doesNotThrowAnyException();
+      assertThatThrownBy(() -> resize(store, pvc, "900Mi"))
           .hasMessageContaining("can not be less than previous value");
     }
   }
 
   @Test
-  void otherwiseItKeepsItsSize(@TempDir Path folder) {
-    try (ObjectStore store = open(folder)) {
-      ObjectNode claim = claim(store, false);
-      assertThatThrownBy(() -> resize(store, claim, "2Gi"))
+  void otherwiseItKeepsItsSize(@TempDir Path directory) {
+    try (ObjectStore store = open(directory)) {
+      ObjectNode pvc = pvc(store, false);
+      assertThatThrownBy(() -> resize(store, pvc, "2Gi"))
           .hasMessageContaining("must support resize");
     }
   }

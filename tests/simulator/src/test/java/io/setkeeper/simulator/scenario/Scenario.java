@@ -29,7 +29,7 @@ import java.util.function.BooleanSupplier;
  * A scripted scenario in a simulated cluster. It always runs in the same way, and keeps all
  * decisions and outcomes.
  */
-final class Story implements SidecarObserver, Observer {
+final class Scenario implements SidecarObserver, Observer {
   private static final long TIMEOUT = 120_000;
 
   private final SimulatedCluster cluster;
@@ -39,17 +39,17 @@ final class Story implements SidecarObserver, Observer {
   private int initiations;
   private int forced;
 
-  Story(SimulationSettings settings) {
+  Scenario(SimulationSettings settings) {
     this.cluster = new SimulatedCluster(settings, new SeededRandom(7), Trace.silent());
     cluster.observe(this);
     cluster.mongods().observe(this);
   }
 
   /** Creates a cluster whose set is already whole. */
-  static Story ofAWholeSet(SimulationSettings settings) {
-    Story story = new Story(settings);
-    story.untilWhole();
-    return story;
+  static Scenario ofAWholeSet(SimulationSettings settings) {
+    Scenario scenario = new Scenario(settings);
+    scenario.untilWhole();
+    return scenario;
   }
 
   SimulatedCluster cluster() {

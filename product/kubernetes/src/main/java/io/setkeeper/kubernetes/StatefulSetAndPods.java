@@ -10,14 +10,14 @@ import java.util.List;
 import java.util.Optional;
 
 /** A StatefulSet and its pods, read once with the sidecar's permissions. */
-public record SetObjects(StatefulSetObject statefulSet, List<PodObject> pods) {
+public record StatefulSetAndPods(StatefulSetObject statefulSet, List<PodObject> pods) {
   /**
    * Reads them; empty if the StatefulSet does not exist.
    *
    * @throws IOException if a request fails; the message has the remedy
    */
-  public static Optional<SetObjects> read(KubernetesClient client, String namespace, String name)
-      throws IOException {
+  public static Optional<StatefulSetAndPods> read(
+      KubernetesClient client, String namespace, String name) throws IOException {
     NamespacedApi api = new NamespacedApi(client, namespace);
     try {
       Optional<StatefulSetObject> set =
@@ -27,7 +27,7 @@ public record SetObjects(StatefulSetObject statefulSet, List<PodObject> pods) {
       }
       Selection pods = Selection.pods(name, set.get().selector());
       return Optional.of(
-          new SetObjects(set.get(), api.list(pods).stream().map(PodObject::new).toList()));
+          new StatefulSetAndPods(set.get(), api.list(pods).stream().map(PodObject::new).toList()));
     } catch (ApiException e) {
       throw new IOException(e.getMessage(), e);
     }

@@ -20,7 +20,7 @@ import tools.jackson.databind.node.MissingNode;
 
 /** The end of a primary, announced or not. The mongod's preStop hook calls its sidecar. */
 @Tag("releases")
-class HandOverIT {
+class SwitchoverIT {
   private static final String HOOK =
       """
               lifecycle:
@@ -29,7 +29,7 @@ class HandOverIT {
       """;
 
   @RegisterExtension
-  private static final TestSet set = TestSet.inSandbox().files(HandOverIT::withTheHook).build();
+  private static final TestSet set = TestSet.inSandbox().files(SwitchoverIT::withTheHook).build();
 
   private static final Cli setkeeper = set.cli();
 
@@ -75,10 +75,10 @@ class HandOverIT {
   }
 
   /** The recipe's files with the hook, and with a grace period that is long enough for it. */
-  private static Path withTheHook(Path folder) {
+  private static Path withTheHook(Path directory) {
     return Manifests.copy(
         Manifests.RECIPE,
-        folder.resolve("manifests"),
+        directory.resolve("manifests"),
         text -> {
           if (!text.contains("kind: StatefulSet")) {
             return text;

@@ -24,12 +24,13 @@ import org.junit.jupiter.api.io.TempDir;
 /** The tests of sidecars without permissions, on clusters that enforce RBAC. */
 @Tag("cluster")
 @Tag("long")
-@ClusterNeeds(ClusterNeeds.Thing.RIGHTS)
-class RightsIT {
+@ClusterNeeds(ClusterNeeds.Thing.PERMISSIONS)
+class PermissionsIT {
   @Test
-  void withoutTheRoleNoSetIsInitiatedAndWithItTheSetForms(@TempDir Path folder) throws Exception {
+  void withoutTheRoleNoSetIsInitiatedAndWithItTheSetForms(@TempDir Path directory)
+      throws Exception {
     Target target = Target.fromProperties();
-    Path recipe = Manifests.modernized(target, "rights", folder);
+    Path recipe = Manifests.modernized(target, "rights", directory);
     Optional<Audit> audit = target.node().map(node -> Audit.begin(node, "rights"));
     try (TestSet set = TestSet.in(target, "rights", "mongo")) {
       List<HasMetadata> objects = Manifests.read(set.client(), recipe);
@@ -51,14 +52,14 @@ class RightsIT {
   }
 
   /**
-   * Checks in the audit log that the sidecars use every right of their Role. {@code RightsTest} in
-   * the module kubernetes shows what a sidecar does without each right.
+   * Checks in the audit log that the sidecars use every right of their Role. {@code
+   * PermissionsTest} in the module kubernetes shows what a sidecar does without each right.
    */
   @Test
   @ClusterNeeds(ClusterNeeds.Thing.NODE)
-  void everyVerbOfTheRoleIsAskedFor(@TempDir Path folder) throws Exception {
+  void everyPermissionOfTheRoleIsAskedFor(@TempDir Path directory) throws Exception {
     Target target = Target.fromProperties();
-    Path recipe = Manifests.modernized(target, "verbs", folder);
+    Path recipe = Manifests.modernized(target, "verbs", directory);
     Audit audit = Audit.begin(target.node().orElseThrow(), "verbs");
     try (TestSet set = TestSet.in(target, "verbs", "mongo")) {
       List<HasMetadata> objects = Manifests.read(set.client(), recipe);

@@ -8,16 +8,16 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * The place where a replica set runs: a {@link ClusterPlace}, or a sandbox. Its {@code toString}
- * names it for a person.
+ * The place where a replica set runs: a {@link KubernetesTarget}, or a sandbox. Its {@code
+ * toString} names it for a person.
  */
-public interface Place {
+public interface RuntimeTarget {
   /**
    * The refusal for the user after an error of the API server.
    *
-   * @param rights the permissions that the command needs
+   * @param permissions the permissions that the command needs
    */
-  CommandException refusal(ApiException e, String rights);
+  CommandException refusal(ApiException e, String permissions);
 
   /** The options that name this place and a namespace for setkeeper, with a space before each. */
   String options(String namespace);
@@ -26,7 +26,7 @@ public interface Place {
   String kubectlOptions();
 
   /**
-   * The login and TLS settings for the mongods of a set.
+   * The credentials and TLS settings for the mongods of a set.
    *
    * @param given the user's settings; they are read only if they are needed
    */

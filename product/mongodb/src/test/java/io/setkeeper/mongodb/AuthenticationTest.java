@@ -23,15 +23,17 @@ import org.assertj.core.api.InstanceOfAssertFactories;
 import org.bson.BsonDocument;
 import org.junit.jupiter.api.Test;
 
-/** Tests of logins over a real socket, and of the access to a mongod that has no user yet. */
-class LoginTest {
+/**
+ * Tests of authentication over a real socket, and of the access to a mongod that has no user yet.
+ */
+class AuthenticationTest {
   private static final String PASSWORD = "correct horse";
   private static final ReplicaSetConfig ALONE =
       ReplicaSetConfig.initial(
           "rs0", List.of(Member.voter(0, HostPort.parse("mongo-0.mongo:27017"))));
 
   @Test
-  void aMemberIsProbedWithTheLogin() {
+  void aMemberIsProbedWithTheCredentials() {
     try (FakeMongod mongod =
             FakeMongod.start(new KeyfileMongod(false).initiated().user("keeper", PASSWORD));
         Mongods mongods = mongods("keeper", PASSWORD)) {
@@ -40,12 +42,12 @@ class LoginTest {
     }
   }
 
-  /** On a busy node, a login may take longer than any command. */
+  /** On a busy node, authentication may take longer than any command. */
   @Test
-  void aSlowLoginIsWaitedForAndNotBegunAnewWithEachQuestion() {
+  void aSlowAuthenticationIsAwaitedAndNotRestartedWithEachCommand() {
     KeyfileMongod keyfile = new KeyfileMongod(false).initiated().user("keeper", PASSWORD);
-    CountDownLatch goesOn = new CountDownLatch(1);
-    AtomicInteger logins = new AtomicInteger();
+    CountDownLatch resume = new CountDownLatch(1);
+    AtomicInteger authentications = new AtomicInteger();
     Timeouts little = new Timeouts(Duration.ofSeconds(5), Duration.ofMillis(500));
     try (FakeMongod mongod =
             FakeMongod.start(
@@ -53,8 +55,8 @@ class LoginTest {
                   FakeMongod.Conversation conversation = keyfile.greet(client);
                   return command -> {
                     if (command.containsKey("saslStart")) {
-                      logins.incrementAndGet();
-                      await().atMost(1, MINUTES).until(() -> goesOn.getCount() == 0);
+                      authentications.incrementAndGet();
+                      await().atMost(1, MINUTES).until(() -> resume.getCount() == 0);
                     }
                     return conversation.answer(command);
                   };
@@ -64,9 +66,9 @@ class LoginTest {
       for (int question = 0; question < 3; question++) {
         assertThat(mongods.ask(mongod.address())).isInstanceOf(Mongod.Unknown.class);
       }
-      goesOn.countDown();
+      resume.countDown();
       assertThat(mongod.askedBy(mongods)).isInstanceOf(Mongod.InSet.class);
-      assertThat(logins).hasValue(1);
+      assertThat(authentications).hasValue(1);
     }
   }
 
@@ -86,25 +88,26 @@ class LoginTest {
   }
 
   /**
-   * Each failed login is a line in mongod's log, and may be an alarm of the people who watch it.
+   * Each failed authentication is a line in mongod's log, and may be an alarm of the people who
+   * watch it.
    */
   @Test
-  void aRefusedLoginIsNotRepeatedWithEachQuestion() {
+  void refusedCredentialsAreNotRetriedWithEachCommand() {
     KeyfileMongod keyfile = new KeyfileMongod(false).initiated().user("keeper", PASSWORD);
     try (FakeMongod mongod = FakeMongod.start(keyfile);
         Mongods mongods = mongods("keeper", "battery staple")) {
-      await().atMost(1, MINUTES).until(() -> isAskedWithoutLogin(mongod, mongods));
-      assertThat(mongods.loginRefusal(mongod.address())).isPresent();
+      await().atMost(1, MINUTES).until(() -> isAskedWithoutCredentials(mongod, mongods));
+      assertThat(mongods.authRefusal(mongod.address())).isPresent();
     }
   }
 
-  private static boolean isAskedWithoutLogin(FakeMongod mongod, Mongods mongods) {
-    long before = logins(mongod);
+  private static boolean isAskedWithoutCredentials(FakeMongod mongod, Mongods mongods) {
+    long before = authentications(mongod);
     assertWhyUnknown(mongod, mongods).contains("rejects the credentials");
-    return before > 0 && logins(mongod) == before;
+    return before > 0 && authentications(mongod) == before;
   }
 
-  private static long logins(FakeMongod mongod) {
+  private static long authentications(FakeMongod mongod) {
     return mongod.asked().stream().filter(c -> c.containsKey("saslStart")).count();
   }
 
@@ -127,12 +130,12 @@ class LoginTest {
                   "it requires authentication (13 Unauthorized: command replSetGetStatus requires"
                       + " authentication): set MONGODB_USERNAME and MONGODB_PASSWORD",
                   false));
-      assertThat(mongods.lacksLogin()).isTrue();
+      assertThat(mongods.lacksCredentials()).isTrue();
     }
   }
 
   @Test
-  void aSetThatRequiresALoginIsInitiatedUnderTheLocalhostExceptionAndGetsItsUser() {
+  void aSetThatRequiresAuthenticationIsInitiatedUnderTheLocalhostExceptionAndGetsItsUser() {
     KeyfileMongod keyfile = new KeyfileMongod(true);
     try (FakeMongod mongod = FakeMongod.start(keyfile);
         Mongods mongods = mongods("keeper", PASSWORD)) {
@@ -179,7 +182,7 @@ class LoginTest {
   }
 
   @Test
-  void anotherUserEndsTheLocalhostExceptionAndTheLoginIsRequiredAgain() {
+  void anotherUserEndsTheLocalhostExceptionAndAuthenticationIsRequiredAgain() {
     KeyfileMongod keyfile = new KeyfileMongod(true).initiated();
     try (FakeMongod mongod = FakeMongod.start(keyfile);
         Mongods mongods = mongods("keeper", PASSWORD)) {

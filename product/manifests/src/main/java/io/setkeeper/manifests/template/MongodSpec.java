@@ -12,13 +12,13 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * The mongod of a pod: what its command line and its config file say. A mongos takes the same
- * options for network, login and TLS, so this type describes it too: see {@link
+ * options for network, authentication and TLS, so this type describes it too: see {@link
  * PodTemplate#router}.
  *
  * @param options those of the command line first, because they win over the config file
  * @param gaps what the manifests do not show, in words; empty if they show everything
  */
-public record Mongod(Container container, List<MongodOption> options, List<String> gaps) {
+public record MongodSpec(Container container, List<MongodOption> options, List<String> gaps) {
   /** The variable that adapts MongoDB's allocator to the kernel. Backups and routers inherit it. */
   public static final String TUNABLES = "GLIBC_TUNABLES";
 
@@ -30,7 +30,7 @@ public record Mongod(Container container, List<MongodOption> options, List<Strin
   public static final String BITNAMI = "MONGODB_REPLICA_SET_MODE";
 
   /** Copies the lists. */
-  public Mongod {
+  public MongodSpec {
     options = List.copyOf(options);
     gaps = List.copyOf(gaps);
   }
@@ -40,16 +40,16 @@ public record Mongod(Container container, List<MongodOption> options, List<Strin
    *
    * @param pod the pod's spec
    */
-  static Optional<Mongod> of(JsonNode pod, Container container, ConfigMaps configMaps) {
+  static Optional<MongodSpec> of(JsonNode pod, Container container, ConfigMaps configMaps) {
     return of(container, new MountedFiles(pod, container, configMaps));
   }
 
   /** The mongod that a container runs, given its files; empty if it runs something else. */
-  public static Optional<Mongod> of(Container container, ContainerFiles files) {
+  public static Optional<MongodSpec> of(Container container, ContainerFiles files) {
     return MongodCommand.of(container, files).map(command -> of(container, command, files));
   }
 
-  private static Mongod of(Container container, MongodCommand command, ContainerFiles files) {
+  private static MongodSpec of(Container container, MongodCommand command, ContainerFiles files) {
     List<MongodOption> options = new ArrayList<>(MongodOptions.of(command.arguments()));
     List<String> gaps = new ArrayList<>(command.gaps());
     options.stream()
@@ -71,11 +71,11 @@ public record Mongod(Container container, List<MongodOption> options, List<Strin
                         () ->
                             gaps.add(
                                 "its config file %s is not in these manifests".formatted(path))));
-    return new Mongod(container, options, gaps);
+    return new MongodSpec(container, options, gaps);
   }
 
   /** The mongos that a container runs, given its files; empty if it runs something else. */
-  public static Optional<Mongod> routerOf(Container container, ContainerFiles files) {
+  public static Optional<MongodSpec> routerOf(Container container, ContainerFiles files) {
     return MongodCommand.ofRouter(container, files).map(command -> of(container, command, files));
   }
 
@@ -137,15 +137,15 @@ public record Mongod(Container container, List<MongodOption> options, List<Strin
     return tlsMode() == TlsMode.REQUIRE;
   }
 
-  /** Whether it requires a login, or is in the transition to that. A key file implies it. */
-  public boolean demandsLogin() {
+  /** Whether it requires authentication, or is in the transition to that. A key file implies it. */
+  public boolean requiresAuth() {
     return has("--auth", "--keyFile")
         || value("--clusterAuthMode").filter(mode -> !mode.equals("none")).isPresent();
   }
 
-  /** Whether it asks for a login. */
-  public AuthMode loginMode() {
-    if (!demandsLogin()) {
+  /** Whether it asks for authentication. */
+  public AuthMode authMode() {
+    if (!requiresAuth()) {
       return AuthMode.OFF;
     }
     return has("--transitionToAuth") ? AuthMode.TRANSITION : AuthMode.REQUIRED;
@@ -159,7 +159,7 @@ public record Mongod(Container container, List<MongodOption> options, List<Strin
   }
 
   /** The directory of its data. */
-  public String dataFolder() {
+  public String dataDirectory() {
     return value("--dbpath").orElse(DATA);
   }
 

@@ -10,7 +10,7 @@ import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.Access;
 import io.setkeeper.remote.cluster.MongoSet;
-import io.setkeeper.remote.cluster.Place;
+import io.setkeeper.remote.cluster.RuntimeTarget;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,24 +19,24 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class SandboxPlaceTest {
-  private static final Place SANDBOX =
-      new SandboxPlace(new StateDirectory(Path.of("/srv/box")), new Environment(Map.of()));
+class SandboxTargetTest {
+  private static final RuntimeTarget SANDBOX =
+      new SandboxTarget(new StateDirectory(Path.of("/srv/box")), new Environment(Map.of()));
 
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   private static MongodAccess of(Map<String, String> variables) {
     return Access.of(new Environment(variables));
   }
 
   @Test
-  void withoutVariablesThereIsNoLoginAndNoTls() {
+  void withoutVariablesThereIsNoAuthenticationAndNoTls() {
     assertThat(of(Map.of("HOME", "/home/ann"))).isEqualTo(MongodAccess.OPEN);
   }
 
   @Test
-  void loginAndTlsComeFromTheSidecarsVariables() throws IOException {
-    Path ca = Files.writeString(folder.resolve("ca.pem"), "");
+  void authenticationAndTlsComeFromTheSidecarsVariables() throws IOException {
+    Path ca = Files.writeString(directory.resolve("ca.pem"), "");
     MongodAccess access =
         of(
             Map.of(
@@ -54,13 +54,13 @@ class SandboxPlaceTest {
   }
 
   @Test
-  void commandsNameASandboxByItsFolder() {
+  void commandsNameASandboxByItsDirectory() {
     assertThat(SANDBOX.options("default")).isEqualTo(" --state /srv/box");
     assertThat(SANDBOX.options("shop")).isEqualTo(" -n shop --state /srv/box");
     assertThat(SANDBOX.kubectlOptions()).isEqualTo(" --kubeconfig /srv/box/kubeconfig");
   }
 
-  /** They may be meant for a cluster, and a mongod without users refuses every login. */
+  /** They may be meant for a cluster, and a mongod without users refuses all credentials. */
   @Test
   void inASandboxTheVariablesCountOnlyIfItsMongodsRequireThem() {
     Environment environment =
@@ -71,7 +71,7 @@ class SandboxPlaceTest {
         .contains(Credentials.of("ann", "secret"));
   }
 
-  private static MongoSet set(boolean demandsLogin) {
+  private static MongoSet set(boolean requiresAuth) {
     return new MongoSet(
         "shop",
         "db",
@@ -83,7 +83,7 @@ class SandboxPlaceTest {
         "db",
         27017,
         false,
-        demandsLogin,
+        requiresAuth,
         List.of());
   }
 

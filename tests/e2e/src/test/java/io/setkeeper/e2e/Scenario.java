@@ -7,18 +7,18 @@ import io.setkeeper.testkit.Writer;
 
 /** What happens to a set while a client writes. */
 @FunctionalInterface
-interface Story {
-  void play() throws Exception;
+interface Scenario {
+  void run() throws Exception;
 
-  /** Plays a story while a client writes. No write may fail or get lost. */
-  static void underAWriter(TestSet set, String name, Story story) throws Exception {
-    underAWriter(Route.to(set), name, story);
+  /** Runs a scenario while a client writes. No write may fail or get lost. */
+  static void underAWriter(TestSet set, String name, Scenario scenario) throws Exception {
+    underAWriter(Route.to(set), name, scenario);
   }
 
   /** Does the same with a client that takes this route. */
-  static void underAWriter(Route route, String name, Story story) throws Exception {
+  static void underAWriter(Route route, String name, Scenario scenario) throws Exception {
     try (Writer writer = route.startWriter(name)) {
-      story.play();
+      scenario.run();
       writer.awaitMore(20);
       Writes.assertFlawless(name, writer);
     }

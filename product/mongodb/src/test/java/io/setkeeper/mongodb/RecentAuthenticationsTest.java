@@ -2,7 +2,7 @@ package io.setkeeper.mongodb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.setkeeper.mongodb.AuthCommands.RecentLogins;
+import io.setkeeper.mongodb.AuthCommands.RecentAuthentications;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
@@ -13,10 +13,10 @@ import org.bson.BsonInt32;
 import org.bson.BsonString;
 import org.junit.jupiter.api.Test;
 
-class RecentLoginsTest {
+class RecentAuthenticationsTest {
 
   @Test
-  void onlySuccessfulLoginsOfTheLastSecondsCount() {
+  void onlySuccessfulAuthenticationsOfTheLastSecondsCount() {
     BsonArray log =
         new BsonArray(
             Stream.of(
@@ -36,7 +36,7 @@ class RecentLoginsTest {
             .reply("hello", "{ok: 1, localTime: {$date: '2026-01-01T10:00:59Z'}}")
             .reply("getLog", new BsonDocument("log", log).append("ok", new BsonInt32(1)).toJson());
 
-    assertThat(RecentLogins.read(mongod, Duration.ofSeconds(15)))
+    assertThat(RecentAuthentications.read(mongod, Duration.ofSeconds(15)))
         .isEqualTo(Map.of("app@shop", Set.of("10.0.0.2", "10.0.0.3")));
   }
 

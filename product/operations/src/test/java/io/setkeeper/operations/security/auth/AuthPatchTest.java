@@ -24,7 +24,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Tests of the changes of a pod template, as the API server merges them. */
-class LoginPatchTest {
+class AuthPatchTest {
   private static PodTemplate read(JsonNode spec) {
     return new PodTemplate(spec, ConfigMaps.NONE);
   }
