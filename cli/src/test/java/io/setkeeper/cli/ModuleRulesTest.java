@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -45,12 +46,32 @@ import org.junit.jupiter.api.TestFactory;
  */
 class ModuleRulesTest {
   private static final String BASE = "io.setkeeper.";
+  private static final Pattern MODULE = Pattern.compile("<module>(.+)</module>");
   private static final Pattern OUR_ARTIFACT = Pattern.compile("<artifactId>setkeeper-(\\w+)<");
   private static final List<String> EVERYWHERE = List.of("java.", "org.jspecify.annotations.");
 
   /** The packages that may be large: the rules of {@code modernize}, and generated code. */
   private static final Set<String> OF_ONE_KIND =
       Set.of(BASE + "manifests.rule", BASE + "glusterfs.grpc");
+
+  /** The identifiers that keep a word which the glossary replaces, and the files that may. */
+  private static final Map<String, String> KEPT_NAMES =
+      Map.of(
+          // Names that are stored, printed, or given on a command line
+          "AWAY|PROOF|LOGIN|CLAIM_UIDS|claimUids",
+          ".*",
+          "DATA_FOLDER|CLUSTER_RIGHTS|SHARED_CLAIM|SIDECAR_LOGIN",
+          ".*",
+          "claim|spareClaim",
+          ".*/restore/inplace/.*",
+          "CLAIM_DELETED|SWITCH_LOGIN|KEEPS_THE_SCALED_AWAY",
+          ".*/simulator/.*",
+          // The verbs of the Kubernetes API
+          "verbs?|VERBS|getVerbs",
+          ".*/(kubernetes|manifests|restore|api|testkit|Audit|MaintenanceManifestsTest)\\b.*",
+          // The claims of a JWT
+          "claims?|getStringClaim",
+          ".*/glusterfs/.*(Token|VolumeServiceClientTest).*");
 
   /** The allowed dependencies of each module: modules by name, libraries by package. */
   private static final Map<String, List<String>> ALLOWED =
@@ -326,7 +347,9 @@ class ModuleRulesTest {
         .check(OURS);
   }
 
-  /** The front end loops, sleeps and prints, and gives an operation its login and its clock. */
+  /**
+   * The front end loops, sleeps and prints, and gives an operation its credentials and its clock.
+   */
   @Test
   void anOperationLeavesWaitingPrintingAndTheProcessToItsCaller() {
     Set<String> forbidden =
@@ -359,7 +382,7 @@ class ModuleRulesTest {
 
   /** The directory of a module decides, so no line in the table above can allow it. */
   @Test
-  void theProductUsesNothingOutsideItsFolder() throws IOException {
+  void theProductUsesNothingOutsideItsDirectory() throws IOException {
     List<String> product = productModules();
     String[] packages = product.stream().map(module -> BASE + module + "..").toArray(String[]::new);
 
@@ -558,6 +581,51 @@ class ModuleRulesTest {
         .check(OURS);
   }
 
+  @Test
+  void noIdentifierHasASubstituteForAnEstablishedTerm() throws IOException {
+    Pattern substitute =
+        Pattern.compile(
+            "\\b(logins?|rights|proofs?|(un)?prove[sd]?|claims?|folders?|hand(s|ed|ing)? ?overs?"
+                + "|under ?way|stretch(es)?|story|stories|anew|verbs?|away|go(es)? on)\\b");
+    // The terms of Kubernetes, JWT, SCRAM and Docker
+    Pattern established =
+        Pattern.compile(
+            "volume claim|claim (template|name|ref)|jwt claims|client proof|docker login");
+    List<String> found = new ArrayList<>();
+    for (Path file : sources()) {
+      String path = file.toString();
+      Identifiers.in(Files.readString(file))
+          .filter(
+              it ->
+                  substitute
+                      .matcher(established.matcher(Identifiers.words(it)).replaceAll(""))
+                      .find())
+          .filter(
+              it ->
+                  KEPT_NAMES.entrySet().stream()
+                      .noneMatch(
+                          kept -> it.matches(kept.getKey()) && path.matches(kept.getValue())))
+          .forEach(it -> found.add(file.getFileName() + ": " + it));
+    }
+    assertThat(found).as("Use the terms of docs/reference/glossary.md").isEmpty();
+  }
+
+  /** Each exception has the same role in several processes. */
+  @Test
+  void typesOfTheProductAndTheCliHaveDistinctNames() throws IOException {
+    List<String> product = productModules();
+
+    assertThat(
+            OURS.stream()
+                .filter(type -> product.contains(module(type)) || module(type).equals("cli"))
+                .filter(type -> type.isTopLevelClass() && !type.getPackageName().endsWith(".grpc"))
+                .collect(groupingBy(JavaClass::getSimpleName, counting()))
+                .entrySet())
+        .filteredOn(it -> it.getValue() > 1)
+        .extracting(it -> it.getKey())
+        .isSubsetOf("package-info", "Main", "Events", "UnusableSettings");
+  }
+
   /** The table above keeps the drivers out of the CLI, and picocli out of every other module. */
   @Test
   void theCliDoesNotWriteToKubernetes() {
@@ -602,6 +670,19 @@ class ModuleRulesTest {
     }
 
     assertThat(lines).as("Workflows belong in operations or server").isBetween(1, 9_500);
+  }
+
+  /** The Java files of all modules, with their tests. */
+  private static List<Path> sources() throws IOException {
+    List<Path> sources = new ArrayList<>();
+    Matcher modules = MODULE.matcher(Files.readString(Path.of("../pom.xml")));
+    while (modules.find()) {
+      try (Stream<Path> files = Files.walk(Path.of("..", modules.group(1), "src"))) {
+        files.filter(it -> it.toString().endsWith(".java")).forEach(sources::add);
+      }
+    }
+    assertThat(sources).isNotEmpty();
+    return sources;
   }
 
   private static String module(JavaClass type) {
