@@ -139,6 +139,7 @@ public record OperationRunner(
       Operation operation, ManifestSync manifests, Consumer<StepResult.Blocked> onBlocked)
       throws InterruptedException {
     String printed = "";
+    Optional<StepReason> lastWait = Optional.empty();
     Instant since = Instant.now();
     LastingProblems problems = new LastingProblems();
     while (true) {
@@ -185,7 +186,13 @@ public record OperationRunner(
       }
       // Urgent steps share one timeout: errors that alternate with a wait are no progress.
       boolean isSameWait =
-          wasUrgent && operation.isUrgent() && result instanceof StepResult.Waiting;
+          result instanceof StepResult.Waiting waiting
+              && ((wasUrgent && operation.isUrgent())
+                  || lastWait.filter(waiting.what()::isSameWait).isPresent());
+      lastWait =
+          result instanceof StepResult.Waiting waiting
+              ? Optional.of(waiting.what())
+              : Optional.empty();
       if (isNew && !isSameWait) {
         since = Instant.now();
       } else if (Instant.now().isAfter(since.plus(timeout))

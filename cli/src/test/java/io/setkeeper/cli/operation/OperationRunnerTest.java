@@ -19,6 +19,8 @@ import io.setkeeper.engine.SetProcedure;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.remote.CommandException;
+import io.setkeeper.restore.inplace.InPlaceReason;
+import io.setkeeper.restore.state.ResumeReason;
 import io.setkeeper.status.SetStatus;
 import io.setkeeper.status.problem.StatusCode;
 import java.time.Duration;
@@ -238,5 +240,18 @@ class OperationRunnerTest {
             "First: obstacle",
             "Note: note",
             "closing");
+  }
+
+  @Test
+  void alternatingErrorsOfTheKubeletAreNoProgress() {
+    StepResult[] waits =
+        Stream.of("deadline exceeded", "the name is reserved")
+            .map(it -> ResumeReason.START_FAILS.with("restore", "CreateContainerError", it))
+            .map(it -> new StepResult.Waiting(InPlaceReason.STAGING_POD.with("db-0", it)))
+            .toArray(StepResult[]::new);
+
+    assertThatThrownBy(() -> runner(Duration.ZERO).run(operation(waits[0], waits[1], DONE)))
+        .hasMessageContaining("no progress")
+        .hasMessageContaining("the name is reserved");
   }
 }

@@ -100,7 +100,8 @@ public record UnfinishedRestore(
     return switch (pod.result()) {
       case StepResult.Blocked blocked -> words.of(blocked.why());
       case StepResult.Waiting waiting
-          when !Json.text(pod.pod(), "status", "phase").equals("Running") ->
+          when pod.retriedError().isPresent()
+              || !Json.text(pod.pod(), "status", "phase").equals("Running") ->
           words.of(waiting.what());
       default -> "the data is restored";
     };

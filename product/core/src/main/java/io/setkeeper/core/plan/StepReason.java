@@ -22,6 +22,11 @@ public record StepReason(Code code, Map<String, Object> facts) {
     /** The names of the facts, separated by spaces. */
     String facts();
 
+    /** Whether it reports an attempt that is repeated, so that other facts are no progress. */
+    default boolean isRetry() {
+      return false;
+    }
+
     /** The reason with these facts, in the order of their names. */
     default StepReason with(Object... values) {
       List<String> names = facts().isEmpty() ? List.of() : List.of(facts().split(" ", -1));
@@ -38,6 +43,19 @@ public record StepReason(Code code, Map<String, Object> facts) {
 
   public StepReason {
     facts = Collections.unmodifiableMap(new TreeMap<>(facts));
+  }
+
+  /** Whether this reason and another are one wait, which has one timeout. */
+  public boolean isSameWait(StepReason other) {
+    return code.equals(other.code)
+        && (code.isRetry() || facts.entrySet().stream().allMatch(other::hasSameWait));
+  }
+
+  private boolean hasSameWait(Map.Entry<String, Object> fact) {
+    Object own = facts.get(fact.getKey());
+    return own instanceof StepReason inner && fact.getValue() instanceof StepReason other
+        ? inner.isSameWait(other)
+        : fact.getValue().equals(own);
   }
 
   @Override

@@ -44,14 +44,6 @@ public record RestoringPod(JsonNode pod) {
         pods.stream().filter(it -> Json.name(it).equals(name)).findFirst().orElseGet(Json::object));
   }
 
-  /** Whether two waits have one cause. The kubelet's message changes between its attempts. */
-  public static boolean isSameWait(StepReason first, StepReason second) {
-    return first.equals(second)
-        || (first.code().equals(second.code())
-            && (first.code() == ResumeReason.PULL_FAILS
-                || first.code() == ResumeReason.START_FAILS));
-  }
-
   /** In a pod without a mongod, the restore is a regular container. */
   private List<ObjectNode> containers() {
     return Stream.concat(

@@ -12,7 +12,6 @@ import io.setkeeper.remote.cluster.RuntimeTarget;
 import io.setkeeper.restore.common.RestoreReason;
 import io.setkeeper.restore.common.RestoreRequest;
 import io.setkeeper.restore.common.RestoreSource;
-import io.setkeeper.restore.common.RestoringPod;
 import io.setkeeper.restore.common.TargetTime;
 import io.setkeeper.restore.state.Invocation;
 import io.setkeeper.restore.state.RestoreState;
@@ -212,7 +211,7 @@ public final class RestoreProcedure implements Procedure<RestoreProcedure.Phase>
 
   private StepResult await(StepResult.Waiting wait) {
     StepReason what = wait.what();
-    if (lastWait.filter(it -> RestoringPod.isSameWait(it, what)).isEmpty()) {
+    if (lastWait.filter(what::isSameWait).isEmpty()) {
       lastWait = Optional.of(what);
       waitingSince = clock.instant();
       if (REPORTED.contains(what.code())) {

@@ -33,4 +33,10 @@ public enum ResumeReason implements StepReason.Code {
   public String facts() {
     return facts;
   }
+
+  /** The kubelet's message changes between its attempts. */
+  @Override
+  public boolean isRetry() {
+    return this == PULL_FAILS || this == START_FAILS;
+  }
 }
