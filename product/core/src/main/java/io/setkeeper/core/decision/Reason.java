@@ -21,6 +21,8 @@ public record Reason(
     Optional<Quorum> after,
     Optional<String> awaited) {
 
+  private static final String WAITING_FOR = "Waiting for ";
+
   /** A reason without a change of the quorum. */
   public static Reason of(String rule, String what, String why) {
     return new Reason(rule, what, why, Optional.empty(), Optional.empty(), Optional.empty());
@@ -28,8 +30,17 @@ public record Reason(
 
   /** The reason for a wait for one member. */
   public static Reason waitingFor(String rule, String member, String why) {
-    String what = "Waiting for " + member;
+    String what = WAITING_FOR + member;
     return new Reason(rule, what, why, Optional.empty(), Optional.empty(), Optional.of(member));
+  }
+
+  /**
+   * A reason from a pod's annotations, in which sidecars name the awaited member only in the text.
+   */
+  public static Reason published(String rule, String what, String why) {
+    return what.matches(WAITING_FOR + "\\S+")
+        ? waitingFor(rule, what.substring(WAITING_FOR.length()), why)
+        : of(rule, what, why);
   }
 
   /** The same reason with the quorum before and after. */

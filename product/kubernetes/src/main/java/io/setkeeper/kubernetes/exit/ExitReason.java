@@ -18,6 +18,7 @@ public enum ExitReason implements DiagnosticCode {
   DISK_FULL("The volume is full"),
   DISK_FAILURE("The disk has failed, or does not respond"),
   MEMORY("`mongod` needs more memory"),
+  OOM_KILLED("A container other than `mongod` exceeded its memory limit"),
   PROCESSOR("The processor lacks an instruction"),
   KILLED("The container was killed, as after a failed probe"),
   OTHER("The cause is none of the others"),

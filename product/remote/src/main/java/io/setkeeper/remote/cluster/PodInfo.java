@@ -64,7 +64,7 @@ public record PodInfo(
         containers,
         Decision.lasting(
             Meta.annotation(tree, Annotations.DECISION_KIND),
-            Reason.of(
+            Reason.published(
                 Meta.annotation(tree, Annotations.RULE),
                 Meta.annotation(tree, Annotations.DECISION),
                 Meta.annotation(tree, Annotations.REASON))));

@@ -13,6 +13,7 @@ import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.RestartProbe;
+import io.setkeeper.repository.RestoreFailure;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -212,7 +213,7 @@ record ContainerProblems(SetObjects set, Function<Run, String> logs, RemedyComma
   private Diagnostic other(JsonNode ended) {
     String remedy = "Correct the cause in " + set.name();
     return Json.text(ended, "reason").equals("OOMKilled")
-        ? ExitReason.OTHER.error("it needs more memory than its limit allows", remedy)
+        ? ExitReason.OOM_KILLED.error("it needs more memory than its limit allows", remedy)
         : ExitReason.UNKNOWN.error("exit code " + Fields.number(ended, 0, "exitCode"), remedy);
   }
 
@@ -228,7 +229,10 @@ record ContainerProblems(SetObjects set, Function<Run, String> logs, RemedyComma
 
     static List<String> of(String log) {
       List<String> all =
-          log.lines().filter(line -> !line.isBlank() && !LogLine.of(line).isDump()).toList();
+          log.lines()
+              .filter(line -> !line.isBlank() && !LogLine.of(line).isDump())
+              .filter(line -> !line.contains(RestoreFailure.PREFIX))
+              .toList();
       List<String> errors = all.stream().flatMap(line -> error(line).stream()).distinct().toList();
       List<String> relevant = errors.isEmpty() ? all : errors;
       return relevant.subList(Math.max(0, relevant.size() - LINES), relevant.size()).stream()

@@ -67,8 +67,12 @@ public final class Changes {
             StatusCode.MAINTENANCE_FAILED,
             StatusCode.CA_SWITCH_PENDING,
             StatusCode.CERTIFICATE_NOT_ACTIVATED)
-        ? warning.equals(known)
+        ? warning.is(known.code()) && withoutFigures(warning).equals(withoutFigures(known))
         : warning.is(known.code()) && warning.object().equals(known.object());
+  }
+
+  private static String withoutFigures(Diagnostic warning) {
+    return warning.object() + warning.cause().replaceAll("\\d", "");
   }
 
   /** The texts for problems that are new. */

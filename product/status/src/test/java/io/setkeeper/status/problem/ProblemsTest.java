@@ -228,5 +228,7 @@ class ProblemsTest {
 
     assertThat(LastLines.of(log)).containsExactly("Failed to start: DBPathInUse");
     assertThat(LastLines.of("1\n2\n\n3\n4\n")).containsExactly("2", "3", "4");
+    assertThat(LastLines.of("Failure code: OTHER_DATA\nIt has data"))
+        .containsExactly("It has data");
   }
 }
