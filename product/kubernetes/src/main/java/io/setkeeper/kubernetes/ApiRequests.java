@@ -61,7 +61,7 @@ public record ApiRequests(
 
   /** The options of a deletion that applies only to the object that was read. */
   public static ObjectNode deleteOptions(JsonNode seen) {
-    ObjectNode options = Json.object().put("apiVersion", "v1").put("kind", "DeleteOptions");
+    ObjectNode options = Json.object();
     options.putObject("preconditions").put("uid", Json.uid(seen));
     return options;
   }
