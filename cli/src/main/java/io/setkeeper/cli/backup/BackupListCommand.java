@@ -17,7 +17,7 @@ import io.setkeeper.remote.cluster.ShardedCluster;
 import io.setkeeper.repository.report.ReportText;
 import io.setkeeper.status.backup.BackupDirectory;
 import io.setkeeper.status.backup.ClusterRepository;
-import io.setkeeper.status.backup.NamedRepository;
+import io.setkeeper.status.backup.DirectRepositoryReader;
 import io.setkeeper.status.backup.SetBackups;
 import io.setkeeper.status.backup.StoredCluster;
 import io.setkeeper.status.backup.StoredSets;
@@ -71,7 +71,8 @@ public final class BackupListCommand implements Callable<Integer> {
           SetOption.either(
               opened -> listOwn(opened, why -> printReport(opened, why)), this::listCluster));
     }
-    NamedRepository repository = new NamedRepository(from.get(), Environment.ofProcess());
+    DirectRepositoryReader repository =
+        new DirectRepositoryReader(from.get(), Environment.ofProcess());
     return print(repository.list().only(set.runtime().givenNamespace(), set.named()));
   }
 

@@ -9,7 +9,7 @@ import io.setkeeper.cli.option.Streams;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.repository.log.LogQuery;
 import io.setkeeper.repository.report.ReportText;
-import io.setkeeper.status.backup.NamedRepository;
+import io.setkeeper.status.backup.DirectRepositoryReader;
 import io.setkeeper.status.backup.StoredSets;
 import io.setkeeper.status.backup.log.BackupLog;
 import io.setkeeper.status.backup.log.EventFilter;
@@ -71,7 +71,8 @@ public final class BackupLogCommand implements Callable<Integer> {
           KubernetesPermissions.TO_SEARCH_THE_OPLOG,
           it -> print(BackupLog.of(it, filter, Environment.ofProcess(), streams.err()::println)));
     }
-    NamedRepository repository = new NamedRepository(from.get(), Environment.ofProcess());
+    DirectRepositoryReader repository =
+        new DirectRepositoryReader(from.get(), Environment.ofProcess());
     StoredSets meant = repository.list().only(set.runtime().givenNamespace(), set.named());
     return print(BackupLog.of(repository, meant, set.runtime().givenOptions(), filter));
   }

@@ -30,7 +30,7 @@ import io.setkeeper.server.SandboxTarget;
 import io.setkeeper.server.ServerProcess;
 import io.setkeeper.server.mongod.Mongos;
 import io.setkeeper.server.up.RestoreSandbox;
-import io.setkeeper.status.backup.NamedRepository;
+import io.setkeeper.status.backup.DirectRepositoryReader;
 import io.setkeeper.status.backup.RepositoryAddress;
 import io.setkeeper.status.backup.StoredSets;
 import io.setkeeper.system.Poll;
@@ -170,7 +170,7 @@ final class FromOption {
     }
     Overrides overrides = overrides();
     List<JsonNode> given = StoredDeployment.readFiles(files, out::println);
-    NamedRepository repository = new NamedRepository(from.get(), environment);
+    DirectRepositoryReader repository = new DirectRepositoryReader(from.get(), environment);
     StoredDeployment stored =
         StoredDeployment.read(
             repository,
@@ -224,7 +224,7 @@ final class FromOption {
 
   /** Whether a replica set still adds to the backups of these StatefulSets. */
   private static boolean isRunning(
-      NamedRepository repository, List<String> histories, boolean isDryRun, PrintWriter out)
+      DirectRepositoryReader repository, List<String> histories, boolean isDryRun, PrintWriter out)
       throws InterruptedException {
     if (histories.isEmpty()) {
       return false;

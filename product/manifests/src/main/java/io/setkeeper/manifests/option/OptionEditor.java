@@ -33,7 +33,7 @@ public record OptionEditor(PodTemplate template, MongodSpec mongod) {
   private static final JsonPointer DATA = JsonPointer.compile("/data");
 
   /** Adds a switch; empty if the manifests do not show mongod's command line. */
-  public Optional<OptionEdit> add(String flag) {
+  public Optional<MongodOptionEdit> add(String flag) {
     for (String list : List.of("args", "command")) {
       for (int i = 0; i < words(list).size(); i++) {
         if (script(list, i).startsMember()) {
@@ -55,7 +55,7 @@ public record OptionEditor(PodTemplate template, MongodSpec mongod) {
   }
 
   /** Removes an option; empty if that can't be done. */
-  public Optional<OptionEdit> remove(MongodOption option) {
+  public Optional<MongodOptionEdit> remove(MongodOption option) {
     return switch (option.origin()) {
       case Origin.Item(String list, int index) -> {
         // The value is removed first, so that the flag stays in its place.
@@ -64,7 +64,7 @@ public record OptionEditor(PodTemplate template, MongodSpec mongod) {
           Origin.Item word = item(list, index + i);
           edits.add(new Edit.Remove(at(word.list()).appendIndex(word.index())));
         }
-        yield Optional.of(new OptionEdit(Optional.empty(), edits));
+        yield Optional.of(new MongodOptionEdit(Optional.empty(), edits));
       }
       case Origin.Script(String list, int index) ->
           script(list, index).remove(option).map(OptionEditor::inSet);
@@ -105,7 +105,7 @@ public record OptionEditor(PodTemplate template, MongodSpec mongod) {
       for (Edit.Within edit :
           remove(option)
               .filter(it -> it.configMap().isEmpty())
-              .map(OptionEdit::edits)
+              .map(MongodOptionEdit::edits)
               .orElse(List.of())) {
         set = edit.applied(set);
       }
@@ -202,12 +202,12 @@ public record OptionEditor(PodTemplate template, MongodSpec mongod) {
     return template.configMaps().find(configMap).map(it -> Json.text(it, "data", key));
   }
 
-  private static OptionEdit inSet(Edit.Within edit) {
-    return new OptionEdit(Optional.empty(), List.of(edit));
+  private static MongodOptionEdit inSet(Edit.Within edit) {
+    return new MongodOptionEdit(Optional.empty(), List.of(edit));
   }
 
-  private static OptionEdit in(String configMap, Edit.Within edit) {
-    return new OptionEdit(Optional.of(configMap), List.of(edit));
+  private static MongodOptionEdit in(String configMap, Edit.Within edit) {
+    return new MongodOptionEdit(Optional.of(configMap), List.of(edit));
   }
 
   /** The edits of mongod's config file. */

@@ -157,7 +157,7 @@ public record Backups(
 
   /** The same for any limit. A base backup from later in the limit's second is not used. */
   public List<RecoveryPlan> plans(Limit limit) {
-    Function<BaseBackup, Archive> archives = archives();
+    Function<BaseBackup, OplogIndex> archives = archives();
     List<RecoveryPlan> plans =
         copies.reversed().stream()
             .filter(copy -> limit.includes(copy.at()))
@@ -188,13 +188,13 @@ public record Backups(
     return archive(copy.set()).lastSecond(copy.at());
   }
 
-  private Archive archive(String set) {
-    return new Archive(of(set).toList());
+  private OplogIndex archive(String set) {
+    return new OplogIndex(of(set).toList());
   }
 
   /** The archive of each base backup's set, which is indexed only once. */
-  private Function<BaseBackup, Archive> archives() {
-    Map<String, Archive> known = new HashMap<>();
+  private Function<BaseBackup, OplogIndex> archives() {
+    Map<String, OplogIndex> known = new HashMap<>();
     return copy -> known.computeIfAbsent(copy.set(), this::archive);
   }
 
@@ -204,7 +204,7 @@ public record Backups(
 
   /** The seconds that can be restored. The last second of an oplog may not be complete. */
   public List<Window> windows() {
-    Function<BaseBackup, Archive> archives = archives();
+    Function<BaseBackup, OplogIndex> archives = archives();
     return Window.merged(
         copies.stream()
             .map(
@@ -230,7 +230,7 @@ public record Backups(
 
   /** The plan that brings the base backup before this one to the same state. */
   public Optional<RecoveryPlan> restoreTestOf(BaseBackup copy) {
-    Archive archive = archive(copy.set());
+    OplogIndex archive = archive(copy.set());
     return copies.reversed().stream()
         .filter(other -> other.set().equals(copy.set()) && other.at().compareTo(copy.at()) < 0)
         .flatMap(other -> archive.plan(other, Limit.at(copy.at())).stream())

@@ -42,7 +42,7 @@ record Expiry(Backups own, long begin, Retention retention, ZoneId zone, boolean
    * The names of what can be deleted. Base backups come first: none must stay without its oplog.
    */
   List<String> ids() {
-    Archive archive = new Archive(own.segments());
+    OplogIndex archive = new OplogIndex(own.segments());
     Optional<BaseBackup> first =
         own.copies().reversed().stream()
             .skip(1)
@@ -89,7 +89,7 @@ record Expiry(Backups own, long begin, Retention retention, ZoneId zone, boolean
     return List.copyOf(last.values());
   }
 
-  private Optional<RecoveryPlan> kept(Archive archive, BaseBackup copy) {
+  private Optional<RecoveryPlan> kept(OplogIndex archive, BaseBackup copy) {
     if (!isSharded) {
       return ownSecond(archive, copy);
     }
@@ -101,7 +101,7 @@ record Expiry(Backups own, long begin, Retention retention, ZoneId zone, boolean
     return archive.plan(copy, Limit.endOf(Math.min(midnight - 1, archive.lastSecond(copy.at()))));
   }
 
-  private static Optional<RecoveryPlan> ownSecond(Archive archive, BaseBackup copy) {
+  private static Optional<RecoveryPlan> ownSecond(OplogIndex archive, BaseBackup copy) {
     return archive.plan(copy, Limit.endOf(copy.at().seconds()));
   }
 

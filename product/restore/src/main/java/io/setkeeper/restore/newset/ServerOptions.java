@@ -4,7 +4,7 @@ import io.setkeeper.engine.BlockedException;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
-import io.setkeeper.manifests.option.OptionEdit;
+import io.setkeeper.manifests.option.MongodOptionEdit;
 import io.setkeeper.manifests.option.OptionEditor;
 import io.setkeeper.manifests.pod.PodEditor;
 import io.setkeeper.manifests.template.Container;
@@ -68,7 +68,7 @@ record ServerOptions(ObjectNode statefulSet, Collection<Manifest> others) {
     }
   }
 
-  private void apply(OptionEdit change) {
+  private void apply(MongodOptionEdit change) {
     ObjectNode object = change.configMap().flatMap(this::configMap).orElse(statefulSet);
     change.edits().forEach(edit -> object.setAll((ObjectNode) edit.applied(object)));
   }

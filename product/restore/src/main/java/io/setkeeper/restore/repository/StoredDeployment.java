@@ -28,7 +28,7 @@ import io.setkeeper.repository.report.ReportText;
 import io.setkeeper.repository.sharding.ClusterBackups;
 import io.setkeeper.restore.common.RestoreRequest;
 import io.setkeeper.restore.common.RestoreTarget;
-import io.setkeeper.status.backup.NamedRepository;
+import io.setkeeper.status.backup.DirectRepositoryReader;
 import io.setkeeper.status.backup.RepositoryAddress;
 import io.setkeeper.status.backup.StoredCluster;
 import io.setkeeper.status.backup.StoredSets;
@@ -49,7 +49,7 @@ import tools.jackson.databind.JsonNode;
  * @param lost one for each of the chosen sets
  */
 public record StoredDeployment(
-    NamedRepository repository,
+    DirectRepositoryReader repository,
     StoredChoice choice,
     List<LostSet> lost,
     RestoreRequest request,
@@ -63,7 +63,7 @@ public record StoredDeployment(
    * @throws CommandException if it lacks the StatefulSet or the second
    */
   public static StoredDeployment read(
-      NamedRepository repository,
+      DirectRepositoryReader repository,
       StoredSets meant,
       List<JsonNode> given,
       RestoreRequest request,

@@ -99,10 +99,10 @@ public record BackupDirectory(Path path) {
   }
 
   /** The repository for reading, with the directory's own password. */
-  public NamedRepository open(Environment environment) throws InterruptedException {
+  public DirectRepositoryReader open(Environment environment) throws InterruptedException {
     Map<String, String> variables = new HashMap<>(environment.variables());
     variables.keySet().removeIf(name -> name.startsWith("RESTIC_PASSWORD"));
-    return new NamedRepository(path.toString(), new Environment(variables));
+    return new DirectRepositoryReader(path.toString(), new Environment(variables));
   }
 
   /** The message for the user if the repository can't be used. */

@@ -32,7 +32,7 @@ public record ClusterRepository(Kube kube, JsonNode statefulSet) {
    *
    * @throws CommandException if this machine can't open it with them
    */
-  public NamedRepository open(Environment here) throws InterruptedException {
+  public DirectRepositoryReader open(Environment here) throws InterruptedException {
     Map<String, String> theirs = variables();
     RepositoryAddress address =
         new RepositoryAddress(theirs.getOrDefault(BackupDirectory.ADDRESS, ""));
@@ -51,7 +51,7 @@ public record ClusterRepository(Kube kube, JsonNode statefulSet) {
     all.keySet()
         .removeIf(name -> name.startsWith("RESTIC_PASSWORD") || name.equals("AWS_SESSION_TOKEN"));
     all.putAll(theirs);
-    return new NamedRepository(address.text(), new Environment(all));
+    return new DirectRepositoryReader(address.text(), new Environment(all));
   }
 
   /** The repository's password; empty if the container has it from a file or a command. */

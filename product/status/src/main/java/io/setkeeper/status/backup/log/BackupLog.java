@@ -12,7 +12,7 @@ import io.setkeeper.repository.log.OplogEvent.EventType;
 import io.setkeeper.repository.log.OplogEvent.Origin;
 import io.setkeeper.repository.log.ShardEvents;
 import io.setkeeper.repository.report.ReportText;
-import io.setkeeper.status.backup.NamedRepository;
+import io.setkeeper.status.backup.DirectRepositoryReader;
 import io.setkeeper.status.backup.StoredCluster;
 import io.setkeeper.status.backup.StoredSets;
 import java.time.Instant;
@@ -83,7 +83,7 @@ public final class BackupLog {
    * @throws CommandException if several deployments are meant, or none
    */
   public static BackupLog of(
-      NamedRepository repository, StoredSets meant, String runtime, EventFilter filter) {
+      DirectRepositoryReader repository, StoredSets meant, String runtime, EventFilter filter) {
     Optional<StoredCluster> cluster = meant.cluster();
     List<StoredSet> sets =
         cluster

@@ -4,7 +4,7 @@ import io.setkeeper.remote.CommandException;
 import io.setkeeper.repository.history.StoredSet;
 import io.setkeeper.repository.log.LogQuery;
 import io.setkeeper.repository.log.LogReceiver;
-import io.setkeeper.status.backup.NamedRepository;
+import io.setkeeper.status.backup.DirectRepositoryReader;
 
 /** The oplog of one StatefulSet. */
 interface LogSource {
@@ -19,7 +19,7 @@ interface LogSource {
   void search(LogQuery query, LogReceiver out) throws InterruptedException;
 
   /** An archive that this machine's restic reads. */
-  record Stored(NamedRepository repository, StoredSet set) implements LogSource {
+  record Stored(DirectRepositoryReader repository, StoredSet set) implements LogSource {
     @Override
     public String name() {
       return set.name();

@@ -15,7 +15,7 @@ import io.setkeeper.repository.log.LogQuery;
 import io.setkeeper.repository.log.LogReceiver;
 import io.setkeeper.status.backup.BackupDirectory;
 import io.setkeeper.status.backup.ClusterRepository;
-import io.setkeeper.status.backup.NamedRepository;
+import io.setkeeper.status.backup.DirectRepositoryReader;
 import io.setkeeper.status.backup.SetBackups;
 import io.setkeeper.status.backup.StoredSets;
 import java.io.BufferedReader;
@@ -76,7 +76,7 @@ record PodLogSource(
         "Warning: no backup container of %s answers (%s). Reading the repository from this machine, without the writes that are not archived yet"
             .formatted(target.ref(), unanswered.get()));
     try {
-      NamedRepository repository =
+      DirectRepositoryReader repository =
           directory.isPresent() ? directory.get().open(environment) : theirs.open(environment);
       StoredSets all = new StoredSets(repository.address().toString(), repository.sets());
       repository.search(

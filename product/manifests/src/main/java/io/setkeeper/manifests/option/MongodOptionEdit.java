@@ -13,7 +13,7 @@ import java.util.Optional;
  *
  * @param configMap the name of that ConfigMap; empty if the object is the StatefulSet
  */
-public record OptionEdit(Optional<String> configMap, List<Edit.Within> edits) {
+public record MongodOptionEdit(Optional<String> configMap, List<Edit.Within> edits) {
   /** The same as a step in the manifests of a set. */
   public Step step(DeclaredSet set, Bundle bundle, String what, String why) {
     Item item =

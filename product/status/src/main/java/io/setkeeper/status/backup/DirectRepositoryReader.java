@@ -22,10 +22,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A repository that the user names, read by this machine's restic. It takes no lock, so it writes
- * nothing, and credentials that may only read are enough.
+ * The reader of a repository that the user names, with this machine's restic. It takes no lock, so
+ * it writes nothing, and credentials that may only read are enough.
  */
-public final class NamedRepository {
+public final class DirectRepositoryReader {
   private static final String PASSWORD = "RESTIC_PASSWORD";
   private static final String PASSWORD_FILE = "RESTIC_PASSWORD_FILE";
   private static final String PASSWORD_COMMAND = "RESTIC_PASSWORD_COMMAND";
@@ -39,7 +39,8 @@ public final class NamedRepository {
    *
    * @throws CommandException if one of them is missing
    */
-  public NamedRepository(String address, Environment environment) throws InterruptedException {
+  public DirectRepositoryReader(String address, Environment environment)
+      throws InterruptedException {
     this.address = RepositoryAddress.of(address);
     this.environment = environment;
     if (environment.onPath("restic").isEmpty()) {

@@ -10,14 +10,14 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** The archived oplog of one replica set, indexed: that of a year has thousands of segments. */
-final class Archive {
+final class OplogIndex {
   /** The segments that are within no other, by their first entry. Their ends ascend, too. */
   private final NavigableMap<OpTime, OplogSegment> needed = new TreeMap<>();
 
   /** The first and the last entry of each part without a gap. */
   private final NavigableMap<OpTime, OpTime> whole = new TreeMap<>();
 
-  Archive(List<OplogSegment> segments) {
+  OplogIndex(List<OplogSegment> segments) {
     List<OplogSegment> sorted = new ArrayList<>(segments);
     sorted.sort(
         Comparator.comparing(OplogSegment::from)

@@ -14,7 +14,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class NamedRepositoryTest {
+class DirectRepositoryReaderTest {
   private static final String BUCKET = "s3:http://127.0.0.1:1/shop";
 
   @TempDir private Path directory = Path.of("");
@@ -33,28 +33,29 @@ class NamedRepositoryTest {
   void withoutResticTheMessageSaysHowToGetIt() {
     assertThatThrownBy(
             () ->
-                new NamedRepository(BUCKET, new Environment(Map.of("PATH", directory.toString()))))
+                new DirectRepositoryReader(
+                    BUCKET, new Environment(Map.of("PATH", directory.toString()))))
         .hasMessageContaining("apt-get install restic");
   }
 
   @Test
   void withoutAPasswordTheMessageNamesTheVariablesAndHidesThatOfTheAddress() {
     assertThatThrownBy(
-            () -> new NamedRepository("rest:http://ann:sesame@127.0.0.1:1/", with(Map.of())))
+            () -> new DirectRepositoryReader("rest:http://ann:sesame@127.0.0.1:1/", with(Map.of())))
         .hasMessageContaining("RESTIC_PASSWORD")
         .hasMessageNotContaining("sesame");
   }
 
   @Test
   void aDirectoryWithoutARepositoryIsNamed() {
-    assertThatThrownBy(() -> new NamedRepository(directory.toString(), with(Map.of())))
+    assertThatThrownBy(() -> new DirectRepositoryReader(directory.toString(), with(Map.of())))
         .hasMessageContaining("There is no repository at " + directory);
   }
 
   @Test
   void aPodGetsThePasswordAndTheCredentialsOfThisStorageAlone() throws Exception {
-    NamedRepository repository =
-        new NamedRepository(
+    DirectRepositoryReader repository =
+        new DirectRepositoryReader(
             BUCKET,
             with(
                 Map.of(
