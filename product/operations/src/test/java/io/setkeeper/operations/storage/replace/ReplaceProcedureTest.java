@@ -38,7 +38,7 @@ class ReplaceProcedureTest {
           "DELETE " + DeadNodeSet.POD + " {\"preconditions\":{\"uid\":\"pod-2\"}}",
           "DELETE "
               + DeadNodeSet.POD
-              + " {\"gracePeriodSeconds\":0,\"preconditions\":{\"uid\":\"pod-2\"}}");
+              + " {\"preconditions\":{\"uid\":\"pod-2\"},\"gracePeriodSeconds\":0}");
 
   @AutoClose private final ProcedureFixture fixture = new ProcedureFixture();
   private final DeadNodeSet set = new DeadNodeSet(fixture);
