@@ -10,7 +10,8 @@ import java.util.stream.Stream;
  * sidecar. The backup process repeats a request until the step is done. The sidecar remembers
  * nothing.
  *
- * @param attempt a unique name for this attempt @param arguments single words; the step says which
+ * @param attempt a single word that is unique to this attempt
+ * @param arguments single words; the step says which
  */
 public record SnapshotRequest(Step step, String attempt, List<String> arguments) {
   /** The path at which the sidecar takes the requests. */

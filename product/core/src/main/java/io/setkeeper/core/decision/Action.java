@@ -18,8 +18,8 @@ public sealed interface Action {
   record TakeLease() implements Action {}
 
   /**
-   * Writes the set's record. If {@code from} is {@link PersistedState.None}, the state ConfigMap is
-   * created. Otherwise it is replaced only if it is still {@code from}.
+   * Writes the state ConfigMap. If {@code from} is {@link PersistedState.None}, it is created.
+   * Otherwise it is replaced only if it is still {@code from}.
    */
   record WriteRecord(PersistedState from, PersistedState to) implements Action {}
 

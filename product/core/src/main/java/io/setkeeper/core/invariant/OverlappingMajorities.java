@@ -45,7 +45,7 @@ public final class OverlappingMajorities {
 
   /**
    * @param holderOf maps a member's host to the holder of its volume
-   * @param recordedAsReplaced whether the set's record has a newer config
+   * @param recordedAsReplaced whether the state ConfigMap has a newer config
    */
   public OverlappingMajorities(
       Function<HostPort, String> holderOf, Predicate<ReplicaSetConfig> recordedAsReplaced) {

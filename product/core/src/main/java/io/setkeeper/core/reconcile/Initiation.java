@@ -52,7 +52,7 @@ import java.util.stream.Collectors;
  *       <em>initiated</em> by its primary may still be on its way. So each attempt first writes the
  *       state ConfigMap again, by compare-and-set. Only one of the two writes succeeds.
  *   <li>A state ConfigMap that says <em>initiated</em> ends this for good: an empty mongod waits
- *       until it is added. Only if every volume is known to be empty can a person's order, which
+ *       until it is added. Only if every volume is known to be empty can a user's request, which
  *       names the set to give up, start again from step 3.
  * </ol>
  */

@@ -102,9 +102,9 @@ final class MemberAddition {
 
   /**
    * Whether the member can't learn that it was removed. That happens when a member that a recovery
-   * order gave up comes back: none of the current members is in its config, so it asks none of
+   * request gave up comes back: none of the current members is in its config, so it asks none of
    * them. As a new member it learns the current config, and rolls back the writes that only it has.
-   * That was the request.
+   * The user asked for that.
    */
   private static boolean isUnawareOfRemoval(PrimaryView view, Mongod.InSet in) {
     return view.config().version().isNewerThan(in.config().version())

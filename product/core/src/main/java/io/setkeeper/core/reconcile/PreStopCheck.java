@@ -27,7 +27,7 @@ import java.util.Optional;
  * shut down.
  *
  * <p>Two members that end at the same time must not count on each other. So a member that is to
- * come back ends only after that is in the set's record ({@link TerminationGrants}).
+ * come back ends only after that is in the state ConfigMap ({@link TerminationGrants}).
  */
 public final class PreStopCheck {
   /**
@@ -49,7 +49,7 @@ public final class PreStopCheck {
   /** The mongod may end. */
   public record Open(String why) implements Answer {}
 
-  /** The mongod may end as soon as that is in the set's record. */
+  /** The mongod may end as soon as that is in the state ConfigMap. */
   public record Granted(String why) implements Answer {}
 
   /** The mongod may not end yet. */

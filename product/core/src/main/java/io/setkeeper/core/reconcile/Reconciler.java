@@ -23,15 +23,15 @@ import java.util.Optional;
  *   <li><b>The set has no primary:</b> MongoDB elects one. A sidecar may ask its own mongod to run
  *       for election at once, if there is nothing to wait for ({@link ElectionTrigger}), and does
  *       nothing else.
- *   <li><b>A pod is replaced:</b> its sidecar writes into the set's record that its member may end,
- *       and later that it is back ({@link TerminationGrants}).
+ *   <li><b>A pod is replaced:</b> its sidecar writes into the state ConfigMap that its member may
+ *       end, and later that it is back ({@link TerminationGrants}).
  *   <li><b>The set is not initiated:</b> the sidecar of the lowest ordinal initiates it, in durable
  *       steps ({@link Initiation}).
  *   <li><b>The pods join a running set:</b> nobody initiates, and one sidecar acts for a primary
  *       that is not a pod ({@link Joining}).
  *   <li><b>A member is stalled:</b> its own sidecar has another member elected, and its mongod
  *       restarted ({@link StallRecovery}).
- *   <li><b>The majority is lost for good:</b> the sidecar of the survivor that a person's order
+ *   <li><b>The majority is lost for good:</b> the sidecar of the survivor that a user's request
  *       names forces the config ({@link Recovery}).
  * </ul>
  *

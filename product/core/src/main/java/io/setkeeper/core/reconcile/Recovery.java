@@ -25,7 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The rule that recovers a set whose majority is lost for good. A person orders the set to continue
+ * The rule that recovers a set whose majority is lost for good. A person asks the set to continue
  * with one survivor, and the survivor's sidecar forces the config once:
  *
  * <pre>

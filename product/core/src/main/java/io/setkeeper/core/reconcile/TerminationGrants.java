@@ -30,9 +30,9 @@ import java.util.stream.Stream;
  *   {0* 1 2}, the pods 1 and 2 are deleted → both mongods end: 0 has no majority
  * </pre>
  *
- * <p>So a sidecar writes into the set's record that its mongod may end, before it lets the mongod
- * end. From then on, all others count this member as unavailable. When the member is back, its
- * sidecar removes the entry.
+ * <p>So a sidecar writes into the state ConfigMap that its mongod may end, before it lets the
+ * mongod end. From then on, all others count this member as unavailable. When the member is back,
+ * its sidecar removes the entry.
  *
  * <p>Why this is safe: the state ConfigMap is replaced only if it is still the one that the
  * decision was based on. If two sidecars write at the same moment, one write is refused. That

@@ -5,7 +5,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A recovery order in the set's record. It is written before it is carried out.
+ * A recovery request in the state ConfigMap. It is written before it is carried out.
  *
  * @param order what a person ordered
  * @param oldestVersion the lowest version that a config of the recovered set can have. Every config

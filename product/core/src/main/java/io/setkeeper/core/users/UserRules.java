@@ -17,8 +17,8 @@ import java.util.stream.Stream;
  *   <li>A principal gets its mark in the command that creates it. One without a mark is a person's,
  *       and is never changed.
  *   <li>A user is updated in place. Dropping it would end the permissions of its open connections.
- *   <li>A connection Secret is written when a majority has the credentials, so no election takes
- *       back credentials that an application has got.
+ *   <li>A connection Secret is written when a majority has the user, so no election takes back
+ *       credentials that an application has got.
  *   <li>A principal is dropped only by a request that names its id. So a request that stays in a
  *       manifest does not drop a later one of the same name. The request waits while the principal
  *       is declared, while its Secret can't be read, and while the connection Secret may still have

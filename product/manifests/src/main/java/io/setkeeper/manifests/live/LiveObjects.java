@@ -60,7 +60,7 @@ public final class LiveObjects {
 
   /**
    * What creates an object by itself, as a StatefulSet in the files creates its pods, and the
-   * sidecar its state ConfigMap. An old record must not take the place of the current one. A PVC is
+   * sidecar its state ConfigMap. An old one must not take the place of the current one. A PVC is
    * never left out, because its volume has data.
    */
   public static Optional<String> creator(Item item, Bundle bundle) {

@@ -23,7 +23,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** The reader of a set's history. It asks no mongod, so it needs no authentication. */
+/** The reader of a set's history. It asks no mongod, so it needs no credentials. */
 final class HistoryReader {
   /** The time in which a new pod enters the history, with a margin for its node's clock. */
   private static final Duration SLACK = Duration.ofMinutes(2);

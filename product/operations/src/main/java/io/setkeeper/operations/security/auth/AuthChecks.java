@@ -29,7 +29,7 @@ import java.util.regex.Pattern;
  * What the objects and the config must be like before the first of the steps that are left. Pure.
  */
 record AuthChecks(ObservedSet set, PodTemplate template, AuthTransition plan, AuthRequest request) {
-  /** An authentication, or a command that needs none. */
+  /** A shell that authenticates, or a command that needs no authentication. */
   private static final Pattern SHELL_THAT_WORKS =
       Pattern.compile(
           "\\s(-u|--username|--authenticationMechanism)|://[^/\\s]+@|\\.auth\\(|(?i)\\b(ping|hello|ismaster)\\b");
