@@ -53,7 +53,7 @@ public record StepReason(Code code, Map<String, Object> facts) {
 
   private boolean hasSameWait(Map.Entry<String, Object> fact) {
     Object own = facts.get(fact.getKey());
-    return own instanceof StepReason inner && fact.getValue() instanceof StepReason other
+    return (own instanceof StepReason inner && fact.getValue() instanceof StepReason other)
         ? inner.isSameWait(other)
         : fact.getValue().equals(own);
   }
