@@ -5,30 +5,23 @@ import io.setkeeper.cli.option.KubernetesPermissions;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.engine.wording.Wording;
-import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.Access;
-import io.setkeeper.remote.cluster.KubeSession;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.restore.collection.CollectionRequest;
 import io.setkeeper.restore.collection.CollectionRestoreProcedure;
-import io.setkeeper.restore.collection.CollectionWorker;
 import io.setkeeper.restore.collection.LiveCollections;
 import io.setkeeper.restore.common.LiveSource;
 import io.setkeeper.restore.common.RestoreRequest;
 import io.setkeeper.restore.common.RestoreSource;
 import io.setkeeper.restore.newset.RestoreProcedure;
 import io.setkeeper.restore.state.RestoreState;
-import io.setkeeper.system.Poll;
 import java.time.Clock;
-import java.time.Duration;
-import java.time.InstantSource;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -57,7 +50,6 @@ final class CollectionRestore implements RestoreMode {
           "--new-ca",
           "--repository-in-cluster");
 
-  private static final Duration ABORT_TIMEOUT = Duration.ofMinutes(2);
   private static final int CONFLICTS = 1;
 
   @Spec(Spec.Target.MIXEE)
@@ -149,35 +141,7 @@ final class CollectionRestore implements RestoreMode {
   }
 
   @Override
-  public boolean aborts(RestoreState.Mode mode) {
+  public boolean matches(RestoreState.Mode mode) {
     return mode == RestoreState.Mode.COLLECTIONS;
-  }
-
-  @Override
-  public void abort(KubeSession session, RestoreState state, RestoreArguments arguments)
-      throws InterruptedException {
-    CollectionWorker worker = new CollectionWorker(session.kube(), state);
-    String objects =
-        "%s, its volume, and any temporary collection %s"
-            .formatted(worker.ref(), worker.temporary());
-    if (arguments.options().isDryRun()) {
-      arguments.streams().println("Would delete " + objects);
-      return;
-    }
-    Supplier<MongodAccess> credentials = () -> Access.of(Environment.ofProcess());
-    if (!Poll.of(CollectionRestoreProcedure.POLL_INTERVAL, ABORT_TIMEOUT)
-        .until(
-            () -> CollectionWorker.remove(session, state, credentials, InstantSource.system()))) {
-      throw CommandException.notHealthy(
-          "%s is not dropped yet: the worker's pod is still terminating, or %s is unavailable"
-              .formatted(worker.temporary(), state.source()),
-          "Run the same command again later");
-    }
-    arguments
-        .streams()
-        .println(
-            "Deleted "
-                + objects
-                + ". Collections and documents that were already restored remain.");
   }
 }

@@ -6,8 +6,6 @@ import io.setkeeper.engine.StepResult;
 import io.setkeeper.engine.wording.Wording;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.cluster.DeploymentSelector;
-import io.setkeeper.remote.cluster.KubeSession;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.restore.common.LiveSource;
 import io.setkeeper.restore.common.RestoreSource;
@@ -138,19 +136,7 @@ final class InPlaceRestore implements RestoreMode {
   }
 
   @Override
-  public boolean aborts(RestoreState.Mode mode) {
+  public boolean matches(RestoreState.Mode mode) {
     return mode == RestoreState.Mode.IN_PLACE;
-  }
-
-  @Override
-  public void abort(KubeSession session, RestoreState state, RestoreArguments arguments)
-      throws InterruptedException {
-    DeploymentSelector.Name name =
-        DeploymentSelector.Name.parse(Optional.of(state.source()), Optional.empty());
-    var _ =
-        perform(
-            DeploymentSelector.read(session).deployment(name),
-            new InPlaceRequest.Abort(),
-            arguments);
   }
 }

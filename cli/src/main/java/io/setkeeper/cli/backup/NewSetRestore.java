@@ -3,13 +3,9 @@ package io.setkeeper.cli.backup;
 import io.setkeeper.cli.option.ExitCode;
 import io.setkeeper.cli.option.Streams;
 import io.setkeeper.engine.StepResult;
-import io.setkeeper.remote.cluster.KubeSession;
 import io.setkeeper.remote.cluster.MongoDeployment;
-import io.setkeeper.restore.newset.AbortProcedure;
 import io.setkeeper.restore.newset.RestoreProcedure;
 import io.setkeeper.restore.newset.RestoredDeployment;
-import io.setkeeper.restore.newset.StartedRestore;
-import io.setkeeper.restore.state.RestoreState;
 import io.setkeeper.status.view.StatusWatch;
 import io.setkeeper.system.Poll;
 import io.setkeeper.system.ShutdownSignal;
@@ -18,36 +14,16 @@ import java.io.Writer;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 
 /** The restore into a new set, which is the default mode of {@code setkeeper restore}. */
-final class NewSetRestore implements RestoreMode {
+final class NewSetRestore {
   /** After this time, the wait for the set's health says what is wrong. */
   private static final Duration ANSWERS_WITHIN = Duration.ofMinutes(1);
 
-  @Override
-  public Optional<String> chosenBy() {
-    return Optional.empty();
-  }
+  private NewSetRestore() {}
 
-  @Override
-  public boolean aborts(RestoreState.Mode mode) {
-    return mode == RestoreState.Mode.NEW_SET || mode == RestoreState.Mode.AT;
-  }
-
-  @Override
-  public void abort(KubeSession session, RestoreState state, RestoreArguments arguments)
-      throws InterruptedException {
-    arguments.perform(
-        new AbortProcedure(new StartedRestore(session.kube(), state), arguments.isConfirmed()),
-        state.wording(session.runtime()),
-        RestoreProcedure.POLL_INTERVAL,
-        RestoreProcedure.TIMEOUT);
-  }
-
-  @Override
-  public int run(RestoreArguments arguments) throws InterruptedException {
+  static int run(RestoreArguments arguments) throws InterruptedException {
     Streams streams = arguments.streams();
     return arguments
         .options()

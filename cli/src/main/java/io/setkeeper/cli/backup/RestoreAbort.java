@@ -3,36 +3,52 @@ package io.setkeeper.cli.backup;
 import io.setkeeper.cli.option.ExitCode;
 import io.setkeeper.cli.option.KubernetesPermissions;
 import io.setkeeper.remote.CommandException;
+import io.setkeeper.remote.Environment;
+import io.setkeeper.remote.cluster.Access;
 import io.setkeeper.remote.cluster.KubeSession;
 import io.setkeeper.remote.cluster.RuntimeTarget;
+import io.setkeeper.restore.RestoreRemoval;
+import io.setkeeper.restore.collection.LiveCollections;
+import io.setkeeper.restore.newset.RestoreProcedure;
 import io.setkeeper.restore.state.RestoreState;
+import java.time.Clock;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** {@code setkeeper restore --abort}. */
-record RestoreAbort(RestoreArguments arguments, List<RestoreMode> modes) {
+record RestoreAbort(RestoreArguments arguments, List<RestoreMode> chosen) {
 
   int run() throws InterruptedException {
     return arguments.set().runtime().with(KubernetesPermissions.TO_RESTORE, this::abort);
   }
 
   private int abort(KubeSession session) throws InterruptedException {
-    RestoreState state = select(session);
-    RestoreMode mode =
-        modes.stream().filter(it -> it.aborts(state.mode())).findFirst().orElseThrow();
-    mode.abort(session, state, arguments);
+    Clock clock = Clock.system(ZoneId.systemDefault());
+    RestoreRemoval removal =
+        RestoreRemoval.of(
+            session,
+            select(session),
+            arguments.isConfirmed(),
+            it -> new LiveCollections.Remote(it, () -> Access.of(Environment.ofProcess()), clock),
+            clock);
+    arguments.perform(
+        removal.procedure(),
+        removal.wording(),
+        RestoreProcedure.POLL_INTERVAL,
+        removal.timeout().orElse(arguments.timeout()));
     return ExitCode.OK;
   }
 
   /** The user may have added {@code --abort} to the command that started the restore. */
   private RestoreState select(KubeSession session) {
-    List<RestoreMode> chosen = modes.stream().filter(it -> it.chosenBy().isPresent()).toList();
+
     Optional<String> time = arguments.to().map(_ -> arguments.request().to().argument());
     List<RestoreState> found =
         arguments.options().selector(arguments.set(), session).find(session.kube()).stream()
-            .filter(state -> chosen.stream().allMatch(it -> it.aborts(state.mode())))
+            .filter(state -> chosen.stream().allMatch(it -> it.matches(state.mode())))
             .filter(state -> time.map(it -> hasTarget(state, it)).orElse(true))
             .toList();
     if (found.isEmpty()) {

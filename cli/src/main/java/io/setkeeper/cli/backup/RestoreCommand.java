@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -72,9 +73,8 @@ public final class RestoreCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     RestoreArguments arguments =
         new RestoreArguments(streams, set, options, permanent, to, replicas, timeout, yes);
-    RestoreMode newSet = new NewSetRestore();
-    List<RestoreMode> modes = List.of(newSet, collections, inPlace);
-    List<RestoreMode> chosen = modes.stream().filter(it -> it.chosenBy().isPresent()).toList();
+    List<RestoreMode> chosen =
+        Stream.of(collections, inPlace).filter(it -> it.chosenBy().isPresent()).toList();
     chosen.forEach(mode -> permanent.refuseWith(mode.chosenBy().orElseThrow()));
     if (chosen.size() > 1) {
       List<String> names = chosen.stream().flatMap(it -> it.chosenBy().stream()).toList();
@@ -82,8 +82,8 @@ public final class RestoreCommand implements Callable<Integer> {
           String.join(" and ", names) + " can't be combined", "Use only one of them");
     }
     if (abort) {
-      return new RestoreAbort(arguments, modes).run();
+      return new RestoreAbort(arguments, chosen).run();
     }
-    return (chosen.isEmpty() ? newSet : chosen.getFirst()).run(arguments);
+    return chosen.isEmpty() ? NewSetRestore.run(arguments) : chosen.getFirst().run(arguments);
   }
 }

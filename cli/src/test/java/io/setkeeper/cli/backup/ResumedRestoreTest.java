@@ -36,6 +36,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -244,6 +245,21 @@ class ResumedRestoreTest {
         .startsWith("restore statefulset/mongo --to latest --into mine -n shop");
     assertThat(run(printed("To remove it") + " --dry-run")).isZero();
     assertThat(output).contains("Delete ", "statefulset/mongo").doesNotContain("uploads");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "PodInitializing, the container restore is waiting",
+    "ErrImagePull, Waiting for the image of container restore: cause",
+    "CreateContainerConfigError, Waiting for container restore to start"
+  })
+  void theStatusSaysWhatAPodWaitsFor(String reason, String line) {
+    start(INTO);
+    createPod("{'waiting': {'reason': '%s', 'message': 'cause'}}".formatted(reason));
+
+    var _ = run("status");
+
+    assertThat(output).contains("mongo-0: " + line);
   }
 
   @Test

@@ -15,6 +15,7 @@ import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.remote.cluster.KubeSession;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Ref;
@@ -23,7 +24,6 @@ import io.setkeeper.repository.RestoreFailure;
 import io.setkeeper.repository.collection.CollectionName;
 import io.setkeeper.restore.collection.CollectionRequest;
 import io.setkeeper.restore.collection.CollectionRestoreProcedure;
-import io.setkeeper.restore.collection.CollectionWorker;
 import io.setkeeper.restore.collection.LiveCollections;
 import io.setkeeper.restore.common.LiveSource;
 import io.setkeeper.restore.common.RestoreReason;
@@ -31,7 +31,6 @@ import io.setkeeper.restore.common.RestoreRequest;
 import io.setkeeper.restore.common.RestoreSource;
 import io.setkeeper.restore.inplace.InPlaceProcedure;
 import io.setkeeper.restore.inplace.InPlaceRequest;
-import io.setkeeper.restore.newset.AbortProcedure;
 import io.setkeeper.restore.newset.RestoreProcedure;
 import io.setkeeper.restore.newset.StartedRestore;
 import io.setkeeper.restore.state.Invocation;
@@ -77,6 +76,8 @@ class RestoreContractTest {
           {'name': 'backup', 'image': 'mongo', 'command': ['java'],
            'env': [{'name': 'SETKEEPER_BACKUP_OF', 'value': 'shop/db'}]}]}}}}""";
   private static final String RUNNING = "'state': {'running': {}}";
+  private static final String RESTARTED =
+      RUNNING + ", 'restartCount': 3, 'lastState': {'terminated': {'exitCode': 137}}";
   private static final Instant TIME = Instant.ofEpochSecond(1500);
   private static final Clock CLOCK = Clock.fixed(TIME.plusSeconds(3600), ZoneOffset.UTC);
 
@@ -149,7 +150,7 @@ class RestoreContractTest {
   @Test
   void aResumedRestoreKeepsItsObjectsAndIgnoresAttemptsThatFailedMeanwhile() {
     assertContinues();
-    pod(RUNNING + ", 'restartCount': 3, 'lastState': {'terminated': {'exitCode': 137}}", "Again\n");
+    pod(RESTARTED, "Again\n");
     List<JsonNode> statefulSets = kube.list(Kind.STATEFUL_SET, "");
     newCommand();
 
@@ -170,6 +171,33 @@ class RestoreContractTest {
         "");
 
     assertThat(run()).contains(StepResult.Blocked.refused(RestoreReason.FAILED.with("no space")));
+  }
+
+  @Test
+  void aLaterFailureCountsAlthoughTheContainerRunsAgainAndOnlyTheWorkerGetsOneRetry() {
+    assertContinues();
+    ObjectNode container = pod(RESTARTED, "").findParent("restartCount").asObject();
+    newCommand();
+    assertContinues();
+    int tolerated = mode == Mode.COLLECTIONS ? 4 : 3;
+    container.put("restartCount", tolerated);
+    assertContinues();
+
+    container.put("restartCount", tolerated + 1);
+
+    assertThat(run()).containsInstanceOf(StepResult.Blocked.class);
+  }
+
+  @Test
+  void aNewPodDoesNotInheritTheForgivenFailures() {
+    assertContinues();
+    pod(RESTARTED, "");
+    newCommand();
+    assertContinues();
+
+    pod(RESTARTED, "");
+
+    assertThat(run()).containsInstanceOf(StepResult.Blocked.class);
   }
 
   @Test
@@ -279,14 +307,14 @@ class RestoreContractTest {
 
   /** What {@code --abort} does. */
   private void remove(RestoreState state) {
-    if (mode == Mode.COLLECTIONS) {
-      assertThat(new CollectionWorker(kube, state).remove(_ -> true)).isTrue();
-      return;
-    }
     Procedure<?> removal =
-        mode == Mode.IN_PLACE
-            ? inPlace(new InPlaceRequest.Abort())
-            : new AbortProcedure(new StartedRestore(kube, state), false);
+        RestoreRemoval.of(
+                new KubeSession(kube, fixture.runtime(), "shop"),
+                state,
+                false,
+                _ -> new NoCollections(),
+                CLOCK)
+            .procedure();
     assertThat(ProcedureFixture.results(new Operation(() -> removal)))
         .last()
         .isInstanceOf(StepResult.Done.class);

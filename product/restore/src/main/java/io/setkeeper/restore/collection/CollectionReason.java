@@ -24,7 +24,12 @@ public enum CollectionReason implements StepReason.Code {
   RESUMING("worker"),
   CLEANING_UP(""),
   STARTING("pod"),
-  WORKER_REMOVED("");
+  PULL_FAILS("what"),
+  WORKER_REMOVED(""),
+
+  WOULD_ABORT("worker temporary"),
+  ABORTING("temporary source"),
+  ABORTED("worker temporary");
 
   private final String facts;
 

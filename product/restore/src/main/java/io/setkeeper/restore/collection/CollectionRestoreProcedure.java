@@ -11,6 +11,7 @@ import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.repository.collection.WorkerProtocol;
+import io.setkeeper.restore.common.RestoreAttempts;
 import io.setkeeper.restore.common.RestoreLogs;
 import io.setkeeper.restore.common.RestoreReason;
 import io.setkeeper.restore.common.RestoreSource;
@@ -18,6 +19,7 @@ import io.setkeeper.restore.common.RestoringPod;
 import io.setkeeper.restore.common.TargetTime;
 import io.setkeeper.restore.state.RestoreState;
 import io.setkeeper.restore.state.RestoreStore;
+import io.setkeeper.restore.state.ResumeReason;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -43,13 +45,15 @@ public final class CollectionRestoreProcedure implements Procedure<Optional<Coll
   private final RestoreStore store;
   private final RestoreLogs logs;
 
+  /** The worker resumes after a restart, so a single failure does not count. */
+  private final RestoreAttempts attempts = new RestoreAttempts(1);
+
   /** The restore that this procedure has begun or resumed. It aborts no other one. */
   private Optional<RestoreState> own = Optional.empty();
 
   private Optional<StepReason> stop = Optional.empty();
   private boolean hasConflicts;
   private boolean isChecked;
-  private int restartsBeforeResume;
   private boolean isAborted;
 
   /**
@@ -163,7 +167,6 @@ public final class CollectionRestoreProcedure implements Procedure<Optional<Coll
       worker.select(request).restart(pod);
     }
     own = Optional.of(worker.state());
-    restartsBeforeResume = hasStopped ? 0 : new RestoringPod(pod).restarts();
     return new StepResult.Applied(CollectionReason.RESUMING.with(worker.ref()));
   }
 
@@ -189,8 +192,9 @@ public final class CollectionRestoreProcedure implements Procedure<Optional<Coll
           List.of(CollectionReason.WORKER_REMOVED.with(), RestoreReason.LOG.with(result.get())));
     }
     ObjectNode pod = worker.pod();
+    StepResult status = attempts.result(worker.podRef().name(), new RestoringPod(pod));
     if (new PodObject(pod).hasEnded() && Json.has(pod, "status", "reason")) {
-      return await(worker, new RestoringPod(pod));
+      return await(worker, new RestoringPod(pod), status);
     }
     if (pod.isEmpty() || Json.terminating(pod) || new PodObject(pod).hasEnded()) {
       return worker.exists()
@@ -215,22 +219,25 @@ public final class CollectionRestoreProcedure implements Procedure<Optional<Coll
         line(log, WorkerProtocol.STOPPED)
             .map(
                 it -> CollectionReason.STOPPED.with(it.substring(WorkerProtocol.STOPPED.length())));
-    return stop.isPresent() ? new StepResult.Done(List.of()) : await(worker, new RestoringPod(pod));
+    return stop.isPresent()
+        ? new StepResult.Done(List.of())
+        : await(worker, new RestoringPod(pod), status);
   }
 
-  private StepResult await(CollectionWorker worker, RestoringPod pod) {
+  private static StepResult await(CollectionWorker worker, RestoringPod pod, StepResult status) {
     if (pod.hasOtherData()) {
       return StepResult.Blocked.refused(CollectionReason.OTHER_DATA.with(worker.selector()));
     }
     Set<StepReason.Code> usual =
         Set.of(RestoreReason.NO_NODE, RestoreReason.CONTAINER_WAITS, RestoreReason.CONTAINER_RUNS);
-    // The container resumes after a restart, so a single past failure does not count.
-    return switch (pod.result(pod.restarts() < restartsBeforeResume + 2)) {
+    return switch (status) {
       case StepResult.Blocked it when it.why().code() == RestoreReason.OLD_BACKUP_IMAGE ->
           StepResult.Blocked.refused(CollectionReason.OLD_BACKUP_IMAGE.with());
       case StepResult.Blocked it -> it;
       case StepResult.Waiting it when it.isUnbounded() ->
           new StepResult.Running(List.of(), POLL_INTERVAL);
+      case StepResult.Waiting it when it.what().code() == ResumeReason.PULL_FAILS ->
+          it.map(CollectionReason.PULL_FAILS::with);
       case StepResult.Waiting it when !usual.contains(it.what().code()) -> it;
       default -> starting(worker);
     };

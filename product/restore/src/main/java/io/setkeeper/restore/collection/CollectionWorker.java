@@ -1,16 +1,15 @@
 package io.setkeeper.restore.collection;
 
 import io.setkeeper.core.keys.Labels;
+import io.setkeeper.engine.Plan;
+import io.setkeeper.engine.Procedure;
+import io.setkeeper.engine.StepResult;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.pod.PodEditor;
 import io.setkeeper.manifests.template.ConfigMaps;
-import io.setkeeper.mongodb.connection.MongodAccess;
-import io.setkeeper.remote.cluster.DeploymentSelector;
 import io.setkeeper.remote.cluster.Kube;
-import io.setkeeper.remote.cluster.KubeSession;
-import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.repository.collection.CollectionName;
 import io.setkeeper.repository.collection.CollectionSelection;
@@ -20,12 +19,9 @@ import io.setkeeper.restore.common.RestoringContainer;
 import io.setkeeper.restore.common.RestoringPod;
 import io.setkeeper.restore.state.RestoreState;
 import io.setkeeper.restore.state.RestoreStore;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -43,39 +39,36 @@ public record CollectionWorker(Kube kube, RestoreState state) {
   static final String RESULT = "result";
 
   /**
-   * Removes a restore that another process began.
+   * The removal of a restore that another command began.
    *
-   * @return whether that is finished; if not, the caller repeats it
+   * @param live empty if the deployment is gone
    */
-  public static boolean remove(
-      KubeSession session,
-      RestoreState state,
-      Supplier<MongodAccess> credentials,
-      InstantSource clock) {
-    DeploymentSelector all =
-        DeploymentSelector.read(
-            new KubeSession(session.kube(), session.runtime(), state.namespace()));
-    Optional<LiveCollections> live =
-        Stream.<MongoDeployment>concat(
-                all.clusters().stream()
-                    .filter(it -> it.name().equals(state.sourceName()))
-                    .map(it -> new MongoDeployment.Sharded(session.kube(), session.runtime(), it)),
-                all.sets().stream()
-                    .filter(it -> it.name().equals(state.sourceName()))
-                    .map(
-                        it ->
-                            new MongoDeployment.ReplicaSet(session.kube(), session.runtime(), it)))
-            .findFirst()
-            .map(it -> new LiveCollections.Remote(it, credentials, clock));
-    return new CollectionWorker(session.kube(), state)
-        .remove(name -> live.map(it -> it.drop(name)).orElse(true));
+  public record Removal(CollectionWorker worker, Optional<LiveCollections> live)
+      implements Procedure<CollectionName> {
+    @Override
+    public CollectionName read() {
+      return worker.temporary();
+    }
+
+    @Override
+    public Plan plan(CollectionName temporary) {
+      return Plan.withoutSteps(List.of(CollectionReason.WOULD_ABORT.with(worker.ref(), temporary)));
+    }
+
+    @Override
+    public StepResult step(CollectionName temporary) {
+      return worker.remove(name -> live.map(it -> it.drop(name)).orElse(true))
+          ? new StepResult.Done(List.of(CollectionReason.ABORTED.with(worker.ref(), temporary)))
+          : new StepResult.Waiting(
+              CollectionReason.ABORTING.with(temporary, worker.state().source()));
+    }
   }
 
   /**
    * Deletes the worker, then the temporary collection, which the pod could otherwise create again,
    * and then the state. A PVC whose volume has other data stays.
    */
-  public boolean remove(Predicate<CollectionName> drop) {
+  boolean remove(Predicate<CollectionName> drop) {
     RestoreStore store = new RestoreStore(kube);
     Optional<RestoreState> stored = store.reread(state);
     if (stored.isEmpty()) {

@@ -127,7 +127,7 @@ public record RestoringPod(JsonNode pod) {
    * The same, but a running container may be forgiven its previous attempt, such as one that failed
    * while no command was watching.
    */
-  public StepResult result(boolean ignoresPastFailure) {
+  StepResult result(boolean ignoresPastFailure) {
     return ignoresPastFailure && isRunning() && !isEvicted()
         ? new StepResult.Waiting(stage(), true)
         : result();

@@ -16,6 +16,7 @@ import io.setkeeper.repository.BackupSettings;
 import io.setkeeper.repository.RestoreProtocol;
 import io.setkeeper.repository.sharding.ClusterAddresses;
 import io.setkeeper.restore.common.Original;
+import io.setkeeper.restore.common.RestoreAttempts;
 import io.setkeeper.restore.common.RestoreLogs;
 import io.setkeeper.restore.common.RestorePoint;
 import io.setkeeper.restore.common.RestoreReason;
@@ -28,7 +29,6 @@ import io.setkeeper.restore.inplace.InPlaceState.Part;
 import io.setkeeper.restore.inplace.InPlaceState.Side;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -58,9 +58,7 @@ final class Staging {
   private final TargetTime time;
   private final RestoreRequest request;
   private final RestoreLogs logs;
-
-  /** The run of each pod that this command saw first. Earlier failures do not count. */
-  private final Map<String, String> firstRuns = new HashMap<>();
+  private final RestoreAttempts attempts = new RestoreAttempts(0);
 
   Staging(
       MongoDeployment deployment,
@@ -185,8 +183,7 @@ final class Staging {
         RestoringPod pod = RestoringPod.among(seen.pods(), name);
         String member = set.name() + name.substring(name.lastIndexOf('-'));
         var _ = logs.follow(pod, member + ": ", log::add);
-        firstRuns.putIfAbsent(name, pod.run());
-        StepResult result = pod.result(pod.run().equals(firstRuns.get(name)));
+        StepResult result = attempts.result(name, pod);
         results.add(
             result instanceof StepResult.Waiting
                 ? result.map(it -> InPlaceReason.STAGING_POD.with(name, it))

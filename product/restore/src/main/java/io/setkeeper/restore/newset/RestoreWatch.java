@@ -4,6 +4,7 @@ import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.repository.RestoreProtocol;
+import io.setkeeper.restore.common.RestoreAttempts;
 import io.setkeeper.restore.common.RestoreLogs;
 import io.setkeeper.restore.common.RestoringPod;
 import io.setkeeper.restore.state.RestoreState;
@@ -24,6 +25,7 @@ final class RestoreWatch {
   private final List<String> firstPods;
   private final Set<String> done = new HashSet<>();
   private final RestoreLogs logs;
+  private final RestoreAttempts attempts = new RestoreAttempts(0);
   private boolean isFinished;
   private volatile Optional<StepReason> otherData = Optional.empty();
 
@@ -73,7 +75,7 @@ final class RestoreWatch {
     if (isResumed && restore.hasFormed(set)) {
       return new StepResult.Done(List.of());
     }
-    return pod.result(isResumed);
+    return attempts.result(name, pod);
   }
 
   /** Reads the other pods, and returns what those wait for that have not restored their volumes. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.setkeeper.authoring.create.ExampleSet;
 import io.setkeeper.core.keys.Labels;
+import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.engine.ProcedureFixture;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.manifests.json.Json;
@@ -158,6 +159,18 @@ class CollectionRestoreTest {
 
     assertThat(collections).containsExactly("orders");
     assertThat(api.stored()).isEqualTo(before);
+  }
+
+  @Test
+  void anImageThatCannotBePulledHasARemedy() {
+    CollectionRestoreProcedure restore = restore("shop.orders", false);
+    var _ = step(restore);
+    var _ = runPod("{\"waiting\": {\"reason\": \"ErrImagePull\"}}", "");
+
+    StepReason wait = ((StepResult.Waiting) step(restore)).what();
+
+    assertThat(worker().state().wording(runtime).remedy(wait).orElseThrow())
+        .contains("--backup-image", "restore statefulset/shop --abort");
   }
 
   @Test

@@ -16,10 +16,13 @@ import io.setkeeper.restore.state.RestoreState;
 import io.setkeeper.testkit.kubernetes.ApiResponse;
 import io.setkeeper.testkit.kubernetes.FakeObjects;
 import io.setkeeper.testkit.kubernetes.StatefulSetController;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -213,20 +216,36 @@ final class ModelCluster {
 
   /** Runs the controllers until they have nothing left to do. */
   void settle() {
-    objects.settle(() -> runControllers(() -> true));
+    objects.settle(this::runControllers);
   }
 
-  /** Runs each controller once, on the objects for which it has time. */
-  void runControllers(Supplier<Boolean> hasTime) {
+  /** Runs each controller once, on all objects. */
+  void runControllers() {
+    controllers(() -> true).forEach(Runnable::run);
+  }
+
+  /** Runs the controllers in a random order, each on some of its objects. */
+  void runControllers(Random random) {
+    List<Runnable> all = new ArrayList<>(controllers(() -> random.nextInt(3) == 0));
+    Collections.shuffle(all, random);
+    all.forEach(Runnable::run);
+  }
+
+  private List<Runnable> controllers(Supplier<Boolean> hasTime) {
     controller.holding(_ -> !hasTime.get());
-    controller.sync();
-    all(Kind.POD).stream()
-        .filter(it -> isRouter(it) && !Json.terminating(it) && hasTime.get())
-        .forEach(
-            router -> running().stream().findFirst().ifPresent(it -> router.put("content", it)));
-    all(PVC).stream().filter(_ -> hasTime.get()).forEach(this::syncPvc);
-    List<String> claimUids = all(PVC).stream().map(Json::uid).toList();
-    all(PV).stream().filter(_ -> hasTime.get()).forEach(it -> syncVolume(it, claimUids));
+    return List.of(
+        controller::sync,
+        () ->
+            all(Kind.POD).stream()
+                .filter(it -> isRouter(it) && !Json.terminating(it) && hasTime.get())
+                .forEach(
+                    router ->
+                        running().stream().findFirst().ifPresent(it -> router.put("content", it))),
+        () -> all(PVC).stream().filter(_ -> hasTime.get()).forEach(this::syncPvc),
+        () -> {
+          List<String> claimUids = all(PVC).stream().map(Json::uid).toList();
+          all(PV).stream().filter(_ -> hasTime.get()).forEach(it -> syncVolume(it, claimUids));
+        });
   }
 
   private boolean isRouter(JsonNode pod) {

@@ -30,7 +30,7 @@ class VolumeSwitchTest {
   private static final Kind PVC = Kind.PERSISTENT_VOLUME_CLAIM;
 
   private ModelCluster cluster = new ModelCluster(false);
-  private Runnable betweenRequests = () -> cluster.runControllers(() -> true);
+  private Runnable betweenRequests = () -> cluster.runControllers();
 
   @ParameterizedTest
   @CsvSource({"false,RESTORED", "false,PREVIOUS", "true,RESTORED", "true,PREVIOUS"})
@@ -65,19 +65,35 @@ class VolumeSwitchTest {
     }
   }
 
+  /** With one seed, each run repeats the previous one up to its kill, so no write is skipped. */
+  @ParameterizedTest
+  @CsvSource({"false,false,1", "false,true,2", "true,false,3", "true,true,4"})
+  void eitherDirectionSurvivesAKillAfterAnyWriteWithControllersInASeededOrder(
+      boolean isSharded, boolean isBack, int seed) {
+    boolean isKilled = true;
+    for (int writes = isBack ? 1 : 2; isKilled; writes++) {
+      cluster = new ModelCluster(isSharded);
+      List<String> data = cluster.stored();
+      if (isBack) {
+        betweenRequests = cluster::runControllers;
+        complete(FORWARD);
+      }
+      interleave(new Random(seed));
+
+      isKilled = run(isBack ? BACK : FORWARD, writes);
+      betweenRequests.run();
+
+      assertSwitchesTo(writes % 2 == 0 ? Side.RESTORED : Side.PREVIOUS, data);
+    }
+  }
+
   @Test
   void repeatedReversalsWithSlowControllersAndArgoCdLoseNothing() {
     for (int seed = 0; seed < Integer.getInteger("seeds", 30); seed++) {
       Random random = new Random(seed * 7919L);
       cluster = new ModelCluster(seed % 2 == 0);
       List<String> data = cluster.stored();
-      betweenRequests =
-          () -> {
-            if (random.nextInt(12) == 0) {
-              cluster.applyManifests();
-            }
-            cluster.runControllers(() -> random.nextInt(3) == 0);
-          };
+      interleave(random);
 
       for (int i = 0; i < 5; i++) {
         run(i % 2 == 0 ? FORWARD : BACK, 2 + random.nextInt(70));
@@ -261,6 +277,17 @@ class VolumeSwitchTest {
         .map(Epoch::version)
         .isSorted()
         .doesNotHaveDuplicates();
+  }
+
+  /** Lets slow controllers and Argo CD act between the requests. */
+  private void interleave(Random random) {
+    betweenRequests =
+        () -> {
+          if (random.nextInt(12) == 0) {
+            cluster.applyManifests();
+          }
+          cluster.runControllers(random);
+        };
   }
 
   private void assertSwitchesTo(Side side, List<String> data) {
