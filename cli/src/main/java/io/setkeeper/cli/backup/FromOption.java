@@ -112,7 +112,8 @@ final class FromOption {
       names = "--any-node",
       description =
           "With --from: drops the pods' node selector, affinity, spread constraints, priority class,"
-              + " runtime class and scheduler.")
+              + " runtime class and scheduler. With restore --in-place: lets the members move to"
+              + " other zones or nodes.")
   private boolean anyNode;
 
   @Option(

@@ -33,6 +33,7 @@ final class InPlaceRestore implements RestoreMode {
           "--finish",
           "--to",
           "--yes",
+          "--any-node",
           "--dry-run",
           "--timeout",
           "--statefulset",
@@ -119,14 +120,15 @@ final class InPlaceRestore implements RestoreMode {
     }
   }
 
-  private static InPlaceProcedure perform(
+  private InPlaceProcedure perform(
       MongoDeployment it, InPlaceRequest request, RestoreArguments arguments)
       throws InterruptedException {
     Clock clock = Clock.system(ZoneId.systemDefault());
     RestoreSource source =
         LiveSource.of(it, Environment.ofProcess(), clock, arguments.streams()::println);
+    boolean anyNode = command.findOption("--any-node").getValue();
     InPlaceProcedure procedure =
-        new InPlaceProcedure(it, source, set -> it.open(set).access(), request, clock);
+        new InPlaceProcedure(it, source, set -> it.open(set).access(), request, anyNode, clock);
     arguments.perform(
         procedure,
         InPlaceProcedure.wording(it),

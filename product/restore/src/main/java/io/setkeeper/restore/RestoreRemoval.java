@@ -73,7 +73,7 @@ public record RestoreRemoval(Procedure<?> procedure, Wording wording, Optional<D
         RestoreSource source = LiveSource.of(at, new Environment(Map.of()), clock, _ -> {});
         yield new RestoreRemoval(
             new InPlaceProcedure(
-                at, source, set -> at.open(set).access(), new InPlaceRequest.Abort(), clock),
+                at, source, set -> at.open(set).access(), new InPlaceRequest.Abort(), false, clock),
             InPlaceProcedure.wording(at),
             Optional.empty());
       }

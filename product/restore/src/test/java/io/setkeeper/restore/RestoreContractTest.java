@@ -302,7 +302,7 @@ class RestoreContractTest {
   }
 
   private Procedure<?> inPlace(InPlaceRequest what) {
-    return new InPlaceProcedure(deployment, source, _ -> MongodAccess.OPEN, what, CLOCK);
+    return new InPlaceProcedure(deployment, source, _ -> MongodAccess.OPEN, what, false, CLOCK);
   }
 
   /** What {@code --abort} does. */

@@ -199,6 +199,9 @@ public final class Annotations {
   /** The annotations that a restore has added to a pod. Those from the user's template stay. */
   public static final String ADDED_BY_RESTORE = "setkeeper.io/restore-annotations";
 
+  /** On a restoring pod with a member's resources: the patch that returns them to the minimum. */
+  public static final String MINIMUM_RESOURCES = "setkeeper.io/minimum-resources";
+
   // Credentials and certificates
 
   public static final String ROTATE_PREFIX = "rotate.setkeeper.io/";

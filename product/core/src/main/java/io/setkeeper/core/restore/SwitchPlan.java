@@ -62,6 +62,7 @@ public record SwitchPlan(
    *
    * @param volume the PV that it names; empty if there is none yet
    * @param hasVolume whether that PV names it too
+   * @param isHeld whether an unfinished snapshot or clone of it delays its deletion
    */
   public record Pvc(
       String name,
@@ -71,7 +72,8 @@ public record SwitchPlan(
       String volume,
       boolean hasVolume,
       boolean isTerminating,
-      boolean isFenced) {}
+      boolean isFenced,
+      boolean isHeld) {}
 
   /** Whether a PVC has a member's name, the restore's label, or neither. */
   public enum Role {
@@ -103,6 +105,7 @@ public record SwitchPlan(
     CREATE_PLACEHOLDERS,
     FENCE_PVCS,
     DELETE_PVCS,
+    AWAIT_HELD_PVCS,
     SCALE_DOWN,
     DELETE_PODS,
     AWAIT_PODS,
@@ -130,6 +133,8 @@ public record SwitchPlan(
       case STOPPING ->
           retain()
               .or(this::fence)
+              // A terminating PVC gets no new finalizer, so no later snapshot can hold it.
+              .or(() -> onMembers(Action.AWAIT_HELD_PVCS, Pvc::isHeld))
               .or(() -> stop(Workload::isRouter))
               .or(() -> stop(it -> !it.isRouter()))
               // A PVC that was terminating already can't get the finalizer. A placeholder follows

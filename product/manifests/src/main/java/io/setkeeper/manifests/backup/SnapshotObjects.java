@@ -138,9 +138,10 @@ public record SnapshotObjects(JsonNode member, String attempt) {
           .filter(it -> isCloudIdentity(it.getKey()))
           .forEach(it -> Json.with(pod, "metadata", marks).put(it.getKey(), it.getValue()));
     }
-    EvictionAnnotations.ALL.forEach(Json.with(pod, "metadata", "annotations")::put);
-    return pod.set(
-        "spec", SnapshotPod.of(member.path("spec")).orElseThrow().spec(name(), arguments));
+    ObjectNode spec = SnapshotPod.of(member.path("spec")).orElseThrow().spec(name(), arguments);
+    EvictionAnnotations.forPod(spec, member)
+        .forEach(Json.with(pod, "metadata", "annotations")::put);
+    return pod.set("spec", spec);
   }
 
   private ObjectNode object(String apiVersion, String kind) {

@@ -26,16 +26,20 @@ public record Quantity(String text, long bytes) implements Comparable<Quantity> 
 
   /** Reads an amount; empty if the text is none, or if it has more than 8 EiB. */
   public static Optional<Quantity> parse(String text) {
-    Matcher matcher = FORM.matcher(text);
-    if (!matcher.matches()) {
-      return Optional.empty();
-    }
-    BigDecimal factor = factor(Optional.ofNullable(matcher.group(2)).orElse(""));
-    BigDecimal bytes =
-        new BigDecimal(matcher.group(1)).multiply(factor).setScale(0, RoundingMode.CEILING);
-    return bytes.compareTo(BigDecimal.valueOf(Long.MAX_VALUE)) > 0
-        ? Optional.empty()
-        : Optional.of(new Quantity(text, bytes.longValueExact()));
+    return exact(text)
+        .map(it -> it.setScale(0, RoundingMode.CEILING))
+        .filter(it -> it.compareTo(BigDecimal.valueOf(Long.MAX_VALUE)) <= 0)
+        .map(it -> new Quantity(text, it.longValueExact()));
+  }
+
+  /** Reads an amount without rounding it, such as {@code 500m} of CPU. */
+  public static Optional<BigDecimal> exact(String text) {
+    return Optional.of(FORM.matcher(text))
+        .filter(Matcher::matches)
+        .map(
+            it ->
+                new BigDecimal(it.group(1))
+                    .multiply(factor(Optional.ofNullable(it.group(2)).orElse(""))));
   }
 
   /** An amount of bytes, rounded for a person. */

@@ -3,6 +3,7 @@ package io.setkeeper.manifests.pod;
 import io.setkeeper.manifests.template.Container;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -36,8 +37,8 @@ public record AuxiliaryPod(PodEditor editor) {
   }
 
   /** Keeps autoscalers from evicting the pod, but lets a deletion stop it quickly. */
-  public void protect(int gracePeriodSeconds) {
-    editor.preventEviction();
+  public void protect(JsonNode members, int gracePeriodSeconds) {
+    EvictionAnnotations.forPod(editor.spec(), members).forEach(editor.annotations()::put);
     editor.spec().put("terminationGracePeriodSeconds", gracePeriodSeconds);
   }
 

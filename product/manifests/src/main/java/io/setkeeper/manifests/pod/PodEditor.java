@@ -82,11 +82,6 @@ public final class PodEditor {
     return Json.with(template, "metadata", "annotations");
   }
 
-  /** Adds the {@link EvictionAnnotations}, for pods that exist only while their work lasts. */
-  public void preventEviction() {
-    EvictionAnnotations.ALL.forEach(annotations()::put);
-  }
-
   public NamedList containers() {
     return new NamedList(spec(), "containers");
   }

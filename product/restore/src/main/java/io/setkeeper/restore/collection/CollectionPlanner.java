@@ -5,6 +5,7 @@ import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.OperationGuard;
 import io.setkeeper.engine.OperationKind;
 import io.setkeeper.engine.Plan;
+import io.setkeeper.manifests.template.Container;
 import io.setkeeper.mongodb.backup.Topology;
 import io.setkeeper.remote.ShellWord;
 import io.setkeeper.remote.cluster.Manifest;
@@ -66,6 +67,7 @@ record CollectionPlanner(
     Original original = Original.read(deployment.kube(), source.set());
     List<String> parts = new ArrayList<>();
     long shardBytes = 0;
+    Original withData = original;
     if (choice.topology().isPresent()) {
       parts.add(original.of() + "=" + original.set().setName());
       List<MongoSet> sets = deployment.replicaSets();
@@ -81,14 +83,14 @@ record CollectionPlanner(
                 .filter(it -> it.name().equals(shard.statefulSet()))
                 .findFirst()
                 .orElseGet(sets::getLast);
-        shardBytes +=
-            VolumeSizes.size(WorkerManifests.dataPvc(Original.read(deployment.kube(), model)))
-                .bytes();
+        withData = Original.read(deployment.kube(), model);
+        shardBytes += VolumeSizes.size(WorkerManifests.dataPvc(withData)).bytes();
       }
     }
     MongoSet servers = deployment.servers();
     List<String> hosts = servers.podNames().stream().map(servers::host).toList();
-    return new WorkerManifests(id, original, parts, shardBytes, hosts, request)
+    Container mongod = withData.template().member().orElseThrow().container();
+    return new WorkerManifests(id, original, mongod, parts, shardBytes, hosts, request)
         .at(point, time.zone());
   }
 
@@ -118,7 +120,7 @@ record CollectionPlanner(
             List.of(),
             List.of(),
             choice.notes(),
-            List.of(CollectionReason.CHECKED_LATER.with()))
+            List.of(CollectionReason.CHECKED_LATER.with(), CollectionReason.CHANGE_STREAMS.with()))
         .after(steps);
   }
 }

@@ -20,6 +20,7 @@ public enum CollectionReason implements StepReason.Code {
   RESUME("worker"),
   REMOVE_WORKER(""),
   CHECKED_LATER(""),
+  CHANGE_STREAMS(""),
   CREATED("objects"),
   RESUMING("worker"),
   CLEANING_UP(""),

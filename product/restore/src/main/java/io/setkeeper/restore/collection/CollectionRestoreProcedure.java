@@ -14,6 +14,7 @@ import io.setkeeper.repository.collection.WorkerProtocol;
 import io.setkeeper.restore.common.RestoreAttempts;
 import io.setkeeper.restore.common.RestoreLogs;
 import io.setkeeper.restore.common.RestoreReason;
+import io.setkeeper.restore.common.RestoreResources;
 import io.setkeeper.restore.common.RestoreSource;
 import io.setkeeper.restore.common.RestoringPod;
 import io.setkeeper.restore.common.TargetTime;
@@ -44,6 +45,7 @@ public final class CollectionRestoreProcedure implements Procedure<Optional<Coll
   private final CollectionPlanner planner;
   private final RestoreStore store;
   private final RestoreLogs logs;
+  private final RestoreResources resources;
 
   /** The worker resumes after a restart, so a single failure does not count. */
   private final RestoreAttempts attempts = new RestoreAttempts(1);
@@ -75,6 +77,7 @@ public final class CollectionRestoreProcedure implements Procedure<Optional<Coll
             deployment, source, live, request, new TargetTime(source, request.restore(), clock));
     this.store = new RestoreStore(deployment.kube());
     this.logs = CollectionWorker.logs(deployment.kube());
+    this.resources = new RestoreResources(deployment.kube(), clock);
   }
 
   @Override
@@ -189,10 +192,18 @@ public final class CollectionRestoreProcedure implements Procedure<Optional<Coll
       hasConflicts = result.get().startsWith(WorkerProtocol.INCOMPLETE);
       var _ = worker.remove(live::drop);
       return new StepResult.Done(
-          List.of(CollectionReason.WORKER_REMOVED.with(), RestoreReason.LOG.with(result.get())));
+          List.of(
+              CollectionReason.WORKER_REMOVED.with(),
+              CollectionReason.CHANGE_STREAMS.with(),
+              RestoreReason.LOG.with(result.get())));
     }
     ObjectNode pod = worker.pod();
     StepResult status = attempts.result(worker.podRef().name(), new RestoringPod(pod));
+    Optional<StepReason> shrunk =
+        resources.shrinkIfStuck(List.of(worker.ref()), List.of(new RestoringPod(pod)));
+    if (shrunk.isPresent()) {
+      return new StepResult.Applied(shrunk.get());
+    }
     if (new PodObject(pod).hasEnded() && Json.has(pod, "status", "reason")) {
       return await(worker, new RestoringPod(pod), status);
     }

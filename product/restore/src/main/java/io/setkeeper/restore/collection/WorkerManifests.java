@@ -21,6 +21,7 @@ import io.setkeeper.repository.collection.WorkerProtocol;
 import io.setkeeper.restore.common.Original;
 import io.setkeeper.restore.common.RestorePoint;
 import io.setkeeper.restore.common.RestoreReason;
+import io.setkeeper.restore.common.RestoreResources;
 import io.setkeeper.restore.common.RestoringContainer;
 import io.setkeeper.restore.common.VolumeSizes;
 import java.time.ZoneId;
@@ -40,6 +41,7 @@ import tools.jackson.databind.node.ObjectNode;
  * Services, PodDisruptionBudgets and sidecars select members.
  *
  * @param original the replica set, or the config servers
+ * @param mongod that of the replica set or of a shard, whose resources the worker gets
  * @param parts the value of {@link WorkerProtocol#PARTS}; empty for a replica set
  * @param shardBytes the total size of one volume per shard
  * @param hosts the running members or routers
@@ -47,6 +49,7 @@ import tools.jackson.databind.node.ObjectNode;
 record WorkerManifests(
     String id,
     Original original,
+    Container mongod,
     List<String> parts,
     long shardBytes,
     List<String> hosts,
@@ -119,7 +122,8 @@ record WorkerManifests(
     // The pod may share a node with a member.
     pod.spec().remove(List.of("topologySpreadConstraints", "hostNetwork"));
     Json.with(pod.spec(), "affinity").remove("podAntiAffinity");
-    new AuxiliaryPod(pod).run(container).protect(5);
+    new AuxiliaryPod(pod).run(container).protect(original.statefulSet(), 5);
+    RestoreResources.raise(pod, mongod);
     request
         .backupImage()
         .ifPresent(

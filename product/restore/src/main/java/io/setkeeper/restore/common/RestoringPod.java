@@ -265,6 +265,14 @@ public record RestoringPod(JsonNode pod) {
         .findFirst();
   }
 
+  /** Whether the pod fits on no node, or was not created, as when it exceeds a quota. */
+  boolean lacksRoom() {
+    return pod.isEmpty()
+        || unscheduled()
+            .filter(it -> String.valueOf(it.facts().get("cause")).contains("Insufficient "))
+            .isPresent();
+  }
+
   /** What the pod does now. It changes only with the pod's progress. */
   public StepReason stage() {
     if (pod.isEmpty()) {

@@ -1,6 +1,7 @@
 package io.setkeeper.restore.inplace;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.restore.InPlacePhase;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.StepResult;
@@ -12,6 +13,9 @@ import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.pod.PodReferences;
+import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.remote.ShellWord;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
@@ -105,6 +109,37 @@ final class InPlaceClient {
     List<MongoSet> routers =
         deployment.statefulSets().stream().filter(it -> !sets.contains(it)).toList();
     return new ObservedRestore(sets, routers, volumes, pvcs, statefulSets, pods, maps);
+  }
+
+  VolumePlacement placement(InPlaceState state, ObservedRestore seen) {
+    return new VolumePlacement(state, seen, kube.listIfAllowed(Kind.NODE, ""));
+  }
+
+  /** What running pods can do without, but new ones need, as far as the user may read it. */
+  List<Ref> missingReferences(ObservedRestore seen) {
+    return seen.parts()
+        .map(it -> PodTemplate.of(seen.statefulSet(it).tree()).spec())
+        .flatMap(it -> new PodReferences(it).required())
+        .filter(it -> it.kind() != Kind.PERSISTENT_VOLUME_CLAIM)
+        .map(it -> ref(it.kind(), it.name()))
+        .distinct()
+        .filter(it -> Kube.ifAllowed(() -> kube.find(it).isEmpty()).orElse(false))
+        .toList();
+  }
+
+  /** Sends a patch that the set can do without, and returns a warning if it is rejected. */
+  Optional<StepReason> tryPatch(Write.Patch patch) {
+    try {
+      send(patch);
+      return Optional.empty();
+    } catch (ApiException e) {
+      if (e.isTransient()) {
+        throw e;
+      }
+      return Optional.of(
+          InPlaceReason.ATTRIBUTES_REJECTED.with(
+              patch.name(), e.getMessage(), ShellWord.of(patch.patch().toString())));
+    }
   }
 
   /** Carries a step out. After a write that finds its object changed, the next step reads again. */

@@ -50,6 +50,7 @@ public final class InPlaceProcedure implements Procedure<Optional<InPlaceState>>
 
   private final MongoDeployment deployment;
   private final InPlaceRequest request;
+  private final boolean anyNode;
   private final Clock clock;
   private final InPlaceClient client;
   private final Servers servers;
@@ -61,10 +62,16 @@ public final class InPlaceProcedure implements Procedure<Optional<InPlaceState>>
   private boolean isAborted;
   private boolean hidesTime;
   private Optional<InPlaceRequest> confirmation = Optional.empty();
+  private boolean hasStaged;
   private boolean hasSwitched;
+
+  /** The warnings about rejected attributes; empty until the PVCs have been patched. */
+  private Optional<List<StepReason>> rejected = Optional.empty();
+
   private Optional<String> id = Optional.empty();
 
   /**
+   * @param anyNode whether the volumes are neither placed nor checked against the nodes
    * @param clock has the user's time zone
    */
   public InPlaceProcedure(
@@ -72,15 +79,17 @@ public final class InPlaceProcedure implements Procedure<Optional<InPlaceState>>
       RestoreSource source,
       Function<MongoSet, MongodAccess> access,
       InPlaceRequest request,
+      boolean anyNode,
       Clock clock) {
     this.deployment = deployment;
     this.request = request;
+    this.anyNode = anyNode;
     this.clock = clock;
     this.client = new InPlaceClient(deployment);
     this.servers = new Servers(deployment, access);
     RestoreRequest restore = restore().orElse(requestFor(new RestoreTarget.Latest()));
     this.time = new TargetTime(source, restore, clock);
-    this.staging = new Staging(deployment, client, source, restore, time);
+    this.staging = new Staging(deployment, client, source, restore, time, clock);
   }
 
   private static RestoreRequest requestFor(RestoreTarget target) {
@@ -132,12 +141,14 @@ public final class InPlaceProcedure implements Procedure<Optional<InPlaceState>>
       notes.addAll(staging.laterShards(point));
     }
     switch (task) {
-      case STAGE, BEGIN_SWITCH, MOVE_VOLUMES ->
-          steps.addAll(
-              List.of(
-                  InPlaceReason.PLAN_STOP.with(),
-                  InPlaceReason.PLAN_SWITCH.with(goal().word()),
-                  InPlaceReason.PLAN_START.with()));
+      case STAGE, BEGIN_SWITCH, MOVE_VOLUMES -> {
+        steps.addAll(
+            List.of(
+                InPlaceReason.PLAN_STOP.with(),
+                InPlaceReason.PLAN_SWITCH.with(goal().word()),
+                InPlaceReason.PLAN_START.with()));
+        notes.add(InPlaceReason.CHANGE_STREAMS.with());
+      }
       case AWAIT_HEALTH -> steps.add(InPlaceReason.PLAN_START.with());
       case DISCARD -> {
         SpareVolumes spare = spare(found.orElseThrow());
@@ -229,9 +240,10 @@ public final class InPlaceProcedure implements Procedure<Optional<InPlaceState>>
           : new StepResult.Done(summary(found));
     }
     InPlaceState state = found.get();
+    hasStaged |= task == Task.STAGE;
     hasSwitched |= task == Task.MOVE_VOLUMES || task == Task.AWAIT_HEALTH;
     return switch (task) {
-      case STAGE -> staging.step(state, observe(state));
+      case STAGE -> staging.step(state, observe(state), anyNode);
       case BEGIN_SWITCH -> beginSwitch(state, observe(state));
       case MOVE_VOLUMES -> moveVolumes(state, observe(state));
       case AWAIT_HEALTH -> awaitHealth(state);
@@ -273,8 +285,18 @@ public final class InPlaceProcedure implements Procedure<Optional<InPlaceState>>
     List<StepReason> warnings = new ArrayList<>(InPlacePlan.changedTemplates(goal(), state, seen));
     // Only a running pod can hand them out.
     warnings.addAll(RollbackFilesReason.of(seen.podsOf(seen.sets()).toList()));
-    if (request instanceof InPlaceRequest.Forward forward
-        && (hidesTime || !forward.isConfirmed())) {
+    VolumeSwitch volumes = new VolumeSwitch(state, seen);
+    boolean asks =
+        hidesTime || (request instanceof InPlaceRequest.Forward forward && !forward.isConfirmed());
+    if (!state.phase().isMovingVolumes()) {
+      VolumePlacement placement = new VolumePlacement(state, seen, Optional.empty());
+      warnings.addAll(placement.warnings(goal()));
+      warnings.addAll(new VolumeAttributes(state, seen).warnings(goal()));
+      volumes.finalizerWarning().ifPresent(warnings::add);
+      // Whoever confirmed before the volumes existed could not know where they would be.
+      asks |= hasStaged && !anyNode && !placement.keepsPlaces(goal());
+    }
+    if (asks) {
       RestoreTarget shown = new RestoreTarget.Before(state.target().point().limit());
       confirmation = Optional.of(new InPlaceRequest.Forward(Optional.of(requestFor(shown)), true));
       return new StepResult.Done(
@@ -287,7 +309,26 @@ public final class InPlaceProcedure implements Procedure<Optional<InPlaceState>>
       checkAlone();
     }
     Epoch required = Epoch.afterSwitch(servers.epoch(), state);
-    return perform(new VolumeSwitch(state, seen).begin(goal(), required), warnings);
+    InPlaceStep step = volumes.begin(goal(), required);
+    if (!state.phase().isMovingVolumes() && !step.writes().isEmpty()) {
+      checkRestart(state, seen);
+    }
+    return perform(step, warnings);
+  }
+
+  /** Refuses to stop a set that would stay down. */
+  private void checkRestart(InPlaceState state, ObservedRestore seen) {
+    Optional<StepReason> obstacle =
+        stuckPod(seen)
+            .or(() -> anyNode ? Optional.empty() : client.placement(state, seen).obstacle(goal()))
+            .or(
+                () ->
+                    Optional.of(client.missingReferences(seen))
+                        .filter(it -> !it.isEmpty())
+                        .map(InPlaceReason.MISSING_OBJECTS::with));
+    if (obstacle.isPresent()) {
+      throw unhealthy(obstacle.get());
+    }
   }
 
   private StepResult perform(InPlaceStep step, List<StepReason> notes) {
@@ -300,14 +341,18 @@ public final class InPlaceProcedure implements Procedure<Optional<InPlaceState>>
   private StepResult moveVolumes(InPlaceState state, ObservedRestore seen) {
     servers.close();
     InPlaceStep step = new VolumeSwitch(state, seen).next();
-    Optional<JsonNode> stuck =
-        seen.podsOf(deployment.statefulSets()).filter(this::isOverdue).findFirst();
+    Optional<StepReason> stuck = stuckPod(seen);
     if (step.what().code() == InPlaceReason.PODS_TERMINATING && stuck.isPresent()) {
-      throw unhealthy(
-          InPlaceReason.POD_STUCK.with(
-              Json.name(stuck.get()), Json.text(stuck.get(), "spec", "nodeName")));
+      throw unhealthy(stuck.get());
     }
     return client.perform(step);
+  }
+
+  private Optional<StepReason> stuckPod(ObservedRestore seen) {
+    return seen.podsOf(deployment.statefulSets())
+        .filter(this::isOverdue)
+        .findFirst()
+        .map(it -> InPlaceReason.POD_STUCK.with(Json.name(it), Json.text(it, "spec", "nodeName")));
   }
 
   private boolean isOverdue(JsonNode pod) {
@@ -317,6 +362,11 @@ public final class InPlaceProcedure implements Procedure<Optional<InPlaceState>>
   }
 
   private StepResult awaitHealth(InPlaceState state) {
+    if (rejected.isEmpty()) {
+      List<Write.Patch> patches =
+          new VolumeAttributes(state, client.observe(state.volumes())).patches();
+      rejected = Optional.of(patches.stream().flatMap(it -> client.tryPatch(it).stream()).toList());
+    }
     DeploymentStatus status = servers.status();
     boolean isRaised = servers.raiseEpoch(state.required(), status.healthy());
     problems = status.problems();
@@ -336,9 +386,7 @@ public final class InPlaceProcedure implements Procedure<Optional<InPlaceState>>
    * one by itself, but one that returns must be asked.
    */
   private void requestBaseBackup(InPlaceState state) {
-    boolean hasReturned =
-        state.partsOf(state.active()).stream().anyMatch(it -> !it.state().isEmpty());
-    if (hasReturned
+    if (state.hasReturned()
         && deployment.replicaSets().stream()
             .allMatch(it -> BackupProcedure.backups(deployment.kube(), it).isPresent())) {
       BackupProcedure backup = new BackupProcedure(deployment, Duration.ZERO, clock);
@@ -361,10 +409,11 @@ public final class InPlaceProcedure implements Procedure<Optional<InPlaceState>>
     InPlaceState state = found.get();
     InPlaceReason what =
         state.active() == Side.RESTORED ? InPlaceReason.ON_RESTORED : InPlaceReason.ON_PREVIOUS;
-    return Stream.concat(
-            servers.warning().stream(),
-            Stream.of(what.with(words(state.target().point()), spare(state).pvcs())))
-        .toList();
+    List<StepReason> lines = new ArrayList<>(rejected.orElse(List.of()));
+    servers.warning().ifPresent(lines::add);
+    lines.add(what.with(words(state.target().point()), spare(state).pvcs()));
+    lines.add(InPlaceReason.CHANGE_STREAMS.with());
+    return lines;
   }
 
   private Object words(RestorePoint point) {

@@ -122,6 +122,11 @@ record InPlaceState(
         .orElse(0);
   }
 
+  /** Whether the members have used the active data before. */
+  boolean hasReturned() {
+    return partsOf(active).stream().anyMatch(it -> !it.state().isEmpty());
+  }
+
   boolean owns(JsonNode object) {
     return id.equals(Meta.labels(object).get(LABEL));
   }

@@ -46,9 +46,7 @@ record SpareVolumes(InPlaceState state, ObservedRestore seen) {
           ObjectNode pvc = seen.pvc(name).orElseThrow().deepCopy().asObject();
           ObjectNode metadata =
               Json.with(pvc, "metadata")
-                  .put(
-                      "name",
-                      Json.name(template) + "-" + set.name() + pod.substring(pod.lastIndexOf('-')));
+                  .put("name", Json.name(template) + "-" + StagingSet.member(set, pod));
           ObjectNode labels = metadata.putObject("labels");
           Meta.labels(template).forEach(labels::put);
           members.selector().forEach(labels::put);

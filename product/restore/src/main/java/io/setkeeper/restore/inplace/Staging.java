@@ -1,5 +1,6 @@
 package io.setkeeper.restore.inplace;
 
+import io.setkeeper.core.keys.Labels;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.restore.InPlacePhase;
 import io.setkeeper.engine.BlockedException;
@@ -12,6 +13,7 @@ import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.repository.BackupSettings;
 import io.setkeeper.repository.RestoreProtocol;
 import io.setkeeper.repository.sharding.ClusterAddresses;
@@ -21,6 +23,7 @@ import io.setkeeper.restore.common.RestoreLogs;
 import io.setkeeper.restore.common.RestorePoint;
 import io.setkeeper.restore.common.RestoreReason;
 import io.setkeeper.restore.common.RestoreRequest;
+import io.setkeeper.restore.common.RestoreResources;
 import io.setkeeper.restore.common.RestoreSource;
 import io.setkeeper.restore.common.RestoringContainer;
 import io.setkeeper.restore.common.RestoringPod;
@@ -28,18 +31,24 @@ import io.setkeeper.restore.common.TargetTime;
 import io.setkeeper.restore.inplace.InPlaceState.Part;
 import io.setkeeper.restore.inplace.InPlaceState.Side;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The first half of an in-place restore, which fills new volumes while the set runs. */
 final class Staging {
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
+
+  /** How restic reports a repository that it can't reach. */
+  private static final Pattern NETWORK_ERROR =
+      Pattern.compile("dial tcp|i/o timeout|no such host|it does not answer");
 
   /**
    * The variables that a staging pod lacks. Without the first two, an earlier image fails instead
@@ -58,6 +67,7 @@ final class Staging {
   private final TargetTime time;
   private final RestoreRequest request;
   private final RestoreLogs logs;
+  private final RestoreResources resources;
   private final RestoreAttempts attempts = new RestoreAttempts(0);
 
   Staging(
@@ -65,13 +75,15 @@ final class Staging {
       InPlaceClient client,
       RestoreSource source,
       RestoreRequest request,
-      TargetTime time) {
+      TargetTime time,
+      InstantSource clock) {
     this.deployment = deployment;
     this.client = client;
     this.request = request;
     this.logs = new RestoreLogs(deployment.kube());
     this.source = source;
     this.time = time;
+    this.resources = new RestoreResources(deployment.kube(), clock);
   }
 
   void check() {
@@ -160,7 +172,7 @@ final class Staging {
   }
 
   /** Creates the staging StatefulSets, follows their pods, and records their volumes. */
-  StepResult step(InPlaceState state, ObservedRestore seen) {
+  StepResult step(InPlaceState state, ObservedRestore seen, boolean anyNode) {
     List<MongoSet> missing =
         seen.sets().stream()
             .filter(
@@ -169,9 +181,14 @@ final class Staging {
                         .isEmpty())
             .toList();
     if (!missing.isEmpty()) {
-      return client.perform(create(state, missing));
+      return client.perform(
+          create(
+              state,
+              missing,
+              anyNode ? Optional.empty() : Optional.of(client.placement(state, seen))));
     }
     List<StepReason> log = new ArrayList<>();
+    shrinkIfStuck(state, seen).ifPresent(log::add);
     List<StepResult> results = new ArrayList<>();
     for (MongoSet set : seen.sets()) {
       JsonNode staging =
@@ -181,12 +198,16 @@ final class Staging {
       }
       for (String name : StagingSet.pods(set, state)) {
         RestoringPod pod = RestoringPod.among(seen.pods(), name);
-        String member = set.name() + name.substring(name.lastIndexOf('-'));
-        var _ = logs.follow(pod, member + ": ", log::add);
+        var _ = logs.follow(pod, StagingSet.member(set, name) + ": ", log::add);
         StepResult result = attempts.result(name, pod);
         results.add(
             result instanceof StepResult.Waiting
-                ? result.map(it -> InPlaceReason.STAGING_POD.with(name, it))
+                ? result.map(
+                    it ->
+                        (pod.unscheduled().isPresent()
+                                ? InPlaceReason.UNSCHEDULED
+                                : InPlaceReason.STAGING_POD)
+                            .with(name, it))
                 : result.map(Staging::withOwnRemedy));
       }
     }
@@ -196,10 +217,25 @@ final class Staging {
         : new StepResult.Running(log, Duration.ZERO);
   }
 
-  /** The usual remedies of these failures are options that only a new set has. */
+  private Optional<StepReason> shrinkIfStuck(InPlaceState state, ObservedRestore seen) {
+    return resources.shrinkIfStuck(
+        seen.sets().stream()
+            .map(it -> Ref.to(Kind.STATEFUL_SET, it.namespace(), StagingSet.name(it, state)))
+            .toList(),
+        seen.sets().stream()
+            .flatMap(it -> StagingSet.pods(it, state).stream())
+            .map(it -> RestoringPod.among(seen.pods(), it))
+            .toList());
+  }
+
+  /** The usual remedies of these failures fit only a new set. */
   private static StepReason withOwnRemedy(StepReason failure) {
     if (failure.code() == RestoreReason.OTHER_RELEASE) {
       return InPlaceReason.OTHER_VERSION.with(String.valueOf(failure.facts().get("release")));
+    }
+    if (failure.facts().get("cause") instanceof String cause
+        && NETWORK_ERROR.matcher(cause).find()) {
+      return InPlaceReason.NO_EGRESS.with(failure, Labels.STAGING);
     }
     return failure.code() == RestoreReason.OLD_BACKUP_IMAGE
         ? InPlaceReason.OLD_IMAGE.with()
@@ -224,7 +260,8 @@ final class Staging {
                     .map(_ -> new StepResult.Running(List.of(), POLL_INTERVAL)));
   }
 
-  private InPlaceStep create(InPlaceState state, List<MongoSet> missing) {
+  private InPlaceStep create(
+      InPlaceState state, List<MongoSet> missing, Optional<VolumePlacement> placement) {
     List<JsonNode> policies = deployment.kube().list(Kind.NETWORK_POLICY, deployment.namespace());
     List<Write> writes = new ArrayList<>();
     List<String> restored = setsAt(state.target().point());
@@ -235,9 +272,10 @@ final class Staging {
           .flatMap(it -> staging.egressPolicy(it).stream())
           .filter(it -> ObservedRestore.named(policies, Json.name(it)).isEmpty())
           .forEach(it -> writes.add(new Write.Create(Kind.NETWORK_POLICY, client.owned(it))));
-      writes.add(
-          new Write.Create(
-              Kind.STATEFUL_SET, staging.statefulSet(container(original, restored, state))));
+      ObjectNode statefulSet = staging.statefulSet(container(original, restored, state));
+      placement.ifPresent(
+          it -> writes.addAll(it.stagingPvcs(set, new StatefulSetObject(statefulSet))));
+      writes.add(new Write.Create(Kind.STATEFUL_SET, statefulSet));
     }
     return new InPlaceStep(
         InPlaceReason.STAGING_CREATED.with(

@@ -15,6 +15,7 @@ import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.MongodSpec;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.restore.common.RestoreResources;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -85,6 +86,11 @@ record StagingSet(MongoSet set, JsonNode members, InPlaceState state) {
         .toList();
   }
 
+  /** The member whose volume a staging pod fills. */
+  static String member(MongoSet set, String pod) {
+    return set.name() + pod.substring(pod.lastIndexOf('-'));
+  }
+
   /**
    * The StatefulSet.
    *
@@ -93,12 +99,12 @@ record StagingSet(MongoSet set, JsonNode members, InPlaceState state) {
   ObjectNode statefulSet(Optional<ObjectNode> restore) {
     ObjectNode staging = object(Kind.STATEFUL_SET, name(set, state));
     ObjectNode spec = members.path("spec").deepCopy().asObject();
-    spec.remove(
-        List.of("persistentVolumeClaimRetentionPolicy", "updateStrategy", "minReadySeconds"));
+    spec.remove(List.of("persistentVolumeClaimRetentionPolicy", "minReadySeconds"));
     spec.put("replicas", state.replicas(set.name()))
         .put("podManagementPolicy", "Parallel")
         .put("serviceName", name(set, state));
     spec.set("selector", selector());
+    spec.putObject("updateStrategy").put("type", "OnDelete");
     staging.set("spec", spec);
     for (ObjectNode template : new StatefulSetObject(staging).claimTemplates()) {
       Json.with(template, "spec").remove(List.of("dataSource", "dataSourceRef"));
@@ -106,7 +112,10 @@ record StagingSet(MongoSet set, JsonNode members, InPlaceState state) {
       Json.with(template, "metadata", "labels").remove(WellKnownKeys.APP_INSTANCE);
     }
     PodEditor editor = PodEditor.of(staging);
-    new AuxiliaryPod(editor).runOnce(restore).protect(2);
+    new AuxiliaryPod(editor).runOnce(restore).protect(members, 2);
+    PodTemplate.of(members).containers().stream()
+        .filter(it -> it.name().equals(set.container()))
+        .forEach(it -> RestoreResources.raise(editor, it));
     replaceLabels(editor);
     editor.annotations().remove("prometheus.io/scrape");
     return staging;

@@ -10,6 +10,7 @@ import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.restore.inplace.InPlaceState.Side;
 import io.setkeeper.restore.inplace.InPlaceState.Volume;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -45,6 +46,23 @@ final class SwitchObjects {
 
   static boolean hasFence(JsonNode pvc) {
     return Meta.finalizers(pvc).contains(FENCE);
+  }
+
+  /** The finalizers of other controllers. */
+  static List<String> foreignFinalizers(JsonNode pvc) {
+    return Meta.finalizers(pvc).stream()
+        .filter(it -> !it.equals(FENCE) && !it.equals("kubernetes.io/pvc-protection"))
+        .toList();
+  }
+
+  /**
+   * Whether an unfinished snapshot or clone keeps a PVC. Other finalizers can't be awaited: their
+   * controllers may remove them only when the PVC is deleted and its pod is gone.
+   */
+  static boolean isHeld(JsonNode pvc) {
+    return Meta.finalizers(pvc).stream()
+        .anyMatch(
+            it -> it.endsWith("/pvc-as-source-protection") || it.endsWith("/cloning-protection"));
   }
 
   static String request(JsonNode pvc) {

@@ -52,6 +52,11 @@ record VolumeSwitch(InPlaceState state, ObservedRestore seen) {
                 state.volumes().stream()
                     .filter(it -> it.side() != state.active())
                     .map(this::withCurrentPolicy)
+                    .map(
+                        it ->
+                            state.phase().isBeforeSwitch()
+                                ? new VolumeAttributes(state, seen).inherit(it)
+                                : it)
                     .toList())
             .withActiveParts(
                 seen.parts()
@@ -65,7 +70,32 @@ record VolumeSwitch(InPlaceState state, ObservedRestore seen) {
                                 it.updateRevision(),
                                 Map.of())));
     return InPlaceStep.awaiting(InPlaceReason.VOLUMES_MOUNTED, otherPodsOnPvcs())
+        .or(
+            () ->
+                InPlaceStep.awaiting(
+                    InPlaceReason.PVCS_HELD,
+                    seen.memberPvcs()
+                        .filter(SwitchObjects::isHeld)
+                        .map(Json::name)
+                        .map(this::withFinalizers)))
         .orElse(InPlaceStep.saving(current.in(InPlacePhase.STOPPING), what));
+  }
+
+  /** A warning if other controllers can delay the replacement of the members' PVCs. */
+  Optional<StepReason> finalizerWarning() {
+    return Optional.of(
+            seen.memberPvcs()
+                .filter(it -> !SwitchObjects.foreignFinalizers(it).isEmpty())
+                .map(Json::name)
+                .map(this::withFinalizers)
+                .toList())
+        .filter(it -> !it.isEmpty())
+        .map(InPlaceReason.FINALIZERS::with);
+  }
+
+  private String withFinalizers(String pvc) {
+    List<String> foreign = seen.pvc(pvc).map(SwitchObjects::foreignFinalizers).orElse(List.of());
+    return foreign.isEmpty() ? pvc : "%s (finalizer %s)".formatted(pvc, String.join(", ", foreign));
   }
 
   /** A switch that has lost a restored volume can only end by going back. */
@@ -160,7 +190,8 @@ record VolumeSwitch(InPlaceState state, ObservedRestore seen) {
         SwitchObjects.volumeName(pvc),
         seen.volumeOf(pvc).isPresent(),
         Json.terminating(pvc),
-        SwitchObjects.hasFence(pvc));
+        SwitchObjects.hasFence(pvc),
+        SwitchObjects.isHeld(pvc));
   }
 
   private SwitchPlan.Workload workload(MongoSet set) {
@@ -177,6 +208,7 @@ record VolumeSwitch(InPlaceState state, ObservedRestore seen) {
 
   private StepReason reason(SwitchPlan.Step step) {
     List<String> names = step.names();
+    List<String> pvcs = names.stream().map(this::withFinalizers).toList();
     return switch (step.action()) {
       case RECORD_VOLUMES -> InPlaceReason.RECORDED.with();
       case RETAIN_VOLUMES -> InPlaceReason.RETAINED.with();
@@ -184,7 +216,8 @@ record VolumeSwitch(InPlaceState state, ObservedRestore seen) {
       case SCALE_DOWN -> stopping(it -> names.contains(it.name()));
       case DELETE_PODS -> stopping(it -> it.owns(names.getFirst()));
       case AWAIT_PODS -> InPlaceReason.PODS_TERMINATING.with(names);
-      case AWAIT_UNFENCED_PVCS -> InPlaceReason.PVCS_TERMINATING.with(names);
+      case AWAIT_UNFENCED_PVCS -> InPlaceReason.PVCS_TERMINATING.with(pvcs);
+      case AWAIT_HELD_PVCS -> InPlaceReason.PVCS_HELD.with(pvcs);
       case END_STOPPING -> InPlaceReason.STOPPED.with();
       case REPLACE_STATE -> InPlaceReason.REPLACING_STATE.with();
       case RESERVE_VOLUMES ->
@@ -195,7 +228,7 @@ record VolumeSwitch(InPlaceState state, ObservedRestore seen) {
       case END_RESERVING -> InPlaceReason.RESERVED.with();
       case STOP_AGAIN -> InPlaceReason.WRONG_VOLUME.with(names.getFirst());
       case RELEASE_PVCS, BIND_VOLUMES -> InPlaceReason.BINDING.with();
-      case AWAIT_PVCS -> InPlaceReason.PVCS_PENDING.with(names);
+      case AWAIT_PVCS -> InPlaceReason.PVCS_PENDING.with(pvcs);
       case RESET_POLICIES -> InPlaceReason.POLICIES_RESET.with();
       case SCALE_UP -> InPlaceReason.STARTING.with(names);
       case END_BINDING -> InPlaceReason.STARTED.with(state.active().word());
@@ -241,7 +274,8 @@ record VolumeSwitch(InPlaceState state, ObservedRestore seen) {
           volumes.map(it -> SwitchObjects.setReclaimPolicy(object(it), it.reclaimPolicy()));
       case SCALE_UP -> names.stream().map(it -> new Write.Scale(it, state.replicas(it)));
       case END_BINDING -> save(state.in(InPlacePhase.STARTING));
-      case AWAIT_PODS, AWAIT_UNFENCED_PVCS, AWAIT_VOLUMES, AWAIT_PVCS -> Stream.empty();
+      case AWAIT_HELD_PVCS, AWAIT_PODS, AWAIT_UNFENCED_PVCS, AWAIT_VOLUMES, AWAIT_PVCS ->
+          Stream.empty();
     };
   }
 

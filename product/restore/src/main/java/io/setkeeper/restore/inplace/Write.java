@@ -8,7 +8,7 @@ import tools.jackson.databind.node.ObjectNode;
 sealed interface Write {
   record Create(Kind kind, ObjectNode object) implements Write {}
 
-  /** A strategic merge patch with the {@code resourceVersion} that was read. */
+  /** A strategic merge patch. Those of a switch have the {@code resourceVersion} that was read. */
   record Patch(Kind kind, String name, ObjectNode patch) implements Write {}
 
   /** A deletion with the UID that was read. */

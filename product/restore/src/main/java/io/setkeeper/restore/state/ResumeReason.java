@@ -15,6 +15,7 @@ public enum ResumeReason implements StepReason.Code {
   PULL_FAILS("container message"),
   START_FAILS("container reason message"),
   EVICTED("pod"),
+  NO_ROOM(""),
   NO_LOG("pod cause"),
   MAY_HAVE_WRITES("copy resume abort"),
   KEPT("copy resume abort"),

@@ -12,6 +12,7 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
+import io.setkeeper.manifests.pod.BackupContainer;
 import io.setkeeper.manifests.pod.PodEditor;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.remote.CommandException;
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The CLI's side of a collection restore, for the set of {@code create} on a fake API server. */
@@ -93,6 +95,16 @@ class CollectionRestoreTest {
   }
 
   @Test
+  void theWorkerRequestsWhatMongodDoes() {
+    var _ = step(restore("shop.orders", false));
+
+    JsonNode members = kube.find(MongoSet.in(kube, "prod").getFirst().ref()).orElseThrow();
+    JsonNode mongod = PodTemplate.of(members).member().orElseThrow().container().tree();
+    JsonNode worker = BackupContainer.in(kube.find(worker().ref()).orElseThrow()).orElseThrow();
+    assertThat(worker.at("/resources/requests")).isEqualTo(mongod.at("/resources/requests"));
+  }
+
+  @Test
   void anExistingTargetIsRefusedBeforeAnythingIsCreated() {
     collections.add("orders");
 
@@ -113,7 +125,8 @@ class CollectionRestoreTest {
     List<StepResult> results = List.of(step(again), step(again), step(again), step(again));
 
     assertThat(results.toString())
-        .containsSubsequence("RESUMING", "Copying", "Done", "restored 2 documents");
+        .containsSubsequence(
+            "RESUMING", "Copying", "Done", "CHANGE_STREAMS", "restored 2 documents");
     kube.delete(pod);
     assertThat(api.stored()).isEqualTo(before);
   }

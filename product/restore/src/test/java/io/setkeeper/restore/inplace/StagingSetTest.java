@@ -55,6 +55,16 @@ class StagingSetTest {
   }
 
   @Test
+  void onAutopilotPodsWithAntiAffinityAskForNoExtendedRunTime() {
+    String key = "cluster-autoscaler.kubernetes.io/safe-to-evict";
+    assertThat(new StatefulSetObject(statefulSet()).podAnnotation(key)).isEqualTo("false");
+
+    Json.with(members, "metadata", "annotations").put("autopilot.gke.io/warden-version", "3");
+
+    assertThat(new StatefulSetObject(statefulSet()).podAnnotation(key)).isEmpty();
+  }
+
+  @Test
   void thePodsPreemptNoOthers() {
     PodEditor.of(members).spec().put("priorityClassName", "critical").put("priority", 1000);
 
