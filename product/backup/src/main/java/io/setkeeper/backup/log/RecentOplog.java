@@ -2,13 +2,17 @@ package io.setkeeper.backup.log;
 
 import com.mongodb.MongoException;
 import com.mongodb.client.MongoClient;
+import com.mongodb.client.model.Filters;
 import io.setkeeper.backup.oplog.OplogTail;
 import io.setkeeper.backup.task.FailureReason;
 import io.setkeeper.backup.task.Interruption;
 import io.setkeeper.core.state.OpTime;
+import io.setkeeper.mongodb.Databases;
 import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.repository.log.OplogScan;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.bson.RawBsonDocument;
@@ -40,5 +44,27 @@ public record RecentOplog(
       Interruption.check();
       throw new BackupFailure(FailureReason.of(e), e);
     }
+  }
+
+  @Override
+  public Set<String> capped(String wanted) throws InterruptedException {
+    Set<String> namespaces = new HashSet<>();
+    try {
+      if (set.get().equals(Optional.of(wanted))) {
+        for (String database : mongod.listDatabaseNames()) {
+          if (Databases.isOfUser(database)) {
+            mongod
+                .getDatabase(database)
+                .listCollections()
+                .filter(Filters.eq("options.capped", true))
+                .forEach(it -> namespaces.add(database + "." + it.getString("name")));
+          }
+        }
+      }
+    } catch (MongoException e) {
+      // The search works without them, and then lists displaced documents as deleted.
+      Interruption.check();
+    }
+    return namespaces;
   }
 }

@@ -7,6 +7,8 @@ import com.mongodb.MongoNamespace;
 import com.mongodb.client.ClientSession;
 import com.mongodb.client.MongoCollection;
 import com.mongodb.client.MongoDatabase;
+import com.mongodb.client.gridfs.GridFSBucket;
+import com.mongodb.client.gridfs.GridFSBuckets;
 import com.mongodb.client.model.Filters;
 import com.mongodb.client.model.Updates;
 import io.setkeeper.backup.mongod.BackedUpMongod;
@@ -22,6 +24,7 @@ import io.setkeeper.repository.log.Restorable;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
 import java.io.BufferedReader;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.InetAddress;
@@ -36,6 +39,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
+import org.bson.BsonDateTime;
 import org.bson.Document;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -77,6 +81,9 @@ class LogServerIT {
       throws Exception {
     try (BackedUpMongod set = new BackedUpMongod(directory);
         ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      MongoDatabase kinds = set.client().getDatabase("kinds");
+      kinds.runCommand(Document.parse("{create: 'capped', capped: true, size: 4096, max: 2}"));
+      var _ = set.insert("shop", "ticks", "{}");
       BaseBackup copy = set.saveCopy();
       MongoDatabase shop = set.client().getDatabase("shop");
       MongoCollection<Document> orders = filled(shop, "orders");
@@ -87,6 +94,7 @@ class LogServerIT {
       OpTime after = set.insert("shop", "orders", "{_id: 'just after'}");
       set.archive(copy.at(), after);
       set.archive(after, set.insert("shop", "ticks", "{}"));
+      List<String> ofKinds = deleteInSpecialCollections(kinds);
       haveAccidents(set.client().getDatabase("more"));
       var _ = set.insert("shop", "ticks", "{}");
       LogServer server =
@@ -106,6 +114,15 @@ class LogServerIT {
 
       assertThat(found.periods).containsExactly("restorable", "searched");
       assertThat(found.events)
+          .filteredOn(it -> it.database().equals("kinds"))
+          .map(
+              it ->
+                  "%s %s %d %s"
+                      .formatted(it.origin(), it.collection(), it.count(), it.detail())
+                      .strip())
+          .isEqualTo(ofKinds);
+      assertThat(found.events)
+          .filteredOn(it -> !it.database().equals("kinds"))
           .map(it -> it.type() + " " + it.namespace() + " " + it.count())
           .containsExactly(
               "DELETE shop.orders 21",
@@ -129,6 +146,29 @@ class LogServerIT {
           .hasSize(21)
           .contains("just before");
     }
+  }
+
+  /** Returns the events to expect. */
+  private static List<String> deleteInSpecialCollections(MongoDatabase database) {
+    List<String> events =
+        new ArrayList<>(List.of("ROUTINE capped 18 capped", "CLIENT a.chunks 12 kinds.a.files"));
+    var _ = filled(database, "capped");
+    GridFSBucket files = GridFSBuckets.create(database, "a").withChunkSizeBytes(1);
+    files.delete(files.uploadFromStream("file", new ByteArrayInputStream(new byte[12])));
+    database.runCommand(Document.parse("{create: 'series', timeseries: {timeField: 'at'}}"));
+    MongoCollection<Document> series = database.getCollection("series");
+    for (int batch = 0; batch < 3; batch++) {
+      series.insertMany(
+          IntStream.range(400 * batch, 400 * (batch + 1))
+              .mapToObj(it -> new Document("at", new BsonDateTime(it)).append("n", it % 2))
+              .toList());
+    }
+    // Before 7.0, a delete can only remove whole buckets.
+    if (database.runCommand(new Document("hello", 1)).getInteger("maxWireVersion") >= 21) {
+      series.deleteMany(Filters.eq("n", 1));
+      events.add("CLIENT series 2");
+    }
+    return events;
   }
 
   private static void haveAccidents(MongoDatabase database) {

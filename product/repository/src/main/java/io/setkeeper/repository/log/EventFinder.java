@@ -44,9 +44,15 @@ final class EventFinder {
   private BsonTimestamp at = new BsonTimestamp();
   private long now;
 
-  EventFinder(long minimum, Consumer<OplogEvent> out) {
+  /**
+   * Creates a finder.
+   *
+   * @param capped the namespaces of capped collections, whose creation may precede the entries
+   */
+  EventFinder(long minimum, Set<String> capped, Consumer<OplogEvent> out) {
     this.writes = new WriteCounter(minimum, held::add);
     this.out = out;
+    capped.forEach(writes::capped);
   }
 
   /** Reads the next entry. */
@@ -94,8 +100,11 @@ final class EventFinder {
       command(Namespaces.database(operation.namespace()), operation.document(), origin);
     } else if ((type == 'i' || type == 'd') && operation.isIn(COORDINATORS)) {
       coordinator(operation.document().getDocument("o"), type == 'i');
-    } else if (type == 'i' && !lastDrops.isEmpty()) {
-      lastDrops.remove(Namespaces.database(operation.namespace()));
+    } else if (type == 'i') {
+      writes.insert(operation, entry, now);
+      if (!lastDrops.isEmpty()) {
+        lastDrops.remove(Namespaces.database(operation.namespace()));
+      }
     } else if ((type == 'd' || type == 'u') && !isFromMigration) {
       String namespace = operation.namespace();
       if (!lastDrops.isEmpty()) {
@@ -112,7 +121,7 @@ final class EventFinder {
                 "",
                 origin));
       } else if (isWithin) {
-        writes.writeWithin(entry, namespace, type);
+        writes.writeWithin(operation, entry, namespace, now);
       } else {
         writes.write(entry, namespace, now);
       }
@@ -125,6 +134,9 @@ final class EventFinder {
     long count = Math.max(0, more.getNumber("numRecords", new BsonInt64(0)).longValue());
     String name = command.getFirstKey();
     String namespace = database + "." + text(command, name);
+    if (name.equals("create") && BsonBoolean.TRUE.equals(command.get("capped"))) {
+      writes.capped(namespace);
+    }
     switch (name) {
       case "drop" -> drop(namespace, count, origin);
       case "dropDatabase" -> dropDatabase(database, origin);

@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 /** The parts and kinds of MongoDB's namespaces, {@code database.collection}. */
 final class Namespaces {
   static final String VIEWS = "system.views";
-  private static final String BUCKETS = "system.buckets.";
+  static final String BUCKETS = "system.buckets.";
   private static final Set<String> INTERNAL_DATABASES = Set.of("admin", "config", "local");
 
   /** MongoDB's own collections, and the temporary ones of its commands and of a restore. */

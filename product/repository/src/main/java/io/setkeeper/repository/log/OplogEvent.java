@@ -3,6 +3,7 @@ package io.setkeeper.repository.log;
 import io.setkeeper.repository.history.Limit;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.Optional;
 import org.bson.BsonTimestamp;
 
 /**
@@ -22,6 +23,9 @@ public record OplogEvent(
     long count,
     String detail,
     Origin origin) {
+  /** The detail of deletes in a capped collection. It is part of {@link LogProtocol}. */
+  public static final String CAPPED = "capped";
+
   /** By their start. The drop of a database follows those of its time series. */
   static final Comparator<OplogEvent> ORDER =
       Comparator.comparing(OplogEvent::first)
@@ -39,7 +43,12 @@ public record OplogEvent(
     RENAME,
     /** The detail is the namespace that was renamed to this one, or a command such as $out. */
     REPLACE,
+    /**
+     * The detail is {@link OplogEvent#CAPPED}, the namespace of the files of GridFS chunks, or
+     * empty.
+     */
     DELETE,
+    /** The count includes the buckets that lost only some of their measurements. */
     DELETE_BUCKETS,
     UPDATE,
     /** The lifetime of a sharded cluster's DDL coordinator. The detail is its operation type. */
@@ -81,6 +90,14 @@ public record OplogEvent(
     return Namespaces.collection(namespace);
   }
 
+  /** If it deleted GridFS chunks, the namespace of their files. */
+  public Optional<String> gridFsFiles() {
+    // An older backup process, or a shard without the files, reports no detail.
+    return type == EventType.DELETE && collection().equals("fs.chunks")
+        ? Optional.of(database() + ".fs.files")
+        : Optional.of(detail).filter(it -> type == EventType.DELETE && it.endsWith(".files"));
+  }
+
   /** This event, extended by the time and the documents of another part of the same operation. */
   OplogEvent plus(OplogEvent part) {
     return new OplogEvent(
@@ -91,6 +108,10 @@ public record OplogEvent(
         count + part.count,
         detail.isEmpty() ? part.detail : detail,
         part.origin == Origin.CLIENT || origin == Origin.MINOR ? part.origin : origin);
+  }
+
+  OplogEvent withDetail(String other) {
+    return new OplogEvent(type, namespace, first, last, count, other, origin);
   }
 
   OplogEvent by(Origin other) {

@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -37,6 +38,11 @@ public final class OplogScan {
      * @throws BackupFailure if they can't be read
      */
     void read(String set, OpTime from, Consumer<RawBsonDocument> to) throws InterruptedException;
+
+    /** The namespaces of the capped collections of this {@code replicaSetId}, as far as known. */
+    default Set<String> capped(String set) throws InterruptedException {
+      return Set.of();
+    }
   }
 
   /** A running restic, whose output is read when its turn comes. */
@@ -48,6 +54,7 @@ public final class OplogScan {
   private final LogQuery query;
   private final LogReceiver out;
   private final BsonTimestamp start;
+  private final Set<String> capped;
   private EventFinder finder;
 
   /** The first entry that the finder has got. */
@@ -60,12 +67,13 @@ public final class OplogScan {
    */
   private boolean isConnected;
 
-  private OplogScan(Repository repository, LogQuery query, LogReceiver out) {
+  private OplogScan(Repository repository, LogQuery query, Set<String> capped, LogReceiver out) {
     this.repository = repository;
     this.query = query;
     this.out = out;
     this.start = new BsonTimestamp((int) query.firstSecond(), 0);
-    this.finder = new EventFinder(query.minimum(), out::event);
+    this.capped = capped;
+    this.finder = new EventFinder(query.minimum(), capped, out::event);
   }
 
   /** Searches the oplog of each replica set that a StatefulSet has had, the current one last. */
@@ -79,7 +87,7 @@ public final class OplogScan {
             .sorted(Comparator.comparingLong(it -> backups.archived(it).orElseThrow().seconds()))
             .toList();
     for (String set : sets) {
-      new OplogScan(repository, query, out)
+      new OplogScan(repository, query, recent.capped(set), out)
           .scan(backups.only(set), set, recent, set.equals(sets.getLast()));
     }
   }
@@ -222,7 +230,7 @@ public final class OplogScan {
     finder.finish();
     first.ifPresent(from -> out.searched(OplogEvent.second(from), OplogEvent.second(last)));
     first = Optional.empty();
-    finder = new EventFinder(query.minimum(), out::event);
+    finder = new EventFinder(query.minimum(), capped, out::event);
   }
 
   private static BsonTimestamp timestamp(OpTime position) {

@@ -3,6 +3,7 @@ package io.setkeeper.repository.log;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 import org.bson.BsonDocument;
+import org.bson.BsonNumber;
 import org.bson.BsonTimestamp;
 import org.bson.RawBsonDocument;
 
@@ -70,6 +71,31 @@ final class RawEntry {
   boolean isIn(String asciiNamespace) {
     return RawFields.int32(bytes, namespace) - 1 == asciiNamespace.length()
         && RawFields.has(bytes, namespace + Integer.BYTES, asciiNamespace);
+  }
+
+  /**
+   * Whether it writes to a time series. It decodes nothing, because it is asked of every insert.
+   */
+  boolean isInBuckets() {
+    int at = namespace + Integer.BYTES;
+    while (bytes[at] != '.' && bytes[at] != 0) {
+      at++;
+    }
+    return bytes[at] == '.' && RawFields.has(bytes, at + 1, Namespaces.BUCKETS);
+  }
+
+  /** The format of the bucket that it inserts or replaces; 0 if it has only a difference. */
+  int bucketVersion() {
+    return has("control")
+            && document().getDocument("o").get("control") instanceof BsonDocument control
+            && control.get("version") instanceof BsonNumber version
+        ? version.intValue()
+        : 0;
+  }
+
+  /** The size of the document that it inserts. */
+  int insertedBytes() {
+    return RawFields.int32(bytes, object);
   }
 
   BsonTimestamp timestamp() {

@@ -2,10 +2,12 @@ package io.setkeeper.repository.log;
 
 import io.setkeeper.repository.log.OplogEvent.EventType;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.bson.BsonTimestamp;
@@ -24,6 +26,8 @@ import org.bson.BsonTimestamp;
 final class WriteCounter {
   /** The limit of the open transactions. One that a failover interrupts has no last entry. */
   private static final int MOST_OPEN = 10_000;
+
+  private static final int UNCOMPRESSED_BUCKET = 1;
 
   /** The generated methods of a record are slow without the optimizing compiler, which is off. */
   private record Writes(String namespace, char operation) {
@@ -48,6 +52,15 @@ final class WriteCounter {
   /** By the timestamp of their last entry so far. */
   private final NavigableMap<BsonTimestamp, Transaction> open = new TreeMap<>();
 
+  private final CappedDeletes capped = new CappedDeletes();
+  private final GridFsDeletes gridFs = new GridFsDeletes();
+
+  /** Whether mongod inserts uncompressed buckets, as versions before 8.0 do. */
+  private boolean compressesLater;
+
+  /** The time series whose deletes so far were compressions, should mongod turn out to do those. */
+  private final Set<String> perhapsCompressed = new HashSet<>();
+
   private final long minimum;
   private final Consumer<OplogEvent> out;
 
@@ -56,18 +69,75 @@ final class WriteCounter {
     this.out = out;
   }
 
+  /** Notes that a collection is capped. */
+  void capped(String namespace) {
+    capped.add(namespace);
+  }
+
+  /** Notes an insert, which can explain other writes. */
+  void insert(RawEntry operation, RawEntry entry, long now) {
+    capped.insert(operation, entry, now);
+    if (operation.isInBuckets()) {
+      compressesLater = operation.bucketVersion() == UNCOMPRESSED_BUCKET;
+      if (compressesLater) {
+        perhapsCompressed.forEach(it -> bulk.remove(new Writes(it, 'd')));
+      }
+      perhapsCompressed.clear();
+    }
+  }
+
   /** Counts a delete or an update that has its own entry. */
   void write(RawEntry entry, String namespace, long now) {
     BsonTimestamp at = entry.timestamp();
-    detector(new Writes(namespace, entry.operation()), !entry.hasTxnNumber(), now)
-        .add(at, at, now, 1);
+    count(classify(entry, entry, namespace, now), !entry.hasTxnNumber(), at, at, now, 1);
   }
 
   /** Counts one that is part of an {@code applyOps} entry, for which {@link #end} follows. */
-  void writeWithin(RawEntry entry, String namespace, char operation) {
+  void writeWithin(RawEntry operation, RawEntry entry, String namespace, long now) {
     open.computeIfAbsent(entry.timestamp(), at -> new Transaction(at, new HashMap<>()))
         .counts()
-        .merge(new Writes(namespace, operation), 1L, Long::sum);
+        .merge(classify(operation, entry, namespace, now), 1L, Long::sum);
+  }
+
+  /**
+   * A delete that spares a part of a bucket replaces the bucket, whereas an insert logs a
+   * difference. Before 8.0, an insert also replaces a full bucket with its compressed form, and
+   * then inserts an uncompressed one. A delete in those versions leaves an uncompressed bucket.
+   */
+  private Writes classify(RawEntry operation, RawEntry entry, String namespace, long now) {
+    if (operation.operation() == 'd') {
+      capped.delete(namespace, now);
+      perhapsCompressed.remove(namespace);
+      return new Writes(namespace, 'd');
+    }
+    int version = !entry.hasTxnNumber() && operation.isInBuckets() ? operation.bucketVersion() : 0;
+    if (version == UNCOMPRESSED_BUCKET) {
+      perhapsCompressed.remove(namespace);
+    } else if (version == 0 || compressesLater) {
+      return new Writes(namespace, 'u');
+    } else if (!bulk.containsKey(new Writes(namespace, 'd'))) {
+      perhapsCompressed.add(namespace);
+    }
+    return new Writes(namespace, 'd');
+  }
+
+  private void count(
+      Writes writes,
+      boolean isBulk,
+      BsonTimestamp first,
+      BsonTimestamp last,
+      long now,
+      long documents) {
+    BsonTimestamp start =
+        writes.operation() == 'd' ? gridFs.delete(writes.namespace(), first, now) : first;
+    detector(writes, isBulk, now).add(start, last, now, documents);
+  }
+
+  private void report(OplogEvent burst) {
+    out.accept(
+        burst.type() == EventType.DELETE
+            ? capped.classify(gridFs.classify(burst), minimum)
+            : burst);
   }
 
   /** Continues the transaction that an entry belongs to. */
@@ -92,8 +162,13 @@ final class WriteCounter {
           .counts()
           .forEach(
               (writes, count) ->
-                  detector(writes, !entry.hasTxnNumber() || count >= minimum, now)
-                      .add(ended.first(), entry.timestamp(), now, count));
+                  count(
+                      writes,
+                      !entry.hasTxnNumber() || count >= minimum,
+                      ended.first(),
+                      entry.timestamp(),
+                      now,
+                      count));
     }
   }
 
@@ -132,7 +207,7 @@ final class WriteCounter {
               Namespaces.visible(writes.namespace()),
               isBulk,
               hasBuckets ? 1 : minimum,
-              isIgnored ? _ -> {} : out);
+              isIgnored ? _ -> {} : this::report);
       detector.tick(now);
       detectors.put(writes, detector);
     }

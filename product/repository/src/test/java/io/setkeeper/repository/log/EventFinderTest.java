@@ -7,6 +7,7 @@ import io.setkeeper.repository.log.OplogEvent.Origin;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import org.bson.BsonDateTime;
 import org.bson.BsonDocument;
 import org.bson.BsonTimestamp;
@@ -22,8 +23,8 @@ class EventFinderTest {
       "op: '%s', ns: 'config.system.sharding_ddl_coordinators', o: {_id: {namespace: '%s', operationType: '%s'}}";
 
   private final List<OplogEvent> events = new ArrayList<>();
-  private final EventFinder first = new EventFinder(10, events::add);
-  private final EventFinder second = new EventFinder(10, events::add);
+  private final EventFinder first = new EventFinder(10, Set.of(), events::add);
+  private final EventFinder second = new EventFinder(10, Set.of(), events::add);
   private EventFinder shard = first;
   private long millis = 1_797_516_187_000L;
   private int increment;
@@ -178,6 +179,67 @@ class EventFinderTest {
         command("renameCollection: 'shop.system.resharding.1', to: 'shop.orders', dropTarget: 1"));
 
     assertEvents(found());
+  }
+
+  @Test
+  void displacedDocumentsOfACappedCollectionAreRoutineButADeleteManyAmongThemIsNot() {
+    write(command("create: 'orders', capped: true"));
+    Runnable traffic =
+        () -> {
+          for (int i = 0; i < 1000; i++) {
+            write("op: 'i', ns: 'shop.orders', o: {_id: 1, text: 'a line of a log'}");
+            write(DELETE);
+            millis += 100;
+          }
+        };
+    traffic.run();
+    BsonTimestamp start = repeat(200, 1, DELETE);
+    millis += 100;
+    traffic.run();
+
+    assertEvents(found(), summary(EventType.DELETE, "shop.orders", 200, start));
+    assertThat(events).hasSize(2).allMatch(it -> it.detail().equals(OplogEvent.CAPPED));
+  }
+
+  private static String bucket(char operation, int version) {
+    return "op: '%s', ns: 'shop.system.buckets.prices', o: {_id: 1, control: {version: %d}}"
+        .formatted(operation, version);
+  }
+
+  @Test
+  void partlyAndWhollyDeletedBucketsAreOneEvent() {
+    BsonTimestamp start = write(bucket('u', 2));
+    write(bucket('i', 2));
+    write(DELETE.replace("orders", "system.buckets.prices"));
+
+    assertEvents(found(), summary(EventType.DELETE_BUCKETS, "shop.prices", 2, start));
+  }
+
+  @Test
+  void bucketsThatOlderVersionsCompressOrReopenAreNotDeleted() {
+    write(bucket('u', 2));
+    write(bucket('i', 1));
+    write(bucket('u', 2));
+    write(RETRYABLE + bucket('u', 1));
+    BsonTimestamp start = write(bucket('u', 1));
+    write(bucket('i', 1));
+
+    assertEvents(found(), summary(EventType.DELETE_BUCKETS, "shop.prices", 1, start));
+  }
+
+  @Test
+  void deletedGridFsChunksBeginAtTheirFirstFile() {
+    String file = RETRYABLE + DELETE.replace("orders", "images.files");
+    write(file);
+    millis += 60_000;
+    BsonTimestamp start = write(file);
+    for (int i = 0; i < 30; i++) {
+      write(file);
+      write(batch(3, "").replace("orders", "images.chunks"));
+    }
+
+    assertEvents(found(), summary(EventType.DELETE, "shop.images.chunks", 90, start));
+    assertThat(events.getFirst().gridFsFiles()).contains("shop.images.files");
   }
 
   @Test

@@ -110,18 +110,23 @@ public final class BackupLog {
   /** Searches, and passes on the lines for people. */
   public void print(ReportText text, Consumer<String> out) throws InterruptedException {
     search(event -> event.lines(text).forEach(out));
-    if (listed == 0) {
+    Instant since = filter.query().since();
+    if (listed == 0 && coverage.stream().anyMatch(it -> !it.periodsSince(since).isEmpty())) {
       out.accept(
-          "Found no drops, renames, or bursts of deletes or updates%s."
-              .formatted(filter.collection().map(" in "::concat).orElse("")));
+          "Found no drops, renames, or bursts of deletes or updates%s%s."
+              .formatted(
+                  filter.collection().map(" in "::concat).orElse(""),
+                  errors().isEmpty() ? "" : ", but the search is incomplete"));
     }
     if (omitted > 0) {
       out.accept(
           "Routine bursts that are not listed, such as those of a TTL index: %d. To list them, add --all."
               .formatted(omitted));
     }
-    Instant since = filter.query().since();
     for (Coverage each : coverage) {
+      if (each.hasNoArchive()) {
+        continue;
+      }
       List<String> periods =
           each.periodsSince(since).stream()
               .map(it -> "from %s to %s".formatted(text.words(it.from()), text.words(it.to())))

@@ -64,7 +64,16 @@ final class Coverage implements LogReceiver {
         .toList();
   }
 
+  /** After the search, whether the repository had no oplog, of any time. */
+  boolean hasNoArchive() {
+    return restorable.isEmpty() && periods.isEmpty() && errors.isEmpty();
+  }
+
   List<String> errors() {
-    return errors;
+    return hasNoArchive()
+        ? List.of(
+            statefulSet
+                + ": The repository has no oplog to search. Archiving begins with the first base backup, which needs a secondary. To see what prevents it, run setkeeper status")
+        : errors;
   }
 }

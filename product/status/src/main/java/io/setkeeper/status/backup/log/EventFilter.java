@@ -35,6 +35,7 @@ public record EventFilter(LogQuery query, Optional<String> collection, boolean w
     return (event.origin() == Origin.CLIENT || event.origin() == Origin.ROUTINE)
         && event.time().getEpochSecond() >= query.since().getEpochSecond()
         && (matches(event.namespace().replace(".system.buckets.", "."))
+            || event.gridFsFiles().filter(this::matches).isPresent()
             || (hasTwoNames && matches(event.detail())));
   }
 

@@ -47,8 +47,13 @@ record EventText(OplogEvent event, Optional<String> command) {
               .formatted(
                   count("document"),
                   event.detail().isEmpty() ? "another collection" : event.detail());
-      case DELETE -> count("document") + " deleted" + duration();
-      case DELETE_BUCKETS -> count("bucket") + " of the time series deleted" + duration();
+      case DELETE ->
+          count("document")
+              + " deleted"
+              + duration()
+              + event.gridFsFiles().map(", of the GridFS files in "::concat).orElse("");
+      case DELETE_BUCKETS ->
+          count("bucket") + " of the time series deleted or partly deleted" + duration();
       case UPDATE -> count("document") + " updated" + duration();
       case COORDINATOR -> event.detail();
     };

@@ -6,7 +6,6 @@ import io.setkeeper.repository.log.OplogEvent;
 import io.setkeeper.repository.log.OplogEvent.EventType;
 import java.util.List;
 import java.util.stream.Collectors;
-import tools.jackson.databind.node.StringNode;
 
 /**
  * The commands that bring back what an event has removed. Pure.
@@ -34,13 +33,19 @@ record UndoCommands(String ref, String options, Mode mode) {
     if (mode == Mode.REPOSITORY) {
       return "setkeeper restore %s --to %s%s".formatted(ref, target, options);
     }
-    String restore =
-        "setkeeper restore %s --collection %s --to %s"
-            .formatted(ref, ShellWord.of(namespace), target);
+    String restore = restore(namespace, target);
+    String beside =
+        restore
+            + " --as "
+            + ShellWord.of(namespace + "_before_" + event.time().getEpochSecond())
+            + options;
     String read = "setkeeper at %s %s%s".formatted(target, ref, options);
     if ((event.type() != EventType.DROP_DATABASE && event.collection().equals("*"))
         || !EventText.isPrintable(namespace + timeSeries)) {
       return read;
+    }
+    if (event.type() == EventType.DELETE && event.detail().equals(OplogEvent.CAPPED)) {
+      return beside;
     }
     return switch (event.type()) {
       // A client has usually created the collection again, and --missing works in either case.
@@ -50,12 +55,13 @@ record UndoCommands(String ref, String options, Mode mode) {
               + timeSeries.stream()
                   .map(it -> " --exclude " + ShellWord.of(it))
                   .collect(Collectors.joining())
-              + options;
-      case UPDATE, REPLACE ->
-          restore
-              + " --as "
-              + ShellWord.of(namespace + "_before_" + event.time().getEpochSecond())
-              + options;
+              + options
+              // The files come last, so that no client finds one without its chunks.
+              + event
+                  .gridFsFiles()
+                  .map(it -> " && " + restore(it, target) + " --missing" + options)
+                  .orElse("");
+      case UPDATE, REPLACE -> beside;
       case DROP_INDEX ->
           event.collection().startsWith("system.") || !Json.parse(event.detail()).has("key")
               ? read
@@ -64,15 +70,14 @@ record UndoCommands(String ref, String options, Mode mode) {
     };
   }
 
+  private String restore(String namespace, String target) {
+    return "setkeeper restore %s --collection %s --to %s"
+        .formatted(ref, ShellWord.of(namespace), target);
+  }
+
   /** A restore with {@code --missing} would also bring back the documents deleted since. */
   private String createIndex(OplogEvent event) {
-    String script =
-        ShellWord.of(
-            "db.getSiblingDB(%s).runCommand({createIndexes: %s, indexes: [EJSON.deserialize(%s)]})"
-                .formatted(
-                    StringNode.valueOf(event.database()),
-                    StringNode.valueOf(event.collection()),
-                    event.detail()));
+    String script = ShellWord.of(IndexScript.of(event));
     return mode == Mode.SANDBOX
         ? "mongosh \"$(setkeeper uri %s --login%s)\" --eval %s".formatted(ref, options, script)
         : "setkeeper connect %s%s -- sh -c 'mongosh \"$MONGODB_URI\" --eval \"$0\"' %s"

@@ -17,16 +17,23 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.bson.BsonDocument;
 import org.bson.BsonTimestamp;
 import org.junit.jupiter.api.Test;
 
 class BackupLogTest {
   private static final Instant SINCE = Instant.ofEpochSecond(100);
 
-  /** A pod whose backups begin at second 150. Its answer passes through the protocol. */
+  /**
+   * A pod whose backups begin at second 150, if it has events. Its answer passes through the
+   * protocol.
+   */
   private record Pod(String name, List<OplogEvent> events) implements LogSource {
     @Override
     public void search(LogQuery query, LogReceiver out) {
+      if (events.isEmpty()) {
+        return;
+      }
       LogReceiver answer = new LogProtocol.Answer(line -> LogProtocol.receive(line, out));
       answer.restorable(new Restorable(new BsonTimestamp(150, 1), new BsonTimestamp(-1L)));
       events.forEach(answer::event);
@@ -41,6 +48,11 @@ class BackupLogTest {
 
   private static OplogEvent event(EventType type, String namespace) {
     return event(type, namespace, 200, Origin.CLIENT);
+  }
+
+  private static OplogEvent event(EventType type, String namespace, String detail) {
+    BsonTimestamp at = new BsonTimestamp(200, 7);
+    return new OplogEvent(type, namespace, at, at, 1200, detail, Origin.CLIENT);
   }
 
   private static BackupLog log(String collection, OplogEvent... events) {
@@ -108,5 +120,46 @@ class BackupLogTest {
     assertThatThrownBy(() -> log("orders"))
         .isInstanceOf(CommandException.class)
         .hasMessageContaining("shop.orders");
+  }
+
+  @Test
+  void aSearchWithoutAnArchiveFailsInsteadOfFindingNothing() throws InterruptedException {
+    BackupLog log = log("shop.*");
+
+    assertThat(lines(log)).isEmpty();
+    assertThat(log.errors()).singleElement().asString().contains("no oplog to search");
+  }
+
+  @Test
+  void gridFsFilesAreRestoredAfterTheirChunks() throws InterruptedException {
+    assertThat(lines(log("shop.fs.files", event(EventType.DELETE, "shop.fs.chunks"))))
+        .contains(
+            "  setkeeper restore shop --collection shop.fs.chunks --to before:200,7 --missing -n shop"
+                + " && setkeeper restore shop --collection shop.fs.files --to before:200,7 --missing -n shop");
+  }
+
+  @Test
+  void aCappedCollectionIsRestoredUnderAnotherName() throws InterruptedException {
+    assertThat(lines(log("shop.*", event(EventType.DELETE, "shop.log", OplogEvent.CAPPED))).get(1))
+        .endsWith("--as shop.log_before_200 -n shop");
+  }
+
+  @Test
+  void anIndexKeepsTheOrderOfItsFieldsItsValuesAndItsCollation() {
+    String index =
+        BsonDocument.parse(
+                """
+            {v: 2, key: {région: 1, '2024': -1}, name: 'a', partialFilterExpression:
+              {n: {$in: [NumberLong('9007199254740993'), NumberDecimal('0.1'), 0.5]}}}""")
+            .toJson();
+
+    assertThat(IndexScript.of(event(EventType.DROP_INDEX, "shop.sales", index)))
+        .isEqualTo(
+            """
+            db.getSiblingDB("shop").runCommand({createIndexes: "sales", indexes: [{\
+            "key": new Map([["r\\u{e9}gion", 1], ["2024", -1]]), "name": "a", \
+            "partialFilterExpression": {"n": {"$in": [Long("9007199254740993"), \
+            EJSON.deserialize({"$numberDecimal":"0.1"}), 0.5]}}, \
+            "collation": {"locale": "simple"}}]})""");
   }
 }
