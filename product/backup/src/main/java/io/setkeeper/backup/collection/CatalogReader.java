@@ -8,6 +8,7 @@ import com.mongodb.connection.ClusterType;
 import io.setkeeper.repository.collection.CollectionName;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.bson.BsonDocument;
 import org.bson.RawBsonDocument;
@@ -58,6 +59,19 @@ record CatalogReader(MongoClient client) {
                 .find(filter, BsonDocument.class)
                 .first())
         : Optional.empty();
+  }
+
+  /** The bytes and the number of a collection's documents, as {@code size} and {@code max}. */
+  BsonDocument usage(CollectionName name) {
+    BsonDocument sums =
+        BsonDocument.parse(
+            "{$group: {_id: null, size: {$sum: {$bsonSize: '$$ROOT'}}, max: {$sum: 1}}}");
+    return Objects.requireNonNullElseGet(
+        documents(name).aggregate(List.of(sums), BsonDocument.class).first(), BsonDocument::new);
+  }
+
+  List<String> databases() {
+    return client.listDatabaseNames().into(new ArrayList<>());
   }
 
   /** Whether the servers are routers. The client knows that after its first command. */

@@ -66,7 +66,19 @@ record CollectionCopier(
       dropTemporary();
       throw e;
     }
-    return all;
+    List<String> notes = sources.stream().flatMap(it -> gridFsNote(it).stream()).toList();
+    notes.forEach(out);
+    return all.and(new CopyReport(0, false, notes));
+  }
+
+  private Optional<String> gridFsNote(CollectionInfo source) {
+    return source
+        .gridFsPartner()
+        .filter(it -> !selection.selects(it.collection()))
+        .map(
+            it ->
+                "%s has only a part of each GridFS file. The files are complete once %s is restored to the same time"
+                    .formatted(source.name(), it));
   }
 
   private List<CollectionInfo> select() {
@@ -84,8 +96,7 @@ record CollectionCopier(
               .formatted(
                   wanted,
                   names.isEmpty()
-                      ? "The databases were: "
-                          + shortened(restored.client().listDatabaseNames().into(new ArrayList<>()))
+                      ? "The databases were: " + shortened(restored.databases())
                       : "The database had: " + shortened(names)));
     }
     return selected;
@@ -109,7 +120,7 @@ record CollectionCopier(
       } else if (finished(source).isEmpty()) {
         source
             .obstacle(target, live.find(target), selection.onlyMissing())
-            .map(it -> isWildcard ? it + ", or omit it with --exclude " + source.name() : it)
+            .map(it -> TargetCheck.orExclude(it, selection, source.name()))
             .ifPresent(obstacles::add);
       }
     }
@@ -158,20 +169,30 @@ record CollectionCopier(
     BsonDocument options = source.options().clone();
     // Nothing may expire before the documents are counted.
     Optional<BsonValue> expiry = Optional.ofNullable(options.remove(CollectionInfo.TTL));
+    List<String> lines = new ArrayList<>();
+    BsonDocument raised =
+        source.isCapped()
+            ? source.exceededLimits(restored.usage(source.name()))
+            : new BsonDocument();
+    if (!raised.isEmpty()) {
+      options.putAll(raised);
+      lines.add(
+          "Warning: the capped collection %s exceeded its limits at the target time, so %s has the higher limits %s. To change them, use collMod"
+              .formatted(source.name(), target, raised.toJson()));
+    }
     create(temporary, options);
     if (source.sharding().isPresent()) {
       shard(source, source.sharding().get());
     }
     BsonValue identity = existing(temporary).identity();
-    long read =
-        new DocumentCopy(live, temporary, false)
-            .from(restored.documents(source.name()), out)
-            .read();
+    DocumentCopy.Counts counts =
+        new DocumentCopy(restored, source, live, temporary, false).run(out);
+    lines.addAll(omissions(counts, target));
     long count = live.retry(it -> it.documents(temporary).countDocuments());
-    if (count != read) {
+    if (count + counts.rejected().values().stream().mapToLong(it -> it).sum() != counts.read()) {
       throw new BackupFailure(
-          "%s had %d documents, but its copy has %d, so it was discarded"
-              .formatted(source.name(), read, count));
+          "%s had %d documents, but its copy has %d, so it was discarded. Make sure that no client writes to %s, and try again"
+              .formatted(source.name(), counts.read(), count, temporary));
     }
     enableShardKeyTtl(source);
     List<BsonDocument> indexes = source.indexesMissingIn(existing(temporary));
@@ -190,15 +211,17 @@ record CollectionCopier(
     if (!existing(temporary).identity().equals(identity)) {
       throw dropped(temporary);
     }
-    List<String> lines = new ArrayList<>();
-    lines.add(
+    lines.addFirst(
         "%s: restored %s, with options and indexes"
             .formatted(target, Plural.of(count, "document")));
     if (source.expires()) {
       lines.add(expiryWarning(target));
     }
     checkpoint.write(
-        key(source), new CopyReport(count, false, lines).toDocument().append(PENDING, identity));
+        key(source),
+        new CopyReport(count, !counts.rejected().isEmpty(), lines)
+            .toDocument()
+            .append(PENDING, identity));
     BsonDocument rename =
         new BsonDocument("renameCollection", new BsonString(temporary.toString()))
             .append("to", new BsonString(target.toString()))
@@ -275,8 +298,7 @@ record CollectionCopier(
     Predicate<BsonDocument> isUnique = it -> it.containsKey("unique");
     boolean hasIndexes = addIndexes(name, indexes.stream().filter(isUnique).toList(), lines);
     out.accept("Inserting the documents that are missing from " + name);
-    DocumentCopy.Counts counts =
-        new DocumentCopy(live, name, true).from(restored.documents(source.name()), out);
+    DocumentCopy.Counts counts = new DocumentCopy(restored, source, live, name, true).run(out);
     hasIndexes &= addIndexes(name, indexes.stream().filter(isUnique.negate()).toList(), lines);
     if (!existing(name).identity().equals(target.identity())) {
       throw dropped(name);
@@ -284,20 +306,37 @@ record CollectionCopier(
     lines.addFirst(
         "%s: inserted %s, of %d at the target time"
             .formatted(name, Plural.of(counts.inserted(), "missing document"), counts.read()));
+    lines.addAll(omissions(counts, name));
+    if (target.expires()) {
+      lines.add(expiryWarning(name));
+    }
+    return new CopyReport(counts.inserted(), !hasIndexes || !counts.rejected().isEmpty(), lines);
+  }
+
+  /** The warnings about the documents of the target time that the target still lacks. */
+  private static List<String> omissions(DocumentCopy.Counts counts, CollectionName target) {
+    String compare =
+        "To compare the documents, restore the collection under another name with --as";
+    List<String> lines = new ArrayList<>();
+    if (counts.differing() > 0) {
+      lines.add(
+          "Warning: %s keeps %s whose contents differ from those at the target time, because a restore overwrites nothing. %s"
+              .formatted(target, Plural.of(counts.differing(), "document"), compare));
+    }
     counts
         .rejected()
         .forEach(
             (index, count) ->
                 lines.add(
-                    "Warning: %s of %s rejected %s. To compare the documents, restore the collection under another name with --as"
+                    "Warning: %s of %s rejected %s. %s"
                         .formatted(
                             index.isEmpty() ? "a unique index" : "the unique index " + index,
-                            name,
-                            Plural.of(count, "document"))));
-    if (target.expires()) {
-      lines.add(expiryWarning(name));
-    }
-    return new CopyReport(counts.inserted(), !hasIndexes || !counts.rejected().isEmpty(), lines);
+                            target,
+                            Plural.of(count, "document"),
+                            index.equals(DocumentCopy.ID_INDEX)
+                                ? "Documents with the same _id were on different shards. Distribute the collection as it was, with sh.splitAt() and sh.moveChunk(), then restore it again with --missing"
+                                : compare)));
+    return lines;
   }
 
   /** Builds indexes on a live collection, and returns false if it rejected one. */
@@ -355,7 +394,9 @@ record CollectionCopier(
   }
 
   private static BackupFailure dropped(CollectionName name) {
-    return new BackupFailure(name + " was dropped or replaced during the restore");
+    return new BackupFailure(
+        name
+            + " was dropped or replaced during the restore. Stop the client that did this, and try again");
   }
 
   private CollectionName target(CollectionInfo source) {
@@ -363,7 +404,12 @@ record CollectionCopier(
   }
 
   private String key(CollectionInfo source) {
-    return source.name() + "\0" + target(source);
+    return key(source.name(), target(source));
+  }
+
+  /** The checkpoint's key for the copy of one collection. */
+  static String key(CollectionName source, CollectionName target) {
+    return source + "\0" + target;
   }
 
   private static String expiryWarning(CollectionName name) {

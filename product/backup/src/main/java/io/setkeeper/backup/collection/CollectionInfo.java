@@ -10,6 +10,7 @@ import org.bson.BsonArray;
 import org.bson.BsonBoolean;
 import org.bson.BsonDocument;
 import org.bson.BsonDouble;
+import org.bson.BsonInt64;
 import org.bson.BsonValue;
 
 /**
@@ -26,6 +27,7 @@ record CollectionInfo(
     Optional<BsonDocument> sharding,
     boolean hasZones) {
   static final String TTL = "expireAfterSeconds";
+  private static final String USE_AS = ". Choose another name with --as";
 
   BsonDocument options() {
     return entry.getDocument("options", new BsonDocument());
@@ -81,21 +83,73 @@ record CollectionInfo(
   }
 
   private Optional<String> obstacleAsTarget(CollectionInfo source, boolean onlyMissing) {
-    String remedy = ". Choose another name with --as";
-    return when(!onlyMissing, "already exists. Use --missing, or choose another name with --as")
+    return obstacleAsTarget(onlyMissing)
         .or(
             () ->
                 when(
                     isView() != source.isView(),
-                    (isView() ? "is a view now" : "is no longer a view") + remedy))
-        .or(
-            () ->
-                when(isCapped(), "is capped, so old documents would displace newer ones" + remedy))
+                    (isView() ? "is a view now" : "is no longer a view") + USE_AS));
+  }
+
+  /** Why nothing can be restored into this live collection, whatever the backup has. */
+  Optional<String> obstacleAsTarget(boolean onlyMissing) {
+    return unsupported()
+        .map(
+            it ->
+                name.isInternal()
+                    ? it
+                    : it
+                        + ". If the backup has an ordinary collection, choose another name with --as")
         .or(
             () ->
                 when(
-                    unsupported().isPresent(),
-                    "is a time series or an encrypted collection now" + remedy));
+                    !onlyMissing,
+                    "already exists. Use --missing, or choose another name with --as"))
+        .or(
+            () ->
+                when(isCapped(), "is capped, so old documents would displace newer ones" + USE_AS));
+  }
+
+  /**
+   * The limits of a capped collection that must be raised to hold its documents, with their new
+   * values. MongoDB applies a lowered limit only at the next insert.
+   *
+   * @param usage the result of {@link CatalogReader#usage}
+   */
+  BsonDocument exceededLimits(BsonDocument usage) {
+    BsonDocument raised = new BsonDocument();
+    for (String option : List.of("size", "max")) {
+      long limit = options().getNumber(option, new BsonInt64(0)).longValue();
+      long used = usage.getNumber(option, new BsonInt64(0)).longValue();
+      if (limit > 0 && used > limit) {
+        raised.append(option, new BsonInt64(used));
+      }
+    }
+    return raised;
+  }
+
+  /** The fields that tell documents with the same {@code _id} apart. */
+  List<String> shardKeyWithoutId() {
+    return sharding.stream()
+        .flatMap(it -> it.getDocument("key").keySet().stream())
+        .filter(it -> !it.equals("_id"))
+        .toList();
+  }
+
+  /**
+   * The other collection of its GridFS bucket, if it has the name and the index that drivers use.
+   */
+  Optional<CollectionName> gridFsPartner() {
+    return partner(".chunks", "files_id", ".files")
+        .or(() -> partner(".files", "uploadDate", ".chunks"));
+  }
+
+  private Optional<CollectionName> partner(String suffix, String indexedField, String other) {
+    return Optional.of(name.collection())
+        .filter(it -> it.endsWith(suffix))
+        .filter(
+            _ -> indexes.stream().anyMatch(it -> it.getDocument("key").containsKey(indexedField)))
+        .map(it -> name.sibling(it.substring(0, it.length() - suffix.length()) + other));
   }
 
   private Optional<String> when(boolean applies, String problem) {

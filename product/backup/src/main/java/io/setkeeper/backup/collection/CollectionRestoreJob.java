@@ -7,7 +7,6 @@ import io.setkeeper.backup.task.AbortedException;
 import io.setkeeper.backup.task.FailureReason;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.mongodb.connection.DirectClient;
-import io.setkeeper.mongodb.connection.ErrorCodes;
 import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.repository.BackupSettings;
 import io.setkeeper.repository.RestoreFailure;
@@ -85,8 +84,11 @@ public record CollectionRestoreJob(BackupSettings settings, Path work, Consumer<
                 hosts, settings.access(), "setkeeper-restore", Duration.ofSeconds(30));
         LoopbackServers servers = new LoopbackServers()) {
       LiveDeployment live = new LiveDeployment(client, out);
-      // A blocked connection or a missing permission should show before the long part.
-      var _ = live.find(temporary);
+      try {
+        new TargetCheck(live, selection, data.checkpoint(), out).run();
+      } catch (BackupFailure | MongoException e) {
+        return stopped(e);
+      }
       data.restore(work.resolve("restore-" + id));
       try {
         CatalogReader restored = new CatalogReader(data.open(servers));
@@ -94,13 +96,13 @@ public record CollectionRestoreJob(BackupSettings settings, Path work, Consumer<
             new CollectionCopier(restored, live, selection, temporary, data.checkpoint(), out)
                 .run());
       } catch (BackupFailure | MongoException e) {
-        String remedy =
-            e instanceof MongoException error && error.getCode() == ErrorCodes.UNAUTHORIZED
-                ? ". Grant the role root to the sidecar's user"
-                : "";
-        out.accept(WorkerProtocol.STOPPED + FailureReason.of(e).replaceAll("\\R", " ") + remedy);
-        return Optional.empty();
+        return stopped(e);
       }
     }
+  }
+
+  private Optional<CopyReport> stopped(RuntimeException cause) {
+    out.accept(WorkerProtocol.STOPPED + FailureReason.of(cause).replaceAll("\\R", " "));
+    return Optional.empty();
   }
 }

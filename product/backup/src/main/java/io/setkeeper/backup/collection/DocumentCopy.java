@@ -4,13 +4,13 @@ import com.mongodb.MongoCommandException;
 import com.mongodb.client.MongoCollection;
 import com.mongodb.client.MongoCursor;
 import com.mongodb.client.model.Filters;
-import com.mongodb.client.model.Projections;
 import io.setkeeper.repository.collection.CollectionName;
 import io.setkeeper.system.Poll;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -18,6 +18,7 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.bson.BsonArray;
 import org.bson.BsonBinaryReader;
 import org.bson.BsonBinaryWriter;
@@ -26,8 +27,6 @@ import org.bson.BsonDocumentReader;
 import org.bson.BsonString;
 import org.bson.BsonValue;
 import org.bson.RawBsonDocument;
-import org.bson.codecs.BsonDocumentCodec;
-import org.bson.conversions.Bson;
 import org.bson.io.BasicOutputBuffer;
 import org.bson.io.ByteBufferBsonInput;
 
@@ -36,6 +35,8 @@ import org.bson.io.ByteBufferBsonInput;
  * documents' bytes, and holds one batch in memory.
  */
 final class DocumentCopy {
+  static final String ID_INDEX = "_id_";
+
   private static final int BATCH_BYTES = 4 << 20;
   private static final int BATCH_DOCUMENTS = 5_000;
   private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(10);
@@ -45,6 +46,8 @@ final class DocumentCopy {
   /** Without this option, an empty timestamp becomes the current time. Old versions lack it. */
   private static final String KEEP_TIMESTAMPS = "bypassEmptyTsReplacement";
 
+  private final MongoCollection<RawBsonDocument> source;
+  private final List<String> shardKey;
   private final LiveDeployment live;
   private final CollectionName target;
   private final boolean onlyMissing;
@@ -52,23 +55,31 @@ final class DocumentCopy {
   private boolean keepsTimestamps = true;
   private long read;
   private long inserted;
+  private long differing;
 
   /**
    * The counts of a finished copy.
    *
+   * @param differing the documents that the target has with other contents
    * @param rejected the documents that were not inserted, by the unique index that rejected them
    */
-  record Counts(long read, long inserted, Map<String, Long> rejected) {}
+  record Counts(long read, long inserted, long differing, Map<String, Long> rejected) {}
 
-  DocumentCopy(LiveDeployment live, CollectionName target, boolean onlyMissing) {
+  DocumentCopy(
+      CatalogReader restored,
+      CollectionInfo source,
+      LiveDeployment live,
+      CollectionName target,
+      boolean onlyMissing) {
+    this.source = restored.documents(source.name());
+    this.shardKey = source.shardKeyWithoutId();
     this.live = live;
     this.target = target;
     this.onlyMissing = onlyMissing;
   }
 
   /** Copies in natural order, which matters for a capped collection. */
-  Counts from(MongoCollection<RawBsonDocument> source, Consumer<String> out)
-      throws InterruptedException {
+  Counts run(Consumer<String> out) throws InterruptedException {
     long total = source.estimatedDocumentCount();
     Poll progress = Poll.of(Duration.ZERO, PROGRESS_INTERVAL);
     List<RawBsonDocument> batch = new ArrayList<>();
@@ -100,7 +111,7 @@ final class DocumentCopy {
       }
     }
     copy(batch);
-    return new Counts(read, inserted, rejected);
+    return new Counts(read, inserted, differing, rejected);
   }
 
   private void copy(List<RawBsonDocument> batch) throws InterruptedException {
@@ -126,40 +137,75 @@ final class DocumentCopy {
               .findFirst()
               .orElse("");
       RawBsonDocument document = absent.get(error.getNumber("index").intValue());
-      if (onlyMissing && !index.equals("_id_") && presentIds(List.of(document)).isEmpty()) {
+      if (!(index.equals(ID_INDEX) && shardKey.isEmpty()) && !isPresent(document)) {
         rejected.merge(index, 1L, Long::sum);
       } else if (attempts.get() > 1) {
         // The reply to the attempt that inserted it was lost.
         inserted++;
+      } else {
+        differing++;
       }
     }
     live.awaitSecondaries();
   }
 
-  /** The index on {@code _id} is not enough: a document may be on another shard by now. */
+  /**
+   * Returns the documents to insert, and counts those that differ. The index on {@code _id} is not
+   * enough: a document may be on another shard by now.
+   */
   private List<RawBsonDocument> absent(List<RawBsonDocument> batch) throws InterruptedException {
-    Set<ByteBuffer> present = presentIds(batch);
-    return batch.stream().filter(it -> !present.contains(idBytes(it))).toList();
+    Map<DocumentKey, RawBsonDocument> wanted = new LinkedHashMap<>();
+    batch.forEach(it -> wanted.put(key(it), it));
+    Map<DocumentKey, Boolean> current = live.retry(it -> compare(it.documents(target), wanted));
+    Map<ByteBuffer, List<DocumentKey>> byId =
+        current.keySet().stream().collect(Collectors.groupingBy(DocumentKey::id));
+    Map<DocumentKey, RawBsonDocument> doubtful = new HashMap<>(wanted);
+    doubtful.keySet().removeIf(it -> current.containsKey(it) || !byId.containsKey(it.id()));
+    Set<DocumentKey> past = compare(source, doubtful).keySet();
+    List<RawBsonDocument> absent = new ArrayList<>();
+    wanted.forEach(
+        (key, document) -> {
+          if (key.isMissing(byId.getOrDefault(key.id(), List.of()), past)) {
+            absent.add(document);
+          } else if (!current.getOrDefault(key, false)) {
+            differing++;
+          }
+        });
+    return absent;
   }
 
-  private Set<ByteBuffer> presentIds(List<RawBsonDocument> documents) throws InterruptedException {
-    Bson filter = Filters.in("_id", documents.stream().map(it -> it.get("_id")).toList());
-    return live.retry(
-        it ->
-            it.documents(target)
-                .find(filter)
-                .projection(Projections.include("_id"))
-                .batchSize(2 * BATCH_DOCUMENTS)
-                .map(DocumentCopy::idBytes)
-                .into(new HashSet<ByteBuffer>()));
+  /**
+   * MongoDB compares the {@code _id} here, so it may have another numeric type, or another case.
+   */
+  private boolean isPresent(RawBsonDocument document) throws InterruptedException {
+    DocumentKey key = key(document);
+    return live.retry(it -> compare(it.documents(target), Map.of(key, document))).keySet().stream()
+        .anyMatch(it -> it.shardKey().equals(key.shardKey()));
   }
 
-  /** Unlike MongoDB, {@link BsonDocument#equals} ignores the order of fields. */
-  private static ByteBuffer idBytes(RawBsonDocument document) {
-    return new RawBsonDocument(
-            new BsonDocument("_id", document.get("_id")), new BsonDocumentCodec())
-        .getByteBuffer()
-        .asNIO();
+  /** For each document that has the {@code _id} of a wanted one, whether it has its bytes too. */
+  private Map<DocumentKey, Boolean> compare(
+      MongoCollection<RawBsonDocument> collection, Map<DocumentKey, RawBsonDocument> wanted) {
+    Map<DocumentKey, Boolean> found = new HashMap<>();
+    if (!wanted.isEmpty()) {
+      collection
+          .find(Filters.in("_id", wanted.values().stream().map(it -> it.get("_id")).toList()))
+          .batchSize(2 * BATCH_DOCUMENTS)
+          .forEach(
+              it -> {
+                DocumentKey key = key(it);
+                RawBsonDocument other = wanted.get(key);
+                found.put(
+                    key,
+                    other != null
+                        && other.getByteBuffer().asNIO().equals(it.getByteBuffer().asNIO()));
+              });
+    }
+    return found;
+  }
+
+  private DocumentKey key(RawBsonDocument document) {
+    return DocumentKey.of(document, shardKey);
   }
 
   /** Inserts the documents, and returns the duplicate key errors. */

@@ -99,11 +99,21 @@ final class LiveDeployment {
                 return send(database, command.clone().append("writeConcern", majority()));
               } catch (MongoCommandException e) {
                 if (!ignored.contains(e.getCode())) {
-                  throw e;
+                  throw explained(command.getFirstKey(), e);
                 }
                 return acknowledged(e.getResponse());
               }
             });
+  }
+
+  /** Of the commands that define a collection, only an index build can quote a document. */
+  private static MongoException explained(String command, MongoCommandException e) {
+    return command.equals("createIndexes") || isTransient(e) || FailureReason.hasAdvice(e.getCode())
+        ? e
+        : new MongoException(
+            e.getCode(),
+            "MongoDB rejected the command %s with error %d: %s. Create the collection yourself, then use --missing"
+                .formatted(command, e.getCode(), e.getErrorMessage()));
   }
 
   /** Sends a command once. An unmet write concern is an error. */
@@ -122,7 +132,7 @@ final class LiveDeployment {
   /** An error in a reply, without its message, which can quote a document. */
   static MongoException failure(BsonDocument error) {
     int code = error.getNumber("code").intValue();
-    return new MongoException(code, "mongod returned error " + code);
+    return new MongoException(code, FailureReason.of(error));
   }
 
   static BsonDocument majority() {

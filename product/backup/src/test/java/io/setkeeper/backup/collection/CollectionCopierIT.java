@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.bson.BsonDocument;
@@ -85,14 +86,7 @@ class CollectionCopierIT {
         "{insert: 'capped', documents: [{_id: 3}, {_id: 1}, {_id: 2}]}",
         "{create: 'empty'}",
         "{create: 'all', viewOn: 'capped', pipeline: [{$match: {_id: 1}}]}");
-    boolean hasClustered =
-        mongod
-                .client()
-                .getClusterDescription()
-                .getServerDescriptions()
-                .getFirst()
-                .getMaxWireVersion()
-            >= 17;
+    boolean hasClustered = isAtLeast6();
     if (hasClustered) {
       run(
           past,
@@ -185,6 +179,96 @@ class CollectionCopierIT {
   }
 
   @Test
+  void documentsThatWereOverwrittenAreCounted() throws Exception {
+    run(past, "{insert: 'orders', documents: [{_id: 1, n: 1}, {_id: 2}, {_id: 3}, {_id: 4}]}");
+    run(live, "{insert: 'orders', documents: [{_id: 1, n: 0}, {_id: 2.0}, {_id: 3}, {_id: 5}]}");
+
+    assertThat(copy("orders", true).summary()).isEqualTo("Finished: restored 1 document");
+
+    assertThat(log.getLast()).contains("keeps 2 documents whose contents differ", "--as");
+  }
+
+  @Test
+  void aDocumentWhoseIdIsTakenOnItsShardIsRejectedAndOneWithANewShardKeyDiffers() throws Exception {
+    run(past, "{insert: 'orders', documents: [{_id: 7, tenant: 'a'}, {_id: 8, tenant: 'a'}]}");
+    run(live, "{insert: 'orders', documents: [{_id: 7, tenant: 'b'}]}");
+    CollectionInfo plain = info(past, "orders");
+    CollectionInfo sharded =
+        new CollectionInfo(
+            plain.name(),
+            plain.entry(),
+            List.of(),
+            Optional.of(BsonDocument.parse("{key: {tenant: 1}}")),
+            false);
+    CollectionName target = new CollectionName(live, "orders");
+
+    assertThat(new DocumentCopy(catalog(), sharded, deployment(), target, false).run(log::add))
+        .isEqualTo(new DocumentCopy.Counts(2, 1, 0, Map.of("_id_", 1L)));
+    assertThat(new DocumentCopy(catalog(), sharded, deployment(), target, true).run(log::add))
+        .isEqualTo(new DocumentCopy.Counts(2, 0, 1, Map.of()));
+  }
+
+  @Test
+  void aCappedCollectionKeepsTheDocumentsBeyondItsLoweredLimits() throws Exception {
+    run(
+        past,
+        "{create: 'events', capped: true, size: 65536}",
+        "{insert: 'events', documents: [%s]}"
+            .formatted("{a: '%s'},".formatted("x".repeat(1000)).repeat(9)));
+    if (isAtLeast6()) {
+      run(past, "{collMod: 'events', cappedMax: 2, cappedSize: 4096}");
+    }
+
+    var _ = copy("events", false);
+
+    assertThat(bytes(live, "events")).hasSize(9).isEqualTo(bytes(past, "events"));
+    assertThat(log.getLast().contains("has the higher limits")).isEqualTo(isAtLeast6());
+  }
+
+  @Test
+  void theOtherCollectionOfAGridFsBucketIsNamed() throws Exception {
+    run(past, "{createIndexes: 'fs.chunks', indexes: [{name: 'n', key: {files_id: 1, n: 1}}]}");
+
+    assertThat(copy("fs.chunks", true).lines().getLast()).contains(past + ".fs.files");
+  }
+
+  @Test
+  void theLiveDeploymentIsCheckedWithoutTheBackup() throws Exception {
+    run(
+        past,
+        "{create: 'done', capped: true, size: 4096}",
+        "{create: 'metrics', timeseries: {timeField: 't'}}");
+    var _ = copy("done", true);
+    checkTargets(live);
+    assertThat(log.getLast()).contains("Warning", "--exclude " + past + ".metrics");
+
+    run(
+        live,
+        "{create: 'events', capped: true, size: 4096}",
+        "{create: 'metrics', timeseries: {timeField: 't'}}");
+    assertThatThrownBy(() -> checkTargets(live))
+        .hasMessageContainingAll(
+            "events is capped", "metrics is a time series", "--exclude " + past + ".events");
+    assertThatThrownBy(() -> checkTargets("Live" + tests)).hasMessageContaining("only in case");
+  }
+
+  @Test
+  void rootHasTheNeededPermissionsAndReadWriteDoesNot() {
+    assertThat(deniedTo("root")).isEmpty();
+    assertThat(deniedTo("readWriteAnyDatabase")).containsExactly("bypassDocumentValidation");
+  }
+
+  @Test
+  void aDocumentThatANewIndexCannotHoldIsExplained() {
+    run(past, "{insert: 'orders', documents: [{_id: 1, at: 'secret'}]}");
+    run(live, "{createIndexes: 'orders', indexes: [{name: 'at', key: {at: '2dsphere'}}]}");
+
+    assertThatThrownBy(() -> copy("orders", true))
+        .hasMessageContainingAll("does not fit an index", "--as")
+        .hasMessageNotContaining("secret");
+  }
+
+  @Test
   void aCollectionThatAppearsDuringTheCopyIsNotOverwritten() throws Exception {
     run(
         past,
@@ -255,10 +339,16 @@ class CollectionCopierIT {
     BaseBackup backup = mongod.saveCopy();
     OpTime written = mongod.insert(live, "orders", "{_id: 1}");
     mongod.archive(backup.at(), written);
-    run(live, "{drop: 'orders'}", "{insert: 'orders', documents: [{_id: 2}]}");
+    run(live, "{drop: 'orders'}", "{create: 'orders', viewOn: 'other'}");
 
     work(written, false);
-    assertThat(log.getLast()).startsWith("Stopped: " + live + ".orders already exists");
+    assertThat(log)
+        .singleElement()
+        .asString()
+        .startsWith("Stopped: " + live + ".orders already exists");
+    work(written, true);
+    assertThat(log.getLast()).startsWith("Stopped: " + live + ".orders is a view now");
+    run(live, "{dropDatabase: 1}", "{insert: 'orders', documents: [{_id: 2}]}");
     work(written, true);
     assertThat(ids("orders")).containsExactly(2, 1);
     run(live, "{drop: 'orders'}");
@@ -328,6 +418,43 @@ class CollectionCopierIT {
       assertThat(mongod.client().getDatabase(database).runCommand(BsonDocument.parse(command)))
           .doesNotContainKey("writeErrors");
     }
+  }
+
+  private void checkTargets(String database) throws InterruptedException {
+    CollectionSelection all =
+        new CollectionSelection(
+            new CollectionName(past, "*"), new CollectionName(database, "*"), true, List.of());
+    new TargetCheck(deployment(), all, new Checkpoint(directory), log::add).run();
+  }
+
+  private List<String> deniedTo(String role) {
+    BsonDocument info =
+        deployment()
+            .send(
+                "admin",
+                BsonDocument.parse("{rolesInfo: '%s', showPrivileges: true}".formatted(role)))
+            .getArray("roles")
+            .getFirst()
+            .asDocument();
+    return TargetCheck.deniedActions(
+        BsonDocument.parse("{authenticatedUsers: [{}]}")
+            .append("authenticatedUserPrivileges", info.getArray("inheritedPrivileges")),
+        live,
+        true);
+  }
+
+  private boolean isAtLeast6() {
+    return mongod
+            .client()
+            .getClusterDescription()
+            .getServerDescriptions()
+            .getFirst()
+            .getMaxWireVersion()
+        >= 17;
+  }
+
+  private LiveDeployment deployment() {
+    return new LiveDeployment(mongod.client(), log::add);
   }
 
   private CatalogReader catalog() {
