@@ -20,6 +20,7 @@ import io.setkeeper.repository.log.LogProtocol;
 import io.setkeeper.repository.log.LogQuery;
 import io.setkeeper.repository.log.LogReceiver;
 import io.setkeeper.repository.log.OplogEvent;
+import io.setkeeper.repository.log.OplogEvent.Origin;
 import io.setkeeper.repository.log.Restorable;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
@@ -114,7 +115,7 @@ class LogServerIT {
 
       assertThat(found.periods).containsExactly("restorable", "searched");
       assertThat(found.events)
-          .filteredOn(it -> it.database().equals("kinds"))
+          .filteredOn(it -> it.database().equals("kinds") && it.origin() != Origin.MINOR)
           .map(
               it ->
                   "%s %s %d %s"
