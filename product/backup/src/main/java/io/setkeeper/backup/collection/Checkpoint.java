@@ -34,11 +34,24 @@ record Checkpoint(Path directory) {
           file(key),
           it ->
               Files.writeString(it, json, StandardOpenOption.CREATE_NEW, StandardOpenOption.SYNC));
-      try (FileChannel entries = FileChannel.open(directory)) {
-        entries.force(true);
-      }
+      syncDirectory();
     } catch (IOException e) {
       throw new BackupFailure("the restore's progress can't be saved: " + e, e);
+    }
+  }
+
+  void delete(String key) {
+    try {
+      Files.deleteIfExists(file(key));
+      syncDirectory();
+    } catch (IOException e) {
+      throw new BackupFailure("the restore's progress can't be saved: " + e, e);
+    }
+  }
+
+  private void syncDirectory() throws IOException {
+    try (FileChannel entries = FileChannel.open(directory)) {
+      entries.force(true);
     }
   }
 

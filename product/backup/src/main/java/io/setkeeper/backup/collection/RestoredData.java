@@ -3,10 +3,12 @@ package io.setkeeper.backup.collection;
 import com.mongodb.client.MongoClient;
 import io.setkeeper.backup.mongod.CloneMongod;
 import io.setkeeper.backup.mongod.Supervision;
+import io.setkeeper.backup.oplog.RestoreScope;
 import io.setkeeper.backup.restore.RestoreJob;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.repository.BackupSettings;
 import io.setkeeper.repository.collection.CollectionName;
+import io.setkeeper.repository.collection.CollectionSelection;
 import io.setkeeper.repository.collection.WorkerProtocol;
 import io.setkeeper.repository.sharding.ClusterAddresses;
 import io.setkeeper.system.FileTree;
@@ -18,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.bson.BsonArray;
@@ -25,8 +28,8 @@ import org.bson.BsonDocument;
 import org.bson.BsonString;
 
 /**
- * The whole deployment as of the target time, on the worker's volume. Each replica set has one
- * member with a loopback address.
+ * The restored deployment on the worker's volume. Only the selected collections have the data of
+ * the target time. Each replica set has one member with a loopback address.
  *
  * <p>A sharded cluster runs as a cluster, because only MongoDB can decide its prepared transactions
  * and filter its orphaned documents. {@code ClusterRewrite} says why it can't reach the original.
@@ -34,6 +37,8 @@ import org.bson.BsonString;
  */
 record RestoredData(
     BackupSettings settings, Path directory, Checkpoint checkpoint, Consumer<String> out) {
+
+  private static final String SELECTION = "selection";
 
   /**
    * One replica set.
@@ -47,9 +52,17 @@ record RestoredData(
     }
   }
 
-  /** Restores the replica sets that are not restored yet. */
+  /** Restores the replica sets that are not yet restored with the selected collections. */
   void restore(Path work) throws IOException, InterruptedException {
+    CollectionSelection selection =
+        CollectionSelection.parse(settings.required(WorkerProtocol.SELECTION));
     List<Part> parts = parts();
+    if (parts.stream()
+        .flatMap(it -> checkpoint.read(it.of()).stream())
+        .anyMatch(it -> !covers(it, selection))) {
+      // The parts of a cluster may have run together, so none can be kept.
+      parts.forEach(it -> checkpoint.delete(it.of()));
+    }
     for (Part part : parts) {
       if (checkpoint.read(part.of()).isPresent()) {
         continue;
@@ -74,10 +87,20 @@ record RestoredData(
         FileTree.delete(stale);
         Files.createDirectories(stale);
       }
-      new RestoreJob(new BackupSettings(variables), work, out).restoreAs(part.host());
+      new RestoreJob(new BackupSettings(variables), work, out)
+          .restoreAs(part.host(), new RestoreScope(Optional.of(selection)));
       String set = isSharded() ? part.set() : setName(part.files());
-      checkpoint.write(part.of(), new BsonDocument("set", new BsonString(set)));
+      checkpoint.write(
+          part.of(),
+          new BsonDocument("set", new BsonString(set))
+              .append(SELECTION, new BsonString(selection.toJson())));
     }
+  }
+
+  /** A checkpoint without a selection is that of a whole restore. */
+  private static boolean covers(BsonDocument restored, CollectionSelection selection) {
+    return !(restored.get(SELECTION) instanceof BsonString json)
+        || CollectionSelection.parse(json.getValue()).covers(selection);
   }
 
   /** The manifests may not show the name, and an earlier replica set may have had another one. */

@@ -5,8 +5,8 @@ import java.util.Optional;
 /**
  * The size of the cache of a mongod on copied files. Pure.
  *
- * <p>It begins small, because the member's mongod runs beside it. But one write may use only a part
- * of the cache, and a replay repeats a larger write for ever (measured on 8.0).
+ * <p>One write may use only a part of the cache, and a replay repeats a larger write for ever
+ * (measured on 8.0).
  */
 public record CacheSize(long megabytes) {
   /** The smallest that mongod takes. */
@@ -17,14 +17,18 @@ public record CacheSize(long megabytes) {
   /** The memory of this process and of restic, in MB. */
   private static final long BESIDE = 512;
 
+  /** The largest size for this many MB of memory. mongod needs about as much again as its cache. */
+  static CacheSize within(long memory) {
+    return new CacheSize(Math.max(SMALLEST.megabytes, (memory - BESIDE) / 2));
+  }
+
   /**
-   * The next size to try; empty if the memory allows none. mongod needs about as much again as its
-   * cache.
+   * The next size to try; empty if the memory allows none.
    *
    * @param memory the container's memory limit in MB, or the machine's memory
    */
   Optional<CacheSize> larger(long memory) {
-    long next = Math.min(megabytes * GROWTH, (memory - BESIDE) / 2);
+    long next = Math.min(megabytes * GROWTH, within(memory).megabytes);
     return next > megabytes ? Optional.of(new CacheSize(next)) : Optional.empty();
   }
 

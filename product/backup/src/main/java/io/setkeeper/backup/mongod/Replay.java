@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.bson.BsonDocument;
-import org.bson.BsonInt32;
 
 /**
  * The start at which mongod applies the oplog in the files. If a write is too large for the cache,
@@ -19,10 +18,10 @@ import org.bson.BsonInt32;
  * @param port the port of its only member
  * @param last the last entry of the oplog
  * @param entries the number of entries to apply
- * @param memory the container's memory limit in MB
+ * @param memory the memory of the container and of its machine
  */
 record Replay(
-    Restoration of, BsonDocument original, int port, OpTime last, long entries, long memory) {
+    Restoration of, BsonDocument original, int port, OpTime last, long entries, HostMemory memory) {
   /** The state that the config in the files lets the mongod reach. */
   enum Role {
     PRIMARY,
@@ -33,18 +32,16 @@ record Replay(
   private static final String KEEP_UNCOMMITTED =
       "--setParameter=takeUnstableCheckpointOnShutdown=true";
 
+  /**
+   * Without it, every replaced document version stays in {@code WiredTigerHS.wt} until the replay
+   * ends. The member then can't roll back a replayed entry, and never has to: see {@link
+   * MemberRecovery}.
+   */
+  private static final String DISCARD_HISTORY = "--setParameter=startupRecoveryForRestore=true";
+
   /** The name of the replica set. */
   String set() {
     return original.getString("_id").getValue();
-  }
-
-  /** The memory limit as mongod sees it, in MB. Without a limit, it is the machine's memory. */
-  static long memory(CloneMongod mongod) {
-    return mongod
-        .run("admin", new BsonDocument("hostInfo", new BsonInt32(1)))
-        .getDocument("system")
-        .getNumber("memLimitMB")
-        .longValue();
   }
 
   /**
@@ -53,14 +50,15 @@ record Replay(
    * @throws AbortedException if the memory is not enough, or the mongod makes no progress
    */
   CloneMongod run(Role role) throws InterruptedException {
-    CacheSize cache = CacheSize.SMALLEST;
+    CacheSize cache =
+        of.mode() == ReplayMode.FAST ? CacheSize.within(memory.spare()) : CacheSize.SMALLEST;
     while (true) {
       Optional<CloneMongod> member = attempt(role, cache);
       if (member.isPresent()) {
         return member.get();
       }
-      String tooSmall = cache.tooSmall(memory);
-      cache = cache.larger(memory).orElseThrow(() -> new AbortedException(tooSmall));
+      String tooSmall = cache.tooSmall(memory.limit());
+      cache = cache.larger(memory.limit()).orElseThrow(() -> new AbortedException(tooSmall));
       of.supervision()
           .tell(
               "A write in the oplog is too large for mongod's cache. Starting again with %d MB"
@@ -73,6 +71,9 @@ record Replay(
     List<String> options = new ArrayList<>(List.of("--replSet=" + set(), RecoveryLog.VERBOSITY));
     if (role == Role.SECONDARY) {
       options.add(KEEP_UNCOMMITTED);
+    }
+    if (of.mode() != ReplayMode.CONSERVATIVE && entries > 0) {
+      options.add(DISCARD_HISTORY);
     }
     CloneMongod member =
         CloneMongod.launch(of.program(), of.files(), port, options, cache, of.supervision());
@@ -92,6 +93,8 @@ record Replay(
       }
       succeeded = true;
       return Optional.of(member);
+    } catch (BackupFailure e) {
+      throw new BackupFailure(String.valueOf(e.getMessage()), new ReplayFailure(e));
     } finally {
       if (!succeeded) {
         member.close();

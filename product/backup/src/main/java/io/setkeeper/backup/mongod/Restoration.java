@@ -3,6 +3,7 @@ package io.setkeeper.backup.mongod;
 import com.mongodb.MongoException;
 import io.setkeeper.backup.oplog.Entries;
 import io.setkeeper.backup.oplog.LaterEntries;
+import io.setkeeper.backup.oplog.RestoreScope;
 import io.setkeeper.backup.task.FailureReason;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.OpTime;
@@ -27,12 +28,13 @@ import org.bson.RawBsonDocument;
  * @param program the mongod
  * @param files the directory with the copied files, which are changed
  */
-public record Restoration(Path program, Path files, Supervision supervision) {
+public record Restoration(
+    Path program, Path files, Supervision supervision, ReplayMode mode, RestoreScope scope) {
   private static final String CONFIGS = "system.replset";
 
-  /** A recovery whose progress goes to the log. */
+  /** The recovery of a restore test, whose progress goes to the log. */
   public Restoration(Path program, Path files) {
-    this(program, files, Supervision.logging());
+    this(program, files, Supervision.logging(), ReplayMode.SMALL_CACHE, RestoreScope.ALL);
   }
 
   /**
@@ -87,14 +89,22 @@ public record Restoration(Path program, Path files, Supervision supervision) {
         oplog.open(copied);
         long unapplied = oplog.countAfterCheckpoint();
         AtomicLong added = new AtomicLong();
-        OpTime last = later.read(copied, entry -> add(entry, oplog, added.incrementAndGet()));
+        OpTime last =
+            scope
+                .filter(withProgress(later))
+                .read(
+                    copied,
+                    entry -> {
+                      oplog.add(entry);
+                      added.incrementAndGet();
+                    });
         oplog.flush();
         new BackupLock(alone::run).deleteMark();
         // They are those of the original's member.
         alone.collection("local", RollbackProbe.COLLECTION).deleteMany(new BsonDocument());
         store(alone, config);
         Replay replay =
-            new Replay(this, old, port, last, unapplied + added.get(), Replay.memory(alone));
+            new Replay(this, old, port, last, unapplied + added.get(), HostMemory.of(alone));
         alone.stop();
         return replay;
       } catch (MongoException e) {
@@ -104,8 +114,14 @@ public record Restoration(Path program, Path files, Supervision supervision) {
     }
   }
 
-  private void add(RawBsonDocument entry, LocalOplog oplog, long number) {
-    oplog.add(entry);
+  private LaterEntries withProgress(LaterEntries later) {
+    return (after, to) -> {
+      AtomicLong count = new AtomicLong();
+      return later.read(after, to.andThen(entry -> tellFetched(entry, count.incrementAndGet())));
+    };
+  }
+
+  private void tellFetched(RawBsonDocument entry, long number) {
     supervision.tellSometimes(
         () ->
             "Fetched %d entries of the oplog, up to %s"
@@ -113,13 +129,16 @@ public record Restoration(Path program, Path files, Supervision supervision) {
   }
 
   /**
-   * Checks every collection. That also corrects its count, which is that of the base backup until
-   * then (measured).
+   * Checks every collection in the scope. That also corrects its count, which is that of the base
+   * backup until then (measured).
    *
    * @throws BackupFailure if one is damaged
    */
   public void validate(CloneMongod mongod) {
     for (Collections.Collection each : Collections.stored(mongod.client())) {
+      if (!scope.includes(each.database(), each.name())) {
+        continue;
+      }
       supervision.tellSometimes(() -> "Checking " + each);
       BsonDocument validate = new BsonDocument("validate", new BsonString(each.name()));
       if (!mongod

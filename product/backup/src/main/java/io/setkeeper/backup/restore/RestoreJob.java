@@ -2,6 +2,7 @@ package io.setkeeper.backup.restore;
 
 import com.mongodb.MongoException;
 import io.setkeeper.backup.mongod.InitialSyncNeeded;
+import io.setkeeper.backup.oplog.RestoreScope;
 import io.setkeeper.backup.task.AbortedException;
 import io.setkeeper.backup.task.FailureReason;
 import io.setkeeper.core.state.HostPort;
@@ -52,8 +53,9 @@ public record RestoreJob(BackupSettings settings, Path work, Consumer<String> ou
   }
 
   /** Restores into the empty data directory, as the only member of a new replica set. */
-  public void restoreAs(HostPort host) throws IOException, InterruptedException {
-    new VolumeRestore(settings, RestoredMembers.only(settings, host), work, out).run();
+  public void restoreAs(HostPort host, RestoreScope scope)
+      throws IOException, InterruptedException {
+    new VolumeRestore(settings, RestoredMembers.only(settings, host), scope, work, out).run();
   }
 
   private void restoreFirst(RestoredMembers members, RestoredVolume volume)
@@ -107,7 +109,7 @@ public record RestoreJob(BackupSettings settings, Path work, Consumer<String> ou
       throws IOException, InterruptedException {
     volume.begin();
     try {
-      new VolumeRestore(settings, members, work, out).run();
+      new VolumeRestore(settings, members, RestoreScope.ALL, work, out).run();
     } catch (BackupFailure | InitialSyncNeeded e) {
       volume.clear();
       throw e;

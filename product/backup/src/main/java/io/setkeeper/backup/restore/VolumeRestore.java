@@ -4,10 +4,13 @@ import io.setkeeper.backup.disk.DiskSpace;
 import io.setkeeper.backup.mongod.ClusterRewrite;
 import io.setkeeper.backup.mongod.InitialSyncNeeded;
 import io.setkeeper.backup.mongod.MemberRecovery;
+import io.setkeeper.backup.mongod.ReplayFailure;
+import io.setkeeper.backup.mongod.ReplayMode;
 import io.setkeeper.backup.mongod.Restoration;
 import io.setkeeper.backup.mongod.RestoredSet;
 import io.setkeeper.backup.mongod.Supervision;
 import io.setkeeper.backup.mongod.Versions;
+import io.setkeeper.backup.oplog.RestoreScope;
 import io.setkeeper.backup.oplog.SegmentParts;
 import io.setkeeper.backup.task.FailureReason;
 import io.setkeeper.core.state.MongoVersion;
@@ -37,7 +40,11 @@ import java.util.function.Consumer;
  * older one.
  */
 record VolumeRestore(
-    BackupSettings settings, RestoredMembers members, Path work, Consumer<String> out) {
+    BackupSettings settings,
+    RestoredMembers members,
+    RestoreScope scope,
+    Path work,
+    Consumer<String> out) {
   /**
    * Fills the empty data directory.
    *
@@ -52,7 +59,8 @@ record VolumeRestore(
     Backups backups = repository.list();
     if (LatestTime.isWanted(settings, backups.windows())) {
       LatestTime.whichSet(settings, backups, text).ifPresent(out);
-      new VolumeRestore(LatestTime.in(settings, backups.windows()), members, work, out).run();
+      new VolumeRestore(LatestTime.in(settings, backups.windows()), members, scope, work, out)
+          .run();
       return;
     }
     Limit target = settings.restoreTo();
@@ -90,19 +98,35 @@ record VolumeRestore(
     out.accept("Restored the data of " + text.words(target));
   }
 
-  /** Recovers the fetched base backup to the target, as a member of a new set. */
-  private void apply(FetchedBackup fetched, ReportText text) throws InterruptedException {
+  /**
+   * Recovers the fetched base backup to the target, as a member of a new set. If mongod fails, a
+   * second attempt uses none of the means that make a replay faster.
+   */
+  private void apply(FetchedBackup fetched, ReportText text)
+      throws IOException, InterruptedException {
     out.accept("Applying the oplog up to " + text.words(settings.restoreTo()));
-    watched(() -> replay(fetched));
+    try {
+      watched(() -> replay(fetched, ReplayMode.FAST, scope));
+    } catch (BackupFailure e) {
+      if (!(e.getCause() instanceof ReplayFailure) || !mayOlderCopyHelp(e)) {
+        throw e;
+      }
+      out.accept("Starting again with a slower replay, because " + e.getMessage());
+      new RestoredVolume(settings).clear();
+      watched(() -> fetched.fetchCopy(settings.data()));
+      watched(() -> replay(fetched, ReplayMode.CONSERVATIVE, RestoreScope.ALL));
+    }
   }
 
   private void watched(SpaceWatch.Work step) throws InterruptedException {
     SpaceWatch.ofRestore(DiskSpace.ofProcess(), settings, work).during(step);
   }
 
-  private void replay(FetchedBackup fetched) throws InterruptedException {
+  private void replay(FetchedBackup fetched, ReplayMode mode, RestoreScope replayed)
+      throws InterruptedException {
     Restoration restoration =
-        new Restoration(settings.program(), settings.data(), Supervision.telling(out));
+        new Restoration(
+            settings.program(), settings.data(), Supervision.telling(out), mode, replayed);
     OpTime copied = fetched.plan().copy().at();
     Optional<ClusterRewrite> cluster =
         ClusterAddresses.in(settings.environment())

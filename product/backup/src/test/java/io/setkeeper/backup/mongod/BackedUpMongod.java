@@ -46,6 +46,11 @@ public final class BackedUpMongod implements AutoCloseable {
   private final List<String> said = new ArrayList<>();
 
   public BackedUpMongod(Path directory) throws IOException, InterruptedException {
+    this(directory, 1);
+  }
+
+  /** Starts a member that splits a transaction into oplog entries of this many operations. */
+  BackedUpMongod(Path directory, int operationsPerEntry) throws IOException, InterruptedException {
     this.directory = directory;
     repository = new Repository(environment(), OF, directory.resolve("restic"));
     repository.create();
@@ -56,7 +61,8 @@ public final class BackedUpMongod implements AutoCloseable {
             "--replSet=rs0",
             "--oplogSize=20",
             "--oplogMinRetentionHours=1",
-            "--setParameter=maxNumberOfTransactionOperationsInSingleOplogEntry=1",
+            "--setParameter=maxNumberOfTransactionOperationsInSingleOplogEntry="
+                + operationsPerEntry,
             "--setParameter=enableTestCommands=1");
     mongod =
         CloneMongod.launch(

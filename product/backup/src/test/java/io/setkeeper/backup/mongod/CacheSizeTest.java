@@ -18,4 +18,18 @@ class CacheSizeTest {
     assertThat(CacheSize.SMALLEST.tooSmall(1024)).contains("of the container backup to 2560 MB");
     assertThat(CacheSize.SMALLEST.larger(2560)).contains(new CacheSize(1024));
   }
+
+  @Test
+  void aRestoreUsesItsLimitOrAQuarterOfTheAvailableMemory() {
+    assertThat(CacheSize.within(new HostMemory(4096, 32_000, 20_000).spare()).megabytes())
+        .isEqualTo(1792);
+    assertThat(CacheSize.within(new HostMemory(32_000, 32_000, 20_000).spare()).megabytes())
+        .isEqualTo(2244);
+  }
+
+  @Test
+  void aRestoreOnAFullNodeGetsTheSmallestCacheWhateverItsLimit() {
+    assertThat(CacheSize.within(new HostMemory(4096, 32_000, 700).spare()))
+        .isEqualTo(CacheSize.SMALLEST);
+  }
 }

@@ -61,4 +61,13 @@ public record CollectionSelection(
   public CollectionName targetOf(CollectionName selected) {
     return target.isWildcard() ? target.sibling(selected.collection()) : target;
   }
+
+  /** Whether this selects every collection that another one does. */
+  public boolean covers(CollectionSelection other) {
+    return source.equals(other.source)
+        ? other.excluded.containsAll(excluded)
+        : source.database().equals(other.source.database())
+            && !other.source.isWildcard()
+            && selects(other.source.collection());
+  }
 }

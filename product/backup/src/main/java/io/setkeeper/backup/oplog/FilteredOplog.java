@@ -1,0 +1,189 @@
+package io.setkeeper.backup.oplog;
+
+import io.setkeeper.core.state.OpTime;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import org.bson.BsonBinaryReader;
+import org.bson.BsonBinaryWriter;
+import org.bson.BsonDocument;
+import org.bson.BsonInt32;
+import org.bson.BsonType;
+import org.bson.BsonValue;
+import org.bson.RawBsonDocument;
+import org.bson.codecs.BsonValueCodec;
+import org.bson.codecs.DecoderContext;
+import org.bson.codecs.EncoderContext;
+import org.bson.io.BasicOutputBuffer;
+import org.bson.io.ByteBufferBsonInput;
+
+/**
+ * The archived oplog without the changes to documents, indexes and options of collections outside a
+ * {@link RestoreScope}.
+ *
+ * <p>Why an included collection gets the same data as in a whole restore:
+ *
+ * <ol>
+ *   <li>An operation in the oplog records its result, and reads no other collection.
+ *   <li>A collection that has an included name at the end has always had it, or was renamed to it.
+ *       The first pass finds the UUIDs of the renamed ones, so the second keeps their whole
+ *       history. {@code $out} and a rename between databases are logged as inserts and such a
+ *       rename.
+ *   <li>All collections are still created, renamed and dropped, so each name has the right UUID.
+ *   <li>A transaction with several entries keeps all of them, even empty ones, because each points
+ *       to the one before.
+ * </ol>
+ *
+ * <p>An index build that began before the base backup must end as it did originally, so its
+ * collection keeps its history, too. Unknown operations are kept.
+ */
+final class FilteredOplog implements LaterEntries {
+  private static final String APPLY_OPS = "applyOps";
+  private static final String BUILD = "indexBuildUUID";
+  private static final Set<String> COLLECTION_CHANGES =
+      Set.of(
+          "collMod",
+          "createIndexes",
+          "dropIndexes",
+          "deleteIndexes",
+          "startIndexBuild",
+          "commitIndexBuild",
+          "abortIndexBuild");
+
+  /** The {@code multiOpType} of a batch of retryable inserts, which is no transaction. */
+  private static final BsonValue APPLIED_SEPARATELY = new BsonInt32(1);
+
+  private static final BsonValueCodec VALUES = new BsonValueCodec();
+
+  private final LaterEntries archive;
+  private final RestoreScope scope;
+  private final Set<BsonValue> keptUuids = new HashSet<>();
+  private final Set<BsonValue> openBuilds = new HashSet<>();
+
+  FilteredOplog(LaterEntries archive, RestoreScope scope) {
+    this.archive = archive;
+    this.scope = scope;
+  }
+
+  @Override
+  public OpTime read(OpTime after, Consumer<RawBsonDocument> to) throws InterruptedException {
+    var _ = archive.read(after, this::survey);
+    AtomicReference<Optional<RawBsonDocument>> last = new AtomicReference<>(Optional.empty());
+    var _ =
+        archive.read(
+            after, entry -> filter(entry).ifPresent(to.andThen(it -> last.set(Optional.of(it)))));
+    return last.get().map(Entries::position).orElse(after);
+  }
+
+  private void survey(BsonDocument operation) {
+    if (!text(operation, "op").equals("c")) {
+      return;
+    }
+    BsonDocument command = operation.getDocument("o");
+    switch (command.getFirstKey()) {
+      case APPLY_OPS -> command.getArray(APPLY_OPS).forEach(it -> survey(it.asDocument()));
+      case "renameCollection" -> {
+        if (includes(text(command, "to"))) {
+          keptUuids.add(operation.getBinary("ui"));
+        }
+      }
+      case "startIndexBuild" -> openBuilds.add(command.getBinary(BUILD));
+      case "commitIndexBuild", "abortIndexBuild" -> {
+        if (!openBuilds.remove(command.getBinary(BUILD))) {
+          keptUuids.add(operation.getBinary("ui"));
+        }
+      }
+      default -> {}
+    }
+  }
+
+  private Optional<RawBsonDocument> filter(RawBsonDocument operation) {
+    return switch (text(operation, "op")) {
+      case "i", "u", "d" -> keepIfNeeded(operation, text(operation, "ns"));
+      case "c" -> filterCommand(operation, operation.getDocument("o"));
+      default -> Optional.of(operation);
+    };
+  }
+
+  private Optional<RawBsonDocument> filterCommand(RawBsonDocument entry, BsonDocument command) {
+    String name = command.getFirstKey();
+    if (COLLECTION_CHANGES.contains(name)) {
+      return keepIfNeeded(entry, text(entry, "ns").replace("$cmd", text(command, name)));
+    }
+    if (!name.equals(APPLY_OPS)) {
+      return Optional.of(entry);
+    }
+    List<RawBsonDocument> kept = new ArrayList<>();
+    command.getArray(APPLY_OPS).forEach(it -> filter((RawBsonDocument) it).ifPresent(kept::add));
+    return kept.isEmpty() && !isChained(entry, command)
+        ? Optional.empty()
+        : Optional.of(withOperations(entry, kept));
+  }
+
+  private Optional<RawBsonDocument> keepIfNeeded(RawBsonDocument operation, String namespace) {
+    return Optional.of(operation)
+        .filter(it -> includes(namespace) || keptUuids.contains(it.get("ui")));
+  }
+
+  private boolean includes(String namespace) {
+    int dot = namespace.indexOf('.');
+    return dot < 0 || scope.includes(namespace.substring(0, dot), namespace.substring(dot + 1));
+  }
+
+  /** Whether its transaction has other entries. */
+  private static boolean isChained(BsonDocument entry, BsonDocument command) {
+    return command.containsKey("partialTxn")
+        || command.containsKey("prepare")
+        || (entry.get("prevOpTime") instanceof BsonDocument previous
+            && previous.getTimestamp("ts").getValue() != 0
+            && !APPLIED_SEPARATELY.equals(entry.get("multiOpType")));
+  }
+
+  /** The operations keep their bytes: see {@link Entries}. */
+  private static RawBsonDocument withOperations(
+      RawBsonDocument entry, List<RawBsonDocument> operations) {
+    try (BasicOutputBuffer buffer = new BasicOutputBuffer(Entries.size(entry));
+        BsonBinaryWriter writer = new BsonBinaryWriter(buffer)) {
+      rewrite(reader(entry), writer, operations);
+      return new RawBsonDocument(buffer.toByteArray());
+    }
+  }
+
+  private static void rewrite(
+      BsonBinaryReader reader, BsonBinaryWriter writer, List<RawBsonDocument> operations) {
+    reader.readStartDocument();
+    writer.writeStartDocument();
+    while (reader.readBsonType() != BsonType.END_OF_DOCUMENT) {
+      String field = reader.readName();
+      writer.writeName(field);
+      switch (field) {
+        case "o" -> rewrite(reader, writer, operations);
+        case APPLY_OPS -> {
+          reader.skipValue();
+          writer.writeStartArray();
+          operations.forEach(it -> writer.pipe(reader(it)));
+          writer.writeEndArray();
+        }
+        default ->
+            VALUES.encode(
+                writer,
+                VALUES.decode(reader, DecoderContext.builder().build()),
+                EncoderContext.builder().build());
+      }
+    }
+    reader.readEndDocument();
+    writer.writeEndDocument();
+  }
+
+  private static BsonBinaryReader reader(RawBsonDocument document) {
+    return new BsonBinaryReader(new ByteBufferBsonInput(document.getByteBuffer()));
+  }
+
+  private static String text(BsonDocument document, String field) {
+    return document.getString(field).getValue();
+  }
+}

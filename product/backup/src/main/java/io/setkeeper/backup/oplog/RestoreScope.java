@@ -1,0 +1,33 @@
+package io.setkeeper.backup.oplog;
+
+import io.setkeeper.mongodb.Databases;
+import io.setkeeper.repository.collection.CollectionSelection;
+import java.util.Optional;
+
+/**
+ * The collections whose data a restore must get right. Pure.
+ *
+ * @param selection empty if that is all of them
+ */
+public record RestoreScope(Optional<CollectionSelection> selection) {
+  public static final RestoreScope ALL = new RestoreScope(Optional.empty());
+
+  private static final String BUCKETS = "system.buckets.";
+
+  /** MongoDB's own collections are always included. Buckets belong to their time series. */
+  public boolean includes(String database, String collection) {
+    if (collection.startsWith(BUCKETS)) {
+      return includes(database, collection.substring(BUCKETS.length()));
+    }
+    return selection.isEmpty()
+        || !Databases.isOfUser(database)
+        || collection.startsWith("system.")
+        || (selection.get().source().database().equals(database)
+            && selection.get().selects(collection));
+  }
+
+  /** Returns the entries that the included collections need. It may read the archive twice. */
+  public LaterEntries filter(LaterEntries archive) {
+    return selection.isEmpty() ? archive : new FilteredOplog(archive, this);
+  }
+}
