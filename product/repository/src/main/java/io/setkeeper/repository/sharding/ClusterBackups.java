@@ -115,6 +115,14 @@ public record ClusterBackups(String config, Topology topology, Map<String, Saved
         .findFirst();
   }
 
+  /** Whether each set of a second has a base backup from before it. */
+  public boolean hasBaseBackupsFor(long second) {
+    List<Topology.Shard> shards = topology.shardsAt(second);
+    return !shards.isEmpty()
+        && Stream.concat(Stream.of(saved(config).windows()), shards.stream().map(this::windowsOf))
+            .allMatch(windows -> windows.stream().anyMatch(it -> it.from() <= second));
+  }
+
   /** The present sets whose archive does not reach a second. */
   public List<String> behind(long second) {
     return present()

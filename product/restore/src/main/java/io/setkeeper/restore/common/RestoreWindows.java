@@ -44,6 +44,12 @@ record RestoreWindows(RestoreSource.Archive archive, Instant asked, Instant now,
     if (target.second().isPresent() && mayBeUnreported(backups, second.getEpochSecond())) {
       return Optional.of(RestorePoint.of(target, asked));
     }
+    // In a new cluster, one set's archive can still end before another one's first base backup.
+    if (archive.windows().isEmpty()
+        && mayStillArrive(second)
+        && backups.hasBaseBackupsFor(second.getEpochSecond())) {
+      return Optional.empty();
+    }
     try {
       return inWindows(target);
     } catch (BlockedException outside) {
@@ -124,11 +130,13 @@ record RestoreWindows(RestoreSource.Archive archive, Instant asked, Instant now,
   }
 
   private boolean isOnItsWay(Instant second) {
-    return archive.mayGrow()
+    return mayStillArrive(second)
         && !archive.windows().isEmpty()
-        && second.getEpochSecond() > archive.windows().getLast().to()
-        && !second.isAfter(now)
-        && second.plus(ARCHIVED_WITHIN).isAfter(now);
+        && second.getEpochSecond() > archive.windows().getLast().to();
+  }
+
+  private boolean mayStillArrive(Instant second) {
+    return archive.mayGrow() && !second.isAfter(now) && second.plus(ARCHIVED_WITHIN).isAfter(now);
   }
 
   private BlockedException outside(String time) {

@@ -7,11 +7,13 @@ import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.mongodb.backup.EarlierSet;
+import io.setkeeper.mongodb.backup.Topology;
 import io.setkeeper.mongodb.backup.Window;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.repository.BackupSettings;
 import io.setkeeper.repository.history.Limit;
 import io.setkeeper.repository.report.ReplicaSetLineage;
+import io.setkeeper.repository.sharding.ClusterBackups;
 import io.setkeeper.restore.Requests;
 import io.setkeeper.restore.newset.RestoreTest;
 import java.time.Duration;
@@ -124,5 +126,27 @@ class RestoreWindowsTest {
     assertThat(point.variable()).isEqualTo("SETKEEPER_RESTORE_BEFORE");
     assertThat(new BackupSettings(Map.of(point.variable(), point.value())).restoreTo())
         .isEqualTo(point.limit());
+  }
+
+  @Test
+  void aRecentSecondOfANewClusterIsAwaitedAlthoughItsArchivesDoNotOverlapYet() {
+    long now = NOW.getEpochSecond();
+    ClusterBackups backups =
+        new ClusterBackups(
+            "config",
+            new Topology("shop", List.of(new Topology.Shard("a", "a", 0)), List.of()),
+            Map.of(
+                "config",
+                new ClusterBackups.Saved(List.of(new Window(now - 50, now - 40)), Optional.empty()),
+                "a",
+                new ClusterBackups.Saved(
+                    List.of(new Window(now - 20, now - 10)), Optional.empty())));
+    RestoreSource.Archive archive =
+        new RestoreSource.Archive(
+            backups.windows(), true, true, Optional.empty(), Optional.of(backups), List.of());
+
+    assertThat(choose(archive, ago(5))).isEmpty();
+    assertThat(choose(archive, LATEST)).isEmpty();
+    assertThatThrownBy(() -> choose(archive, ago(30))).isInstanceOf(BlockedException.class);
   }
 }
