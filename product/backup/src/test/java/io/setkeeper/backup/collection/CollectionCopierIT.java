@@ -361,8 +361,27 @@ class CollectionCopierIT {
         .hasSize(1);
   }
 
+  @Test
+  @Tag("long")
+  void theWorkerRestoresTheBackupAgainForAnotherCollection() throws Exception {
+    BaseBackup backup = mongod.saveCopy();
+    OpTime written = mongod.insert(live, "orders", "{_id: 1}");
+    mongod.archive(backup.at(), written);
+    run(live, "{drop: 'orders'}");
+
+    work(written, "misspelled", false);
+    assertThat(log.getLast()).endsWith("The database had: orders");
+    work(written, false);
+
+    assertThat(ids("orders")).containsExactly(1);
+  }
+
   private void work(OpTime to, boolean missing) throws InterruptedException {
-    CollectionName orders = new CollectionName(live, "orders");
+    work(to, "orders", missing);
+  }
+
+  private void work(OpTime to, String name, boolean missing) throws InterruptedException {
+    CollectionName orders = new CollectionName(live, name);
     Map<String, String> variables =
         new HashMap<>(mongod.settings(directory.resolve("volume")).environment());
     variables.put(RestoreProtocol.ID, "test");
