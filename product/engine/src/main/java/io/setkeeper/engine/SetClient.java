@@ -14,6 +14,7 @@ import io.setkeeper.status.StatusSnapshot;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The client of the set that an operation changes. */
@@ -31,6 +32,11 @@ public record SetClient(Kube kube, MongoSet set, StatusReader observer) implemen
     ObjectNode object = kube.find(set.ref()).orElseThrow(set::gone);
     return new ObservedSet(
         object, set.container(), observer.snapshot(), now.status(), set.pods(kube));
+  }
+
+  /** The set's PVCs, as of the last read. */
+  public List<JsonNode> pvcs() {
+    return observer.objects().orElseThrow(set::gone).pvcs();
   }
 
   /** The pod template, with mongod's config file if that is in a ConfigMap. */

@@ -41,7 +41,7 @@ public record Conversion(
    * The steps that are left. After the last one, none is repeated, whatever happens to its result.
    */
   public List<ConversionStep> left() {
-    return done.contains(ConversionStep.SWITCH_OVER)
+    return done.contains(ConversionStep.MOVE_USERS)
         ? List.of()
         : Stream.of(ConversionStep.values()).filter(it -> !done.contains(it)).toList();
   }
@@ -63,7 +63,7 @@ public record Conversion(
     return switch (step) {
       case BEGIN, EXTEND_CERTIFICATE, CREATE_PARTS -> Optional.empty();
       case GIVE_ROLE, ADMIT -> parts;
-      case SWITCH_OVER -> parts.or(() -> notAdded.map(ShardPlanReason.AWAIT_ADDITION::with));
+      case MOVE_USERS -> parts.or(() -> notAdded.map(ShardPlanReason.AWAIT_ADDITION::with));
     };
   }
 }

@@ -16,5 +16,5 @@ public enum ConversionStep {
   /** Copies what has changed since, and removes the hold. */
   ADMIT,
   /** Moves the declared users to the config servers, writes the manifests, and removes the mark. */
-  SWITCH_OVER
+  MOVE_USERS
 }

@@ -47,7 +47,7 @@ class ConversionTest {
 
   @Test
   void afterTheLastStepItOnlyWaitsForTheSecrets() {
-    Set<ConversionStep> done = Set.of(ConversionStep.SWITCH_OVER);
+    Set<ConversionStep> done = Set.of(ConversionStep.MOVE_USERS);
 
     assertThat(new Conversion(done, NONE, NONE, LACK).next(HEALTHY)).isInstanceOf(Next.Wait.class);
     assertThat(new Conversion(done, NONE, NONE, NONE).next(HEALTHY))

@@ -5,9 +5,9 @@ import io.setkeeper.core.plan.sharding.ConversionStep;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Plural;
 import io.setkeeper.engine.ObservedSet;
-import io.setkeeper.engine.progress.ConversionReason;
 import io.setkeeper.manifests.drift.ChartValues;
 import io.setkeeper.manifests.sharding.ClusterParts;
+import io.setkeeper.operations.sharding.ConversionReason;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,10 +33,10 @@ record ConversionMessages(ObservedConversion now, Path directory) {
                   .collect(Collectors.joining(" ")),
               set.rollOutTime());
       case ADMIT -> ConversionReason.ADMIT.with();
-      case SWITCH_OVER ->
+      case MOVE_USERS ->
           (now.wanted().users().isAbsent()
                   ? ConversionReason.WRITE_MANIFESTS
-                  : ConversionReason.SWITCH_OVER)
+                  : ConversionReason.MOVE_USERS)
               .with(directory);
     };
   }

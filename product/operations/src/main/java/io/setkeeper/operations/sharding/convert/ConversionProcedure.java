@@ -15,8 +15,6 @@ import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.engine.Plan;
 import io.setkeeper.engine.SetProcedure;
 import io.setkeeper.engine.StepResult;
-import io.setkeeper.engine.progress.ConversionProgress;
-import io.setkeeper.engine.progress.ConversionReason;
 import io.setkeeper.engine.progress.OperationProgress;
 import io.setkeeper.manifests.drift.ChartValues;
 import io.setkeeper.manifests.model.Kind;
@@ -26,6 +24,8 @@ import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.ShardCommands;
 import io.setkeeper.mongodb.connection.Credentials;
 import io.setkeeper.operations.inventory.OperationInventory;
+import io.setkeeper.operations.sharding.ConversionProgress;
+import io.setkeeper.operations.sharding.ConversionReason;
 import io.setkeeper.status.ClusterStatus;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -148,9 +148,7 @@ public final class ConversionProcedure implements SetProcedure {
     if (!found.isEmpty()) {
       return found;
     }
-    OperationInventory.of(
-            set, target.kube().list(Kind.PERSISTENT_VOLUME_CLAIM, target.set().namespace()))
-        .stream()
+    OperationInventory.of(set, client.set().pvcs()).stream()
         .filter(it -> it.blocks(OperationKind.CONVERSION))
         .map(OperationProgress::what)
         .forEach(it -> found.add(ConversionReason.OTHER_OPERATION.with(it)));
@@ -215,12 +213,12 @@ public final class ConversionProcedure implements SetProcedure {
       case CREATE_PARTS -> objects(now).create();
       case GIVE_ROLE -> target.patches().replacePods(now.set(), now.wanted().rolePatch());
       case ADMIT -> objects(now).releaseHold(now.config());
-      case SWITCH_OVER -> switchOver(now);
+      case MOVE_USERS -> moveUsers(now);
     }
     return new StepResult.Applied(lines.describe(step));
   }
 
-  private void switchOver(ObservedConversion now) {
+  private void moveUsers(ObservedConversion now) {
     directory(now).write();
     objects(now).declareUsers(now.config());
     Map<String, Optional<String>> removed =

@@ -52,7 +52,7 @@ record ObservedConversion(
                           .hold()
                           .equals(Optional.of(ConversionManifests.hold(set.view().name()))))
               .isPresent();
-      case SWITCH_OVER -> isDone(ConversionStep.GIVE_ROLE) && !isDone(ConversionStep.BEGIN);
+      case MOVE_USERS -> isDone(ConversionStep.GIVE_ROLE) && !isDone(ConversionStep.BEGIN);
     };
   }
 

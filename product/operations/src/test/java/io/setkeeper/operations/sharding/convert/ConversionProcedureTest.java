@@ -9,7 +9,7 @@ import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.engine.FakeShardedCluster;
 import io.setkeeper.engine.ProcedureFixture;
 import io.setkeeper.engine.StepResult;
-import io.setkeeper.engine.progress.ConversionReason;
+import io.setkeeper.operations.sharding.ConversionReason;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;

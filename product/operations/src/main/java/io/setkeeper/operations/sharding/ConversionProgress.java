@@ -1,9 +1,12 @@
-package io.setkeeper.engine.progress;
+package io.setkeeper.operations.sharding;
 
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.sharding.ClusterRequests;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.OperationKind;
+import io.setkeeper.engine.progress.OperationProgress;
+import io.setkeeper.engine.progress.ProgressReason;
+import io.setkeeper.engine.progress.TemplateChange;
 import io.setkeeper.manifests.json.Fields;
 import java.util.List;
 import java.util.Optional;

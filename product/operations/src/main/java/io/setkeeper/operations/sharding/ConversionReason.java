@@ -1,4 +1,4 @@
-package io.setkeeper.engine.progress;
+package io.setkeeper.operations.sharding;
 
 import io.setkeeper.core.plan.StepReason;
 
@@ -9,7 +9,7 @@ public enum ConversionReason implements StepReason.Code {
   CREATE_PARTS("servers routers"),
   GIVE_ROLE("flags time"),
   ADMIT(""),
-  SWITCH_OVER("folder"),
+  MOVE_USERS("folder"),
   WRITE_MANIFESTS("folder"),
   CLIENTS_STAY(""),
   NO_WAY_BACK(""),
