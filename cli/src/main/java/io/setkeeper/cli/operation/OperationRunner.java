@@ -143,7 +143,6 @@ public record OperationRunner(
     Instant since = Instant.now();
     LastingProblems problems = new LastingProblems();
     while (true) {
-      boolean wasUrgent = operation.isUrgent();
       StepResult result =
           confirmed(
               operation::step,
@@ -184,11 +183,9 @@ public record OperationRunner(
         printed = line;
         out.accept(line);
       }
-      // Urgent steps share one timeout: errors that alternate with a wait are no progress.
       boolean isSameWait =
           result instanceof StepResult.Waiting waiting
-              && ((wasUrgent && operation.isUrgent())
-                  || lastWait.filter(waiting.what()::isSameWait).isPresent());
+              && lastWait.filter(waiting.what()::isSameWait).isPresent();
       lastWait =
           result instanceof StepResult.Waiting waiting
               ? Optional.of(waiting.what())

@@ -18,6 +18,7 @@ import io.setkeeper.engine.Plan;
 import io.setkeeper.engine.SetProcedure;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.operations.storage.resize.VolumeReason;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.restore.inplace.InPlaceReason;
 import io.setkeeper.restore.state.ResumeReason;
@@ -170,10 +171,34 @@ class OperationRunnerTest {
   @Test
   void urgentStepsThatAlternateWithErrorsRunIntoTheTimeout() {
     isUrgent = true;
-    Operation operation = operation(WAITING, new StepResult.Waiting(text("error")), WAITING, DONE);
+    StepResult waiting = new StepResult.Waiting(VolumeReason.NOT_REPLACED.with("kubectl"));
+    StepResult error =
+        new StepResult.Waiting(VolumeReason.REPLACEMENT_FAILS.with("error", "kubectl"));
+    Operation operation = operation(waiting, error, waiting, DONE);
 
     assertThatThrownBy(() -> runner(Duration.ZERO).run(operation))
         .hasMessageContaining("The set makes no progress");
+  }
+
+  @Test
+  void aRetryInAListIsNoProgress() {
+    Operation operation = operation(failures("a", "b"), failures("c", "d"), DONE);
+
+    assertThatThrownBy(() -> runner(Duration.ZERO).run(operation))
+        .hasMessageContaining("The set makes no progress");
+  }
+
+  @Test
+  void aShorterListOfRetriesIsProgress() throws InterruptedException {
+    runner(Duration.ZERO).run(operation(failures("a", "b"), failures("a"), DONE));
+
+    assertThat(printed).endsWith("done");
+  }
+
+  private static StepResult failures(String... causes) {
+    return new StepResult.Waiting(
+        RollOutReason.SET_NOT_HEALTHY.with(
+            Stream.of(causes).map(it -> VolumeReason.REPLACEMENT_FAILS.with(it, "")).toList()));
   }
 
   @Test

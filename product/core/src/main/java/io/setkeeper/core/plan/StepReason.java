@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -22,9 +23,12 @@ public record StepReason(Code code, Map<String, Object> facts) {
     /** The names of the facts, separated by spaces. */
     String facts();
 
-    /** Whether it reports an attempt that is repeated, so that other facts are no progress. */
-    default boolean isRetry() {
-      return false;
+    /**
+     * The wait whose repeated attempts this code reports, so that other facts are no progress;
+     * empty for any other code.
+     */
+    default Optional<Code> retryOf() {
+      return Optional.empty();
     }
 
     /** The reason with these facts, in the order of their names. */
@@ -47,15 +51,16 @@ public record StepReason(Code code, Map<String, Object> facts) {
 
   /** Whether this reason and another are one wait, which has one timeout. */
   public boolean isSameWait(StepReason other) {
-    return code.equals(other.code)
-        && (code.isRetry() || facts.entrySet().stream().allMatch(other::hasSameWait));
+    return withoutRetries(this).equals(withoutRetries(other));
   }
 
-  private boolean hasSameWait(Map.Entry<String, Object> fact) {
-    Object own = facts.get(fact.getKey());
-    return (own instanceof StepReason inner && fact.getValue() instanceof StepReason other)
-        ? inner.isSameWait(other)
-        : fact.getValue().equals(own);
+  private static Object withoutRetries(Object fact) {
+    return switch (fact) {
+      case StepReason it when it.code.retryOf().isPresent() -> it.code.retryOf();
+      case StepReason it -> List.of(it.code, withoutRetries(List.copyOf(it.facts.values())));
+      case List<?> all -> all.stream().map(StepReason::withoutRetries).toList();
+      default -> fact;
+    };
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.setkeeper.restore.state;
 
 import io.setkeeper.core.plan.StepReason;
+import java.util.Optional;
 
 /** The reason codes for resuming and aborting a restore. */
 public enum ResumeReason implements StepReason.Code {
@@ -37,7 +38,7 @@ public enum ResumeReason implements StepReason.Code {
 
   /** The kubelet's message changes between its attempts. */
   @Override
-  public boolean isRetry() {
-    return this == PULL_FAILS || this == START_FAILS;
+  public Optional<StepReason.Code> retryOf() {
+    return this == PULL_FAILS || this == START_FAILS ? Optional.of(this) : Optional.empty();
   }
 }

@@ -1,6 +1,7 @@
 package io.setkeeper.operations.storage.resize;
 
 import io.setkeeper.core.plan.StepReason;
+import java.util.Optional;
 
 /** The reason codes of {@link ResizeProcedure}. */
 public enum VolumeReason implements StepReason.Code {
@@ -69,5 +70,13 @@ public enum VolumeReason implements StepReason.Code {
   @Override
   public String facts() {
     return facts;
+  }
+
+  /** Errors that alternate with the wait for the new StatefulSet are no progress. */
+  @Override
+  public Optional<StepReason.Code> retryOf() {
+    return this == NOT_REPLACED || this == REPLACEMENT_FAILS
+        ? Optional.of(NOT_REPLACED)
+        : Optional.empty();
   }
 }
