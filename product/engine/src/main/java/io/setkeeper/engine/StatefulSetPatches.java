@@ -9,7 +9,6 @@ import io.setkeeper.manifests.pod.PodEditor;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Ref;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -27,9 +26,9 @@ public record StatefulSetPatches(Kube kube, Ref statefulSet) {
         kube, Ref.to(Kind.STATEFUL_SET, statefulSet.namespace(), other.name()));
   }
 
-  /** Sets annotations of the StatefulSet. Its pods stay. An empty value removes an annotation. */
-  public void annotate(ObservedSet seen, Map<String, Optional<String>> annotations) {
-    kube.patch(statefulSet, patch(seen, annotations));
+  /** Changes annotations of the StatefulSet. Its pods stay. */
+  public void annotate(ObservedSet seen, AnnotationPatch annotations) {
+    kube.patch(statefulSet, annotations.against(seen.statefulSet()));
   }
 
   /**
@@ -38,9 +37,8 @@ public record StatefulSetPatches(Kube kube, Ref statefulSet) {
    * @param template a strategic merge patch of the template: other containers and fields stay
    * @param annotations annotations of the StatefulSet itself
    */
-  public void replacePods(
-      ObservedSet seen, ObjectNode template, Map<String, Optional<String>> annotations) {
-    ObjectNode patch = patch(seen, annotations);
+  public void replacePods(ObservedSet seen, ObjectNode template, AnnotationPatch annotations) {
+    ObjectNode patch = annotations.against(seen.statefulSet());
     PodEditor.of(patch).template().setAll(template);
     replacePods(seen, patch);
   }
@@ -76,13 +74,6 @@ public record StatefulSetPatches(Kube kube, Ref statefulSet) {
   public void deletePod(ObservedSet seen, String name) {
     seen.pod(name)
         .ifPresent(pod -> kube.delete(Ref.to(Kind.POD, statefulSet.namespace(), name), pod));
-  }
-
-  private static ObjectNode patch(ObservedSet seen, Map<String, Optional<String>> annotations) {
-    ObjectNode patch = Kube.patchOf(seen.statefulSet());
-    ObjectNode values = Json.with(patch, "metadata", "annotations");
-    annotations.forEach((name, value) -> values.put(name, value.orElse(null)));
-    return patch;
   }
 
   /**

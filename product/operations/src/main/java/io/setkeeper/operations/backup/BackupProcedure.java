@@ -2,6 +2,7 @@ package io.setkeeper.operations.backup;
 
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.engine.AnnotationPatch;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.Plan;
 import io.setkeeper.engine.Procedure;
@@ -31,7 +32,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A base backup that a user requests, of a replica set or of all sets of a sharded cluster at once.
@@ -186,9 +186,8 @@ public final class BackupProcedure implements Procedure<List<JsonNode>> {
       this.set = set;
       Instant newest = Collections.max(List.of(begun, report.at(), report.copied().orElse(begun)));
       time = newest.truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
-      ObjectNode patch = Json.object();
-      Json.with(patch, "metadata", "annotations").put(Annotations.BACKUP_REQUEST, time.toString());
-      kube.patch(set.ref(), patch);
+      AnnotationPatch request = AnnotationPatch.set(Annotations.BACKUP_REQUEST, time.toString());
+      kube.patch(set.ref(), request.addTo(Json.object()));
       logged = about(set, BackupReason.ORDERED.with(text().words(time)));
       log(logged);
     }

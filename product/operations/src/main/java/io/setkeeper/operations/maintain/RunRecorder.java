@@ -2,6 +2,7 @@ package io.setkeeper.operations.maintain;
 
 import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.core.history.Mark;
+import io.setkeeper.engine.AnnotationPatch;
 import io.setkeeper.kubernetes.Events;
 import io.setkeeper.kubernetes.HistoryStore;
 import io.setkeeper.kubernetes.SetScopes;
@@ -15,10 +16,8 @@ import io.setkeeper.remote.cluster.Ref;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The writer of a run's Events, history and annotations. Only an annotation that can't be written
@@ -64,14 +63,14 @@ record RunRecorder(Kube kube, String namespace, InstantSource clock) {
   /** Records the end of a run, for the sidecars' metrics and for {@code status}. */
   void finished(String statefulSet, List<String> failures) {
     String text = String.join("; ", failures);
+    Optional<String> failure =
+        Optional.of(text.substring(0, Math.min(text.length(), LONGEST_FAILURE)))
+            .filter(it -> !it.isEmpty());
+    String now = clock.instant().truncatedTo(ChronoUnit.SECONDS).toString();
     annotate(
         statefulSet,
-        Map.of(
-            MaintenanceAnnotations.LAST_RUN,
-                Optional.of(clock.instant().truncatedTo(ChronoUnit.SECONDS).toString()),
-            MaintenanceAnnotations.FAILURE,
-                Optional.of(text.substring(0, Math.min(text.length(), LONGEST_FAILURE)))
-                    .filter(it -> !it.isEmpty())));
+        AnnotationPatch.set(MaintenanceAnnotations.LAST_RUN, now)
+            .and(AnnotationPatch.setOrRemove(MaintenanceAnnotations.FAILURE, failure)));
     failures.forEach(it -> action(statefulSet, Events.Type.WARNING, "Maintenance failed", it));
   }
 
@@ -79,15 +78,12 @@ record RunRecorder(Kube kube, String namespace, InstantSource clock) {
   void storage(MaintainedSet read) {
     Optional<String> size = read.expandedStorage().map(ExpandedStorage::toString);
     if (!size.equals(read.set().annotation(ExpandedStorage.KEY))) {
-      annotate(read.set().name(), Map.of(ExpandedStorage.KEY, size));
+      annotate(read.set().name(), AnnotationPatch.setOrRemove(ExpandedStorage.KEY, size));
     }
   }
 
-  private void annotate(String statefulSet, Map<String, Optional<String>> annotations) {
-    ObjectNode patch = Json.object();
-    annotations.forEach(
-        (key, value) -> Json.with(patch, "metadata", "annotations").put(key, value.orElse(null)));
-    kube.patch(ref(statefulSet), patch);
+  private void annotate(String statefulSet, AnnotationPatch annotations) {
+    kube.patch(ref(statefulSet), annotations.addTo(Json.object()));
   }
 
   private Ref ref(String statefulSet) {

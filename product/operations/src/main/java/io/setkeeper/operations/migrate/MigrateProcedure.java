@@ -11,6 +11,7 @@ import io.setkeeper.core.quorum.MemberNames;
 import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.StatefulSetView;
+import io.setkeeper.engine.AnnotationPatch;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.Operation;
@@ -35,10 +36,8 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -260,7 +259,8 @@ public final class MigrateProcedure implements SetProcedure {
     if (order.isEmpty() || hasRequestedBackup) {
       return check.flatMap(RestoreTestCheck::obstacle);
     }
-    patches.annotate(set, Map.of(Annotations.BACKUP_REQUEST, order.map(Instant::toString)));
+    patches.annotate(
+        set, AnnotationPatch.setOrRemove(Annotations.BACKUP_REQUEST, order.map(Instant::toString)));
     hasRequestedBackup = true;
     return Optional.of(new StepResult.Applied(MigrateReason.REQUESTING_BACKUP.with()));
   }
@@ -286,7 +286,9 @@ public final class MigrateProcedure implements SetProcedure {
           ? StepResult.Blocked.refused(found.obstacle().get())
           : new StepResult.Waiting(MigrateReason.CHECKING_CLIENTS.with());
     }
-    patches.annotate(set, Map.of(Annotations.JOIN_PHASE, step.phase().map(Join.Phase::text)));
+    patches.annotate(
+        set,
+        AnnotationPatch.setOrRemove(Annotations.JOIN_PHASE, step.phase().map(Join.Phase::text)));
     return new StepResult.Applied(MigrateReason.STEP.with(describe(step)), found.asNotes());
   }
 
@@ -308,10 +310,7 @@ public final class MigrateProcedure implements SetProcedure {
     policy(set)
         .filter(JoinObjects::admitsOnlyMembers)
         .ifPresent(it -> patches.kube().deleteIfSame(policyRef(set).path(), it));
-    patches.annotate(
-        set,
-        JoinObjects.annotationsOf(set.statefulSet()).stream()
-            .collect(Collectors.toMap(it -> it, _ -> Optional.empty())));
+    patches.annotate(set, AnnotationPatch.remove(JoinObjects.annotationsOf(set.statefulSet())));
     return new StepResult.Done(summary);
   }
 

@@ -5,6 +5,7 @@ import io.setkeeper.core.plan.Rollback;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.sharding.ClusterRollback;
 import io.setkeeper.core.plan.sharding.ClusterStep;
+import io.setkeeper.engine.AnnotationPatch;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.OperationTarget;
@@ -13,7 +14,6 @@ import io.setkeeper.engine.RollOutChecks;
 import io.setkeeper.engine.SetProcedure;
 import io.setkeeper.engine.StepResult;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -79,7 +79,8 @@ record ClusterRollbackProcedure(ClusterUpgradeClient cluster, Optional<String> n
         ObservedSet part = cluster.part(name);
         yield procedure(part).apply(it, rollback(part), part).map(part::about);
       }
-      case ClusterStep.OfHold<Rollback.Step>(var it) -> cluster.apply(it, Map::of, this::release);
+      case ClusterStep.OfHold<Rollback.Step>(var it) ->
+          cluster.apply(it, () -> AnnotationPatch.NONE, this::release);
     };
   }
 

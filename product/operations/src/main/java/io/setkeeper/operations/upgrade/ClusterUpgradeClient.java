@@ -8,6 +8,7 @@ import io.setkeeper.core.plan.sharding.ClusterHold;
 import io.setkeeper.core.sharding.Balancer;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.core.state.HostPort;
+import io.setkeeper.engine.AnnotationPatch;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.ClusterReason;
 import io.setkeeper.engine.ObservedSet;
@@ -19,9 +20,7 @@ import io.setkeeper.engine.cluster.DeploymentClient;
 import io.setkeeper.engine.cluster.UnmanagedParts;
 import io.setkeeper.mongodb.ClusterRegistry;
 import io.setkeeper.mongodb.Mongods;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
@@ -151,17 +150,15 @@ final class ClusterUpgradeClient implements AutoCloseable {
    * @param release makes the last step
    */
   StepResult apply(
-      ClusterHold.Step step,
-      Supplier<Map<String, Optional<String>>> annotations,
-      Supplier<StepResult> release) {
+      ClusterHold.Step step, Supplier<AnnotationPatch> annotations, Supplier<StepResult> release) {
     return switch (step) {
       case HOLD -> {
-        annotate(annotations.get(), Map.of(Annotations.CLUSTER_HOLD, Optional.of(command)));
+        annotate(annotations.get().and(AnnotationPatch.set(Annotations.CLUSTER_HOLD, command)));
         hasHeld = true;
         yield new StepResult.Applied(ClusterUpgradeReason.HELD.with());
       }
       case NOTE_BALANCER -> {
-        annotate(Map.of(), Map.of(Annotations.BALANCER_WAS_ON, Optional.of("true")));
+        annotate(AnnotationPatch.set(Annotations.BALANCER_WAS_ON, "true"));
         yield new StepResult.Applied(ClusterUpgradeReason.BALANCER_NOTED.with());
       }
       case STOP_BALANCER -> setBalancer(false, ClusterUpgradeReason.BALANCER_STOPPED);
@@ -176,20 +173,13 @@ final class ClusterUpgradeClient implements AutoCloseable {
   }
 
   /** Removes the hold and the balancer's note, together with other annotations. */
-  void release(Map<String, Optional<String>> notes) {
+  void release(AnnotationPatch notes) {
     annotate(
-        notes,
-        Map.of(
-            Annotations.CLUSTER_HOLD,
-            Optional.empty(),
-            Annotations.BALANCER_WAS_ON,
-            Optional.empty()));
+        notes.and(AnnotationPatch.remove(Annotations.CLUSTER_HOLD, Annotations.BALANCER_WAS_ON)));
   }
 
-  private void annotate(Map<String, Optional<String>> notes, Map<String, Optional<String>> own) {
-    Map<String, Optional<String>> both = new HashMap<>(notes);
-    both.putAll(own);
-    patches(config()).annotate(config(), both);
+  private void annotate(AnnotationPatch annotations) {
+    patches(config()).annotate(config(), annotations);
   }
 
   /**

@@ -8,6 +8,7 @@ import io.setkeeper.core.plan.sharding.ClusterStep;
 import io.setkeeper.core.plan.sharding.ClusterUpgrade;
 import io.setkeeper.core.state.Compatibility;
 import io.setkeeper.core.state.MongoVersion;
+import io.setkeeper.engine.AnnotationPatch;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.OperationReason;
@@ -164,14 +165,14 @@ final class ClusterUpgradeProcedure implements SetProcedure {
   /**
    * With these annotations, a rollback can release the hold even before the first pod is replaced.
    */
-  private Map<String, Optional<String>> rollbackAnnotations(ClusterUpgrade upgrade) {
+  private AnnotationPatch rollbackAnnotations(ClusterUpgrade upgrade) {
     Lockstep.Turn<UpgradeStep> first = upgrade.left().getFirst();
     boolean isStart = first.part() == 0 && first.step() instanceof UpgradeStep.ReplacePods;
-    return isStart ? UpgradeAnnotations.of(cluster.config()) : Map.of();
+    return isStart ? UpgradeAnnotations.of(cluster.config()) : AnnotationPatch.NONE;
   }
 
   private StepResult release() {
-    cluster.release(Map.of());
+    cluster.release(AnnotationPatch.NONE);
     return new StepResult.Done(summary());
   }
 

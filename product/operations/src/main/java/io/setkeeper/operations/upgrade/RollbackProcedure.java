@@ -5,6 +5,7 @@ import io.setkeeper.core.plan.Rollback;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.state.Compatibility;
 import io.setkeeper.core.state.MongoVersion;
+import io.setkeeper.engine.AnnotationPatch;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.Plan;
@@ -13,7 +14,6 @@ import io.setkeeper.engine.SetProcedure;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.manifests.template.ImageVersion;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -56,13 +56,13 @@ record RollbackProcedure(UpgradeClient client, Optional<String> named) implement
   StepResult apply(Rollback.Step step, Rollback rollback, ObservedSet set) {
     return switch (step) {
       case WITHDRAW_ORDER -> {
-        client.patches().annotate(set, Map.of(Annotations.COMPATIBILITY, Optional.empty()));
+        client.patches().annotate(set, AnnotationPatch.remove(Annotations.COMPATIBILITY));
         yield new StepResult.Applied(
             UpgradeReason.ORDER_WITHDRAWN.with(
                 Annotations.COMPATIBILITY, rollback.order().orElseThrow()));
       }
       case REPLACE_PODS -> {
-        client.patches().replacePods(set, set.imagePatch(rollback.image()), Map.of());
+        client.patches().replacePods(set, set.imagePatch(rollback.image()), AnnotationPatch.NONE);
         yield new StepResult.Applied(UpgradeReason.REPLACING_PODS.with(rollback.image()));
       }
       case REMOVE_NOTES -> {

@@ -3,9 +3,9 @@ package io.setkeeper.operations.upgrade;
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.state.Compatibility;
 import io.setkeeper.core.state.MongoVersion;
+import io.setkeeper.engine.AnnotationPatch;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.manifests.template.ImageVersion;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -15,9 +15,8 @@ import java.util.Optional;
 final class UpgradeAnnotations {
 
   /** The change that removes the notes. */
-  static final Map<String, Optional<String>> FORGOTTEN =
-      Map.of(
-          Annotations.FORMER_IMAGE, Optional.empty(), Annotations.FORMER_SERIES, Optional.empty());
+  static final AnnotationPatch FORGOTTEN =
+      AnnotationPatch.remove(Annotations.FORMER_IMAGE, Annotations.FORMER_SERIES);
 
   private UpgradeAnnotations() {}
 
@@ -35,18 +34,16 @@ final class UpgradeAnnotations {
    * still that of the former release, another version of the same release leaves the notes as they
    * are.
    */
-  static Map<String, Optional<String>> of(ObservedSet seen) {
+  static AnnotationPatch of(ObservedSet seen) {
     Optional<Compatibility> now = seen.versions();
     boolean isUnfinished = now.filter(it -> !it.isAt(it.release())).isPresent();
     if (now.isEmpty() || (isUnfinished && image(seen).isPresent())) {
-      return Map.of();
+      return AnnotationPatch.NONE;
     }
     String release = now.get().release().toString();
     String image = seen.image();
-    return Map.of(
-        Annotations.FORMER_IMAGE,
-        Optional.of(ImageVersion.floats(image) ? VersionedImage.like(image, release) : image),
-        Annotations.FORMER_SERIES,
-        Optional.of(release));
+    String pinned = ImageVersion.floats(image) ? VersionedImage.like(image, release) : image;
+    return AnnotationPatch.set(Annotations.FORMER_IMAGE, pinned)
+        .and(AnnotationPatch.set(Annotations.FORMER_SERIES, release));
   }
 }

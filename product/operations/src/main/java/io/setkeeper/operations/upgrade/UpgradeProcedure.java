@@ -9,6 +9,7 @@ import io.setkeeper.core.plan.UpgradePlanReason;
 import io.setkeeper.core.plan.UpgradeStep;
 import io.setkeeper.core.state.Compatibility;
 import io.setkeeper.core.state.MongoVersion;
+import io.setkeeper.engine.AnnotationPatch;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.OperationReason;
@@ -141,7 +142,7 @@ final class UpgradeProcedure implements SetProcedure {
       case UpgradeStep.RaiseFeatures(MongoVersion to) -> {
         client
             .patches()
-            .annotate(set, Map.of(Annotations.COMPATIBILITY, Optional.of(to.toString())));
+            .annotate(set, AnnotationPatch.set(Annotations.COMPATIBILITY, to.toString()));
         yield new StepResult.Applied(UpgradeReason.RAISING_FEATURES.with(to));
       }
     };
@@ -159,10 +160,10 @@ final class UpgradeProcedure implements SetProcedure {
       return StepResult.Blocked.before(obstacles, it -> UpgradeReason.CANT_REPLACE.with(by, it));
     }
     request.provide().accept(by, target(set));
-    Map<String, Optional<String>> notes = new HashMap<>(UpgradeAnnotations.of(set));
+    AnnotationPatch notes = UpgradeAnnotations.of(set);
     if (set.view().cluster().isPresent()) {
       // A request from before the set became a shard would contradict the cluster's next FCV.
-      notes.put(Annotations.COMPATIBILITY, Optional.empty());
+      notes = notes.and(AnnotationPatch.remove(Annotations.COMPATIBILITY));
     }
     client.patches().replacePods(set, set.imagePatch(image), notes);
     return new StepResult.Applied(

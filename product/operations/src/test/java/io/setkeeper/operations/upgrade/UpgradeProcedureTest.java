@@ -121,7 +121,7 @@ class UpgradeProcedureTest {
   void theWayBackLeadsToThePresentImageUnlessItsNameFloats(String present, String noted) {
     mongods.running(present, new MongoVersion(8, 2));
 
-    assertThat(UpgradeAnnotations.of(set.read()))
+    assertThat(UpgradeAnnotations.of(set.read()).values())
         .containsEntry(Annotations.FORMER_IMAGE, Optional.of(noted));
   }
 

@@ -7,6 +7,7 @@ import io.setkeeper.core.plan.AuthTransition;
 import io.setkeeper.core.plan.Next;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.sharding.ClusterRole;
+import io.setkeeper.engine.AnnotationPatch;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.OperationReason;
 import io.setkeeper.engine.Plan;
@@ -21,7 +22,6 @@ import io.setkeeper.manifests.template.PodTemplate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -158,7 +158,7 @@ final class AuthProcedure implements SetProcedure {
         patches.replacePods(
             now.set(),
             new PodAuthentication(secret.name(), delivery).patch(now.template(), mode),
-            Map.of());
+            AnnotationPatch.NONE);
         if (together) {
           deleteRouters(now, mode);
         }

@@ -3,6 +3,7 @@ package io.setkeeper.operations.security.certificate;
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.keys.WellKnownKeys;
 import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.engine.AnnotationPatch;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.certificate.CertificateAuthority;
 import io.setkeeper.engine.certificate.CertificateSecrets;
@@ -104,11 +105,11 @@ record CaSecret(Kube kube, Ref ref, SetNames names, Optional<ObservedSecret> sec
   }
 
   void announce(CertificateAuthority ca) {
-    readAgain().write(Map.of(), Map.of(Annotations.ANNOUNCED_CA, ca.text().hash()));
+    readAgain().write(Map.of(), AnnotationPatch.set(Annotations.ANNOUNCED_CA, ca.text().hash()));
   }
 
   void endChange() {
-    readAgain().write(Map.of(FORMER, Optional.empty()), Map.of());
+    readAgain().write(Map.of(FORMER, Optional.empty()), AnnotationPatch.NONE);
   }
 
   private ObservedSecret readAgain() {

@@ -3,6 +3,7 @@ package io.setkeeper.operations.security.certificate;
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.state.Pod;
+import io.setkeeper.engine.AnnotationPatch;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.engine.Plan;
@@ -13,7 +14,6 @@ import io.setkeeper.engine.StepResult;
 import io.setkeeper.engine.certificate.CertificateAuthority;
 import io.setkeeper.engine.certificate.CertificateSecrets;
 import io.setkeeper.engine.certificate.SetNames;
-import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.template.SecretEntry;
 import io.setkeeper.mongodb.Mongods;
@@ -175,7 +175,7 @@ record TlsSecretRepair(
     }
     if (damaged.isPresent()) {
       ObjectNode patch = Kube.patchOf(damaged.get().object()).set("data", repaired.path("data"));
-      Json.with(patch, "metadata", "annotations").put(Annotations.CA_SECRET, names.caSecret());
+      AnnotationPatch.set(Annotations.CA_SECRET, names.caSecret()).addTo(patch);
       target.kube().patch(damaged.get().ref(), patch);
     } else {
       target.kube().create(Ref.to(Kind.SECRET, names.namespace(), names.secret()), repaired);

@@ -1,5 +1,6 @@
 package io.setkeeper.operations.security.rotate;
 
+import io.setkeeper.engine.AnnotationPatch;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.engine.certificate.CertificateSecrets;
@@ -130,7 +131,7 @@ public record CertificateEntries(
       CertificateSecrets.apart(next).forEach((key, text) -> texts.put(key, Optional.of(text)));
     }
     texts.put(certificate.key(), Optional.of(next.text()));
-    secret.write(texts, Map.of());
+    secret.write(texts, AnnotationPatch.NONE);
   }
 
   private static CertificateText text(ObservedSecret secret, SecretEntry entry) {

@@ -1,8 +1,8 @@
 package io.setkeeper.operations.security.rotate;
 
+import io.setkeeper.engine.AnnotationPatch;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.manifests.json.Fields;
-import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Ref;
@@ -59,14 +59,12 @@ public record ObservedSecret(Kube kube, Ref ref, ObjectNode object) {
 
   /** Writes one entry. */
   public void write(String key, String text) {
-    write(Map.of(key, Optional.of(text)), Map.of());
+    write(Map.of(key, Optional.of(text)), AnnotationPatch.NONE);
   }
 
   /** Writes entries, and leaves the others as they are. An empty text removes an entry. */
-  public void write(Map<String, Optional<String>> texts, Map<String, String> annotations) {
-    ObjectNode patch = Kube.patchOf(object);
-    ObjectNode notes = Json.with(patch, "metadata", "annotations");
-    annotations.forEach(notes::put);
+  public void write(Map<String, Optional<String>> texts, AnnotationPatch annotations) {
+    ObjectNode patch = annotations.against(object);
     ObjectNode data = patch.putObject("data");
     texts.forEach((key, text) -> data.put(key, text.map(ObservedSecret::base64).orElse(null)));
     kube.patch(ref, patch);

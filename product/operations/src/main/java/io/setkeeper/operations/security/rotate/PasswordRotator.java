@@ -9,6 +9,7 @@ import io.setkeeper.core.plan.PasswordStep;
 import io.setkeeper.core.plan.SecretRotation;
 import io.setkeeper.core.plan.SetState;
 import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.engine.AnnotationPatch;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.RandomSecrets;
 import io.setkeeper.engine.StatefulSetPatches;
@@ -142,7 +143,7 @@ final class PasswordRotator implements Rotator<PasswordEntry.Read, PasswordStep>
       case Outcome.Done _ -> {
         stored.write(
             Map.of(password.entry().key(), Optional.of(next), password.nextKey(), Optional.empty()),
-            Map.of(
+            AnnotationPatch.set(
                 Annotations.PASSWORD_MARK,
                 clock.instant().truncatedTo(ChronoUnit.SECONDS).toString()));
         yield new StepResult.Applied(RotationReason.USER_CHANGED.with(password.user(), secret()));

@@ -1,10 +1,10 @@
 package io.setkeeper.operations.security.rotate;
 
 import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.engine.AnnotationPatch;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.StatefulSetPatches;
 import io.setkeeper.manifests.json.Json;
-import java.util.Map;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -31,8 +31,7 @@ public record RollingRestart(StatefulSetPatches patches, String annotation) {
   }
 
   public void replace(ObservedSet set, String mark) {
-    ObjectNode template = Json.object();
-    template.putObject("metadata").putObject("annotations").put(annotation, mark);
-    patches.of(set).replacePods(set, template, Map.of());
+    ObjectNode template = AnnotationPatch.set(annotation, mark).addTo(Json.object());
+    patches.of(set).replacePods(set, template, AnnotationPatch.NONE);
   }
 }

@@ -8,6 +8,7 @@ import io.setkeeper.core.plan.TlsMode;
 import io.setkeeper.core.plan.TlsRollOut;
 import io.setkeeper.core.plan.TlsTransition;
 import io.setkeeper.core.plan.TlsUse;
+import io.setkeeper.engine.AnnotationPatch;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.OperationReason;
@@ -15,7 +16,6 @@ import io.setkeeper.engine.Plan;
 import io.setkeeper.engine.SetProcedure;
 import io.setkeeper.engine.StatefulSetPatches;
 import io.setkeeper.engine.StepResult;
-import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.pod.PodTls;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.PodTemplate;
@@ -23,7 +23,6 @@ import io.setkeeper.status.problem.CredentialsProblem;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -151,9 +150,9 @@ final class TlsProcedure implements SetProcedure {
         && !set.view().podAnnotation(Annotations.CERTIFICATES_MARK).isEmpty()) {
       // It names the CA that the pods have read. If TLS returns with another one, the first renewal
       // would replace the pods, although they have that already.
-      Json.with(patch.get(), "metadata", "annotations").putNull(Annotations.CERTIFICATES_MARK);
+      AnnotationPatch.remove(Annotations.CERTIFICATES_MARK).addTo(patch.get());
     }
-    patches.replacePods(set, patch.get(), Map.of());
+    patches.replacePods(set, patch.get(), AnnotationPatch.NONE);
     return new StepResult.Applied(TlsReason.REPLACING.with(use.mode()), warnings);
   }
 

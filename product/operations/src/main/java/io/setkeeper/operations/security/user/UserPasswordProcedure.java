@@ -15,6 +15,7 @@ import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.users.Principal;
 import io.setkeeper.core.users.UserAnnotations;
 import io.setkeeper.core.users.UsersView;
+import io.setkeeper.engine.AnnotationPatch;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.Operation;
@@ -221,12 +222,8 @@ public final class UserPasswordProcedure implements SetProcedure {
   }
 
   private void writeOrders(ObservedSet set, Stream<String> orders) {
-    target
-        .patches()
-        .annotate(
-            set,
-            Map.of(
-                Annotations.DROP_USERS, orders.distinct().reduce((all, one) -> all + "," + one)));
+    Optional<String> value = orders.distinct().reduce((all, one) -> all + "," + one);
+    target.patches().annotate(set, AnnotationPatch.setOrRemove(Annotations.DROP_USERS, value));
   }
 
   private static List<Principal> former(UserRotation now) {

@@ -5,14 +5,13 @@ import io.setkeeper.core.plan.UserRotation;
 import io.setkeeper.core.users.Declaration;
 import io.setkeeper.core.users.Principal;
 import io.setkeeper.core.users.UserAnnotations;
+import io.setkeeper.engine.AnnotationPatch;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.manifests.UnusableManifest;
 import io.setkeeper.manifests.json.Fields;
-import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.users.Declarations;
 import io.setkeeper.operations.security.rotate.ObservedSecret;
-import io.setkeeper.remote.cluster.Kube;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -81,12 +80,13 @@ record UserSecret(ObservedSecret secret, Declaration.User user) {
   void switchTo(Principal next, String password) {
     secret.write(
         Map.of("username", Optional.of(next.name()), "password", Optional.of(password)),
-        Map.of(Annotations.USER_MARK, next.name()));
+        AnnotationPatch.set(Annotations.USER_MARK, next.name()));
   }
 
   void removeMark() {
-    ObjectNode patch = Kube.patchOf(secret.object());
-    Json.with(patch, "metadata", "annotations").putNull(Annotations.USER_MARK);
-    secret.kube().patch(secret.ref(), patch);
+    secret
+        .kube()
+        .patch(
+            secret.ref(), AnnotationPatch.remove(Annotations.USER_MARK).against(secret.object()));
   }
 }

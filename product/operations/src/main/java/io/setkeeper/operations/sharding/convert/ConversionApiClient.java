@@ -3,6 +3,7 @@ package io.setkeeper.operations.sharding.convert;
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.keys.Labels;
 import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.engine.AnnotationPatch;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
@@ -83,9 +84,7 @@ record ConversionApiClient(Kube kube, String namespace, ConversionManifests clus
 
   /** Lets the coordinator add the set. */
   void releaseHold(ShardedCluster.Part config) {
-    ObjectNode patch = Kube.patchOf(config.statefulSet());
-    Json.with(patch, "metadata", "annotations").putNull(Annotations.CLUSTER_HOLD);
-    kube.patch(config.set().ref(), patch);
+    annotate(config, AnnotationPatch.remove(Annotations.CLUSTER_HOLD));
   }
 
   /**
@@ -99,9 +98,11 @@ record ConversionApiClient(Kube kube, String namespace, ConversionManifests clus
         .users()
         .connections()
         .forEach(it -> kube.patch(Ref.to(Kind.SECRET, namespace, it), label));
-    ObjectNode patch = Kube.patchOf(config.statefulSet());
-    cluster.users().texts().forEach(Json.with(patch, "metadata", "annotations")::put);
-    kube.patch(config.set().ref(), patch);
+    annotate(config, AnnotationPatch.set(cluster.users().texts()));
+  }
+
+  private void annotate(ShardedCluster.Part part, AnnotationPatch annotations) {
+    kube.patch(part.set().ref(), annotations.against(part.statefulSet()));
   }
 
   private Ref ref(JsonNode object) {

@@ -3,6 +3,7 @@ package io.setkeeper.operations.sharding.convert;
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.keys.Labels;
 import io.setkeeper.core.users.UserAnnotations;
+import io.setkeeper.engine.AnnotationPatch;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.manifests.UnusableManifest;
 import io.setkeeper.manifests.json.Fields;
@@ -21,7 +22,6 @@ import io.setkeeper.manifests.text.ParsedFile;
 import io.setkeeper.manifests.text.Yaml;
 import io.setkeeper.operations.sharding.ConversionReason;
 import io.setkeeper.remote.CommandException;
-import io.setkeeper.remote.cluster.Kube;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -132,10 +132,10 @@ record ConversionManifests(
     if (!editor.replaceOptions(_ -> false, options(), Set.of("--replSet"))) {
       throw new BlockedException(ConversionReason.HIDDEN_OPTIONS.with());
     }
-    ObjectNode patch = Kube.patchOf(set);
-    Json.with(patch, "metadata", "annotations")
-        .put(Annotations.DIRECT_CLIENTS, "true")
-        .putNull(Annotations.COMPATIBILITY);
+    ObjectNode patch =
+        AnnotationPatch.set(Annotations.DIRECT_CLIENTS, "true")
+            .and(AnnotationPatch.remove(Annotations.COMPATIBILITY))
+            .against(set);
     Json.with(patch, "metadata", "labels").put(Labels.CLUSTER, Json.name(set));
     PodEditor.of(patch).labels().put(Labels.CLUSTER, Json.name(set));
     PodEditor.of(patch).template().setAll(editor.patch());

@@ -5,6 +5,7 @@ import io.setkeeper.core.plan.Next;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.sharding.Conversion;
 import io.setkeeper.core.plan.sharding.ConversionStep;
+import io.setkeeper.engine.AnnotationPatch;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.Operation;
@@ -34,9 +35,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -197,14 +196,10 @@ public final class ConversionProcedure implements SetProcedure {
       return new StepResult.Waiting(lack.get());
     }
     switch (step) {
-      case BEGIN ->
-          target
-              .patches()
-              .annotate(
-                  now.set(),
-                  Map.of(
-                      Annotations.CONVERSION,
-                      Optional.of(Integer.toString(now.wanted().routers()))));
+      case BEGIN -> {
+        String routers = Integer.toString(now.wanted().routers());
+        target.patches().annotate(now.set(), AnnotationPatch.set(Annotations.CONVERSION, routers));
+      }
       case EXTEND_CERTIFICATE -> {
         ClusterCertificate certificate = now.certificate().orElseThrow();
         requireNone(certificate.obstacle().stream().toList());
@@ -221,10 +216,8 @@ public final class ConversionProcedure implements SetProcedure {
   private void moveUsers(ObservedConversion now) {
     directory(now).write();
     objects(now).declareUsers(now.config());
-    Map<String, Optional<String>> removed =
-        new HashMap<>(Map.of(Annotations.CONVERSION, Optional.empty()));
-    now.wanted().users().texts().keySet().forEach(it -> removed.put(it, Optional.empty()));
-    target.patches().annotate(now.set(), removed);
+    AnnotationPatch users = AnnotationPatch.remove(now.wanted().users().texts().keySet());
+    target.patches().annotate(now.set(), AnnotationPatch.remove(Annotations.CONVERSION).and(users));
   }
 
   private ConversionApiClient objects(ObservedConversion now) {

@@ -7,6 +7,7 @@ import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.core.sharding.Shard;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.users.Principal;
+import io.setkeeper.engine.AnnotationPatch;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.Operation;
@@ -102,9 +103,7 @@ public final class FinishConversionProcedure implements SetProcedure {
             switch (step) {
               case REGISTER_DATABASE -> register(end.unknownDatabases().getFirst(), shard(cluster));
               case ALLOW_SHARDS -> {
-                target
-                    .patches()
-                    .annotate(set, Map.of(Annotations.DIRECT_CLIENTS, Optional.empty()));
+                target.patches().annotate(set, AnnotationPatch.remove(Annotations.DIRECT_CLIENTS));
                 yield new StepResult.Applied(
                     ConversionReason.NO_DIRECT_CLIENTS.with(), notes(cluster));
               }

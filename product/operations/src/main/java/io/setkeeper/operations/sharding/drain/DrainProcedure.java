@@ -12,6 +12,7 @@ import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Plural;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.vitals.DiskUse;
+import io.setkeeper.engine.AnnotationPatch;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.Operation;
@@ -42,7 +43,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.BiFunction;
@@ -185,15 +185,10 @@ public final class DrainProcedure implements SetProcedure {
   /** One patch has both annotations, so the coordinator never sees the request without its hold. */
   private void annotate(ObservedSet set, Drain drain) {
     requireHoldSupport();
-    target
-        .patches()
-        .annotate(
-            set,
-            Map.of(
-                Annotations.DRAIN,
-                Optional.of("true"),
-                Annotations.HOLD_REMOVAL,
-                Optional.of("true").filter(_ -> holdsRemoval(drain))));
+    AnnotationPatch hold =
+        AnnotationPatch.setOrRemove(
+            Annotations.HOLD_REMOVAL, Optional.of("true").filter(_ -> holdsRemoval(drain)));
+    target.patches().annotate(set, AnnotationPatch.set(Annotations.DRAIN, "true").and(hold));
   }
 
   /** Without an option, an earlier choice stands. */

@@ -7,6 +7,7 @@ import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.storage.ReplaceState;
 import io.setkeeper.core.plan.storage.ReplaceState.Stage;
 import io.setkeeper.core.state.Mongod;
+import io.setkeeper.engine.AnnotationPatch;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
@@ -15,9 +16,7 @@ import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.operations.storage.resize.VoteHold;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -95,16 +94,15 @@ record MemberObjects(ObservedSet set, int ordinal, List<JsonNode> pvcs, boolean 
   }
 
   /** The annotations that record the present objects as the old ones, and take the vote. */
-  Map<String, Optional<String>> begun() {
+  AnnotationPatch begun() {
     String uids = objects().map(Json::uid).collect(joining(","));
-    Map<String, Optional<String>> annotations = new HashMap<>(VoteHold.begun(set, ordinal));
-    annotations.put(key(), Optional.of(uids.isEmpty() ? "none" : uids));
-    return annotations;
+    return VoteHold.begun(set, ordinal)
+        .and(AnnotationPatch.set(key(), uids.isEmpty() ? "none" : uids));
   }
 
   /** The annotations that end the replacement. */
-  Map<String, Optional<String>> ended() {
-    return Map.of(key(), Optional.empty());
+  AnnotationPatch ended() {
+    return AnnotationPatch.remove(key());
   }
 
   /** If somebody has given the vote back while the old objects exist, nothing has begun. */

@@ -2,16 +2,15 @@ package io.setkeeper.operations.storage.replace;
 
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.maintenance.MaintenanceState.RebuildStage;
+import io.setkeeper.engine.AnnotationPatch;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.manifests.model.MaintenanceAnnotations;
 import io.setkeeper.operations.storage.resize.VoteHold;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -39,26 +38,20 @@ public record RebuildAnnotations(ObservedSet set, int ordinal) {
   }
 
   /** The annotations that restore the vote and forget the rebuild. */
-  public Map<String, Optional<String>> cancelled() {
-    Map<String, Optional<String>> annotations =
-        new HashMap<>(VoteHold.isOn(set, ordinal) ? VoteHold.ended(set, ordinal) : Map.of());
-    Stream.of(IN_PROGRESS, BEGUN_AT, Annotations.REPLACED_MEMBER)
-        .forEach(key -> annotations.put(key + ordinal, Optional.empty()));
-    return annotations;
+  public AnnotationPatch cancelled() {
+    return AnnotationPatch.remove(
+            IN_PROGRESS + ordinal, BEGUN_AT + ordinal, Annotations.REPLACED_MEMBER + ordinal)
+        .and(VoteHold.isOn(set, ordinal) ? VoteHold.ended(set, ordinal) : AnnotationPatch.NONE);
   }
 
-  /** Adds the mark to some changes. */
-  Map<String, Optional<String>> marking(Map<String, Optional<String>> changes, Instant now) {
-    Map<String, Optional<String>> all = new HashMap<>(changes);
-    all.put(IN_PROGRESS + ordinal, Optional.of("true"));
-    all.put(BEGUN_AT + ordinal, Optional.of(now.truncatedTo(ChronoUnit.SECONDS).toString()));
-    return all;
+  /** The mark of a rebuild that begins. */
+  AnnotationPatch marked(Instant now) {
+    String time = now.truncatedTo(ChronoUnit.SECONDS).toString();
+    return AnnotationPatch.set(Map.of(IN_PROGRESS + ordinal, "true", BEGUN_AT + ordinal, time));
   }
 
-  /** Adds the removal of the mark to some changes. The time stays. */
-  Map<String, Optional<String>> unmarking(Map<String, Optional<String>> changes) {
-    Map<String, Optional<String>> all = new HashMap<>(changes);
-    all.put(IN_PROGRESS + ordinal, Optional.empty());
-    return all;
+  /** The removal of the mark. The time stays. */
+  AnnotationPatch unmarked() {
+    return AnnotationPatch.remove(IN_PROGRESS + ordinal);
   }
 }

@@ -7,6 +7,7 @@ import io.setkeeper.core.plan.storage.Replace;
 import io.setkeeper.core.plan.storage.ReplaceState;
 import io.setkeeper.core.plan.storage.ReplaceState.Stage;
 import io.setkeeper.core.plan.storage.ReplaceStep;
+import io.setkeeper.engine.AnnotationPatch;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.Operation;
@@ -228,11 +229,9 @@ public final class ReplaceProcedure implements SetProcedure {
     RebuildAnnotations rebuild = new RebuildAnnotations(set, member.ordinal());
     return switch (step) {
       case TAKE_VOTE -> {
-        patches.annotate(
-            set,
-            request.isAutomatic()
-                ? rebuild.marking(member.begun(), clock.instant())
-                : rebuild.unmarking(member.begun()));
+        AnnotationPatch mark =
+            request.isAutomatic() ? rebuild.marked(clock.instant()) : rebuild.unmarked();
+        patches.annotate(set, member.begun().and(mark));
         reached = Stage.BEGUN;
         yield new StepResult.Applied(VolumeReason.TAKING_VOTE.with(member.name()));
       }
@@ -247,7 +246,7 @@ public final class ReplaceProcedure implements SetProcedure {
         yield new StepResult.Applied(VolumeReason.RETURNING_VOTE.with(member.name()));
       }
       case END -> {
-        patches.annotate(set, rebuild.unmarking(member.ended()));
+        patches.annotate(set, member.ended().and(rebuild.unmarked()));
         yield new StepResult.Done(summary(member));
       }
     };

@@ -1,9 +1,9 @@
 package io.setkeeper.operations.storage.resize;
 
 import io.setkeeper.core.keys.Annotations;
+import io.setkeeper.engine.AnnotationPatch;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.remote.cluster.Kube;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -83,9 +83,8 @@ final class NewStatefulSet {
 
   /** The patch with which the deletion of a StatefulSet deletes no PVCs. */
   static ObjectNode releasing(JsonNode live) {
-    ObjectNode patch = Kube.patchOf(live);
-    Json.with(patch, "metadata", "annotations")
-        .put(Annotations.WHEN_DELETED, Json.text(live, "spec", POLICY, "whenDeleted"));
+    String former = Json.text(live, "spec", POLICY, "whenDeleted");
+    ObjectNode patch = AnnotationPatch.set(Annotations.WHEN_DELETED, former).against(live);
     patch.putObject("spec").putObject(POLICY).put("whenDeleted", "Retain");
     return patch;
   }

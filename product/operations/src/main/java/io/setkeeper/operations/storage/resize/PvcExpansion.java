@@ -2,6 +2,7 @@ package io.setkeeper.operations.storage.resize;
 
 import io.setkeeper.core.maintenance.MaintenanceState.Volume;
 import io.setkeeper.core.vitals.DiskUse;
+import io.setkeeper.engine.AnnotationPatch;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
@@ -56,9 +57,9 @@ public record PvcExpansion(JsonNode pvc) {
   }
 
   void request(Kube kube, String namespace, Quantity size, Instant now, ResizeRequest forRemedy) {
-    ObjectNode patch = Kube.patchOf(pvc);
-    Json.with(patch, "metadata", "annotations")
-        .put(EXPANDED_AT, now.truncatedTo(ChronoUnit.SECONDS).toString());
+    ObjectNode patch =
+        AnnotationPatch.set(EXPANDED_AT, now.truncatedTo(ChronoUnit.SECONDS).toString())
+            .against(pvc);
     Json.with(patch, "spec", "resources", "requests").put("storage", size.text());
     try {
       kube.patch(Ref.to(Kind.PERSISTENT_VOLUME_CLAIM, namespace, Json.name(pvc)), patch);

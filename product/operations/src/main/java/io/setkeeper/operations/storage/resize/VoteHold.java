@@ -1,9 +1,9 @@
 package io.setkeeper.operations.storage.resize;
 
 import io.setkeeper.core.keys.Annotations;
+import io.setkeeper.engine.AnnotationPatch;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.manifests.json.Json;
-import java.util.Map;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -37,24 +37,20 @@ public final class VoteHold {
    * The annotations that take the vote. A member without a vote can't have a priority either. A
    * hold that is on keeps what it remembers.
    */
-  public static Map<String, Optional<String>> begun(ObservedSet set, int ordinal) {
+  public static AnnotationPatch begun(ObservedSet set, int ordinal) {
     Optional<String> former = set.annotation(Annotations.MEMBER + ordinal);
     ObjectNode held = former.map(Json::parse).orElseGet(Json::object);
     held.remove("priority");
     held.put("votes", 0);
-    return Map.of(
-        Annotations.MEMBER + ordinal,
-        Optional.of(held.toString()),
-        FORMER + ordinal,
-        Optional.of(set.annotation(FORMER + ordinal).or(() -> former).orElse(NONE)));
+    String remembered = set.annotation(FORMER + ordinal).or(() -> former).orElse(NONE);
+    return AnnotationPatch.set(Annotations.MEMBER + ordinal, held.toString())
+        .and(AnnotationPatch.set(FORMER + ordinal, remembered));
   }
 
   /** The annotations that let the member vote again. */
-  public static Map<String, Optional<String>> ended(ObservedSet set, int ordinal) {
-    return Map.of(
-        Annotations.MEMBER + ordinal,
-        set.annotation(FORMER + ordinal).filter(former -> !former.equals(NONE)),
-        FORMER + ordinal,
-        Optional.empty());
+  public static AnnotationPatch ended(ObservedSet set, int ordinal) {
+    Optional<String> former = set.annotation(FORMER + ordinal).filter(it -> !it.equals(NONE));
+    return AnnotationPatch.setOrRemove(Annotations.MEMBER + ordinal, former)
+        .and(AnnotationPatch.remove(FORMER + ordinal));
   }
 }

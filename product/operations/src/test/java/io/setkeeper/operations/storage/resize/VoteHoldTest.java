@@ -4,12 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.state.Member;
+import io.setkeeper.engine.AnnotationPatch;
 import io.setkeeper.engine.FakeSet;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.manifests.json.Json;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -21,11 +20,13 @@ class VoteHoldTest {
   }
 
   /** The annotations after a change, as the API server merges it. */
-  private static ObjectNode after(ObjectNode annotations, Map<String, Optional<String>> change) {
+  private static ObjectNode after(ObjectNode annotations, AnnotationPatch change) {
     ObjectNode next = annotations.deepCopy();
-    change.forEach(
-        (name, value) ->
-            value.ifPresentOrElse(text -> next.put(name, text), () -> next.remove(name)));
+    change
+        .values()
+        .forEach(
+            (name, value) ->
+                value.ifPresentOrElse(text -> next.put(name, text), () -> next.remove(name)));
     return next;
   }
 
