@@ -17,12 +17,16 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.diagnostic.DiagnosticCode;
+import io.setkeeper.core.plan.OperationKind;
+import io.setkeeper.core.plan.OperationMarks;
 import io.setkeeper.engine.OperationGuard;
-import io.setkeeper.engine.OperationKind;
 import io.setkeeper.engine.progress.OperationProgress;
 import io.setkeeper.manifests.pod.PodEditor;
 import io.setkeeper.mongodb.connection.DirectClient;
+import io.setkeeper.operations.inventory.OperationInventory;
 import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.restore.DeploymentInventory;
+import io.setkeeper.restore.UnfinishedRestore;
 import io.setkeeper.system.Poll;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -517,6 +521,38 @@ class ModuleRulesTest {
         .dependOnClassesThat()
         .haveNameMatching(".*(Upgrade|Rotation|Resize|Replace)Progress")
         .check(OURS);
+  }
+
+  @Test
+  void statusTheWebUiMaintenanceAndTheAlertReadTheInventory() {
+    assertThat(callers(DeploymentInventory.class, "read"))
+        .contains("StatusCommand", "DetailReader");
+    assertThat(callers(UnfinishedRestore.class, "of")).containsOnly("DeploymentInventory");
+    assertThat(callers(OperationInventory.class, "blocking")).contains("MaintainedSet");
+    assertThat(callers(OperationMarks.class, "alerting")).contains("StateMapper");
+    assertThat(callers(OperationProgress.class, "of"))
+        .allMatch(it -> it.matches(".*Progress|OperationInventory|DrainProcedure"));
+  }
+
+  private static List<String> callers(Class<?> type, String method) {
+    return OURS.get(type).getAccessesToSelf().stream()
+        .filter(it -> it.getName().equals(method))
+        .map(it -> it.getOriginOwner().getSimpleName())
+        .toList();
+  }
+
+  @Test
+  void operationsRecordTheirProgressWithAnAnnotationPatch() throws IOException {
+    Pattern byHand = Pattern.compile("(with\\(\\s*patch[^;]*|putObject\\()\"annotations\"");
+    List<String> found = new ArrayList<>();
+    for (Path file : sources()) {
+      if (file.toString().matches(".*/(engine|operations)/src/main/.*")
+          && byHand.matcher(Files.readString(file)).find()) {
+        found.add(file.getFileName().toString());
+      }
+    }
+
+    assertThat(found).containsExactly("AnnotationPatch.java");
   }
 
   @Test

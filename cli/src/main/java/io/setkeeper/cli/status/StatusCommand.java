@@ -5,15 +5,12 @@ import io.setkeeper.cli.option.FormatOption;
 import io.setkeeper.cli.option.KubernetesPermissions;
 import io.setkeeper.cli.option.SetOption;
 import io.setkeeper.cli.option.Streams;
-import io.setkeeper.manifests.json.Json;
-import io.setkeeper.operations.inventory.OperationInventory;
-import io.setkeeper.operations.inventory.UnfinishedOperation;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.Access;
 import io.setkeeper.remote.cluster.KubeSession;
 import io.setkeeper.remote.cluster.MongoDeployment;
-import io.setkeeper.restore.UnfinishedRestore;
+import io.setkeeper.restore.DeploymentInventory;
 import io.setkeeper.status.DeploymentReader;
 import io.setkeeper.status.DeploymentStatus;
 import io.setkeeper.status.UserOutput;
@@ -28,7 +25,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -96,26 +92,17 @@ public final class StatusCommand implements Callable<Integer> {
                 DeploymentStatus::healthy,
                 DeploymentStatus::obstacle,
                 streams.err());
-        List<UnfinishedRestore> restores = UnfinishedRestore.of(deployment);
-        List<UnfinishedOperation> operations = OperationInventory.read(deployment, reader, status);
-        List<String> unfinished =
-            Stream.concat(
-                    UnfinishedOperation.lines(operations).stream(),
-                    restores.stream().flatMap(it -> it.lines().stream()))
-                .toList();
+        DeploymentInventory unfinished = DeploymentInventory.read(deployment, reader, status);
         if (format.isJson()) {
-          ObjectNode json = status.json();
-          operations.forEach(it -> Json.list(json, "operations").add(it.json()));
-          restores.forEach(it -> Json.list(json, "restores").add(it.json()));
-          print(json);
+          print(unfinished.addTo(status.json()));
         } else if (watch) {
-          display.update(status, unfinished);
+          display.update(status, unfinished.lines());
         } else {
           List<String> advice =
               UserOutput.advice(
                   status.users(), deployment.namespace(), deployment.runtime().kubectlOptions());
           WatchDisplay.render(status, Colours.NONE, advice).forEach(streams::println);
-          unfinished.forEach(streams::println);
+          unfinished.lines().forEach(streams::println);
         }
       } while (repeatsAfter(pause));
       return exitCode(status.healthy(), status.warnings());

@@ -155,15 +155,7 @@ class ReadCommandsTest {
   @ParameterizedTest
   @CsvSource({"db, db, db", "orders-config, orders, cluster/orders"})
   void statusNamesAnUnfinishedOperationAndItsCommand(String part, String name, String ref) {
-    for (int i = 0; i < sets.size(); i++) {
-      ObjectNode set = Json.parse(sets.get(i));
-      if (Json.name(set).equals(part)) {
-        set.withObject("/spec/template/metadata/annotations")
-            .put(Annotations.KEY_FILE_MARK, "b-and-former");
-        sets.set(i, set.toString());
-        api.with(SETS + "/" + part, set.toString()).with(SETS, list(sets));
-      }
-    }
+    annotate(part, "/spec/template", Annotations.KEY_FILE_MARK, "b-and-former");
     String resume = "setkeeper rotate key-file " + ref + " -n shop";
 
     assertThat(transcript("status " + name))
@@ -171,6 +163,27 @@ class ReadCommandsTest {
         .contains("If no command is running, continue with: " + resume);
     assertThat(transcript("status -o json " + name))
         .containsSubsequence("\"operations\"", "\"resume\" : \"" + resume);
+  }
+
+  @Test
+  void statusNamesTheUpgradeOfAShardedClusterOnce() {
+    annotate("orders-config", "", Annotations.CLUSTER_HOLD, "upgrade --to 8.3");
+
+    assertThat(transcript("status orders"))
+        .containsOnlyOnce("--to 8.3")
+        .containsOnlyOnce("No shard is added or drained until this operation finishes")
+        .contains("continue with: setkeeper upgrade cluster/orders --to 8.3");
+  }
+
+  private void annotate(String statefulSet, String path, String key, String value) {
+    for (int i = 0; i < sets.size(); i++) {
+      ObjectNode set = Json.parse(sets.get(i));
+      if (Json.name(set).equals(statefulSet)) {
+        set.withObject(path + "/metadata/annotations").put(key, value);
+        sets.set(i, set.toString());
+        api.with(SETS + "/" + statefulSet, set.toString()).with(SETS, list(sets));
+      }
+    }
   }
 
   @Test

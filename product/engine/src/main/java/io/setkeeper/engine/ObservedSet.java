@@ -1,6 +1,8 @@
 package io.setkeeper.engine;
 
 import io.setkeeper.core.diagnostic.Diagnostic;
+import io.setkeeper.core.plan.OperationKind;
+import io.setkeeper.core.plan.OperationMarks;
 import io.setkeeper.core.plan.SetState;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.StuckPod;
@@ -94,6 +96,12 @@ public record ObservedSet(
   public Optional<String> annotation(String name) {
     return Optional.of(Json.text(statefulSet, "metadata", "annotations", name))
         .filter(text -> !text.isEmpty());
+  }
+
+  /** Whether an operation of this kind has begun its work on a member. */
+  public boolean isMarked(int ordinal, OperationKind kind) {
+    return OperationMarks.onMember(it -> annotation(it).isPresent(), Integer.toString(ordinal))
+        .equals(Optional.of(kind));
   }
 
   /** The number of pods that the StatefulSet wants. */

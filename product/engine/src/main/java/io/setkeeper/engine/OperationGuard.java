@@ -1,8 +1,9 @@
 package io.setkeeper.engine;
 
+import io.setkeeper.core.plan.OperationKind;
+import io.setkeeper.core.plan.OperationKind.Conflict;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.state.Join;
-import io.setkeeper.engine.OperationKind.Conflict;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
@@ -10,6 +11,7 @@ import io.setkeeper.remote.cluster.UnfinishedMigration;
 import io.setkeeper.status.problem.InPlaceSwitch;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -29,21 +31,34 @@ public record OperationGuard(Kube kube, MongoSet set) {
    * @throws BlockedException if it has to wait for another
    */
   public void admit(OperationKind kind, String command) {
-    admit(kind, command, _ -> OperationReason.SOURCE_HAS_PRIMARY.with(command));
+    admit(kind, command, this::readDeployment);
+  }
+
+  /** Does the same for a caller that knows the deployment, such as {@code cluster/shop}. */
+  void admit(OperationKind kind, String command, Supplier<Optional<String>> deployment) {
+    admit(kind, command, deployment, _ -> OperationReason.SOURCE_HAS_PRIMARY.with(command));
   }
 
   private void admit(
-      OperationKind kind, String command, Function<Join, StepReason> beforeTakeOver) {
+      OperationKind kind,
+      String command,
+      Supplier<Optional<String>> deployment,
+      Function<Join, StepReason> beforeTakeOver) {
     Optional<StepReason> migration =
         switch (kind.conflictWith(OperationKind.MIGRATION)) {
-          case NONE -> Optional.empty();
+          case NONE, WHILE_HELD -> Optional.empty();
           case DURING_STEP, UNTIL_SETTLED ->
               migration().filter(it -> !it.phase().takesOver()).map(beforeTakeOver);
           case UNTIL_FINISHED -> migration().map(_ -> OperationReason.MIGRATING.with(command));
         };
-    refuse(migration);
+    BlockedException.throwIfPresent(migration);
     if (kind.conflictWith(OperationKind.IN_PLACE_RESTORE) != Conflict.NONE) {
-      refuse(restoredInPlace().map(it -> OperationReason.RESTORING_IN_PLACE.with(it, command)));
+      BlockedException.throwIfPresent(
+          deployment
+              .get()
+              .filter(
+                  it -> kube.findIfAllowed(InPlaceSwitch.state(set.namespace(), it)).isPresent())
+              .map(it -> OperationReason.RESTORING_IN_PLACE.with(it, command)));
     }
   }
 
@@ -57,6 +72,7 @@ public record OperationGuard(Kube kube, MongoSet set) {
     admit(
         OperationKind.MEMBER_REPLACEMENT,
         "replace",
+        this::readDeployment,
         it ->
             it.isPassive()
                 ? OperationReason.REPLACE_JOINING_MEMBER.with(pod, pvcs + "pod/" + pod)
@@ -67,16 +83,7 @@ public record OperationGuard(Kube kube, MongoSet set) {
     return UnfinishedMigration.read(kube, set.ref());
   }
 
-  private Optional<String> restoredInPlace() {
-    return kube.find(set.ref())
-        .map(StatefulSetObject::new)
-        .map(InPlaceSwitch::restored)
-        .filter(it -> kube.findIfAllowed(InPlaceSwitch.state(set.namespace(), it)).isPresent());
-  }
-
-  private static void refuse(Optional<StepReason> why) {
-    if (why.isPresent()) {
-      throw new BlockedException(why.get());
-    }
+  private Optional<String> readDeployment() {
+    return kube.find(set.ref()).map(StatefulSetObject::new).map(InPlaceSwitch::restored);
   }
 }

@@ -2,6 +2,7 @@ package io.setkeeper.engine;
 
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.maintenance.MaintenancePolicy;
+import io.setkeeper.core.plan.OperationKind;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.manifests.json.Meta;
@@ -120,29 +121,18 @@ public record OperationTarget(
    * Admits an operation that must reach every server, also those of a set that is becoming the
    * first shard and lacks the cluster's label yet.
    *
-   * @throws BlockedException if it would miss one, or has to wait for another operation
+   * @throws BlockedException if it would change only a part of a sharded cluster, if that has no
+   *     config servers, or if it has to wait for another operation
    */
   public void admit(OperationKind kind, String command) {
-    BlockedException.throwIfPresent(
-        cluster
-            .flatMap(it -> kube.find(Ref.to(Kind.STATEFUL_SET, it.namespace(), it.name())))
-            .flatMap(OperationTarget::halfConverted));
-    refusePart(command);
-    OperationGuard.of(this).admit(kind, command);
-  }
-
-  /**
-   * Keeps an operation from changing only a part of a sharded cluster.
-   *
-   * @throws BlockedException if the set is such a part or is becoming one, or if the cluster has no
-   *     config servers
-   */
-  public void refusePart(String command) {
     if (cluster.isPresent()) {
+      Ref converted = Ref.to(Kind.STATEFUL_SET, set.namespace(), cluster.get().name());
+      BlockedException.throwIfPresent(kube.find(converted).flatMap(OperationTarget::halfConverted));
       requireConfigServers(cluster.get());
     } else {
       BlockedException.throwIfPresent(kube.find(set.ref()).flatMap(it -> refusal(it, command)));
     }
+    OperationGuard.of(this).admit(kind, command, () -> Optional.of(deployment().ref()));
   }
 
   static Optional<StepReason> refusal(JsonNode statefulSet, String command) {

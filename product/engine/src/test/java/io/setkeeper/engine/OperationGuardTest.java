@@ -2,6 +2,8 @@ package io.setkeeper.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.plan.OperationKind;
+import io.setkeeper.core.plan.OperationMarks;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.engine.progress.OperationProgress;
 import io.setkeeper.engine.progress.ProgressReason;
@@ -17,13 +19,14 @@ import org.junit.jupiter.params.provider.EnumSource;
 class OperationGuardTest {
   /**
    * A row for each requested operation, and a column for each unfinished one. The request waits
-   * during a step (D), until the other has settled (S), or until it is finished (F).
+   * during a step (D), while the other holds the cluster (H), until it has settled (S), or until it
+   * is finished (F).
    */
   private static final String PAIRS =
       """
                                 a b c d e f g h i j k l m n o p q r s
-      a UPGRADE                 . . . . . . . . . . . . . . F . F . .
-      b ROLLBACK                . . . . . . . . . . . . . . . . . . .
+      a UPGRADE                 . . . . . . . . . . . . H . F . F . H
+      b ROLLBACK                . . . . . . . . . . . . H . . . . . H
       c TLS                     . . . . . . . . . . . . . . F . . . .
       d AUTHENTICATION          . . . . . . . . . . . . . . F . . . .
       e KEY_ROTATION            . . . . . . . . . . . . . . F . . . .
@@ -35,7 +38,7 @@ class OperationGuardTest {
       k VOLUME_REPLACEMENT      . . . . . . . . . . . . . . S . . . .
       l MEMBER_REPLACEMENT      . . . . . . . . . . . . . . S . . . .
       m CONVERSION              F F F F F F . F F F F F . F F . F . .
-      n DRAIN                   . . . . . . . . . . . . . . . . F . .
+      n DRAIN                   H H . . . . . . . . . . H . . . F . H
       o MIGRATION               . . . . . . . . . . . . . . . . . . .
       p COLLECTION_RESTORE      . . . . . . . . . . . . . . S . . . .
       q IN_PLACE_RESTORE        S S S S S S . S S . S S S . F . . . .
@@ -114,6 +117,19 @@ class OperationGuardTest {
     fixture.create(Kind.CONFIG_MAP, "shop", "setkeeper-restore-in-place-db", "{}");
     assertThat(isAllowed.getAsBoolean())
         .isEqualTo(cell(requested, OperationKind.IN_PLACE_RESTORE).equals("."));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "upgrade --to 8.3 --finish, UPGRADE",
+    "upgrade --back --image mongo:8.0, ROLLBACK",
+    "shard statefulset/db, CONVERSION",
+    "upgrade of the nodes, EXTERNAL_CHANGE"
+  })
+  void aClusterHoldNamesItsOperationAndOthersWaitAsTheTableSays(String hold, OperationKind holder) {
+    assertThat(OperationMarks.holder(hold)).isEqualTo(holder);
+    assertThat(OperationKind.values())
+        .allMatch(it -> it.waitsFor(hold) != cell(it, holder).equals("."));
   }
 
   private static String cell(OperationKind requested, OperationKind unfinished) {

@@ -1,7 +1,7 @@
 package io.setkeeper.kubernetes;
 
 import io.setkeeper.core.keys.Annotations;
-import io.setkeeper.core.plan.UnfinishedPlans;
+import io.setkeeper.core.plan.OperationMarks;
 import io.setkeeper.core.reconcile.PreStopCheck;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.core.state.Pod;
@@ -57,7 +57,7 @@ final class StateMapper {
                     .template(ConfigMaps.NONE)
                     .role()
                     .equals(Optional.of(ClusterRole.CONFIG))),
-        UnfinishedPlans.of(annotations.keySet(), keyFile),
+        OperationMarks.alerting(annotations.keySet(), keyFile),
         UserAnnotations.of(annotations));
   }
 

@@ -5,14 +5,13 @@ import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.mongodb.Mongods;
 import io.setkeeper.mongodb.connection.MongodAccess;
-import io.setkeeper.operations.inventory.OperationInventory;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.remote.cluster.SavedStatefulSet;
 import io.setkeeper.remote.cluster.ShardedCluster;
-import io.setkeeper.restore.UnfinishedRestore;
+import io.setkeeper.restore.DeploymentInventory;
 import io.setkeeper.status.ClusterStatus;
 import io.setkeeper.status.ClusterStatusReader;
 import io.setkeeper.status.StatusReader;
@@ -85,15 +84,11 @@ final class DetailReader implements Feeds.Source<ObjectNode> {
     Optional<SetDetail.Members> members = row.state().map(it -> members(connections, set, it, now));
     MongoDeployment deployment = new MongoDeployment.ReplicaSet(at.kube(), at.runtime(), set);
     SetHistory history = history(at, deployment, now);
-    ObjectNode json =
-        WebJson.detail(
-            new SetDetail(at.runtime(), now, statefulSet, row, members, history),
-            row.answers()
-                .map(
-                    it ->
-                        OperationInventory.read(set, connections.set().get(), it.state().status()))
-                .orElse(List.of()));
-    return WebJson.withRestores(json, UnfinishedRestore.of(deployment));
+    return WebJson.detail(
+        new SetDetail(at.runtime(), now, statefulSet, row, members, history),
+        row.answers()
+            .map(it -> DeploymentInventory.read(deployment, connections.set().get(), it.state()))
+            .orElseGet(() -> DeploymentInventory.readRestores(deployment)));
   }
 
   private static SetDetail.Members members(
@@ -134,11 +129,9 @@ final class DetailReader implements Feeds.Source<ObjectNode> {
     ClusterStatus status = reader.diagnose();
     MongoDeployment deployment = new MongoDeployment.Sharded(at.kube(), at.runtime(), cluster);
     SetHistory history = history(at, deployment, status.at());
-    ObjectNode json =
-        WebJson.detail(
-            new ClusterDetail(at.runtime(), status, history, access.credentials()),
-            OperationInventory.read(at.kube(), reader, status));
-    return WebJson.withRestores(json, UnfinishedRestore.of(deployment));
+    return WebJson.detail(
+        new ClusterDetail(at.runtime(), status, history, access.credentials()),
+        DeploymentInventory.read(deployment, reader, status));
   }
 
   private CommandException missing(String what) {

@@ -3,7 +3,9 @@ package io.setkeeper.web;
 import io.setkeeper.engine.progress.OperationProgress;
 import io.setkeeper.engine.wording.Wording;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.operations.inventory.UnfinishedOperation;
 import io.setkeeper.remote.CommandException;
+import io.setkeeper.restore.DeploymentInventory;
 import io.setkeeper.restore.UnfinishedRestore;
 import io.setkeeper.status.migration.MigrationStatus;
 import io.setkeeper.status.overview.SetRow;
@@ -62,26 +64,26 @@ public record WebJson(Instant now, boolean isSandbox) {
   }
 
   /** A reading of a set, with its operations. */
-  public static ObjectNode detail(SetDetail detail, List<OperationProgress> operations) {
-    ObjectNode json = with(detail.json(), operations, new Wording(detail.runtime(), detail.set()));
+  public static ObjectNode detail(SetDetail detail, DeploymentInventory inventory) {
+    ObjectNode json = with(detail.json(), inventory.operations().stream());
     detail
         .members()
         .flatMap(it -> it.state().status().migration())
         .filter(it -> it.stage() != MigrationStatus.Stage.FINISHED)
         .ifPresent(it -> addOperation(json, it.title(), List.of(), it.next()));
-    return json;
+    return withRestores(json, inventory.restores());
   }
 
-  /** The same for a sharded cluster. */
-  public static ObjectNode detail(ClusterDetail detail, List<OperationProgress> operations) {
-    return with(
-        detail.json(), operations, Wording.ofCluster(detail.runtime(), detail.status().cluster()));
+  /** The same for a sharded cluster. The operations of a part are on that part's page. */
+  public static ObjectNode detail(ClusterDetail detail, DeploymentInventory inventory) {
+    Stream<UnfinishedOperation> own =
+        inventory.operations().stream().filter(it -> it.words().cluster().isPresent());
+    return withRestores(with(detail.json(), own), inventory.restores());
   }
 
-  private static ObjectNode with(
-      ObjectNode json, List<OperationProgress> operations, Wording words) {
+  private static ObjectNode with(ObjectNode json, Stream<UnfinishedOperation> operations) {
     json.putArray("operations")
-        .addAll(operations.stream().map(it -> operation(it, words)).toList());
+        .addAll(operations.map(it -> operation(it.progress(), it.words())).toList());
     return json;
   }
 

@@ -3,7 +3,7 @@ package io.setkeeper.authoring.join;
 import io.setkeeper.authoring.create.NewSet;
 import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.keys.Annotations;
-import io.setkeeper.core.plan.UnfinishedPlans;
+import io.setkeeper.core.plan.OperationMarks;
 import io.setkeeper.core.users.Principal;
 import io.setkeeper.core.users.UserAnnotations;
 import io.setkeeper.kubernetes.AnnotationReader;
@@ -46,7 +46,7 @@ record SetkeeperSource(SourceWorkload workload) {
     List<Diagnostic> found = new ArrayList<>();
     String keyFile =
         new StatefulSetObject(workload.object()).podAnnotation(Annotations.KEY_FILE_MARK);
-    Set<String> unfinished = UnfinishedPlans.of(annotations().keySet(), keyFile);
+    Set<String> unfinished = OperationMarks.alerting(annotations().keySet(), keyFile);
     if (!unfinished.isEmpty()) {
       found.add(
           JoinCode.UNFINISHED_OPERATION.error(

@@ -1,8 +1,8 @@
 package io.setkeeper.engine.progress;
 
+import io.setkeeper.core.plan.OperationKind;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.sharding.ClusterPlanReason;
-import io.setkeeper.engine.OperationKind;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.remote.ShellWord;

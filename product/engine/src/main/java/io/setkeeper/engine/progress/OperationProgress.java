@@ -1,7 +1,7 @@
 package io.setkeeper.engine.progress;
 
+import io.setkeeper.core.plan.OperationKind;
 import io.setkeeper.core.plan.StepReason;
-import io.setkeeper.engine.OperationKind;
 import io.setkeeper.remote.ShellWord;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,10 +59,10 @@ public record OperationProgress(
     return steps.stream().anyMatch(it -> it.state() == State.CURRENT);
   }
 
-  /** Whether another operation has to wait for this one. */
+  /** Whether another operation has to wait for this one, apart from a cluster hold. */
   public boolean blocks(OperationKind other) {
     return switch (other.conflictWith(kind)) {
-      case NONE -> false;
+      case NONE, WHILE_HELD -> false;
       case DURING_STEP -> isRunning();
       case UNTIL_SETTLED -> !isSettled;
       case UNTIL_FINISHED -> true;

@@ -8,7 +8,7 @@ import io.setkeeper.core.decision.Decision;
 import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.loop.Reconciliation;
-import io.setkeeper.core.plan.UnfinishedPlans;
+import io.setkeeper.core.plan.OperationMarks;
 import io.setkeeper.core.quorum.NodeFailure;
 import io.setkeeper.core.quorum.SinglePoint;
 import io.setkeeper.core.stall.MemberCondition;
@@ -103,7 +103,7 @@ public final class SidecarMetrics implements ControlLoop.Listener {
     show("config.version", "The config's version", s -> s.config().version());
     List.of(Annotations.RECOVER_FROM, Annotations.START_AFRESH, Annotations.REMOVE_MEMBERS)
         .forEach(this::showOrder);
-    UnfinishedPlans.COMMANDS.forEach(this::showPlan);
+    OperationMarks.ALERTING.values().forEach(this::showPlan);
     List.of(UserStatus.State.values()).forEach(this::showUsers);
     List.of(MemberCondition.Kind.values()).forEach(this::showCondition);
   }

@@ -1,5 +1,6 @@
 package io.setkeeper.operations.inventory;
 
+import io.setkeeper.core.plan.OperationKind;
 import io.setkeeper.core.plan.RollOutReason;
 import io.setkeeper.core.plan.SetState;
 import io.setkeeper.core.plan.StepReason;
@@ -7,7 +8,6 @@ import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.core.state.Compatibility;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.engine.ObservedSet;
-import io.setkeeper.engine.OperationKind;
 import io.setkeeper.engine.progress.ClusterChange;
 import io.setkeeper.engine.progress.OperationProgress;
 import io.setkeeper.engine.progress.ProgressReason;
@@ -33,6 +33,8 @@ import io.setkeeper.status.DeploymentStatus;
 import io.setkeeper.status.SetStatus;
 import io.setkeeper.status.StatusReader;
 import io.setkeeper.status.StatusSnapshot;
+import io.setkeeper.status.migration.MigrationStatus;
+import io.setkeeper.status.problem.InPlaceSwitch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -50,32 +52,22 @@ public final class OperationInventory {
   private OperationInventory() {}
 
   /**
-   * The operations of a deployment and of its parts. TLS or authentication that has settled halfway
-   * is left out, because {@code status} has a warning for each.
+   * The operations of a deployment and of its parts.
    *
    * @param status what the reader has just read
    */
   public static List<UnfinishedOperation> read(
       MongoDeployment deployment, DeploymentReader reader, DeploymentStatus status) {
-    Stream<UnfinishedOperation> all =
-        switch (status) {
-          case StatusSnapshot set ->
-              ofSet(deployment, deployment.servers(), (StatusReader) reader, set.status());
-          case ClusterStatus cluster ->
-              ofCluster(deployment, (ClusterStatusReader) reader, cluster);
-        };
-    return all.filter(
-            it ->
-                switch (it.progress().kind()) {
-                  case EXTERNAL_CHANGE -> false;
-                  case TLS, AUTHENTICATION -> !it.progress().isSettled();
-                  default -> true;
-                })
-        .toList();
+    return switch (status) {
+      case StatusSnapshot set ->
+          ofSet(deployment, deployment.servers(), (StatusReader) reader, set.status()).toList();
+      case ClusterStatus cluster ->
+          ofCluster(deployment, (ClusterStatusReader) reader, cluster).toList();
+    };
   }
 
   /** The operations of a replica set, from what its reader has just read. It sends no request. */
-  public static List<OperationProgress> read(MongoSet set, StatusReader reader, SetStatus status) {
+  private static List<OperationProgress> read(MongoSet set, StatusReader reader, SetStatus status) {
     return reader
         .objects()
         .map(
@@ -88,7 +80,7 @@ public final class OperationInventory {
   }
 
   /** The upgrade and the rotations of a sharded cluster. It lists the pods, to see the routers. */
-  public static List<OperationProgress> read(
+  private static List<OperationProgress> read(
       Kube kube, ClusterStatusReader reader, ClusterStatus status) {
     Optional<Compatibility> versions =
         status
@@ -141,7 +133,7 @@ public final class OperationInventory {
   }
 
   /** The same, with the replacements of only some ordinals. */
-  public static List<OperationProgress> of(
+  private static List<OperationProgress> of(
       ObservedSet set, List<JsonNode> pvcs, IntPredicate replaced) {
     TemplateChange change = new TemplateChange(set);
     // An upgrade or a rotation belongs to the sharded cluster, not to its parts.
@@ -169,6 +161,42 @@ public final class OperationInventory {
               true));
     }
     return all.stream().map(it -> it.waitingFor(waitsFor(change))).toList();
+  }
+
+  /**
+   * The titles of the operations that keep another from beginning. It also finds the migration and
+   * the in-place restore, for a caller that does not ask the guard. Pure.
+   *
+   * @param replaced the ordinals whose replacements count
+   * @param statefulSets those of the namespace
+   */
+  public static Stream<StepReason> blocking(
+      OperationKind kind,
+      ObservedSet set,
+      List<JsonNode> pvcs,
+      IntPredicate replaced,
+      List<JsonNode> statefulSets) {
+    List<OperationProgress> all = new ArrayList<>();
+    if (InPlaceSwitch.isStaging(set.name(), statefulSets)) {
+      all.add(oneStep(OperationKind.IN_PLACE_RESTORE, ProgressReason.IN_PLACE_RESTORE, false));
+    }
+    if (set.snapshot().join().isPresent()) {
+      boolean isTakenOver =
+          set.status()
+              .migration()
+              .filter(it -> it.stage() == MigrationStatus.Stage.TAKEN_OVER)
+              .isPresent();
+      all.add(oneStep(OperationKind.MIGRATION, ProgressReason.MIGRATION, isTakenOver));
+    }
+    all.addAll(of(set, pvcs, replaced));
+    return all.stream().filter(it -> it.blocks(kind)).map(OperationProgress::what);
+  }
+
+  private static OperationProgress oneStep(
+      OperationKind kind, ProgressReason what, boolean isSettled) {
+    OperationProgress progress =
+        OperationProgress.of(kind, what.with(), List.of(what.with()), 0, !isSettled);
+    return isSettled ? progress.settled() : progress;
   }
 
   private static Optional<StepReason> waitsFor(TemplateChange change) {

@@ -16,18 +16,8 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public record UnfinishedOperation(List<MongoSet> sets, OperationProgress progress, Wording words) {
 
-  /**
-   * The text for a terminal. Parts of a sharded cluster that wait for the same command appear once.
-   */
-  public static List<String> lines(List<UnfinishedOperation> operations) {
-    return operations.stream()
-        .map(UnfinishedOperation::lines)
-        .distinct()
-        .flatMap(List::stream)
-        .toList();
-  }
-
-  private List<String> lines() {
+  /** The text for a terminal. */
+  public List<String> lines() {
     List<String> lines =
         new ArrayList<>(List.of("Unfinished operation: " + words.of(progress.what())));
     command().ifPresent(it -> lines.add("  If no command is running, continue with: " + it));

@@ -7,14 +7,13 @@ import io.setkeeper.core.maintenance.MaintenanceState.Replica;
 import io.setkeeper.core.maintenance.MaintenanceState.ReplicaSet;
 import io.setkeeper.core.maintenance.MaintenanceState.Volume;
 import io.setkeeper.core.maintenance.StorageSize;
+import io.setkeeper.core.plan.OperationKind;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.vitals.DiskUse;
 import io.setkeeper.core.vitals.RolledBackWrites;
 import io.setkeeper.engine.ObservedSet;
-import io.setkeeper.engine.OperationKind;
-import io.setkeeper.engine.progress.OperationProgress;
 import io.setkeeper.kubernetes.AnnotationReader;
 import io.setkeeper.kubernetes.DiskGrowth;
 import io.setkeeper.kubernetes.history.RollbackAnnotation;
@@ -27,7 +26,6 @@ import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.operations.inventory.OperationInventory;
 import io.setkeeper.operations.storage.replace.RebuildAnnotations;
 import io.setkeeper.operations.storage.resize.PvcExpansion;
-import io.setkeeper.status.migration.MigrationStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -36,7 +34,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -45,14 +42,14 @@ import tools.jackson.databind.JsonNode;
  * @param pvcs the PVCs of the namespace
  * @param claimTemplate the one with mongod's data; empty if the data is on no PVC of its own
  * @param disks by pod, for the mongods that answer
- * @param isRestoring whether an in-place restore is preparing other volumes
+ * @param statefulSets those of the namespace
  */
 record MaintainedSet(
     ObservedSet set,
     List<JsonNode> pvcs,
     Optional<String> claimTemplate,
     Map<String, DiskUse> disks,
-    boolean isRestoring) {
+    List<JsonNode> statefulSets) {
   /** A new set has created its users by then. */
   private static final Duration SETTLED = Duration.ofMinutes(10);
 
@@ -119,27 +116,8 @@ record MaintainedSet(
 
   /** The first operation that maintenance has to wait for. */
   private Optional<StepReason> operation(IntPredicate replaced) {
-    boolean isMigrating =
-        set.snapshot().join().isPresent()
-            && set.status()
-                .migration()
-                .filter(it -> it.stage() == MigrationStatus.Stage.TAKEN_OVER)
-                .isEmpty();
-    return Stream.of(
-            running(OperationKind.IN_PLACE_RESTORE, RunReason.IN_PLACE_RESTORE, isRestoring),
-            running(OperationKind.MIGRATION, RunReason.MIGRATION, isMigrating),
-            OperationInventory.of(set, pvcs, replaced))
-        .flatMap(List::stream)
-        .filter(it -> it.blocks(OperationKind.MAINTENANCE))
-        .map(OperationProgress::what)
+    return OperationInventory.blocking(OperationKind.MAINTENANCE, set, pvcs, replaced, statefulSets)
         .findFirst();
-  }
-
-  private static List<OperationProgress> running(
-      OperationKind kind, RunReason what, boolean isRunning) {
-    return isRunning
-        ? List.of(OperationProgress.of(kind, what.with(), List.of(what.with()), 0, true))
-        : List.of();
   }
 
   private List<Replica> replicas() {

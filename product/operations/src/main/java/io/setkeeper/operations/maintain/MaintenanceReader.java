@@ -14,7 +14,6 @@ import io.setkeeper.mongodb.Mongods;
 import io.setkeeper.mongodb.tls.CertificateView;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
-import io.setkeeper.status.problem.InPlaceSwitch;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,8 +64,7 @@ final class MaintenanceReader implements AutoCloseable {
             .map(it -> Json.text(it.mount(), "name"))
             .filter(set.claimTemplates()::contains),
         disks,
-        InPlaceSwitch.isStaging(
-            set.name(), client.kube().list(Kind.STATEFUL_SET, set.namespace())));
+        client.kube().list(Kind.STATEFUL_SET, set.namespace()));
   }
 
   private static SetClient open(OperationTarget target) {

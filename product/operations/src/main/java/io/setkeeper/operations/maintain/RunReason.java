@@ -6,8 +6,6 @@ import io.setkeeper.core.plan.StepReason;
 public enum RunReason implements StepReason.Code {
   INVALID_POLICY("name error"),
   NO_MEASUREMENT("name"),
-  IN_PLACE_RESTORE(""),
-  MIGRATION(""),
   RENEWED("until");
 
   private final String facts;

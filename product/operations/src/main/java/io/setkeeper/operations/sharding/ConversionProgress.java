@@ -1,9 +1,9 @@
 package io.setkeeper.operations.sharding;
 
 import io.setkeeper.core.keys.Annotations;
+import io.setkeeper.core.plan.OperationKind;
 import io.setkeeper.core.sharding.ClusterRequests;
 import io.setkeeper.engine.ObservedSet;
-import io.setkeeper.engine.OperationKind;
 import io.setkeeper.engine.progress.OperationProgress;
 import io.setkeeper.engine.progress.ProgressReason;
 import io.setkeeper.engine.progress.TemplateChange;

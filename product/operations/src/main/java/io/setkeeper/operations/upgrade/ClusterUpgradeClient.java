@@ -3,6 +3,7 @@ package io.setkeeper.operations.upgrade;
 import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.Next;
+import io.setkeeper.core.plan.OperationMarks;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.sharding.ClusterHold;
 import io.setkeeper.core.sharding.Balancer;
@@ -12,6 +13,7 @@ import io.setkeeper.engine.AnnotationPatch;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.ClusterReason;
 import io.setkeeper.engine.ObservedSet;
+import io.setkeeper.engine.OperationGuard;
 import io.setkeeper.engine.OperationReason;
 import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.engine.StatefulSetPatches;
@@ -42,6 +44,7 @@ final class ClusterUpgradeClient implements AutoCloseable {
    * @param command the operation, as the hold names it
    */
   ClusterUpgradeClient(OperationTarget target, String command) {
+    OperationGuard.of(target).admit(OperationMarks.holder(command), "upgrade");
     if (target.parts().stream().noneMatch(it -> it.role() == ClusterRole.ROUTER)) {
       throw new BlockedException(ClusterReason.NO_PART.with("routers"));
     }

@@ -1,9 +1,9 @@
 package io.setkeeper.operations.upgrade;
 
 import io.setkeeper.core.keys.Annotations;
-import io.setkeeper.core.plan.sharding.ClusterHold;
+import io.setkeeper.core.plan.OperationKind;
+import io.setkeeper.core.plan.OperationMarks;
 import io.setkeeper.core.state.Compatibility;
-import io.setkeeper.engine.OperationKind;
 import io.setkeeper.engine.progress.ClusterChange;
 import io.setkeeper.engine.progress.OperationProgress;
 import io.setkeeper.engine.progress.ProgressReason;
@@ -26,7 +26,8 @@ public final class ClusterUpgradeProgress {
     JsonNode config = change.config().statefulSet();
     String hold = Meta.annotation(config, Annotations.CLUSTER_HOLD);
     String present = image(ClusterChange.template(change.config()));
-    if (!hold.startsWith(ClusterHold.UPGRADE)) {
+    OperationKind holder = OperationMarks.holder(hold);
+    if (!holder.changesVersion()) {
       return versions
           .filter(it -> !it.isAt(it.release()))
           .map(
@@ -46,7 +47,7 @@ public final class ClusterUpgradeProgress {
     // The annotation has the option name that every version of Setkeeper reads.
     List<String> options =
         Stream.of(hold.replace(" --image ", " --mongodb-image ").split(" ", -1)).skip(1).toList();
-    boolean isBack = options.contains("--back");
+    boolean isBack = holder == OperationKind.ROLLBACK;
     // No upgrade begins during a drain, so a shard with that order is removed, and stays as it is.
     List<ShardedCluster.Part> parts =
         change.parts().stream().filter(it -> !it.isLeaving()).toList();
@@ -57,12 +58,13 @@ public final class ClusterUpgradeProgress {
     return Optional.of(
         change
             .through(
-                isBack ? OperationKind.ROLLBACK : OperationKind.UPGRADE,
+                holder,
                 (isBack ? ProgressReason.ROLLBACK : ProgressReason.UPGRADE).with(goal),
                 isBack ? parts.reversed() : parts,
                 pod ->
                     UpgradeProgress.nameAndTag(image(pod)).equals(UpgradeProgress.nameAndTag(goal)))
-            .continuedBy(change.command("upgrade", options.toArray(String[]::new))));
+            .continuedBy(change.command("upgrade", options.toArray(String[]::new)))
+            .noting(ProgressReason.HOLDS_CLUSTER));
   }
 
   private static Optional<String> value(List<String> options, String name) {

@@ -1,5 +1,6 @@
 package io.setkeeper.operations.upgrade;
 
+import io.setkeeper.core.plan.OperationKind;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.engine.SetClient;
@@ -18,8 +19,8 @@ record UpgradeClient(
     StatefulSetPatches patches,
     Runnable closer) {
 
-  static UpgradeClient open(OperationTarget target) {
-    target.refusePart("upgrade");
+  static UpgradeClient open(OperationTarget target, OperationKind kind) {
+    target.admit(kind, "upgrade");
     SetClient client = target.openAsUser(target.access());
     return new UpgradeClient(
         client::read,

@@ -1,8 +1,7 @@
 package io.setkeeper.operations.upgrade;
 
+import io.setkeeper.core.plan.OperationKind;
 import io.setkeeper.engine.Operation;
-import io.setkeeper.engine.OperationGuard;
-import io.setkeeper.engine.OperationKind;
 import io.setkeeper.engine.OperationTarget;
 import java.util.Optional;
 
@@ -13,12 +12,10 @@ public final class UpgradeOperation {
   /** Upgrades a replica set or a sharded cluster. */
   public static Operation of(OperationTarget target, UpgradeRequest request) {
     return new Operation(
-        () -> {
-          OperationGuard.of(target).admit(OperationKind.UPGRADE, "upgrade");
-          return target.isSharded()
-              ? new ClusterUpgradeProcedure(target, request)
-              : new UpgradeProcedure(UpgradeClient.open(target), request);
-        });
+        () ->
+            target.isSharded()
+                ? new ClusterUpgradeProcedure(target, request)
+                : new UpgradeProcedure(UpgradeClient.open(target, OperationKind.UPGRADE), request));
   }
 
   /**
@@ -28,11 +25,9 @@ public final class UpgradeOperation {
    */
   public static Operation back(OperationTarget target, Optional<String> image) {
     return new Operation(
-        () -> {
-          OperationGuard.of(target).admit(OperationKind.ROLLBACK, "upgrade --back");
-          return target.isSharded()
-              ? new ClusterRollbackProcedure(target, image)
-              : new RollbackProcedure(UpgradeClient.open(target), image);
-        });
+        () ->
+            target.isSharded()
+                ? new ClusterRollbackProcedure(target, image)
+                : new RollbackProcedure(UpgradeClient.open(target, OperationKind.ROLLBACK), image));
   }
 }

@@ -3,6 +3,7 @@ package io.setkeeper.operations.inventory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.keys.Annotations;
+import io.setkeeper.core.plan.OperationKind;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.state.Compatibility;
 import io.setkeeper.core.state.MongoVersion;
@@ -10,7 +11,6 @@ import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.engine.FakeSet;
 import io.setkeeper.engine.ObservedSet;
-import io.setkeeper.engine.OperationKind;
 import io.setkeeper.engine.progress.OperationProgress;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.status.SetStatus;

@@ -1,9 +1,9 @@
 package io.setkeeper.restore.collection;
 
+import io.setkeeper.core.plan.OperationKind;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.OperationGuard;
-import io.setkeeper.engine.OperationKind;
 import io.setkeeper.engine.Plan;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.mongodb.backup.Topology;

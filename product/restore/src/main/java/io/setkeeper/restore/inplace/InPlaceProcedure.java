@@ -1,12 +1,12 @@
 package io.setkeeper.restore.inplace;
 
 import io.setkeeper.core.diagnostic.Diagnostic;
+import io.setkeeper.core.plan.OperationKind;
 import io.setkeeper.core.plan.RollOutReason;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.restore.InPlacePhase;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.OperationGuard;
-import io.setkeeper.engine.OperationKind;
 import io.setkeeper.engine.Plan;
 import io.setkeeper.engine.Procedure;
 import io.setkeeper.engine.RollbackFilesReason;

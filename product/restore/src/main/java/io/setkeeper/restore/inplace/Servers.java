@@ -1,11 +1,11 @@
 package io.setkeeper.restore.inplace;
 
 import io.setkeeper.core.decision.Outcome;
+import io.setkeeper.core.plan.OperationKind;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Pod;
-import io.setkeeper.engine.OperationKind;
 import io.setkeeper.engine.cluster.UnmanagedParts;
 import io.setkeeper.mongodb.Mongods;
 import io.setkeeper.mongodb.connection.MongodAccess;

@@ -1,6 +1,7 @@
 package io.setkeeper.status.view;
 
 import io.setkeeper.core.decision.Reason;
+import io.setkeeper.core.plan.OperationMarks;
 import io.setkeeper.core.sharding.ClusterDecision;
 import io.setkeeper.core.state.Plural;
 import io.setkeeper.core.state.SizeText;
@@ -44,9 +45,11 @@ public final class ClusterTable {
     if (status.healthy() && !(next instanceof ClusterDecision.Converged)) {
       lines.add("Next: %s (%s)".formatted(next.reason().what(), next.reason().why()));
     }
+    // The unfinished operations follow these lines, and name an upgrade with its hold.
     status
         .routing()
         .hold()
+        .filter(it -> !OperationMarks.holder(it).changesVersion())
         .ifPresent(
             it -> lines.add("No shard is added or drained until this operation finishes: " + it));
     ClusterWarnings warnings = new ClusterWarnings(status);

@@ -105,9 +105,9 @@ class ClusterStatusTest {
         .contains(
             "statefulset/orders-shard-2: it has not been added as a shard yet: it has no primary");
 
-    cluster.annotated("orders-config", Annotations.CLUSTER_HOLD, "upgrade --to 8.3");
+    cluster.annotated("orders-config", Annotations.CLUSTER_HOLD, "node repair");
     assertHealth("healthy");
-    assertThat(text()).contains("until this operation finishes: upgrade --to 8.3");
+    assertThat(text()).contains("until this operation finishes: node repair");
   }
 
   @Test

@@ -26,6 +26,7 @@ import io.setkeeper.mongodb.connection.Credentials;
 import io.setkeeper.remote.cluster.PodInfo;
 import io.setkeeper.remote.cluster.ShardedCluster;
 import io.setkeeper.repository.sharding.ClusterBackups;
+import io.setkeeper.restore.DeploymentInventory;
 import io.setkeeper.status.BackupStatus;
 import io.setkeeper.status.ClusterSet;
 import io.setkeeper.status.ClusterStatus;
@@ -193,7 +194,7 @@ final class MadeUpCluster {
             status(),
             history().merged(),
             Optional.of(Credentials.of("setkeeper", "sesame"))),
-        List.of());
+        new DeploymentInventory(List.of(), List.of()));
   }
 
   private Stream<String> sets() {

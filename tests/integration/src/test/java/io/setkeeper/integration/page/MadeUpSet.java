@@ -18,14 +18,17 @@ import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.engine.progress.OperationProgress;
+import io.setkeeper.engine.wording.Wording;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.connection.Credentials;
+import io.setkeeper.operations.inventory.UnfinishedOperation;
 import io.setkeeper.remote.cluster.KubeContext;
 import io.setkeeper.remote.cluster.KubernetesTarget;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.PodInfo;
 import io.setkeeper.remote.cluster.RuntimeTarget;
+import io.setkeeper.restore.DeploymentInventory;
 import io.setkeeper.status.Assessment;
 import io.setkeeper.status.MongodVersion;
 import io.setkeeper.status.SetStatus;
@@ -179,6 +182,12 @@ final class MadeUpSet {
             .collect(
                 Collectors.toMap(id -> name + "-" + id, id -> "eu-west-1" + "abc".charAt(id % 3)));
 
+    MongoSet set = row.summary().set();
+    List<UnfinishedOperation> unfinished =
+        Stream.of(operations)
+            .map(it -> new UnfinishedOperation(List.of(set), it, new Wording(prod(), set)))
+            .toList();
+
     return WebJson.detail(
         new SetDetail(
             prod(),
@@ -187,7 +196,7 @@ final class MadeUpSet {
             row,
             row.state().map(it -> new SetDetail.Members(it, explanation, zones, sources)),
             history()),
-        List.of(operations));
+        new DeploymentInventory(unfinished, List.of()));
   }
 
   /** The place only gives its name to commands. Nothing connects to it. */

@@ -1,10 +1,10 @@
 package io.setkeeper.integration.page;
 
+import io.setkeeper.core.plan.OperationKind;
 import io.setkeeper.core.plan.RollOutReason;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.sharding.Candidate;
 import io.setkeeper.core.state.MemberState;
-import io.setkeeper.engine.OperationKind;
 import io.setkeeper.engine.progress.OperationProgress;
 import io.setkeeper.engine.progress.ProgressReason;
 import io.setkeeper.kubernetes.exit.ExitReason;

@@ -1,6 +1,7 @@
 package io.setkeeper.core.plan.sharding;
 
 import io.setkeeper.core.plan.Next;
+import io.setkeeper.core.plan.OperationMarks;
 import io.setkeeper.core.plan.StepReason;
 import java.util.Optional;
 
@@ -21,9 +22,6 @@ import java.util.Optional;
  */
 public record ClusterHold(
     String command, Optional<String> present, boolean wasOn, Balancing balancer) {
-  /** How the hold of an upgrade, or of the way back, begins. */
-  public static final String UPGRADE = "upgrade --";
-
   /** The state of the balancer. */
   public enum Balancing {
     ON,
@@ -49,7 +47,7 @@ public record ClusterHold(
   /** An upgrade takes over the hold of another upgrade, and no other. */
   public Optional<StepReason> refusal() {
     return present
-        .filter(it -> !it.startsWith(UPGRADE))
+        .filter(OperationMarks.holder(command)::waitsFor)
         .map(ClusterPlanReason.HELD_BY_ANOTHER::with);
   }
 

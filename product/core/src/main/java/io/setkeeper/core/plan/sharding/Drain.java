@@ -1,6 +1,7 @@
 package io.setkeeper.core.plan.sharding;
 
 import io.setkeeper.core.plan.Next;
+import io.setkeeper.core.plan.OperationKind;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.sharding.Candidate;
 import io.setkeeper.core.sharding.ClusterDecision;
@@ -85,6 +86,7 @@ public record Drain(ClusterSnapshot cluster, String statefulSet) {
                 .map(ShardPlanReason.CANT_DRAIN::with),
             involved.stream()
                 .flatMap(it -> it.orders().hold().stream())
+                .filter(OperationKind.DRAIN::waitsFor)
                 .map(ShardPlanReason.HELD::with),
             involved.stream()
                 .filter(it -> it.statefulSet().paused())

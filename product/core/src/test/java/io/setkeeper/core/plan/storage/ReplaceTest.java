@@ -9,9 +9,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.Next;
+import io.setkeeper.core.plan.OperationMarks;
 import io.setkeeper.core.plan.SetState;
 import io.setkeeper.core.plan.StepReason;
-import io.setkeeper.core.plan.UnfinishedPlans;
 import io.setkeeper.core.plan.storage.ReplaceState.Stage;
 import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.core.state.ConfigVersion;
@@ -238,8 +238,9 @@ class ReplaceTest {
     String hold = Annotations.HELD_MEMBER;
     String mark = Annotations.REPLACED_MEMBER + 2;
 
-    assertThat(UnfinishedPlans.of(Set.of(hold + 2, mark), "")).containsExactly("replace");
-    assertThat(UnfinishedPlans.of(Set.of(hold + 1, mark), "")).containsOnly("replace", "resize");
+    assertThat(OperationMarks.alerting(Set.of(hold + 2, mark), "")).containsExactly("replace");
+    assertThat(OperationMarks.alerting(Set.of(hold + 1, mark), ""))
+        .containsOnly("replace", "resize");
   }
 
   private void waits(StepReason why) {

@@ -2,10 +2,10 @@ package io.setkeeper.operations.security.auth;
 
 import io.setkeeper.core.plan.AuthMode;
 import io.setkeeper.core.plan.AuthTransition;
+import io.setkeeper.core.plan.OperationKind;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.ExternalServiceCheck;
 import io.setkeeper.engine.Operation;
-import io.setkeeper.engine.OperationKind;
 import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.engine.SetProcedure;
 import io.setkeeper.engine.cluster.LockstepProcedure;

@@ -1,9 +1,9 @@
 package io.setkeeper.operations.security.certificate;
 
+import io.setkeeper.core.plan.OperationKind;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.Operation;
 import io.setkeeper.engine.OperationGuard;
-import io.setkeeper.engine.OperationKind;
 import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.engine.SetProcedure;
 import io.setkeeper.engine.certificate.SetNames;

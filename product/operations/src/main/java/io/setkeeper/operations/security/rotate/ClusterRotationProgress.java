@@ -2,10 +2,10 @@ package io.setkeeper.operations.security.rotate;
 
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.CertificateRotation;
+import io.setkeeper.core.plan.OperationKind;
+import io.setkeeper.core.plan.OperationMarks;
 import io.setkeeper.core.plan.StepReason;
-import io.setkeeper.core.plan.UnfinishedPlans;
 import io.setkeeper.core.sharding.ClusterRole;
-import io.setkeeper.engine.OperationKind;
 import io.setkeeper.engine.progress.ClusterChange;
 import io.setkeeper.engine.progress.OperationProgress;
 import io.setkeeper.engine.progress.ProgressReason;
@@ -13,7 +13,6 @@ import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.remote.cluster.ShardedCluster;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -47,7 +46,7 @@ public final class ClusterRotationProgress {
   }
 
   private static boolean hasBothKeys(JsonNode pod) {
-    return !UnfinishedPlans.of(Set.of(), Meta.annotation(pod, Annotations.KEY_FILE_MARK)).isEmpty();
+    return OperationMarks.hasFormerKey(Meta.annotation(pod, Annotations.KEY_FILE_MARK));
   }
 
   private static Optional<OperationProgress> password(ClusterChange change) {

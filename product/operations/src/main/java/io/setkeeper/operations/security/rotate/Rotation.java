@@ -1,11 +1,11 @@
 package io.setkeeper.operations.security.rotate;
 
+import io.setkeeper.core.plan.OperationKind;
 import io.setkeeper.core.plan.sharding.ClusterPlanReason;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.ClusterReason;
 import io.setkeeper.engine.Operation;
-import io.setkeeper.engine.OperationKind;
 import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.engine.SetProcedure;
 import io.setkeeper.manifests.template.PodTemplate;

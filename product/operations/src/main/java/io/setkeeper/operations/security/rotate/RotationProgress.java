@@ -1,15 +1,14 @@
 package io.setkeeper.operations.security.rotate;
 
 import io.setkeeper.core.keys.Annotations;
+import io.setkeeper.core.plan.OperationKind;
+import io.setkeeper.core.plan.OperationMarks;
 import io.setkeeper.core.plan.StepReason;
-import io.setkeeper.core.plan.UnfinishedPlans;
-import io.setkeeper.engine.OperationKind;
 import io.setkeeper.engine.progress.OperationProgress;
 import io.setkeeper.engine.progress.ProgressReason;
 import io.setkeeper.engine.progress.TemplateChange;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 
 /**
  * The progress of a rotation, by the marks on the pods. Its last rollout needs no command, and gets
@@ -24,7 +23,7 @@ public final class RotationProgress {
     StepReason pods = ProgressReason.REPLACE_PODS.with();
     List<StepReason> keySteps =
         List.of(ProgressReason.ADD_KEY.with(), pods, ProgressReason.REMOVE_KEY.with(), pods);
-    if (!UnfinishedPlans.of(Set.of(), change.annotation(Annotations.KEY_FILE_MARK)).isEmpty()) {
+    if (OperationMarks.hasFormerKey(change.annotation(Annotations.KEY_FILE_MARK))) {
       all.add(
           OperationProgress.of(
                   OperationKind.KEY_ROTATION,

@@ -1,12 +1,12 @@
 package io.setkeeper.operations.security.tls;
 
+import io.setkeeper.core.plan.OperationKind;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.TlsMode;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.ExternalServiceCheck;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.Operation;
-import io.setkeeper.engine.OperationKind;
 import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.engine.Plan;
 import io.setkeeper.engine.SetProcedure;

@@ -2,6 +2,7 @@ package io.setkeeper.operations.security.user;
 
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.Next;
+import io.setkeeper.core.plan.OperationKind;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.UserCensus;
 import io.setkeeper.core.plan.UserRotation;
@@ -19,8 +20,6 @@ import io.setkeeper.engine.AnnotationPatch;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.Operation;
-import io.setkeeper.engine.OperationGuard;
-import io.setkeeper.engine.OperationKind;
 import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.engine.Plan;
 import io.setkeeper.engine.RandomSecrets;
@@ -79,8 +78,7 @@ public final class UserPasswordProcedure implements SetProcedure {
   public static Operation of(OperationTarget target, UserPasswordRequest request) {
     return new Operation(
         () -> {
-          target.refusePart("rotate password");
-          OperationGuard.of(target).admit(OperationKind.USER_PASSWORD_ROTATION, "rotate password");
+          target.admit(OperationKind.USER_PASSWORD_ROTATION, "rotate password");
           return new UserPasswordProcedure(target, request);
         });
   }

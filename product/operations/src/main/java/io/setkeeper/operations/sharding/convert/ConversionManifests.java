@@ -2,6 +2,7 @@ package io.setkeeper.operations.sharding.convert;
 
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.keys.Labels;
+import io.setkeeper.core.plan.OperationMarks;
 import io.setkeeper.core.users.UserAnnotations;
 import io.setkeeper.engine.AnnotationPatch;
 import io.setkeeper.engine.BlockedException;
@@ -44,7 +45,7 @@ record ConversionManifests(
     ObjectNode set, PodTemplate template, int routers, List<JsonNode> policies) {
   /** The hold of the config servers: the command that continues. */
   static String hold(String statefulSet) {
-    return "shard statefulset/" + statefulSet;
+    return OperationMarks.CONVERSION_HOLD + statefulSet;
   }
 
   /** The annotations that move to the config servers. */

@@ -2,6 +2,7 @@ package io.setkeeper.operations.sharding.convert;
 
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.Next;
+import io.setkeeper.core.plan.OperationKind;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.sharding.Conversion;
 import io.setkeeper.core.plan.sharding.ConversionStep;
@@ -10,7 +11,6 @@ import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.Operation;
 import io.setkeeper.engine.OperationGuard;
-import io.setkeeper.engine.OperationKind;
 import io.setkeeper.engine.OperationReason;
 import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.engine.Plan;

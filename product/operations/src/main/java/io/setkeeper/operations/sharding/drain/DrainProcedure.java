@@ -2,6 +2,7 @@ package io.setkeeper.operations.sharding.drain;
 
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.Next;
+import io.setkeeper.core.plan.OperationKind;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.sharding.Drain;
 import io.setkeeper.core.plan.sharding.ShardPlanReason;
@@ -17,7 +18,6 @@ import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.Operation;
 import io.setkeeper.engine.OperationGuard;
-import io.setkeeper.engine.OperationKind;
 import io.setkeeper.engine.OperationReason;
 import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.engine.Plan;

@@ -1,8 +1,7 @@
 package io.setkeeper.operations.storage.replace;
 
-import io.setkeeper.core.keys.Annotations;
+import io.setkeeper.core.plan.OperationKind;
 import io.setkeeper.engine.ObservedSet;
-import io.setkeeper.engine.OperationKind;
 import io.setkeeper.engine.progress.OperationProgress;
 import io.setkeeper.engine.progress.ProgressReason;
 import java.util.List;
@@ -20,7 +19,7 @@ public final class ReplaceProgress {
     int first = set.view().firstOrdinal();
     return IntStream.range(first, first + set.pods())
         .filter(ordinals)
-        .filter(ordinal -> set.annotation(Annotations.REPLACED_MEMBER + ordinal).isPresent())
+        .filter(ordinal -> set.isMarked(ordinal, OperationKind.MEMBER_REPLACEMENT))
         .mapToObj(ordinal -> of(set, ordinal, pvcs))
         .toList();
   }

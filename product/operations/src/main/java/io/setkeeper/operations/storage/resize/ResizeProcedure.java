@@ -3,6 +3,7 @@ package io.setkeeper.operations.storage.resize;
 import static java.util.stream.Collectors.toUnmodifiableMap;
 
 import io.setkeeper.core.plan.Next;
+import io.setkeeper.core.plan.OperationKind;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.storage.Resize;
 import io.setkeeper.core.plan.storage.ResizeStep;
@@ -10,7 +11,6 @@ import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.Operation;
 import io.setkeeper.engine.OperationGuard;
-import io.setkeeper.engine.OperationKind;
 import io.setkeeper.engine.OperationReason;
 import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.engine.Plan;

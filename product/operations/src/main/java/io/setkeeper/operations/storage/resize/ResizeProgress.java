@@ -1,10 +1,9 @@
 package io.setkeeper.operations.storage.resize;
 
-import io.setkeeper.core.keys.Annotations;
+import io.setkeeper.core.plan.OperationKind;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.storage.Resize;
 import io.setkeeper.engine.ObservedSet;
-import io.setkeeper.engine.OperationKind;
 import io.setkeeper.engine.progress.OperationProgress;
 import io.setkeeper.engine.progress.ProgressReason;
 import io.setkeeper.manifests.json.Json;
@@ -50,10 +49,7 @@ public final class ResizeProgress {
     ObservedSet set = volumes.set();
     List<Resize.Volume> all = volumes.renewing();
     if (all.stream()
-        .noneMatch(
-            it ->
-                it.held()
-                    && set.annotation(Annotations.REPLACED_MEMBER + it.ordinal()).isEmpty())) {
+        .noneMatch(it -> set.isMarked(it.ordinal(), OperationKind.VOLUME_REPLACEMENT))) {
       return Optional.empty();
     }
     if (set.view().claimTemplates().size() > 1) {

@@ -1,12 +1,11 @@
-package io.setkeeper.engine;
+package io.setkeeper.core.plan;
 
 /**
  * The kinds of operation, and the table of which may run together.
  *
  * <p>The table has the conflicts that a healthy set does not reveal. Each step also waits for the
- * end of a rollout and for a healthy set ({@link io.setkeeper.core.plan.Next}), so two rollouts
- * need no entry. In a sharded cluster, an upgrade or a conversion also holds the cluster ({@link
- * io.setkeeper.core.plan.sharding.ClusterHold}).
+ * end of a rollout and for a healthy set ({@link Next}), so two rollouts need no entry. Only the
+ * config servers know whether a drain still moves data, so an upgrade asks them.
  */
 public enum OperationKind {
   UPGRADE,
@@ -30,7 +29,10 @@ public enum OperationKind {
   /** What the CronJob does that takes a member down. */
   MAINTENANCE,
 
-  /** A change that no command is known to have begun, such as the rollout after an apply. */
+  /**
+   * A change that no command is known to have begun, such as the rollout after an apply, or a
+   * cluster hold that a person has set.
+   */
   EXTERNAL_CHANGE;
 
   /** For how long an unfinished operation keeps another from beginning. */
@@ -39,7 +41,8 @@ public enum OperationKind {
 
     /** While it is in the middle of a step. */
     DURING_STEP,
-
+    /** While it has the sharded cluster's hold, which the plans check at each step. */
+    WHILE_HELD,
     /**
      * Until it only awaits a person's decision, which may take years: an upgrade before its FCV is
      * raised, or a migration after its take-over.
@@ -57,6 +60,9 @@ public enum OperationKind {
     if (this == MAINTENANCE) {
       // Nobody is there to finish an interrupted operation. An expansion stops no member.
       return unfinished == VOLUME_EXPANSION ? Conflict.NONE : Conflict.DURING_STEP;
+    }
+    if (waitsForHoldOf(unfinished)) {
+      return Conflict.WHILE_HELD;
     }
     return switch (unfinished) {
       case MIGRATION -> duringMigration();
@@ -80,6 +86,24 @@ public enum OperationKind {
           CONVERSION ->
           duringChangeOfMembers();
     };
+  }
+
+  /** Whether this operation has to wait while a sharded cluster has this hold. */
+  public boolean waitsFor(String hold) {
+    return conflictWith(OperationMarks.holder(hold)) != Conflict.NONE;
+  }
+
+  /** An upgrade and its rollback take over each other's hold. */
+  private boolean waitsForHoldOf(OperationKind holder) {
+    return switch (holder) {
+      case UPGRADE, ROLLBACK -> this == DRAIN;
+      case CONVERSION, EXTERNAL_CHANGE -> this == DRAIN || changesVersion();
+      default -> false;
+    };
+  }
+
+  public boolean changesVersion() {
+    return this == UPGRADE || this == ROLLBACK;
   }
 
   private Conflict duringMigration() {

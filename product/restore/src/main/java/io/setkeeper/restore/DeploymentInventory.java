@@ -1,0 +1,58 @@
+package io.setkeeper.restore;
+
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.operations.inventory.OperationInventory;
+import io.setkeeper.operations.inventory.UnfinishedOperation;
+import io.setkeeper.remote.cluster.MongoDeployment;
+import io.setkeeper.status.DeploymentReader;
+import io.setkeeper.status.DeploymentStatus;
+import java.util.List;
+import java.util.stream.Stream;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Everything that is unfinished in a deployment, for {@code status} and the web UI: the entries of
+ * {@link OperationInventory}, and the restores, which that lower module can't read.
+ */
+public record DeploymentInventory(
+    List<UnfinishedOperation> operations, List<UnfinishedRestore> restores) {
+  /** Reads the inventory, given the status that the reader has just read. */
+  public static DeploymentInventory read(
+      MongoDeployment deployment, DeploymentReader reader, DeploymentStatus status) {
+    return new DeploymentInventory(
+        OperationInventory.read(deployment, reader, status), UnfinishedRestore.of(deployment));
+  }
+
+  /** Reads what is known if no member can be queried. */
+  public static DeploymentInventory readRestores(MongoDeployment deployment) {
+    return new DeploymentInventory(List.of(), UnfinishedRestore.of(deployment));
+  }
+
+  /** The text of {@code status}. Parts that wait for the same command appear once. */
+  public List<String> lines() {
+    return Stream.concat(
+            inStatus().map(UnfinishedOperation::lines).distinct(),
+            restores.stream().map(UnfinishedRestore::lines))
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  /** Adds the entries to the JSON of {@code status}, and returns that. */
+  public ObjectNode addTo(ObjectNode json) {
+    inStatus().forEach(it -> Json.list(json, "operations").add(it.json()));
+    restores.forEach(it -> Json.list(json, "restores").add(it.json()));
+    return json;
+  }
+
+  /** TLS or authentication that has settled halfway is left out, because it has a warning. */
+  private Stream<UnfinishedOperation> inStatus() {
+    return operations.stream()
+        .filter(
+            it ->
+                switch (it.progress().kind()) {
+                  case EXTERNAL_CHANGE -> false;
+                  case TLS, AUTHENTICATION -> !it.progress().isSettled();
+                  default -> true;
+                });
+  }
+}
