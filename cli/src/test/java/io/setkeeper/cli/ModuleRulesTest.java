@@ -531,7 +531,7 @@ class ModuleRulesTest {
     assertThat(callers(OperationInventory.class, "blocking")).contains("MaintainedSet");
     assertThat(callers(OperationMarks.class, "alerting")).contains("StateMapper");
     assertThat(callers(OperationProgress.class, "of"))
-        .allMatch(it -> it.matches(".*Progress|OperationInventory|DrainProcedure"));
+        .allMatch(it -> it.matches(".*Progress|ClusterChange|OperationInventory|DrainProcedure"));
   }
 
   private static List<String> callers(Class<?> type, String method) {

@@ -5,13 +5,9 @@ import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.sharding.ClusterPlanReason;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.StatefulSetObject;
-import io.setkeeper.remote.ShellWord;
 import io.setkeeper.remote.cluster.ShardedCluster;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -43,14 +39,7 @@ public record ClusterChange(
       StepReason what,
       List<ShardedCluster.Part> parts,
       Predicate<JsonNode> hasIt) {
-    return new OperationProgress(
-        kind,
-        what,
-        false,
-        parts.stream().map(it -> step(it, hasIt)).toList(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty());
+    return OperationProgress.of(kind, what, parts.stream().map(it -> step(it, hasIt)).toList());
   }
 
   private OperationProgress.Step step(ShardedCluster.Part part, Predicate<JsonNode> hasIt) {
@@ -60,13 +49,5 @@ public record ClusterChange(
     return new OperationProgress.Step(
         ClusterPlanReason.IN_PART.with(part.name(), ProgressReason.REPLACE_PODS.with()),
         hasIt.test(template(part)) ? begun : OperationProgress.State.LEFT);
-  }
-
-  /** A command for the cluster. */
-  public StepReason command(String subcommand, String... options) {
-    return ProgressReason.CLUSTER_COMMAND.with(
-        subcommand,
-        cluster.name(),
-        Stream.of(options).map(it -> " " + ShellWord.of(it)).collect(Collectors.joining()));
   }
 }

@@ -4,7 +4,9 @@ import io.setkeeper.core.plan.OperationKind;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.remote.ShellWord;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -50,8 +52,12 @@ public record OperationProgress(
       State open = isRunning && all.size() == done ? State.CURRENT : State.LEFT;
       all.add(new Step(step, all.size() < done ? State.DONE : open));
     }
+    return of(kind, what, List.copyOf(all));
+  }
+
+  static OperationProgress of(OperationKind kind, StepReason what, List<Step> steps) {
     return new OperationProgress(
-        kind, what, false, List.copyOf(all), Optional.empty(), Optional.empty(), Optional.empty());
+        kind, what, false, steps, Optional.empty(), Optional.empty(), Optional.empty());
   }
 
   /** Whether the set is in the middle of a step. Otherwise the operation waits for a command. */
@@ -91,6 +97,16 @@ public record OperationProgress(
   /** The same, with a command. */
   public OperationProgress continuedBy(StepReason next) {
     return new OperationProgress(kind, what, isSettled, steps, waitsFor, Optional.of(next), note);
+  }
+
+  /** The same, with its command for a whole sharded cluster instead of the StatefulSet. */
+  public OperationProgress inCluster(String name) {
+    if (command.isEmpty()) {
+      return this;
+    }
+    Map<String, Object> facts = new HashMap<>(command.get().facts());
+    facts.put("cluster", name);
+    return continuedBy(new StepReason(ProgressReason.CLUSTER_COMMAND, facts));
   }
 
   /** The same, with a note. */

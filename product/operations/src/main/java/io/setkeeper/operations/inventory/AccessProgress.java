@@ -12,9 +12,7 @@ import io.setkeeper.engine.progress.TemplateChange;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.template.MongodSpec;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -29,18 +27,7 @@ final class AccessProgress {
   static Stream<OperationProgress> of(TemplateChange change) {
     Optional<String> cluster = change.set().view().cluster();
     return Stream.concat(tls(change).stream(), auth(change).stream())
-        .map(
-            it ->
-                cluster
-                    .flatMap(name -> it.command().map(own -> forCluster(own, name)))
-                    .map(it::continuedBy)
-                    .orElse(it));
-  }
-
-  private static StepReason forCluster(StepReason command, String cluster) {
-    Map<String, Object> facts = new HashMap<>(command.facts());
-    facts.put("cluster", cluster);
-    return new StepReason(ProgressReason.CLUSTER_COMMAND, facts);
+        .map(it -> cluster.map(it::inCluster).orElse(it));
   }
 
   private static Optional<OperationProgress> tls(TemplateChange change) {

@@ -22,7 +22,6 @@ import io.setkeeper.operations.storage.replace.ReplaceProgress;
 import io.setkeeper.operations.storage.resize.ResizeProgress;
 import io.setkeeper.operations.upgrade.ClusterUpgradeProgress;
 import io.setkeeper.operations.upgrade.UpgradeProgress;
-import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.ShardedCluster;
@@ -67,41 +66,32 @@ public final class OperationInventory {
   }
 
   /** The operations of a replica set, from what its reader has just read. It sends no request. */
-  private static List<OperationProgress> read(MongoSet set, StatusReader reader, SetStatus status) {
-    return reader
-        .objects()
-        .map(
-            it ->
-                of(
-                    new ObservedSet(
-                        it.statefulSet(), set.container(), reader.snapshot(), status, it.pods()),
-                    it.pvcs()))
-        .orElse(List.of());
+  private static Stream<UnfinishedOperation> ofSet(
+      MongoDeployment deployment, MongoSet set, StatusReader reader, SetStatus status) {
+    Wording words = new Wording(deployment.runtime(), set);
+    if (reader.objects().isEmpty()) {
+      return Stream.empty();
+    }
+    StatusReader.ApiObjects read = reader.objects().orElseThrow();
+    ObservedSet seen =
+        new ObservedSet(
+            read.statefulSet(), set.container(), reader.snapshot(), status, read.pods());
+    return of(seen, read.pvcs()).stream()
+        .map(it -> new UnfinishedOperation(List.of(set), it, words));
   }
 
-  /** The upgrade and the rotations of a sharded cluster. It lists the pods, to see the routers. */
-  private static List<OperationProgress> read(
-      Kube kube, ClusterStatusReader reader, ClusterStatus status) {
+  /** The operations of a sharded cluster and its parts. It lists the pods, to see the routers. */
+  private static Stream<UnfinishedOperation> ofCluster(
+      MongoDeployment deployment, ClusterStatusReader reader, ClusterStatus status) {
+    Wording words = Wording.ofCluster(deployment.runtime(), status.cluster());
     Optional<Compatibility> versions =
         status
             .config()
             .map(it -> reader.reader(it.set()).snapshot().ownMongod())
             .flatMap(it -> it instanceof Mongod.InSet in ? in.compatibility() : Optional.empty());
-    return of(status.cluster(), kube.list(Kind.POD, status.cluster().namespace()), versions);
-  }
-
-  private static Stream<UnfinishedOperation> ofSet(
-      MongoDeployment deployment, MongoSet set, StatusReader reader, SetStatus status) {
-    Wording words = new Wording(deployment.runtime(), set);
-    return read(set, reader, status).stream()
-        .map(it -> new UnfinishedOperation(List.of(set), it, words));
-  }
-
-  private static Stream<UnfinishedOperation> ofCluster(
-      MongoDeployment deployment, ClusterStatusReader reader, ClusterStatus status) {
-    Wording words = Wording.ofCluster(deployment.runtime(), status.cluster());
+    List<JsonNode> pods = deployment.kube().list(Kind.POD, deployment.namespace());
     return Stream.concat(
-        read(deployment.kube(), reader, status).stream()
+        of(status.cluster(), pods, versions).stream()
             .map(it -> new UnfinishedOperation(deployment.replicaSets(), it, words)),
         status.sets().stream()
             .flatMap(
@@ -124,6 +114,7 @@ public final class OperationInventory {
                 Stream.concat(
                     ClusterUpgradeProgress.of(change, versions).stream(),
                     ClusterRotationProgress.of(change).stream()))
+        .map(it -> it.inCluster(cluster.name()))
         .toList();
   }
 

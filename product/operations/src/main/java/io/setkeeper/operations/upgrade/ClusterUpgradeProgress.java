@@ -28,21 +28,7 @@ public final class ClusterUpgradeProgress {
     String present = image(ClusterChange.template(change.config()));
     OperationKind holder = OperationMarks.holder(hold);
     if (!holder.changesVersion()) {
-      return versions
-          .filter(it -> !it.isAt(it.release()))
-          .map(
-              it ->
-                  OperationProgress.of(
-                          OperationKind.UPGRADE,
-                          ProgressReason.UPGRADE.with(present),
-                          List.of(
-                              ProgressReason.REPLACE_PODS.with(),
-                              ProgressReason.RAISE_FEATURES.with()),
-                          1,
-                          it.changing())
-                      .settled()
-                      .continuedBy(change.command("upgrade", "--finish"))
-                      .noting(ProgressReason.NO_WAY_BACK));
+      return versions.flatMap(it -> UpgradeProgress.beforeFinish(present, it, true));
     }
     // The annotation has the option name that every version of Setkeeper reads.
     List<String> options =
@@ -63,7 +49,7 @@ public final class ClusterUpgradeProgress {
                 isBack ? parts.reversed() : parts,
                 pod ->
                     UpgradeProgress.nameAndTag(image(pod)).equals(UpgradeProgress.nameAndTag(goal)))
-            .continuedBy(change.command("upgrade", options.toArray(String[]::new)))
+            .continuedBy("upgrade", options.toArray(String[]::new))
             .noting(ProgressReason.HOLDS_CLUSTER));
   }
 

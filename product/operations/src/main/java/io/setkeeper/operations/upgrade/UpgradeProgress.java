@@ -2,6 +2,7 @@ package io.setkeeper.operations.upgrade;
 
 import io.setkeeper.core.plan.OperationKind;
 import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.core.state.Compatibility;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.progress.OperationProgress;
@@ -13,6 +14,9 @@ import java.util.Optional;
 
 /** The progress of an upgrade, or of its rollback. Pure. */
 public final class UpgradeProgress {
+  private static final List<StepReason> STEPS =
+      List.of(ProgressReason.REPLACE_PODS.with(), ProgressReason.RAISE_FEATURES.with());
+
   private UpgradeProgress() {}
 
   /** Empty if the pods have their image, and the FCV has followed it. */
@@ -31,14 +35,13 @@ public final class UpgradeProgress {
               .continuedBy("upgrade", "--back"));
     }
     StepReason what = ProgressReason.UPGRADE.with(set.image());
-    List<StepReason> steps = List.of(pods, ProgressReason.RAISE_FEATURES.with());
     if (replacesPods) {
       Optional<MongoVersion> release = change.present(MongodSpec::version).flatMap(it -> it);
       boolean keepsFeatures =
           release.flatMap(to -> set.versions().filter(it -> it.isAt(to))).isPresent();
       OperationProgress progress =
           OperationProgress.of(
-              OperationKind.UPGRADE, what, keepsFeatures ? List.of(pods) : steps, 0, true);
+              OperationKind.UPGRADE, what, keepsFeatures ? List.of(pods) : STEPS, 0, true);
       return Optional.of(
           release
               .map(
@@ -49,17 +52,20 @@ public final class UpgradeProgress {
                           .noting(ProgressReason.FURTHER_RELEASE))
               .orElseGet(() -> progress.noting(ProgressReason.SAME_COMMAND)));
     }
-    return set.versions()
-        .filter(it -> !it.isAt(it.release()))
-        .map(
-            versions -> {
-              OperationProgress progress =
-                  OperationProgress.of(OperationKind.UPGRADE, what, steps, 1, versions.changing())
-                      .settled();
-              return versions.sharded()
-                  ? progress.noting(ProgressReason.THROUGH_MONGOS)
-                  : progress.continuedBy("upgrade", "--finish").noting(ProgressReason.NO_WAY_BACK);
-            });
+    return set.versions().flatMap(it -> beforeFinish(set.image(), it, !it.sharded()));
+  }
+
+  /** The upgrade whose FCV is left to raise. A shard alone can't finish it. */
+  static Optional<OperationProgress> beforeFinish(
+      String image, Compatibility versions, boolean canFinish) {
+    StepReason what = ProgressReason.UPGRADE.with(image);
+    OperationProgress progress =
+        OperationProgress.of(OperationKind.UPGRADE, what, STEPS, 1, versions.changing()).settled();
+    return Optional.of(
+            canFinish
+                ? progress.continuedBy("upgrade", "--finish").noting(ProgressReason.NO_WAY_BACK)
+                : progress.noting(ProgressReason.THROUGH_MONGOS))
+        .filter(_ -> !versions.isAt(versions.release()));
   }
 
   /** An admission webhook may give a pod's image another registry, or a digest. */

@@ -4,7 +4,6 @@ import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.CertificateRotation;
 import io.setkeeper.core.plan.OperationKind;
 import io.setkeeper.core.plan.OperationMarks;
-import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.engine.progress.ClusterChange;
 import io.setkeeper.engine.progress.OperationProgress;
@@ -13,7 +12,6 @@ import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.remote.cluster.ShardedCluster;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
@@ -39,10 +37,8 @@ public final class ClusterRotationProgress {
             ProgressReason.KEY_ROTATION.with(),
             change.parts(),
             pod -> hasBothKeys(pod) == hasBoth);
-    StepReason command = change.command("rotate key-file");
-    return hasBoth
-        ? Optional.of(progress.continuedBy(command))
-        : unfinished(progress, it -> it.continuedBy(command));
+    String command = "rotate key-file";
+    return hasBoth ? Optional.of(progress.continuedBy(command)) : unfinished(progress, command);
   }
 
   private static boolean hasBothKeys(JsonNode pod) {
@@ -65,7 +61,7 @@ public final class ClusterRotationProgress {
             ProgressReason.PASSWORD_ROTATION.with(),
             sets,
             pod -> Meta.annotation(pod, Annotations.PASSWORD_MARK).equals(mark)),
-        it -> it.continuedBy(change.command("rotate password")));
+        "rotate password");
   }
 
   /**
@@ -94,11 +90,11 @@ public final class ClusterRotationProgress {
 
   /** The last rollout gets no command: a moment later, that would begin the next rotation. */
   private static Optional<OperationProgress> unfinished(
-      OperationProgress progress, UnaryOperator<OperationProgress> withCommand) {
+      OperationProgress progress, String command) {
     List<OperationProgress.State> states =
         progress.steps().stream().map(OperationProgress.Step::state).toList();
     return states.contains(OperationProgress.State.LEFT)
-        ? Optional.of(withCommand.apply(progress))
+        ? Optional.of(progress.continuedBy(command))
         : Optional.of(progress).filter(_ -> states.contains(OperationProgress.State.CURRENT));
   }
 }
