@@ -6,6 +6,7 @@ import io.setkeeper.backup.disk.DiskSpace;
 import io.setkeeper.backup.mongod.CloneMongod;
 import io.setkeeper.backup.mongod.Fingerprint;
 import io.setkeeper.backup.mongod.IndexBuilds;
+import io.setkeeper.backup.mongod.ReplayMode;
 import io.setkeeper.backup.mongod.Restoration;
 import io.setkeeper.backup.mongod.Versions;
 import io.setkeeper.backup.oplog.LaterEntries;
@@ -218,7 +219,10 @@ record RestoreVerifier(
 
   private Fingerprint recover(Path files, OpTime at, LaterEntries later, boolean validates)
       throws InterruptedException {
-    Restoration restoration = new Restoration(program, files);
+    // A base backup that does not open is deleted, so it gets the mode of a restore's last attempt.
+    Restoration restoration =
+        new Restoration(
+            program, files, validates ? ReplayMode.SMALL_CACHE : ReplayMode.CONSERVATIVE);
     try (CloneMongod mongod = restoration.recover(at, later)) {
       try {
         if (!IndexBuilds.finish(mongod, INDEXED, restoration.supervision())) {

@@ -2,6 +2,7 @@ package io.setkeeper.backup.collection;
 
 import com.mongodb.client.MongoClient;
 import io.setkeeper.backup.mongod.CloneMongod;
+import io.setkeeper.backup.mongod.ReplayMode;
 import io.setkeeper.backup.mongod.Supervision;
 import io.setkeeper.backup.oplog.RestoreScope;
 import io.setkeeper.backup.restore.RestoreJob;
@@ -62,6 +63,7 @@ record RestoredData(
         .anyMatch(it -> !covers(it, selection))) {
       // The parts of a cluster may have run together, so none can be kept.
       parts.forEach(it -> checkpoint.delete(it.of()));
+      FileTree.delete(directory);
     }
     for (Part part : parts) {
       if (checkpoint.read(part.of()).isPresent()) {
@@ -83,12 +85,13 @@ record RestoredData(
             ClusterAddresses.VARIABLE,
             new ClusterAddresses(parts.getFirst().address(), shards).text());
       }
+      ReplayMode mode = ReplayMode.ofRestore(Files.exists(part.files()));
       for (Path stale : List.of(part.files(), work)) {
         FileTree.delete(stale);
         Files.createDirectories(stale);
       }
       new RestoreJob(new BackupSettings(variables), work, out)
-          .restoreAs(part.host(), new RestoreScope(Optional.of(selection)));
+          .restoreAs(part.host(), mode, new RestoreScope(Optional.of(selection)));
       String set = isSharded() ? part.set() : setName(part.files());
       checkpoint.write(
           part.of(),

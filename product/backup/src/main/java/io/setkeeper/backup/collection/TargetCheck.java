@@ -61,7 +61,15 @@ record TargetCheck(
       if (checkpoint.read(CollectionCopier.key(source, target)).isEmpty()) {
         live.find(target)
             .flatMap(it -> it.obstacleAsTarget(selection.onlyMissing()))
-            .ifPresent(it -> obstacles.add(orExclude(it, selection, source)));
+            .map(it -> orExclude(it, selection, source))
+            // The backup of a database may lack this collection.
+            .ifPresent(
+                selection.source().isWildcard()
+                    ? it ->
+                        out.accept(
+                            "Warning: the restore will stop if the backup has this collection: "
+                                + it)
+                    : obstacles::add);
       }
     }
     if (!obstacles.isEmpty()) {

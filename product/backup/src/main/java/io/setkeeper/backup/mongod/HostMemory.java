@@ -13,6 +13,8 @@ import org.bson.BsonInt32;
  * @param available the part of the total that programs can still get; 0 if it is unknown
  */
 record HostMemory(long limit, long total, long available) {
+  private static final long MOST_WITHOUT_LIMIT = 8192;
+
   static HostMemory of(CloneMongod mongod) {
     BsonDocument system =
         mongod.run("admin", new BsonDocument("hostInfo", new BsonInt32(1))).getDocument("system");
@@ -24,10 +26,10 @@ record HostMemory(long limit, long total, long available) {
 
   /**
    * What a restore may use. Running members and other restores may share the machine, so without a
-   * limit it takes only a quarter of the available memory.
+   * limit it takes at most a quarter of the available memory.
    */
   long spare() {
-    return limit < total ? Math.min(limit, available) : available / 4;
+    return limit < total ? Math.min(limit, available) : Math.min(available / 4, MOST_WITHOUT_LIMIT);
   }
 
   private static long readAvailable() {

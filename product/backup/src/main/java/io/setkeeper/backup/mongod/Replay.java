@@ -1,5 +1,7 @@
 package io.setkeeper.backup.mongod;
 
+import com.mongodb.MongoException;
+import io.setkeeper.backup.oplog.Entries;
 import io.setkeeper.backup.task.AbortedException;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.repository.BackupFailure;
@@ -8,10 +10,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.bson.BsonDocument;
+import org.bson.BsonInt32;
 
 /**
  * The start at which mongod applies the oplog in the files. If a write is too large for the cache,
- * it begins again with a larger one. That is safe: a replay that was killed is repeated from the
+ * it begins again with a larger one. That is safe: a replay that was killed continues from its last
  * checkpoint, with the same result (measured).
  *
  * @param original the config in the base backup
@@ -91,6 +94,10 @@ record Replay(
       if (!member.log().reached(last)) {
         throw new BackupFailure("mongod did not apply the oplog up to " + last.words());
       }
+      if (role == Role.PRIMARY) {
+        // Only then does a shutdown save the replay in a stable checkpoint.
+        member.await(() -> hasCommittedTheReplay(member));
+      }
       succeeded = true;
       return Optional.of(member);
     } catch (BackupFailure e) {
@@ -99,6 +106,19 @@ record Replay(
       if (!succeeded) {
         member.close();
       }
+    }
+  }
+
+  private boolean hasCommittedTheReplay(CloneMongod primary) {
+    try {
+      BsonDocument times =
+          primary
+              .run("admin", new BsonDocument("replSetGetStatus", new BsonInt32(1)))
+              .getDocument("optimes");
+      return times.get("readConcernMajorityOpTime") instanceof BsonDocument committed
+          && committed.getTimestamp("ts").compareTo(Entries.timestamp(last)) > 0;
+    } catch (MongoException notYet) {
+      return false;
     }
   }
 }

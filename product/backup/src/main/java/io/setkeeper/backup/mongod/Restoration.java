@@ -33,8 +33,8 @@ public record Restoration(
   private static final String CONFIGS = "system.replset";
 
   /** The recovery of a restore test, whose progress goes to the log. */
-  public Restoration(Path program, Path files) {
-    this(program, files, Supervision.logging(), ReplayMode.SMALL_CACHE, RestoreScope.ALL);
+  public Restoration(Path program, Path files, ReplayMode mode) {
+    this(program, files, Supervision.logging(), mode, RestoreScope.ALL);
   }
 
   /**

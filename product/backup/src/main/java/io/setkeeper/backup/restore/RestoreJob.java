@@ -2,6 +2,7 @@ package io.setkeeper.backup.restore;
 
 import com.mongodb.MongoException;
 import io.setkeeper.backup.mongod.InitialSyncNeeded;
+import io.setkeeper.backup.mongod.ReplayMode;
 import io.setkeeper.backup.oplog.RestoreScope;
 import io.setkeeper.backup.task.AbortedException;
 import io.setkeeper.backup.task.FailureReason;
@@ -53,9 +54,9 @@ public record RestoreJob(BackupSettings settings, Path work, Consumer<String> ou
   }
 
   /** Restores into the empty data directory, as the only member of a new replica set. */
-  public void restoreAs(HostPort host, RestoreScope scope)
+  public void restoreAs(HostPort host, ReplayMode mode, RestoreScope scope)
       throws IOException, InterruptedException {
-    new VolumeRestore(settings, RestoredMembers.only(settings, host), scope, work, out).run();
+    new VolumeRestore(settings, RestoredMembers.only(settings, host), mode, scope, work, out).run();
   }
 
   private void restoreFirst(RestoredMembers members, RestoredVolume volume)
@@ -107,9 +108,10 @@ public record RestoreJob(BackupSettings settings, Path work, Consumer<String> ou
   /** Leaves no files after a failure. They are incomplete, or have another cluster's addresses. */
   private void fill(RestoredMembers members, RestoredVolume volume)
       throws IOException, InterruptedException {
+    ReplayMode mode = ReplayMode.ofRestore(volume.isUnfinished());
     volume.begin();
     try {
-      new VolumeRestore(settings, members, RestoreScope.ALL, work, out).run();
+      new VolumeRestore(settings, members, mode, RestoreScope.ALL, work, out).run();
     } catch (BackupFailure | InitialSyncNeeded e) {
       volume.clear();
       throw e;

@@ -42,6 +42,7 @@ import java.util.function.Consumer;
 record VolumeRestore(
     BackupSettings settings,
     RestoredMembers members,
+    ReplayMode firstMode,
     RestoreScope scope,
     Path work,
     Consumer<String> out) {
@@ -59,7 +60,8 @@ record VolumeRestore(
     Backups backups = repository.list();
     if (LatestTime.isWanted(settings, backups.windows())) {
       LatestTime.whichSet(settings, backups, text).ifPresent(out);
-      new VolumeRestore(LatestTime.in(settings, backups.windows()), members, scope, work, out)
+      new VolumeRestore(
+              LatestTime.in(settings, backups.windows()), members, firstMode, scope, work, out)
           .run();
       return;
     }
@@ -106,7 +108,7 @@ record VolumeRestore(
       throws IOException, InterruptedException {
     out.accept("Applying the oplog up to " + text.words(settings.restoreTo()));
     try {
-      watched(() -> replay(fetched, ReplayMode.FAST, scope));
+      watched(() -> replay(fetched, firstMode, scope));
     } catch (BackupFailure e) {
       if (!(e.getCause() instanceof ReplayFailure) || !mayOlderCopyHelp(e)) {
         throw e;

@@ -246,9 +246,10 @@ class CollectionCopierIT {
         live,
         "{create: 'events', capped: true, size: 4096}",
         "{create: 'metrics', timeseries: {timeField: 't'}}");
-    assertThatThrownBy(() -> checkTargets(live))
-        .hasMessageContainingAll(
-            "events is capped", "metrics is a time series", "--exclude " + past + ".events");
+    log.clear();
+    checkTargets(live);
+    assertThat(String.join("\n", log))
+        .contains("events is capped", "metrics is a time series", "--exclude " + past + ".events");
     assertThatThrownBy(() -> checkTargets("Live" + tests)).hasMessageContaining("only in case");
   }
 

@@ -25,6 +25,8 @@ class CacheSizeTest {
         .isEqualTo(1792);
     assertThat(CacheSize.within(new HostMemory(32_000, 32_000, 20_000).spare()).megabytes())
         .isEqualTo(2244);
+    assertThat(CacheSize.within(new HostMemory(256_000, 256_000, 200_000).spare()).megabytes())
+        .isEqualTo(3840);
   }
 
   @Test

@@ -304,7 +304,8 @@ class ClusterRestoreIT {
   }
 
   private CloneMongod recovered(BareServer set) throws InterruptedException {
-    return new Restoration(Need.MONGOD.program(), directory.resolve("copy-" + set.name()))
+    return new Restoration(
+            Need.MONGOD.program(), directory.resolve("copy-" + set.name()), ReplayMode.SMALL_CACHE)
         .recover(
             copyOf(set),
             new ArchivedOplog(

@@ -16,6 +16,7 @@ import io.setkeeper.repository.collection.CollectionSelection;
 import io.setkeeper.repository.history.BaseBackup;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -45,6 +46,7 @@ class ReplayIT {
   private final List<String> said = new ArrayList<>();
   @TempDir private Path directory = Path.of("");
   @AutoClose private BackedUpMongod set;
+  private Path program = Need.MONGOD.program();
 
   @BeforeEach
   void start() throws Exception {
@@ -111,6 +113,9 @@ class ReplayIT {
   void aWriteThatIsTooLargeForTheFirstCacheIsRestoredWithALargerOne() throws Exception {
     var _ = orders().createIndex(Indexes.ascending("a"));
     OpTime base = set.copyTo(directory.resolve("base"));
+    // The second attempt begins at a checkpoint that the first one has made during the replay.
+    program = withScript("set -- \"$@\" --syncdelay=1");
+    orders().insertMany(IntStream.range(0, 12_000).mapToObj(it -> new Document("a", it)).toList());
     orders().insertOne(new Document("a", IntStream.range(0, 250_000).boxed().toList()));
 
     assertThat(restore(base, ReplayMode.SMALL_CACHE, RestoreScope.ALL))
@@ -124,16 +129,7 @@ class ReplayIT {
     BaseBackup base = set.saveCopy();
     OpTime written = set.insert("shop", "orders", "{_id: 'one'}");
     set.archive(base.at(), written);
-    Path failing =
-        Files.writeString(
-            directory.resolve("mongod"),
-            """
-        #!/bin/sh
-        case "$*" in *startupRecoveryForRestore*) exit 14 ;; esac
-        exec '%s' "$@"
-        """
-                .formatted(Need.MONGOD.program()));
-    assertThat(failing.toFile().setExecutable(true)).isTrue();
+    Path failing = withScript("case \"$*\" in *startupRecoveryForRestore*) exit 14 ;; esac");
 
     set.restore(
         written, directory.resolve("volume"), Map.of(BackupSettings.PROGRAM, failing.toString()));
@@ -158,11 +154,21 @@ class ReplayIT {
           return Entries.position(entries.getLast());
         };
     Restoration restoration =
-        new Restoration(Need.MONGOD.program(), files, Supervision.telling(said::add), mode, scope);
+        new Restoration(program, files, Supervision.telling(said::add), mode, scope);
     try (CloneMongod restored = restoration.recover(base, later)) {
       restoration.validate(restored);
       return Fingerprint.of(restored.client());
     }
+  }
+
+  /** A mongod that runs a line of shell code first. */
+  private Path withScript(String line) throws IOException {
+    Path script =
+        Files.write(
+            directory.resolve("mongod"),
+            List.of("#!/bin/sh", line, "exec '%s' \"$@\"".formatted(Need.MONGOD.program())));
+    assertThat(script.toFile().setExecutable(true)).isTrue();
+    return script;
   }
 
   private static RestoreScope only(String collection) {

@@ -89,7 +89,7 @@ class ShardIT {
       OpTime at = set.copyTo(files);
 
       try (CloneMongod restoreTest =
-          new Restoration(Need.MONGOD.program(), files)
+          new Restoration(Need.MONGOD.program(), files, ReplayMode.SMALL_CACHE)
               .recover(at, new ArchivedOplog(List.of(), Limit.at(at)))) {
         assertThat(Fingerprint.of(restoreTest.client()).collections()).containsKey("shop.orders");
         restoreTest.stop();

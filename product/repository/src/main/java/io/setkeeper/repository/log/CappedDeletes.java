@@ -28,9 +28,13 @@ final class CappedDeletes {
 
   private final Map<String, Tally> collections = new HashMap<>();
 
-  /** Notes that a collection is capped. */
-  void add(String namespace) {
-    collections.putIfAbsent(namespace, new Tally());
+  /** Notes whether a collection is capped. */
+  void mark(String namespace, boolean isCapped) {
+    if (isCapped) {
+      collections.putIfAbsent(namespace, new Tally());
+    } else {
+      collections.remove(namespace);
+    }
   }
 
   void insert(RawEntry operation, RawEntry entry, long now) {

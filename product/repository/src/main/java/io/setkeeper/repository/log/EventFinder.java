@@ -52,7 +52,7 @@ final class EventFinder {
   EventFinder(long minimum, Set<String> capped, Consumer<OplogEvent> out) {
     this.writes = new WriteCounter(minimum, held::add);
     this.out = out;
-    capped.forEach(writes::capped);
+    capped.forEach(it -> writes.capped(it, true));
   }
 
   /** Reads the next entry. */
@@ -134,8 +134,8 @@ final class EventFinder {
     long count = Math.max(0, more.getNumber("numRecords", new BsonInt64(0)).longValue());
     String name = command.getFirstKey();
     String namespace = database + "." + text(command, name);
-    if (name.equals("create") && BsonBoolean.TRUE.equals(command.get("capped"))) {
-      writes.capped(namespace);
+    if (name.equals("create")) {
+      writes.capped(namespace, BsonBoolean.TRUE.equals(command.get("capped")));
     }
     switch (name) {
       case "drop" -> drop(namespace, count, origin);

@@ -69,9 +69,9 @@ final class WriteCounter {
     this.out = out;
   }
 
-  /** Notes that a collection is capped. */
-  void capped(String namespace) {
-    capped.add(namespace);
+  /** Notes whether a collection is capped. */
+  void capped(String namespace, boolean isCapped) {
+    capped.mark(namespace, isCapped);
   }
 
   /** Notes an insert, which can explain other writes. */

@@ -201,6 +201,19 @@ class EventFinderTest {
     assertThat(events).hasSize(2).allMatch(it -> it.detail().equals(OplogEvent.CAPPED));
   }
 
+  @Test
+  void deletesAreNotRoutineInACollectionThatReplacedACappedOne() {
+    write(command("create: 'orders', capped: true"));
+    write(command("create: 'orders'"));
+    for (int i = 0; i < 200; i++) {
+      write("op: 'i', ns: 'shop.orders', o: {_id: 1}");
+      write(DELETE);
+    }
+
+    assertThat(found()).hasSize(1);
+    assertThat(events).noneMatch(it -> it.detail().equals(OplogEvent.CAPPED));
+  }
+
   private static String bucket(char operation, int version) {
     return "op: '%s', ns: 'shop.system.buckets.prices', o: {_id: 1, control: {version: %d}}"
         .formatted(operation, version);

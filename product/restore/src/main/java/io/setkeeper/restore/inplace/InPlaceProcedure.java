@@ -324,7 +324,9 @@ public final class InPlaceProcedure implements Procedure<Optional<InPlaceState>>
             .or(
                 () ->
                     Optional.of(client.missingReferences(seen))
-                        .filter(it -> !it.isEmpty())
+                        // A CSI driver may create a Secret only when a pod starts, which can need
+                        // --back.
+                        .filter(it -> !it.isEmpty() && goal() != Side.PREVIOUS)
                         .map(InPlaceReason.MISSING_OBJECTS::with));
     if (obstacle.isPresent()) {
       throw unhealthy(obstacle.get());
