@@ -5,6 +5,7 @@ import io.setkeeper.core.loop.Reconciliation;
 import io.setkeeper.keeper.loop.ControlLoop;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.backup.BaseBackupProgress;
+import io.setkeeper.mongodb.backup.Integrity;
 import io.setkeeper.mongodb.backup.RestoreTestResult;
 import io.setkeeper.mongodb.backup.Window;
 import java.time.Duration;
@@ -99,6 +100,12 @@ final class BackupEvents implements ControlLoop.Listener {
           warn("backup-proof-failed", it.restoreTest().flatMap(BackupEvents::failure), now);
           warn("backup-snapshot-failed", withoutSnapshot(it), now);
           warn("backup-maintenance-failed", maintenance(it), now);
+          warn(
+              "backup-damaged",
+              it.integrity()
+                  .flatMap(Integrity::damage)
+                  .map(damage -> "The backup repository is damaged: " + damage.text()),
+              now);
           reportLock(it, now);
           warn("backup-missing", missing(it, now), now);
           warn("backup-archive-stopped", stopped(it, now), now);

@@ -12,13 +12,14 @@ import io.setkeeper.keeper.http.EndpointResponse;
 import io.setkeeper.keeper.http.Endpoints;
 import io.setkeeper.keeper.loop.ControlLoop;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The answers to this pod's backup process about the members: {@link SidecarPaths#FOREIGN_MEMBERS}
- * and {@link SidecarPaths#STALLED_MEMBERS}.
+ * The answers to this pod's backup process about the members: {@link SidecarPaths#FOREIGN_MEMBERS},
+ * {@link SidecarPaths#MEMBERS_PER_NODE} and {@link SidecarPaths#STALLED_MEMBERS}.
  */
 final class ForeignMemberRequests implements Endpoints.Receiver, ControlLoop.Listener {
   private volatile Optional<Snapshot> latest = Optional.empty();
@@ -51,6 +52,18 @@ final class ForeignMemberRequests implements Endpoints.Receiver, ControlLoop.Lis
                 .map(it -> it.host().toString())
                 .collect(Collectors.joining("\n"))
             : "");
+  }
+
+  /** The largest number of pods on one node. */
+  EndpointResponse perNode() {
+    List<String> nodes =
+        latest.stream()
+            .flatMap(it -> it.pods().stream())
+            .flatMap(it -> it.placement().node().stream())
+            .toList();
+    return EndpointResponse.ok(
+        Integer.toString(
+            nodes.stream().mapToInt(it -> Collections.frequency(nodes, it)).max().orElse(1)));
   }
 
   /** Empty while the config names this pod in an unknown way, as it may then name the others. */

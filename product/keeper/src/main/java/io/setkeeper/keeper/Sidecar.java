@@ -164,6 +164,7 @@ final class Sidecar {
             entry(SidecarPaths.COPY_ORDER, copyOrder),
             entry(SidecarPaths.FOREIGN_MEMBERS, foreignMembers),
             entry(SidecarPaths.STALLED_MEMBERS, _ -> foreignMembers.stalled()),
+            entry(SidecarPaths.MEMBERS_PER_NODE, _ -> foreignMembers.perNode()),
             entry(RestartProbe.PATH, restarts),
             entry(
                 ConnectedClient.PATH,

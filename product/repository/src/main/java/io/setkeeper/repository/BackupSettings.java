@@ -7,6 +7,7 @@ import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.mongodb.settings.AccessSettings;
 import io.setkeeper.mongodb.settings.UnusableSettings;
 import io.setkeeper.repository.history.Limit;
+import io.setkeeper.repository.history.RecoveryTarget;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,6 +38,11 @@ public record BackupSettings(Map<String, String> environment) {
 
   /** The time between two base backups, such as {@code 24h}. */
   public static final String EVERY = "SETKEEPER_BACKUP_EVERY";
+
+  /**
+   * The target for the recovery time: a period such as {@code 30m}, {@code auto} or {@code none}.
+   */
+  public static final String RECOVERY_TIME = "SETKEEPER_BACKUP_RECOVERY_TIME";
 
   /** The VolumeSnapshotClass. Without it, the files are copied. */
   public static final String SNAPSHOT_CLASS = "SETKEEPER_BACKUP_SNAPSHOT_CLASS";
@@ -164,6 +170,20 @@ public record BackupSettings(Map<String, String> environment) {
     } catch (IllegalArgumentException e) {
       throw new BackupFailure(Retention.VARIABLE + ": " + e.getMessage(), e);
     }
+  }
+
+  public RecoveryTarget recoveryTarget() {
+    String text = value(RECOVERY_TIME, "auto");
+    if (!text.matches("auto|none|([1-9][0-9]{0,3}h)?([1-9][0-9]{0,3}m)?")) {
+      throw new BackupFailure(
+          "%s=%s is invalid: use a period such as 30m or 2h, auto, or none"
+              .formatted(RECOVERY_TIME, text));
+    }
+    return switch (text) {
+      case "auto" -> new RecoveryTarget.Automatic();
+      case "none" -> new RecoveryTarget.Disabled();
+      default -> new RecoveryTarget.Fixed(period(text));
+    };
   }
 
   /** Parses a period, such as {@code 24h} or {@code PT24H}. */

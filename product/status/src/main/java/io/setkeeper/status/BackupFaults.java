@@ -6,9 +6,13 @@ import io.setkeeper.core.state.MongodContainer;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.mongodb.backup.BackupReport;
+import io.setkeeper.mongodb.backup.Integrity;
+import io.setkeeper.mongodb.backup.RecoveryTime;
 import io.setkeeper.mongodb.backup.RestoreTestResult;
+import io.setkeeper.repository.BackupSettings;
 import io.setkeeper.repository.report.ReportText;
 import io.setkeeper.status.problem.StatusCode;
+import io.setkeeper.system.DurationText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -64,6 +68,14 @@ public record BackupFaults(BackupReport report, List<Pod> pods, Instant now) {
           StatusCode.BACKUP_MISSING.warning(
               "there is no backup, and no backup container reports any progress", retry));
     }
+    report
+        .integrity()
+        .flatMap(Integrity::damage)
+        .ifPresent(it -> all.add(damaged("the backup repository", it, backupNow)));
+    report
+        .recovery()
+        .flatMap(it -> it.missedTarget().map(target -> tooSlow(it, target, backupNow)))
+        .ifPresent(all::add);
     for (String fault : report.maintenanceFaults()) {
       all.add(
           StatusCode.REPOSITORY_MAINTENANCE_FAILED.warning(
@@ -74,6 +86,40 @@ public record BackupFaults(BackupReport report, List<Pod> pods, Instant now) {
       all.add(StatusCode.BACKUP_POSTPONED.warning(trouble, "The backup is retried automatically."));
     }
     return List.copyOf(all);
+  }
+
+  private static Diagnostic damaged(String repository, Integrity.Damage damage, String backupNow) {
+    return StatusCode.BACKUP_DAMAGED.warning(
+        repository + " is damaged: " + damage.text(),
+        "Repair it (docs/operate/troubleshooting.md#the-repository-is-damaged). Then take a base backup, which also repeats the check: "
+            + backupNow);
+  }
+
+  private Diagnostic tooSlow(RecoveryTime time, Duration target, String backupNow) {
+    String missed =
+        "a restore would take about %s, but the target is %s: "
+            .formatted(DurationText.rounded(time.estimate()), DurationText.rounded(target));
+    String raise =
+        "Raise " + BackupSettings.RECOVERY_TIME + " (the chart's backup.recoveryTime), or ";
+    if (time.withoutOplog().compareTo(target) >= 0) {
+      return StatusCode.RECOVERY_TIME_EXCEEDED.warning(
+          missed + "the base backup alone takes " + DurationText.rounded(time.withoutOplog()),
+          raise + "use faster storage or more shards.");
+    }
+    return StatusCode.RECOVERY_TIME_EXCEEDED.warning(
+        missed
+            + "replaying the oplog takes %s, and %s"
+                .formatted(DurationText.rounded(time.replay()), whyNoBackup()),
+        raise + "take base backups more often. To take one now: " + backupNow);
+  }
+
+  private String whyNoBackup() {
+    if (!report.progress().step().isEmpty()) {
+      return "a base backup or its restore test is still running";
+    }
+    return report.trouble().isEmpty()
+        ? "additional base backups are taken at most once an hour, and only if they save a tenth of the time"
+        : "no new base backup can be taken";
   }
 
   private boolean isSilent() {

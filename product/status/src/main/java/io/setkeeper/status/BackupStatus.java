@@ -6,6 +6,7 @@ import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.repository.report.ReportText;
 import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -28,9 +29,17 @@ public record BackupStatus(
     this(report, sentence, false, List.of());
   }
 
-  /** The sentence, and what a restore needs that no restore test shows. */
+  /**
+   * The sentence, the recovery time, the integrity check, and what a restore needs that no restore
+   * test shows.
+   */
   public List<String> lines() {
-    return needsAccount ? List.of(sentence, NEEDS_ACCOUNT) : List.of(sentence);
+    List<String> lines = new ArrayList<>(List.of(sentence));
+    lines.addAll(ReportText.assurances(report));
+    if (needsAccount) {
+      lines.add(NEEDS_ACCOUNT);
+    }
+    return List.copyOf(lines);
   }
 
   /**

@@ -58,6 +58,11 @@ public final class ClusterJson {
                     "backup",
                     StatusJson.restorable(
                         it.windows().reversed().stream().findFirst(), it.restoreTest())));
+    status
+        .recovery()
+        .filter(_ -> json.has("backup"))
+        .ifPresent(
+            it -> json.withObjectProperty("backup").set("recovery", StatusJson.recovery(it)));
     json.putArray("sets").addAll(status.sets().stream().map(ClusterJson::set).toList());
     return json;
   }

@@ -4,6 +4,7 @@ import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.core.sharding.ClusterSnapshot;
 import io.setkeeper.core.users.UserStatus;
+import io.setkeeper.mongodb.backup.RecoveryTime;
 import io.setkeeper.mongodb.backup.Topology;
 import io.setkeeper.remote.cluster.ShardedCluster;
 import io.setkeeper.repository.report.ReportText;
@@ -14,8 +15,10 @@ import io.setkeeper.status.risk.MissingSafeguards;
 import io.setkeeper.status.vitals.CertificateStatus;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -212,8 +215,28 @@ public record ClusterStatus(
             : ": its config servers have no backups.";
     return Optional.of(
         backups
-            .map(it -> it.sentence(new ReportText(at, zone)))
+            .map(it -> it.sentence(new ReportText(at, zone)) + assurances())
             .orElse("The cluster %s can't be restored%s".formatted(cluster().name(), lack)));
+  }
+
+  /** The estimate of the replica set whose restore takes longest; empty unless all have one. */
+  public Optional<RecoveryTime> recovery() {
+    List<RecoveryTime> all =
+        needed()
+            .flatMap(it -> it.status().backup().stream())
+            .flatMap(it -> it.report().recovery().stream())
+            .toList();
+    return all.stream()
+        .max(Comparator.comparing(RecoveryTime::estimate))
+        .filter(_ -> all.size() == needed().count());
+  }
+
+  /** The config servers check the repository for all sets. */
+  private String assurances() {
+    return config().flatMap(it -> it.status().backup()).stream()
+        .flatMap(it -> ReportText.assurances(it.report().withRecovery(recovery())).stream())
+        .map(" "::concat)
+        .collect(Collectors.joining());
   }
 
   private boolean hasSetWithoutPods() {

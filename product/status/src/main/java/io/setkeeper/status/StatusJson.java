@@ -3,10 +3,15 @@ package io.setkeeper.status;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.backup.EarlierSet;
+import io.setkeeper.mongodb.backup.Integrity;
+import io.setkeeper.mongodb.backup.RecoveryTime;
 import io.setkeeper.mongodb.backup.RestoreTestResult;
 import io.setkeeper.mongodb.backup.Window;
 import io.setkeeper.status.problem.Problems;
 import io.setkeeper.status.risk.MissingSafeguards;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -74,6 +79,8 @@ public final class StatusJson {
     json.put("trouble", report.trouble());
     json.put("step", report.progress().step());
     json.put("snapshotFault", report.snapshotFault());
+    report.recovery().ifPresent(it -> json.set("recovery", recovery(it)));
+    report.integrity().ifPresent(it -> json.set("integrity", integrity(it, report.at())));
     var earlier = json.putArray("earlier");
     for (EarlierSet set : report.earlier()) {
       earlier
@@ -83,5 +90,32 @@ public final class StatusJson {
           .put("to", set.seconds().to());
     }
     json.putArray("warnings").addAll(backup.warnings().stream().map(Problems::json).toList());
+  }
+
+  /** The estimated duration of a restore. */
+  public static ObjectNode recovery(RecoveryTime time) {
+    return Json.object()
+        .put("seconds", time.estimate().toSeconds())
+        .put("replaySeconds", time.replay().toSeconds())
+        .put("targetSeconds", time.target().map(Duration::toSeconds).orElse(null))
+        .put("measured", time.isMeasured());
+  }
+
+  private static ObjectNode integrity(Integrity state, Instant at) {
+    ObjectNode json =
+        Json.object()
+            .put("checked", state.checked().map(Instant::getEpochSecond).orElse(null))
+            .put("percent", state.percent(at))
+            .put("damage", state.damage().map(Integrity.Damage::text).orElse(null));
+    var affected = json.putArray("affected");
+    for (Integrity.Affected each :
+        state.damage().flatMap(Integrity.Damage::affected).orElse(List.of())) {
+      affected
+          .addObject()
+          .put("of", each.of())
+          .put("from", each.times().from())
+          .put("to", each.times().to());
+    }
+    return json;
   }
 }

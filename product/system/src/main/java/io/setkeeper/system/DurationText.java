@@ -16,6 +16,17 @@ public final class DurationText {
     return (minutes > 0 ? minutes + " min " : "") + time.toSecondsPart() + " s";
   }
 
+  /** Formats an estimate: {@code 90 s}, {@code 12 min}, {@code 1 h}, {@code 3 h 20 min}. */
+  public static String rounded(Duration time) {
+    if (time.toMinutes() < 2) {
+      return time.toSeconds() + " s";
+    }
+    Duration near = time.plusSeconds(30);
+    return ((near.toHours() > 0 ? near.toHours() + " h " : "")
+            + (near.toMinutesPart() > 0 ? near.toMinutesPart() + " min" : ""))
+        .strip();
+  }
+
   /**
    * Formats an age as kubectl does in a table, coarser as it grows: {@code 5s}, {@code 2m30s},
    * {@code 15m}, {@code 3h20m}, {@code 20h}, {@code 2d3h}, {@code 400d}.

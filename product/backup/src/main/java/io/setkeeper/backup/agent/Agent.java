@@ -99,6 +99,7 @@ public record Agent(BackupSettings settings, Path work) {
       ForeignMembers foreign = new ForeignMembers(settings);
       Role role = new Role(mongods, settings.mongod(), foreign);
       BackupCatalog catalog = new BackupCatalog(reports, Optional.of(settings.keep().period()));
+      catalog.hasTarget(settings.recoveryTarget());
       OplogSource source =
           new OplogSource(
               mongod,
@@ -140,6 +141,11 @@ public record Agent(BackupSettings settings, Path work) {
         TopologyWriter topology =
             new TopologyWriter(settings, mongod, repository, catalog, work.resolve("topology"));
         threads.add(start("topology", () -> topology.run(archiver::active)));
+        IntegrityTask integrity =
+            new IntegrityTask(
+                repository, catalog, BackupCatalog.Maintenance.INTEGRITY, catalog::hasIntegrity);
+        threads.add(
+            start("integrity", () -> integrity.run(() -> archiver.active().isPresent(), mongod)));
         threads.add(start("sweep", snapshots::sweep));
         new CountDownLatch(1).await();
       } finally {

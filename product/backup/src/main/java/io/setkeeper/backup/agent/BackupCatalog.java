@@ -2,11 +2,15 @@ package io.setkeeper.backup.agent;
 
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.backup.BaseBackupProgress;
+import io.setkeeper.mongodb.backup.Integrity;
+import io.setkeeper.mongodb.backup.RecoveryTime;
 import io.setkeeper.mongodb.backup.Topology;
 import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.repository.history.Backups;
 import io.setkeeper.repository.history.BaseBackup;
 import io.setkeeper.repository.history.OplogSegment;
+import io.setkeeper.repository.history.RecoveryEstimate;
+import io.setkeeper.repository.history.RecoveryTarget;
 import io.setkeeper.repository.history.Verification;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,6 +33,7 @@ final class BackupCatalog {
   enum Maintenance {
     RETENTION("old backups can't be deleted: "),
     PRUNE("the space of deleted backups can't be freed: "),
+    INTEGRITY("the repository's integrity can't be checked: "),
     TOPOLOGY("the list of the cluster's shards is not up to date: ");
 
     private final String effect;
@@ -49,6 +54,10 @@ final class BackupCatalog {
   private String snapshotFault = "";
   private BaseBackupProgress progress = BaseBackupProgress.NONE;
   private Optional<Topology> topology = Optional.empty();
+  private Optional<Integrity> integrity = Optional.empty();
+  private RecoveryTarget target = new RecoveryTarget.Disabled();
+  private int membersPerNode = 1;
+  private long fulfilledRequests;
   private boolean onDuty;
 
   /**
@@ -173,6 +182,39 @@ final class BackupCatalog {
     report();
   }
 
+  synchronized void hasIntegrity(Integrity now) {
+    integrity = Optional.of(now);
+    report();
+  }
+
+  /** Sets the recovery time target of the following reports. */
+  synchronized void hasTarget(RecoveryTarget now) {
+    target = now;
+  }
+
+  /** Sets the most members that share a node, for the estimate in the following reports. */
+  synchronized void hasMembersPerNode(int now) {
+    membersPerNode = now;
+  }
+
+  synchronized Optional<RecoveryTime> recovery() {
+    return current.flatMap(set -> RecoveryEstimate.ofSet(backups, set, membersPerNode, target));
+  }
+
+  /** Notes that a base backup that a user requested is complete. */
+  synchronized void fulfilledRequest() {
+    fulfilledRequests++;
+  }
+
+  synchronized long fulfilledRequests() {
+    return fulfilledRequests;
+  }
+
+  /** Whether no base backup is in progress. */
+  synchronized boolean isIdle() {
+    return progress.step().isEmpty();
+  }
+
   /** Notes how far the present base backup has come. */
   synchronized void hasProgress(UnaryOperator<BaseBackupProgress> change) {
     progress = change.apply(progress);
@@ -208,6 +250,8 @@ final class BackupCatalog {
         period,
         progress,
         topology,
-        List.copyOf(maintenanceFaults.values()));
+        List.copyOf(maintenanceFaults.values()),
+        recovery(),
+        integrity);
   }
 }

@@ -14,6 +14,7 @@ import io.setkeeper.mongodb.backup.SidecarPaths;
 import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.repository.BackupSettings;
 import io.setkeeper.repository.history.Backups;
+import io.setkeeper.repository.history.BaseBackup;
 import io.setkeeper.repository.history.DueBackup;
 import io.setkeeper.repository.history.Schedule;
 import io.setkeeper.repository.restic.Repository;
@@ -115,6 +116,13 @@ final class BaseBackupScheduler {
       if (set.isEmpty()) {
         continue;
       }
+      settings
+          .sidecar()
+          .flatMap(it -> ask(new SidecarClient(it), SidecarPaths.MEMBERS_PER_NODE))
+          .map(String::strip)
+          .filter(it -> it.matches("[1-9][0-9]?"))
+          .map(Integer::valueOf)
+          .ifPresent(catalog::hasMembersPerNode);
       Optional<Instant> order = dueOrder(set.get());
       if (Instant.now().isBefore(pausedUntil) && order.filter(tried::isBefore).isEmpty()) {
         if (reported.isEmpty()) {
@@ -172,7 +180,8 @@ final class BaseBackupScheduler {
             .or(
                 () ->
                     Versions.features(mongod)
-                        .flatMap(it -> DueBackup.afterUpgrade(backups, set, it)));
+                        .flatMap(it -> DueBackup.afterUpgrade(backups, set, it)))
+            .or(() -> backups.newest(set).flatMap(it -> forRecoveryTime(it, now)));
     if (why.isEmpty()) {
       why = growth.why(backups, set, now);
     }
@@ -183,7 +192,12 @@ final class BaseBackupScheduler {
       catalog.hasStep("Deleting old backups");
       retention.afterCopy(set, now);
       catalog.hasProgress(it -> it.withStep("").withFailure(Optional.empty()));
+      order.ifPresent(_ -> catalog.fulfilledRequest());
     }
+  }
+
+  private Optional<String> forRecoveryTime(BaseBackup newest, Instant now) {
+    return catalog.recovery().flatMap(it -> DueBackup.forRecoveryTime(it, newest, now));
   }
 
   private void copy(String set, String why) throws InterruptedException {
@@ -226,6 +240,16 @@ final class BaseBackupScheduler {
         .runCommand(new BsonDocument(command, new BsonInt32(1)), BsonDocument.class);
   }
 
+  private static Optional<String> ask(SidecarClient sidecar, String path) {
+    try {
+      return Optional.of(sidecar.post(path, ""))
+          .filter(SidecarClient.Answer::isOk)
+          .map(SidecarClient.Answer::text);
+    } catch (IOException loggedByTheReporter) {
+      return Optional.empty();
+    }
+  }
+
   /** The reader of the StatefulSet's {@link BackupRequest}. Used by one thread. */
   private static final class BackupRequests {
 
@@ -243,7 +267,7 @@ final class BaseBackupScheduler {
      * The requested time; empty without a request. While the sidecar is silent, the last one holds.
      */
     Optional<Instant> get() {
-      String now = sidecar.flatMap(BackupRequests::ask).orElse(text);
+      String now = sidecar.flatMap(it -> ask(it, SidecarPaths.COPY_ORDER)).orElse(text);
       Optional<Instant> order = BackupRequest.parse(now);
       if (order.isEmpty() && !now.isEmpty() && !now.equals(text)) {
         LOG.warn(
@@ -252,16 +276,6 @@ final class BaseBackupScheduler {
       }
       text = now;
       return order;
-    }
-
-    private static Optional<String> ask(SidecarClient sidecar) {
-      try {
-        return Optional.of(sidecar.post(SidecarPaths.COPY_ORDER, ""))
-            .filter(SidecarClient.Answer::isOk)
-            .map(SidecarClient.Answer::text);
-      } catch (IOException loggedByTheReporter) {
-        return Optional.empty();
-      }
     }
   }
 }

@@ -120,7 +120,7 @@ record RestoreVerifier(
   /** Saves the result, so that it is known after the end of this process, too. */
   private void note(String set, RestoreTestResult result) throws InterruptedException {
     try {
-      catalog.add(repository.save(set, result));
+      catalog.add(repository.save(set, result, catalog.backups().rates()));
     } catch (BackupFailure e) {
       LOG.warn("The result of the restore test can't be saved: {}", e.getMessage());
       catalog.add(new Verification("", set, result));

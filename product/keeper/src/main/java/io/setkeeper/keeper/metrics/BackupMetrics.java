@@ -4,6 +4,10 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
 import io.setkeeper.mongodb.backup.BackupReport;
+import io.setkeeper.mongodb.backup.Integrity;
+import io.setkeeper.mongodb.backup.RecoveryTime;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -64,8 +68,32 @@ public final class BackupMetrics {
         registry,
         "maintenance.failed",
         "",
-        "1 if old backups can't be deleted, or the list of shards can't be saved",
+        "1 if old backups can't be deleted or checked, or the list of shards can't be saved",
         report -> Optional.of(report.maintenanceFaults().isEmpty() ? 0L : 1L));
+    add(
+        registry,
+        "recovery.estimate",
+        SECONDS,
+        "Estimated duration of a restore to the latest archived time",
+        report -> report.recovery().map(it -> it.estimate().toSeconds()));
+    add(
+        registry,
+        "recovery.target",
+        SECONDS,
+        "The recovery time target",
+        report -> report.recovery().flatMap(RecoveryTime::target).map(Duration::toSeconds));
+    add(
+        registry,
+        "integrity.timestamp",
+        SECONDS,
+        "When the repository's integrity was last checked, as a Unix timestamp",
+        report -> report.integrity().flatMap(Integrity::checked).map(Instant::getEpochSecond));
+    add(
+        registry,
+        "damaged",
+        "",
+        "1 if the integrity check found damage",
+        report -> report.integrity().map(it -> it.damage().isPresent() ? 1L : 0L));
     add(
         registry,
         "lock.timestamp",

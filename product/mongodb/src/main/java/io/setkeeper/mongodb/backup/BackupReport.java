@@ -36,6 +36,8 @@ import org.bson.json.JsonParseException;
  * @param progress how far the present base backup has come
  * @param topology that of the sharded cluster, if the set is its config servers
  * @param maintenanceFaults why old backups can't be deleted, or the list of shards can't be saved
+ * @param recovery empty without a restorable base backup of a known size
+ * @param integrity empty for a shard, whose config servers check the shared repository
  */
 @RecordBuilder
 public record BackupReport(
@@ -49,7 +51,9 @@ public record BackupReport(
     Optional<Duration> period,
     BaseBackupProgress progress,
     Optional<Topology> topology,
-    List<String> maintenanceFaults)
+    List<String> maintenanceFaults,
+    Optional<RecoveryTime> recovery,
+    Optional<Integrity> integrity)
     implements BackupReportBuilder.With {
   /** The most windows, and the most earlier sets, in a report: an annotation can't be large. */
   public static final int MOST = 50;
@@ -92,7 +96,9 @@ public record BackupReport(
         Optional.empty(),
         BaseBackupProgress.NONE,
         Optional.empty(),
-        List.of());
+        List.of(),
+        Optional.empty(),
+        Optional.empty());
   }
 
   static <T> List<T> last(List<T> all) {
@@ -167,7 +173,9 @@ public record BackupReport(
               part(json, "topology").map(Topology::read),
               json.getArray("maintenanceFaults", new BsonArray()).stream()
                   .map(it -> it.asString().getValue())
-                  .toList()));
+                  .toList(),
+              part(json, "recovery").map(RecoveryTime::read),
+              part(json, "integrity").map(Integrity::read)));
     } catch (JsonParseException | BsonInvalidOperationException | DateTimeException none) {
       return Optional.empty();
     }
@@ -218,6 +226,8 @@ public record BackupReport(
           "maintenanceFaults",
           new BsonArray(maintenanceFaults.stream().map(BsonString::new).toList()));
     }
+    recovery.ifPresent(it -> json.append("recovery", it.document()));
+    integrity.ifPresent(it -> json.append("integrity", it.document()));
     topology.ifPresent(it -> json.append("topology", it.document()));
     period.ifPresent(kept -> json.append("period", new BsonInt64(kept.toSeconds())));
     return json.append("trouble", new BsonString(trouble)).toJson();

@@ -17,5 +17,8 @@ public final class SidecarPaths {
   /** The hosts of the members that make no write durable, one per line. */
   public static final String STALLED_MEMBERS = "/stalled-members";
 
+  /** The largest number of the StatefulSet's pods that share a node. */
+  public static final String MEMBERS_PER_NODE = "/members-per-node";
+
   private SidecarPaths() {}
 }

@@ -112,18 +112,7 @@ class BackupProcedureTest {
         new Topology(
             "shop", List.of(new Topology.Shard("shop-shard-0", "shop-shard-0", 0)), List.of());
     BackupReport report =
-        new BackupReport(
-            saved,
-            List.of(new Window(1, 1100)),
-            Optional.of(saved),
-            Optional.of(new RestoreTestResult(saved, Duration.ofSeconds(1), fault)),
-            "",
-            List.of(),
-            "",
-            Optional.empty(),
-            BaseBackupProgress.NONE,
-            Optional.of(topology),
-            List.of());
+        new BackupReport(saved,List.of(new Window(1, 1100)),Optional.of(saved),Optional.of(new RestoreTestResult(saved, Duration.ofSeconds(1), fault)),"").withTopology(Optional.of(topology));
     ObjectNode pod = Meta.create("v1", "Pod", "prod", set + "-2");
     Json.with(pod, "metadata", "annotations").put(Annotations.BACKUP_REPORT, report.json());
     fixture.store("prod", List.of(pod));

@@ -89,6 +89,24 @@ public record Backups(
     return restoreTests.isEmpty() ? Optional.empty() : Optional.of(restoreTests.getLast().result());
   }
 
+  /** The latest rates. A restored set begins with those of its predecessor. */
+  public RestoreRates rates() {
+    return restoreTests.isEmpty() ? RestoreRates.UNMEASURED : restoreTests.getLast().rates();
+  }
+
+  /**
+   * The times that can't be restored if these snapshots are damaged. A restore falls back to an
+   * older base backup, but not to a replaced save of a segment.
+   */
+  public List<Window> dependingOn(List<String> damaged) {
+    List<Window> lost = new ArrayList<>();
+    for (String set : copies.stream().map(BaseBackup::set).distinct().toList()) {
+      Backups used = new Backups(only(set).copies, segments(set));
+      lost.addAll(Window.without(used.windows(), used.without(damaged).windows()));
+    }
+    return Window.merged(lost);
+  }
+
   /** The backups of one replica set. */
   public Backups only(String set) {
     return ofSets(set::equals);

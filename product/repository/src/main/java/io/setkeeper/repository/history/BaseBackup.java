@@ -11,8 +11,15 @@ import java.util.Optional;
  * @param set the {@code replicaSetId}
  * @param at the newest entry of its oplog, which a majority had
  * @param features the featureCompatibilityVersion of the files; empty if it is not known
+ * @param bytes the size of the files; 0 if it is not known
  */
-public record BaseBackup(String id, String set, OpTime at, Optional<MongoVersion> features) {
+public record BaseBackup(
+    String id, String set, OpTime at, Optional<MongoVersion> features, long bytes) {
+  /** A base backup whose size is not known. */
+  public BaseBackup(String id, String set, OpTime at, Optional<MongoVersion> features) {
+    this(id, set, at, features, 0);
+  }
+
   /** A base backup whose featureCompatibilityVersion is not known. */
   public BaseBackup(String id, String set, OpTime at) {
     this(id, set, at, Optional.empty());

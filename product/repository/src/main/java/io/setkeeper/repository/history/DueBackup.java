@@ -1,6 +1,8 @@
 package io.setkeeper.repository.history;
 
 import io.setkeeper.core.state.MongoVersion;
+import io.setkeeper.mongodb.backup.RecoveryTime;
+import io.setkeeper.system.DurationText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -18,6 +20,9 @@ public final class DueBackup {
    * then dated a little earlier.
    */
   private static final Duration IDLE = Duration.ofSeconds(30);
+
+  /** The least age of a base backup that is replaced for the sake of the recovery time. */
+  private static final Duration BETWEEN_ADDITIONAL = Duration.ofHours(1);
 
   private DueBackup() {}
 
@@ -60,5 +65,27 @@ public final class DueBackup {
         .newest(set)
         .filter(copy -> copy.differsFrom(features))
         .map(_ -> "the featureCompatibilityVersion is now " + features);
+  }
+
+  /**
+   * Why the recovery time calls for a base backup; empty if it does not. One is due when the oplog
+   * has used three quarters of the time that the target leaves for it, because writes continue
+   * until the backup is saved. Each backup locks a member, so it must also shorten a restore by a
+   * tenth, even if the target is out of reach.
+   */
+  public static Optional<String> forRecoveryTime(
+      RecoveryTime time, BaseBackup newest, Instant now) {
+    long replay = time.replay().toSeconds();
+    if (Instant.ofEpochSecond(newest.at().seconds()).plus(BETWEEN_ADDITIONAL).isAfter(now)
+        || replay * 10 < time.estimate().toSeconds()) {
+      return Optional.empty();
+    }
+    return time.target()
+        .filter(target -> replay * 4 >= target.minus(time.withoutOplog()).toSeconds() * 3)
+        .map(
+            target ->
+                "a restore would take about %s, and the target is %s"
+                    .formatted(
+                        DurationText.rounded(time.estimate()), DurationText.rounded(target)));
   }
 }

@@ -14,7 +14,13 @@ import io.setkeeper.core.state.OpTime;
  *     only a later entry shows that a second is complete. The segment of a set that was shut down
  *     states it.
  */
-public record OplogSegment(String id, String set, OpTime from, OpTime to, long completeThrough) {
+public record OplogSegment(
+    String id, String set, OpTime from, OpTime to, long completeThrough, ReplayWork work) {
+  /** A segment whose work is not known. */
+  public OplogSegment(String id, String set, OpTime from, OpTime to, long completeThrough) {
+    this(id, set, from, to, completeThrough, ReplayWork.NONE);
+  }
+
   /** A segment of a running set, which may write more entries in the segment's last second. */
   public OplogSegment(String id, String set, OpTime from, OpTime to) {
     this(id, set, from, to, to.seconds() - 1);

@@ -14,4 +14,15 @@ public record RecoveryPlan(BaseBackup copy, List<OplogSegment> segments, Limit l
   public RecoveryPlan {
     segments = List.copyOf(segments);
   }
+
+  /** The {@link ReplayWork} between the base backup and the limit. */
+  public long work() {
+    long work = 0;
+    long after = copy.at().seconds();
+    for (OplogSegment segment : segments) {
+      work += segment.work().between(after, limit.second());
+      after = segment.to().seconds();
+    }
+    return work;
+  }
 }

@@ -7,13 +7,19 @@ import io.setkeeper.mongodb.backup.RestoreTestResult;
  *
  * @param id its name in the repository
  * @param set the {@code replicaSetId}
+ * @param rates what this restore test, or else an earlier one, has measured
  */
-public record Verification(String id, String set, RestoreTestResult result) {
+public record Verification(String id, String set, RestoreTestResult result, RestoreRates rates) {
   /**
    * The beginning of a fault that is about the space for a restore or about other sets, and not
    * about these backups.
    */
   public static final String ONLY_SPACE = "the data is identical, but ";
+
+  /** A result without rates. */
+  public Verification(String id, String set, RestoreTestResult result) {
+    this(id, set, result, RestoreRates.UNMEASURED);
+  }
 
   /** Whether it found the backups themselves sound. */
   boolean foundSound() {

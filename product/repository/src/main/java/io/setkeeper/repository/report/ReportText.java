@@ -3,6 +3,8 @@ package io.setkeeper.repository.report;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.backup.BaseBackupProgress;
 import io.setkeeper.mongodb.backup.EarlierSet;
+import io.setkeeper.mongodb.backup.Integrity;
+import io.setkeeper.mongodb.backup.RecoveryTime;
 import io.setkeeper.mongodb.backup.RestoreTestResult;
 import io.setkeeper.mongodb.backup.Window;
 import io.setkeeper.repository.history.Limit;
@@ -17,6 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The sentences about a replica set's backups. Pure.
@@ -59,6 +62,38 @@ public record ReportText(Instant now, ZoneId zone) {
             gap(report),
             trouble(report),
             earlier(report.earlier()));
+  }
+
+  /**
+   * How long a restore would take, and how much of the repository is verified, if that is known.
+   */
+  public static List<String> assurances(BackupReport report) {
+    return Stream.concat(
+            report
+                .recovery()
+                .filter(_ -> report.window().isPresent())
+                .map(ReportText::recovery)
+                .stream(),
+            report
+                .integrity()
+                .filter(it -> it.checked().isPresent())
+                .map(it -> integrity("the repository", it, report.at()))
+                .stream())
+        .toList();
+  }
+
+  private static String recovery(RecoveryTime time) {
+    return "A restore would take about %s%s%s."
+        .formatted(
+            DurationText.rounded(time.estimate()),
+            time.isMeasured() ? "" : " at assumed rates",
+            time.target().map(it -> " (target: " + DurationText.rounded(it) + ")").orElse(""));
+  }
+
+  private static String integrity(String repository, Integrity state, Instant at) {
+    return "Integrity check: %d%% of %s was read in the last 30 days, %s."
+        .formatted(
+            state.percent(at), repository, state.damage().isPresent() ? "DAMAGED" : "no damage");
   }
 
   /** The same for a shard or for config servers, which are restored only with their cluster. */

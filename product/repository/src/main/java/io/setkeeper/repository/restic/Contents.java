@@ -20,7 +20,7 @@ import org.bson.BsonString;
 /** The sizes and the single files of the snapshots of a StatefulSet. */
 public final class Contents {
   /** The tag with the size of a snapshot's files. Snapshots of format 1 do not have it. */
-  private static final String BYTES = "bytes=";
+  static final String BYTES = "bytes=";
 
   private final Restic restic;
   private final Path home;
@@ -37,8 +37,12 @@ public final class Contents {
 
   /** The tag for the files in a directory. */
   static String tag(Path directory) {
+    return BYTES + bytes(directory);
+  }
+
+  static long bytes(Path directory) {
     try (Stream<Path> files = Files.walk(directory)) {
-      return BYTES + files.filter(Files::isRegularFile).mapToLong(it -> it.toFile().length()).sum();
+      return files.filter(Files::isRegularFile).mapToLong(it -> it.toFile().length()).sum();
     } catch (IOException | UncheckedIOException e) {
       throw new BackupFailure("the directory %s can't be read: %s".formatted(directory, e), e);
     }

@@ -8,6 +8,8 @@ import io.setkeeper.repository.Installation;
 import io.setkeeper.repository.history.Backups;
 import io.setkeeper.repository.history.BaseBackup;
 import io.setkeeper.repository.history.OplogSegment;
+import io.setkeeper.repository.history.ReplayWork;
+import io.setkeeper.repository.history.RestoreRates;
 import io.setkeeper.repository.history.Verification;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -135,13 +137,24 @@ public final class Repository {
   public BaseBackup save(Path files, String set, OpTime at, Optional<MongoVersion> features)
       throws InterruptedException {
     return new BaseBackup(
-        save(files, set, Snapshots.copy(at, features), COPY_WAIT), set, at, features);
+        save(files, set, Snapshots.copy(at, features), COPY_WAIT),
+        set,
+        at,
+        features,
+        Contents.bytes(files));
   }
 
   /** Saves a segment of the oplog. */
   public OplogSegment save(Path files, String set, OpTime from, OpTime to)
       throws InterruptedException {
-    return new OplogSegment(save(files, set, Snapshots.oplog(from, to)), set, from, to);
+    return save(files, set, from, to, ReplayWork.NONE);
+  }
+
+  /** Saves a segment of the oplog with the cost of its replay. */
+  public OplogSegment save(Path files, String set, OpTime from, OpTime to, ReplayWork work)
+      throws InterruptedException {
+    String id = save(files, set, Snapshots.oplog(from, to) + "," + Snapshots.work(work, from));
+    return new OplogSegment(id, set, from, to, to.seconds() - 1, work);
   }
 
   /** Saves the last oplog segment of a set that writes nothing more until the end of a second. */
@@ -157,7 +170,8 @@ public final class Repository {
   }
 
   /** Saves the result of a restore test. */
-  public Verification save(String set, RestoreTestResult result) throws InterruptedException {
+  public Verification save(String set, RestoreTestResult result, RestoreRates rates)
+      throws InterruptedException {
     Path files = directory.resolve("proof");
     try {
       Files.createDirectories(files);
@@ -166,7 +180,11 @@ public final class Repository {
     } catch (IOException e) {
       throw new BackupFailure("the directory %s can't be used: %s".formatted(files, e), e);
     }
-    return new Verification(save(files, set, Snapshots.restoreTest(result)), set, result);
+    return new Verification(
+        save(files, set, Snapshots.restoreTest(result) + "," + Snapshots.rates(rates)),
+        set,
+        result,
+        rates);
   }
 
   String save(Path files, String set, String what) throws InterruptedException {
@@ -201,6 +219,11 @@ public final class Repository {
   /** The sizes and the single files of its snapshots. */
   public Contents contents() {
     return new Contents(restic, home(), of);
+  }
+
+  /** The integrity check of the whole repository. */
+  public IntegrityCheck integrity() {
+    return new IntegrityCheck(this, restic, home());
   }
 
   /** Writes the files of a base backup or a segment into a directory, which is created. */

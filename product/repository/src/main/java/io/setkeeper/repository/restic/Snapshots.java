@@ -7,6 +7,8 @@ import io.setkeeper.repository.history.Backups;
 import io.setkeeper.repository.history.BaseBackup;
 import io.setkeeper.repository.history.Listing;
 import io.setkeeper.repository.history.OplogSegment;
+import io.setkeeper.repository.history.ReplayWork;
+import io.setkeeper.repository.history.RestoreRates;
 import io.setkeeper.repository.history.Verification;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,6 +19,8 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bson.BsonArray;
 import org.bson.BsonDocument;
 
@@ -29,6 +33,8 @@ final class Snapshots {
   private static final String RESTORE_TEST = "proof=";
   private static final String COMPLETE = "complete=";
   private static final String FEATURES = "fcv=";
+  private static final String WORK = "work=";
+  private static final String RATES = "rates=";
 
   private Snapshots() {}
 
@@ -52,6 +58,19 @@ final class Snapshots {
 
   static String finalOplog(OpTime from, OpTime to, long completeThrough) {
     return oplog(from, to) + "," + COMPLETE + completeThrough;
+  }
+
+  /** The total, and the quantiles as seconds since the segment's first entry. */
+  static String work(ReplayWork work, OpTime from) {
+    return WORK
+        + work.total()
+        + work.quantiles().stream()
+            .map(it -> "." + (it - from.seconds()))
+            .collect(Collectors.joining());
+  }
+
+  static String rates(RestoreRates rates) {
+    return RATES + rates.bytesPerSecond() + "." + rates.workPerSecond();
   }
 
   /** A fault names collections, which can have any character. */
@@ -81,17 +100,16 @@ final class Snapshots {
   /** Adds one of restic's snapshots, if it is a base backup, a segment or a restore test. */
   static void add(BsonDocument snapshot, Listing to) {
     String id = snapshot.getString("id").getValue();
-    List<String> tags =
-        snapshot.getArray("tags", new BsonArray()).stream()
-            .map(tag -> tag.asString().getValue())
-            .toList();
+    List<String> tags = tagsOf(snapshot);
     // Thousands of snapshots have the same one.
     String set = tag(tags, SET).intern();
     String copy = tag(tags, COPY);
     String[] oplog = tag(tags, OPLOG).split("-", 2);
     String restoreTest = tag(tags, RESTORE_TEST);
     if (!copy.isEmpty()) {
-      to.add(new BaseBackup(id, set, position(copy), MongoVersion.parse(tag(tags, FEATURES))));
+      to.add(
+          new BaseBackup(
+              id, set, position(copy), MongoVersion.parse(tag(tags, FEATURES)), bytes(tags)));
     } else if (oplog.length == 2) {
       OpTime last = position(oplog[1]);
       String complete = tag(tags, COMPLETE);
@@ -101,13 +119,47 @@ final class Snapshots {
               set,
               position(oplog[0]),
               last,
-              complete.matches("[0-9]{1,18}") ? Long.parseLong(complete) : last.seconds() - 1));
+              complete.matches("[0-9]{1,18}") ? Long.parseLong(complete) : last.seconds() - 1,
+              readWork(numbers(tags, WORK), position(oplog[0]))));
     } else if (!restoreTest.isEmpty()) {
-      to.add(new Verification(id, set, result(restoreTest)));
+      List<Long> rates = numbers(tags, RATES);
+      to.add(
+          new Verification(
+              id,
+              set,
+              result(restoreTest),
+              rates.size() < 2
+                  ? RestoreRates.UNMEASURED
+                  : new RestoreRates(rates.get(0), rates.get(1))));
     }
   }
 
-  private static String tag(List<String> tags, String name) {
+  static List<String> tagsOf(BsonDocument snapshot) {
+    return snapshot.getArray("tags", new BsonArray()).stream()
+        .map(tag -> tag.asString().getValue())
+        .toList();
+  }
+
+  /** The size of a snapshot's files; 0 if its tags don't say it. */
+  static long bytes(List<String> tags) {
+    return numbers(tags, Contents.BYTES).stream().findFirst().orElse(0L);
+  }
+
+  private static ReplayWork readWork(List<Long> numbers, OpTime from) {
+    return numbers.isEmpty()
+        ? ReplayWork.NONE
+        : new ReplayWork(
+            numbers.getFirst(), numbers.stream().skip(1).map(it -> it + from.seconds()).toList());
+  }
+
+  private static List<Long> numbers(List<String> tags, String name) {
+    String text = tag(tags, name);
+    return text.matches("[0-9]{1,18}(\\.[0-9]{1,18})*")
+        ? Stream.of(text.split("\\.", -1)).map(Long::valueOf).toList()
+        : List.of();
+  }
+
+  static String tag(List<String> tags, String name) {
     return tags.stream()
         .filter(tag -> tag.startsWith(name))
         .map(tag -> tag.substring(name.length()))

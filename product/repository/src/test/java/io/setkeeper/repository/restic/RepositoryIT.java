@@ -10,6 +10,8 @@ import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.repository.history.Backups;
 import io.setkeeper.repository.history.BaseBackup;
 import io.setkeeper.repository.history.OplogSegment;
+import io.setkeeper.repository.history.ReplayWork;
+import io.setkeeper.repository.history.RestoreRates;
 import io.setkeeper.repository.history.Verification;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
@@ -50,7 +52,13 @@ class RepositoryIT {
 
     BaseBackup copy =
         repository.save(directory.resolve("files"), SET, TO, MongoVersion.parse("8.0"));
-    OplogSegment segment = repository.save(directory.resolve("files"), SET, FROM, TO);
+    OplogSegment segment =
+        repository.save(
+            directory.resolve("files"),
+            SET,
+            FROM,
+            TO,
+            new ReplayWork(9, List.of(FROM.seconds(), TO.seconds())));
 
     assertThat(repository.list()).isEqualTo(new Backups(List.of(copy), List.of(segment)));
     assertThat(repository("default/other", "secret").list()).isEqualTo(Backups.NONE);
@@ -73,7 +81,7 @@ class RepositoryIT {
             Duration.ofSeconds(7),
             "shop.a,b=c and caf\u00e9 differ");
 
-    Verification saved = repository.save(SET, result);
+    Verification saved = repository.save(SET, result, new RestoreRates(7, 9));
 
     assertThat(repository.list()).isEqualTo(new Backups(List.of(), List.of(), List.of(saved)));
     assertThat(repository.list().lastRestoreTest()).contains(result);

@@ -96,18 +96,7 @@ class ShardedRestoreTest {
     for (String set : List.of("shop-config", "shop-shard-0", "shop-shard-1")) {
       ObjectNode pod = Meta.create("v1", "Pod", "prod", set + "-2");
       BackupReport report =
-          new BackupReport(
-              NOW,
-              List.of(new Window(1000, 9000)),
-              Optional.empty(),
-              Optional.empty(),
-              "",
-              List.of(),
-              "",
-              Optional.empty(),
-              BaseBackupProgress.NONE,
-              Optional.of(TOPOLOGY),
-              List.of());
+          new BackupReport(NOW,List.of(new Window(1000, 9000)),Optional.empty(),Optional.empty(),"").withTopology(Optional.of(TOPOLOGY));
       Json.with(pod, "metadata", "annotations").put(Annotations.BACKUP_REPORT, report.json());
       objects.add(pod);
     }
