@@ -1,7 +1,6 @@
 /**
- * The safety rules that every run must keep, as code. The simulator checks them after every event,
- * and the sandbox's tests check them on what they observed. Each invariant is a class of its own.
- * None of them reads the reason of a decision: they judge what is done, not why.
+ * The invariants of a reconfig that the sidecar or the end-to-end tests check as well as the
+ * simulator, which has the others.
  */
 @NullMarked
 package io.setkeeper.core.invariant;

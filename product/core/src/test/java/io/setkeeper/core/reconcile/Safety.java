@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.setkeeper.core.decision.Action;
 import io.setkeeper.core.decision.Decision;
 import io.setkeeper.core.decision.Reason;
-import io.setkeeper.core.invariant.ForcedOnRequest;
 import io.setkeeper.core.state.ConfigVersion;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Member;
@@ -102,9 +101,7 @@ public final class Safety {
                 assertThat(it)
                     .isInstanceOfSatisfying(
                         Action.ForceReconfig.class,
-                        force ->
-                            assertThat(ForcedOnRequest.isFence(force.from(), force.to()))
-                                .isTrue()));
+                        force -> assertThat(isFence(force.from(), force.to())).isTrue()));
   }
 
   private static void checkReconfig(
@@ -228,5 +225,11 @@ public final class Safety {
   private static boolean isHealthy(Mongod.InSet own, PeerView peer) {
     Duration longest = own.heartbeatInterval().multipliedBy(2).plusSeconds(1);
     return peer.healthy() && peer.state().readable() && peer.silence().compareTo(longest) <= 0;
+  }
+
+  /** Whether all members stay, and at most one of them can be elected. */
+  private static boolean isFence(ReplicaSetConfig from, ReplicaSetConfig to) {
+    return from.members().stream().allMatch(it -> to.member(it.id()).isPresent())
+        && to.members().stream().filter(it -> it.priority() > 0).count() <= 1;
   }
 }

@@ -1,11 +1,11 @@
 package io.setkeeper.simulator.cluster;
 
-import io.setkeeper.core.invariant.ConvergedState;
 import io.setkeeper.core.quorum.Quorum;
 import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.StatefulSetView;
+import io.setkeeper.simulator.invariant.ConvergedState;
 import io.setkeeper.simulator.kubernetes.Names;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,6 @@
 package io.setkeeper.simulator.cluster;
 
 import io.setkeeper.core.decision.Policy;
-import io.setkeeper.core.invariant.ConvergedState;
 import io.setkeeper.core.invariant.Violation;
 import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.core.state.Join;
@@ -10,6 +9,7 @@ import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Pvc;
 import io.setkeeper.core.state.StatefulSetView;
+import io.setkeeper.simulator.invariant.ConvergedState;
 import io.setkeeper.simulator.keeper.SidecarObserver;
 import io.setkeeper.simulator.keeper.SimulatedSidecars;
 import io.setkeeper.simulator.keeper.SimulationContext;

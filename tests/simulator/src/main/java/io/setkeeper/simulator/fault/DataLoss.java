@@ -16,8 +16,8 @@ import java.util.OptionalInt;
 
 /**
  * The faults that destroy data. A single volume is emptied only within the limit that {@link
- * io.setkeeper.core.invariant.AcknowledgedWrites} describes. Losses beyond that limit do not count
- * as violations, and a user's order repairs the set.
+ * io.setkeeper.simulator.invariant.AcknowledgedWrites} describes. Losses beyond that limit do not
+ * count as violations, and a user's order repairs the set.
  */
 final class DataLoss {
   private final FaultContext context;

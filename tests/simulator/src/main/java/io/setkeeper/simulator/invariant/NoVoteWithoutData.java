@@ -1,5 +1,7 @@
-package io.setkeeper.core.invariant;
+package io.setkeeper.simulator.invariant;
 
+import io.setkeeper.core.invariant.HealthyMajority;
+import io.setkeeper.core.invariant.Violation;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.PeerView;

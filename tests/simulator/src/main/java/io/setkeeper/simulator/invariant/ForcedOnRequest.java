@@ -1,5 +1,6 @@
-package io.setkeeper.core.invariant;
+package io.setkeeper.simulator.invariant;
 
+import io.setkeeper.core.invariant.Violation;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.RecoveryRequest;

@@ -1,4 +1,4 @@
-package io.setkeeper.core.invariant;
+package io.setkeeper.simulator.invariant;
 
 import io.setkeeper.core.state.AnnotatedSettings;
 import io.setkeeper.core.state.AnnotationSpec;

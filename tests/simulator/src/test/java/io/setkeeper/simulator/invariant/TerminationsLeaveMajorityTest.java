@@ -1,4 +1,4 @@
-package io.setkeeper.core.invariant;
+package io.setkeeper.simulator.invariant;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
