@@ -97,6 +97,13 @@ mongod:
     seccompProfile:
       type: RuntimeDefault
 
+# The oplog of every member (docs/operate/storage.md#enlarge-the-oplog).
+oplog:
+  # At least 990Mi. Config servers ignore it. Empty: each member keeps its size, at first 5% of its volume.
+  size: ""
+  # How long entries are kept regardless of the size, such as 72h or 3d. A change restarts the members.
+  minRetention: ""
+
 keeper:
   # Empty: setkeeper/keeper with this chart's appVersion as its tag.
   image: ""

@@ -9,7 +9,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   name: {{ include "setkeeper.name" . }}
-  {{- $annotations := merge (include "setkeeper.appliedValues" . | fromYaml) (include "setkeeper.declarations" . | fromJson) (include "setkeeper.joinAnnotations" . | fromJson) (include "setkeeper.maintenancePolicy" . | fromJson) ((.Values.statefulSet).annotations | default dict) }}
+  {{- $annotations := merge (include "setkeeper.appliedValues" . | fromYaml) (include "setkeeper.declarations" . | fromJson) (include "setkeeper.joinAnnotations" . | fromJson) (include "setkeeper.maintenancePolicy" . | fromJson) (include "setkeeper.oplogAnnotations" . | fromJson) ((.Values.statefulSet).annotations | default dict) }}
   {{- include "setkeeper.metadata" (dict "root" $ "isVital" true "labels" (include "setkeeper.clusterLabel" . | fromYaml) "annotations" $annotations) | nindent 2 }}
 spec:
   serviceName: {{ include "setkeeper.name" . }}
@@ -75,6 +75,9 @@ spec:
         - {{ printf "--setParameter=%s" . | quote }}
         {{- end }}
         {{- end }}
+        {{- end }}
+        {{- with include "setkeeper.oplogOption" . }}
+        - {{ quote . }}
         {{- end }}
         {{- if include "setkeeper.authSecret" . }}
         - "--keyFile"

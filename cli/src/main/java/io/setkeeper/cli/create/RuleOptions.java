@@ -101,6 +101,7 @@ final class RuleOptions {
 
   @Mixin private NetworkOptions network = new NetworkOptions();
   @Mixin private MaintenancePolicyOptions maintenance = new MaintenancePolicyOptions();
+  @Mixin private OplogOptions oplog = new OplogOptions();
 
   /** The options that name the cluster in a command, with a space before each. */
   String cluster() {
@@ -199,6 +200,7 @@ final class RuleOptions {
         backupImage,
         network.wish(cluster),
         workVolume.flatMap(Quantity::parse),
-        maintenance.options(isNewSet));
+        maintenance.options(isNewSet),
+        oplog.annotations());
   }
 }

@@ -51,6 +51,18 @@ class ShardingTest {
   }
 
   @Test
+  void shardsGetBothOplogSettingsAndConfigServersOnlyTheRetention() {
+    Release release = rendered(ONE + "oplog.size=3Gi oplog.minRetention=2d");
+
+    assertThat(part(release, "shard-0").toString())
+        .contains("oplog.setkeeper.io/size", "--oplogMinRetentionHours=48");
+    assertThat(part(release, "config").toString())
+        .contains("oplog.setkeeper.io/min-retention", "--oplogMinRetentionHours=48")
+        .doesNotContain("oplog.setkeeper.io/size");
+    assertThat(part(release, "router").toString()).doesNotContain("oplog");
+  }
+
+  @Test
   void eachPartGetsTheValuesThatFitItsRole() {
     Release release =
         rendered(

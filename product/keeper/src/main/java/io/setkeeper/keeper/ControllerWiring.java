@@ -184,6 +184,11 @@ record ControllerWiring(
       RollbackReporter rollbacks = rollbackReporter(mongods, cluster, ownPod, observer, meters);
       listeners.add(rollbacks);
       shutdown.onHalt(rollbacks.start()::interrupt);
+      OplogResizer oplog =
+          new OplogResizer(
+              cluster::statefulSet, () -> mongods.oplog(settings.ownMongod()), podEvents::record);
+      listeners.add(oplog);
+      shutdown.onHalt(oplog.start()::interrupt);
       listeners.add(
           new CoordinatorWiring(settings, client, scope, clock, steady)
               .listener(

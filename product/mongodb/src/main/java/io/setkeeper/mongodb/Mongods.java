@@ -189,6 +189,11 @@ public final class Mongods implements AutoCloseable {
     return new VitalsProbe(connection(address));
   }
 
+  /** The commands about a member's oplog. */
+  public OplogCommands oplog(HostPort address) {
+    return new OplogCommands(connection(address));
+  }
+
   /** The probe of a mongod's progress. */
   public ProgressProbe progress(HostPort address) {
     Connection mongod = connection(address);

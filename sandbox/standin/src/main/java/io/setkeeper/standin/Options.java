@@ -27,6 +27,7 @@ record Options(
   private static final Set<String> IGNORED_WITH_VALUE =
       Set.of(
           "--oplogSize",
+          "--oplogMinRetentionHours",
           "--wiredTigerCacheSizeGB",
           "--logpath",
           "--unixSocketPrefix",

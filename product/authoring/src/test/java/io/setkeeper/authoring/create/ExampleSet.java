@@ -10,6 +10,7 @@ import io.setkeeper.manifests.model.MaintenanceAnnotations;
 import io.setkeeper.manifests.model.MaintenanceOptions;
 import io.setkeeper.manifests.model.ModernizeOptions;
 import io.setkeeper.manifests.model.NetworkSettings;
+import io.setkeeper.manifests.model.OplogAnnotations;
 import io.setkeeper.manifests.text.ParsedFile;
 import java.time.Instant;
 import java.util.List;
@@ -75,7 +76,8 @@ public enum ExampleSet {
                             "true",
                             MaintenanceAnnotations.MAX_STORAGE,
                             "1Ti")
-                        : Map.of())),
+                        : Map.of()),
+                OplogAnnotations.NONE),
             Optional.of(new NewSet.Sharding(1, 2)).filter(_ -> this == SHARDED)),
         Instant.EPOCH);
   }
@@ -109,7 +111,8 @@ public enum ExampleSet {
             Optional.empty(),
             NetworkSettings.NONE,
             Optional.empty(),
-            new MaintenanceOptions(Optional.of(true), Map.of()));
+            new MaintenanceOptions(Optional.of(true), Map.of()),
+            OplogAnnotations.NONE);
     SetFiles files =
         SetFiles.of(
             new NewSet(

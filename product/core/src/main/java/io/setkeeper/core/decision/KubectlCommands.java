@@ -15,10 +15,14 @@ public final class KubectlCommands {
    * this field manager. Without Flux the name has no effect.
    */
   public static String annotate(StatefulSetView.Known set, String annotation, String value) {
+    return annotate(set.namespace(), set.name(), annotation, value);
+  }
+
+  /** The same for the StatefulSet of this name. */
+  public static String annotate(String namespace, String name, String annotation, String value) {
     String quote = value.matches("[\\w.:,@/=+-]*") ? "" : "'";
     return "kubectl annotate --overwrite --field-manager=flux-client-side-apply -n %s statefulset/%s %s=%s%s%s"
-        .formatted(
-            set.namespace(), set.name(), annotation, quote, value.replace("'", "'\\''"), quote);
+        .formatted(namespace, name, annotation, quote, value.replace("'", "'\\''"), quote);
   }
 
   public static String scale(StatefulSetView.Known set) {

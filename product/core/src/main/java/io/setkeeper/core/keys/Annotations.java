@@ -62,6 +62,14 @@ public final class Annotations {
    */
   public static final String STALL_TIMEOUT = "failover.setkeeper.io/stall-timeout";
 
+  public static final String OPLOG_PREFIX = "oplog.setkeeper.io/";
+
+  /** The size of each member's oplog, such as {@code 50Gi}. */
+  public static final String OPLOG_SIZE = "oplog.setkeeper.io/size";
+
+  /** How long each member keeps oplog entries regardless of that size, such as {@code 72h}. */
+  public static final String OPLOG_RETENTION = "oplog.setkeeper.io/min-retention";
+
   /** The members' addresses for clients outside the cluster: see {@code ExternalAccess}. */
   public static final String EXTERNAL = "setkeeper.io/external";
 

@@ -41,6 +41,7 @@ public final class Checks {
           new MeshCheck(),
           new PodSecurityCheck(),
           new MaintenanceCheck(),
+          new OplogCheck(),
           new ClusterPartsCheck(),
           new ClusterRoleCheck(),
           new ClusterAccessCheck());

@@ -19,6 +19,7 @@ import java.util.Optional;
  *     an existing one
  * @param network what the user says about the network
  * @param backupWorkVolume the size of a separate volume for the backups' work directory
+ * @param oplog the oplog settings to declare
  */
 @RecordBuilder
 public record ModernizeOptions(
@@ -32,7 +33,8 @@ public record ModernizeOptions(
     Optional<String> backupImage,
     NetworkSettings network,
     Optional<Quantity> backupWorkVolume,
-    MaintenanceOptions maintenance)
+    MaintenanceOptions maintenance,
+    OplogAnnotations oplog)
     implements ModernizeOptionsBuilder.With {
 
   /** The options without backups, and without network settings. */
@@ -53,7 +55,8 @@ public record ModernizeOptions(
         Optional.empty(),
         NetworkSettings.NONE,
         Optional.empty(),
-        MaintenanceOptions.UNCHANGED);
+        MaintenanceOptions.UNCHANGED,
+        OplogAnnotations.NONE);
   }
 
   /** Whether the target version is known, and is that one or a later one. */

@@ -65,6 +65,7 @@ public interface Rule {
           each(new RefusedOptions()),
           withRouters(new BindAll()),
           each(new FailoverParameters()),
+          each(new OplogSettings()),
           each(new SidecarContainer()),
           each(new SidecarVariables()),
           each(new SidecarFiles()),

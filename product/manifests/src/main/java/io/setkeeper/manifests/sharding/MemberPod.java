@@ -64,11 +64,15 @@ record MemberPod(ClusterParts parts, ClusterRole role) {
         Annotations.STORAGE_CLASS,
         Annotations.SANDBOX_BACKUPS,
         Annotations.ELECTION_TIMEOUT,
+        Annotations.OPLOG_RETENTION,
         MaintenanceAnnotations.SCHEDULE,
         MaintenanceAnnotations.MAX_STORAGE,
         MaintenanceAnnotations.EXPANSION_INTERVAL,
         MaintenanceAnnotations.REBUILD,
         MaintenanceAnnotations.CERTIFICATE_LIFETIME);
+    if (role == ClusterRole.SHARD) {
+      parts.copyAnnotations(part, Annotations.OPLOG_SIZE);
+    }
     setVariables(new StatefulSetObject(part));
     return part;
   }

@@ -37,6 +37,7 @@ final class ConfigFile {
           Map.entry("processManagement.fork", "--fork"),
           Map.entry("processManagement.pidFilePath", "--pidfilepath"),
           Map.entry("replication.oplogSizeMB", "--oplogSize"),
+          Map.entry("storage.oplogMinRetentionHours", "--oplogMinRetentionHours"),
           Map.entry("replication.enableMajorityReadConcern", "--enableMajorityReadConcern"),
           Map.entry("replication.replSet", "--replSet"),
           Map.entry("replication.replSetName", "--replSet"),

@@ -8,6 +8,7 @@ import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.MaintenanceOptions;
 import io.setkeeper.manifests.model.ModernizeOptions;
 import io.setkeeper.manifests.model.NetworkSettings;
+import io.setkeeper.manifests.model.OplogAnnotations;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +30,8 @@ class BackupWorkVolumeTest {
                 Optional.empty(),
                 NetworkSettings.NONE,
                 Quantity.parse(size),
-                MaintenanceOptions.UNCHANGED))
+                MaintenanceOptions.UNCHANGED,
+                OplogAnnotations.NONE))
         .files();
   }
 

@@ -41,6 +41,8 @@ record CompleteSet(Original from, ObjectCopies copies, boolean isPermanent) {
           Annotations.USERS,
           Annotations.ROLES,
           Annotations.ELECTION_TIMEOUT,
+          Annotations.OPLOG_SIZE,
+          Annotations.OPLOG_RETENTION,
           Annotations.DIRECT_CLIENTS);
 
   /** Annotates the restored StatefulSet, and returns all other objects. */

@@ -18,6 +18,7 @@ import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.live.ServerFields;
 import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.ExpandedStorage;
+import io.setkeeper.manifests.model.OplogAnnotations;
 import io.setkeeper.manifests.modernize.Companions;
 import io.setkeeper.manifests.modernize.Source;
 import io.setkeeper.manifests.pod.BackupContainer;
@@ -136,6 +137,19 @@ class CompleteSetTest {
     fixture.store("prod", restored);
     assertThat(RestoredFiles.of(kube, List.of(MongoSet.of(statefulSet).orElseThrow())).manifests())
         .noneMatch(it -> it.text().contains("3Ti"));
+  }
+
+  @Test
+  void aRestoredSetKeepsTheOplogSettings() {
+    original = CREATED.stream().map(ObjectNode::deepCopy).toList();
+    Json.with(find(original, "StatefulSet/shop"), "metadata", "annotations")
+        .put(Annotations.OPLOG_SIZE, "2Gi")
+        .put(Annotations.OPLOG_RETENTION, "3d");
+
+    for (List<ObjectNode> restored : List.of(live(BackupMode.AUTO), lost(BackupMode.ON))) {
+      assertThat(OplogAnnotations.of(find(restored, "StatefulSet/shop")).values())
+          .containsValues("2Gi", "3d");
+    }
   }
 
   @Test

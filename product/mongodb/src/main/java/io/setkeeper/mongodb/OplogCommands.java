@@ -1,0 +1,43 @@
+package io.setkeeper.mongodb;
+
+import com.mongodb.MongoException;
+import io.setkeeper.core.decision.Outcome;
+import io.setkeeper.core.vitals.OplogSpec;
+import io.setkeeper.mongodb.connection.Commands;
+import io.setkeeper.mongodb.connection.Failures;
+import io.setkeeper.mongodb.connection.Replies;
+import io.setkeeper.mongodb.vitals.VitalsProbe;
+import org.bson.BsonDocument;
+import org.bson.BsonDouble;
+import org.bson.BsonInt32;
+
+/** The commands that read and change the settings of one member's oplog. */
+public record OplogCommands(Commands mongod) {
+  private static final BsonDocument LOCK_STATE =
+      BsonDocument.parse("{currentOp: 1, op: 'none', active: true}");
+
+  public VitalsProbe vitals() {
+    return new VitalsProbe(mongod);
+  }
+
+  /**
+   * Applies the settings, unless the member is locked, as during a base backup: the command would
+   * wait for the lock.
+   */
+  public Outcome resize(OplogSpec spec) {
+    BsonDocument command = new BsonDocument("replSetResizeOplog", new BsonInt32(1));
+    spec.mebibytes().ifPresent(it -> command.put("size", new BsonDouble(it.doubleValue())));
+    spec.minRetention()
+        .ifPresent(it -> command.put("minRetentionHours", new BsonDouble((double) it.toHours())));
+    try {
+      if (Replies.flag(mongod.askRaw("admin", LOCK_STATE), "fsyncLock")) {
+        return new Outcome.Stale("the member is locked");
+      }
+      // The short time limit of ask also bounds how long others queue behind this command's lock.
+      var _ = mongod.ask("admin", command);
+      return new Outcome.Done();
+    } catch (MongoException e) {
+      return Failures.outcome(e);
+    }
+  }
+}
