@@ -89,7 +89,7 @@ public record CollectionRestoreJob(BackupSettings settings, Path work, Consumer<
       } catch (BackupFailure | MongoException e) {
         return stopped(e);
       }
-      data.restore(work.resolve("restore-" + id));
+      data.restore(selection, work.resolve("restore-" + id));
       try {
         CatalogReader restored = new CatalogReader(data.open(servers));
         return Optional.of(

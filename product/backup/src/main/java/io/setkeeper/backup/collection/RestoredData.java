@@ -54,19 +54,22 @@ record RestoredData(
   }
 
   /** Restores the replica sets that are not yet restored with the selected collections. */
-  void restore(Path work) throws IOException, InterruptedException {
-    CollectionSelection selection =
-        CollectionSelection.parse(settings.required(WorkerProtocol.SELECTION));
+  void restore(CollectionSelection selection, Path work) throws IOException, InterruptedException {
     List<Part> parts = parts();
     if (parts.stream()
-        .flatMap(it -> checkpoint.read(it.of()).stream())
+        .flatMap(it -> confirmation(it).stream())
         .anyMatch(it -> !covers(it, selection))) {
       // The parts of a cluster may have run together, so none can be kept.
-      parts.forEach(it -> checkpoint.delete(it.of()));
+      for (Part part : parts) {
+        checkpoint.delete(part.of());
+        if (Files.exists(part.files())) {
+          new Checkpoint(part.files()).delete(part.of());
+        }
+      }
       FileTree.delete(directory);
     }
     for (Part part : parts) {
-      if (checkpoint.read(part.of()).isPresent()) {
+      if (confirmation(part).isPresent()) {
         continue;
       }
       if (part.equals(parts.getFirst())) {
@@ -93,11 +96,21 @@ record RestoredData(
       new RestoreJob(new BackupSettings(variables), work, out)
           .restoreAs(part.host(), mode, new RestoreScope(Optional.of(selection)));
       String set = isSharded() ? part.set() : setName(part.files());
-      checkpoint.write(
-          part.of(),
-          new BsonDocument("set", new BsonString(set))
-              .append(SELECTION, new BsonString(selection.toJson())));
+      new Checkpoint(part.files())
+          .write(
+              part.of(),
+              new BsonDocument("set", new BsonString(set))
+                  .append(SELECTION, new BsonString(selection.toJson())));
     }
+  }
+
+  /**
+   * The record that a part is restored. Format 2 keeps it among the part's files. An older image,
+   * which would take filtered data for complete, does not look there, and deletes it with the
+   * files. Format 1 has it in the worker's checkpoint.
+   */
+  private Optional<BsonDocument> confirmation(Part part) {
+    return new Checkpoint(part.files()).read(part.of()).or(() -> checkpoint.read(part.of()));
   }
 
   /** A checkpoint without a selection is that of a whole restore. */
@@ -139,7 +152,7 @@ record RestoredData(
       servers.awaitTransactions();
       client = servers.router(settings.program(), first.address(), LoopbackServers.freeAddress());
     } else {
-      String set = checkpoint.read(first.of()).orElseThrow().getString("set").getValue();
+      String set = confirmation(first).orElseThrow().getString("set").getValue();
       client = servers.mongod(settings.program(), first.files(), first.host(), "--replSet=" + set);
     }
     servers.awaitPrimaries();
