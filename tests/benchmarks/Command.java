@@ -7,7 +7,7 @@ import java.util.List;
 /** A program that a benchmark runs to its end. */
 final class Command {
   /** The longest time for a command, or for another step whose time grows with the data. */
-  static final Duration LONGEST = Duration.ofMinutes(15);
+  static final Duration LONGEST = Duration.ofHours(2);
 
   private Command() {}
 

@@ -45,6 +45,13 @@ final class NodeProcesses {
         .toMillis();
   }
 
+  /** The processor time of the children that have ended. */
+  static double cpuMillisOfChildren(long process) {
+    String[] fields =
+        read(Path.of("/proc/" + process + "/stat")).replaceFirst(".*\\) ", "").split(" ");
+    return 10.0 * (Long.parseLong(fields[13]) + Long.parseLong(fields[14]));
+  }
+
   /** The resident memory in MiB. */
   static double rss(long process) {
     return read(Path.of("/proc/" + process + "/status"))

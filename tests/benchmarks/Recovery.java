@@ -4,6 +4,8 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,27 +13,32 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Base64;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A benchmark for recovery on a set of three members: {@code restore} beside mongorestore, the
- * downtime of {@code restore --in-place}, and {@code backup log} beside restic.
+ * A benchmark for recovery on a set of three members: {@code restore} beside mongorestore, its
+ * replay beside a bare mongod, {@code restore --collection}, the cost of archiving, the downtime of
+ * {@code restore --in-place}, and {@code backup log} beside restic.
  *
  * <p>Run it like {@link Backups}, with mongorestore, restic and weed on the PATH: {@code
  * e2e/cluster enter java -cp 'cli/target/dist/lib/*' tests/benchmarks/Recovery.java [--megabytes
- * 10000,1000] [--phases restore,log,in-place] [--mongod-image IMAGE]}. It needs about five times
- * the largest size as disk space.
+ * 10000,1000] [--phases PHASE,...] [--mongod-image IMAGE] [--mongod PROGRAM]}. It needs about five
+ * times the largest size as disk space.
  *
  * <p>Each size has its own set and repository. Each figure is printed at once, and the run
  * continues after a phase that fails. The exit code is then 1.
  */
 public final class Recovery {
   private static final int MEMBERS = 3;
+  private static final String PHASES = "one-member,bare,restore,collection,archiving,log,in-place";
 
   private final Harness harness;
   private final Figures figures;
@@ -39,6 +46,8 @@ public final class Recovery {
   private final BackedUpSet set;
   private final RecoveryData data;
   private double mongorestore;
+  private double replay = Double.NaN;
+  private double wholeRestore = Double.NaN;
   private Instant target = Instant.EPOCH;
 
   private Recovery(Figures figures, ReferenceSet reference, int megabytes) throws Exception {
@@ -46,7 +55,8 @@ public final class Recovery {
     this.figures = figures;
     this.reference = reference;
     this.set = new BackedUpSet(harness, reference.cluster(), MEMBERS);
-    this.data = new RecoveryData(connection(reference.cluster().namespace()), megabytes);
+    this.data =
+        new RecoveryData(connection(reference.cluster().namespace()), new SmallOrders(megabytes));
   }
 
   public static void main(String[] args) throws Exception {
@@ -70,13 +80,13 @@ public final class Recovery {
       Map<String, String> rejected = new HashMap<>(bucket.credentials());
       rejected.put("AWS_SECRET_ACCESS_KEY", "not-yet");
       String image = Harness.option(args, "--mongod-image", "setkeeper/mongod:8.0");
-      String phases = Harness.option(args, "--phases", "restore,log,in-place");
+
       cluster.inNamespace(
           "recovery-%d-%d".formatted(megabytes, ProcessHandle.current().pid()),
           () -> {
             reference.create(rejected, image, Recovery::fitOnOneNode);
             var _ = reference.awaitHealthy();
-            new Recovery(figures, reference, megabytes).run(phases, bucket, disks);
+            new Recovery(figures, reference, megabytes).run(args, bucket, disks);
           });
     } finally {
       Harness.delete(directory);
@@ -92,11 +102,26 @@ public final class Recovery {
     BackedUpSet.useWorkDisk(pod);
   }
 
-  private void run(String phases, S3Bucket bucket, BackupDisks disks) {
+  private void run(String[] args, S3Bucket bucket, BackupDisks disks) {
+    String phases = Harness.option(args, "--phases", PHASES);
     if (figures.part("mongorestore", this::load)
         && figures.part("backup", () -> backUp(bucket, disks))) {
       Map<String, Harness.Deed> all =
-          Map.of("restore", this::restore, "log", () -> log(bucket), "in-place", this::inPlace);
+          Map.of(
+              "one-member",
+              () -> restore(1),
+              "bare",
+              () -> bare(Harness.option(args, "--mongod", "mongod")),
+              "restore",
+              () -> restore(MEMBERS),
+              "collection",
+              this::collection,
+              "archiving",
+              this::archiving,
+              "log",
+              () -> log(bucket),
+              "in-place",
+              this::inPlace);
       for (String phase : phases.split(",")) {
         figures.part(phase, all.get(phase));
       }
@@ -108,18 +133,22 @@ public final class Recovery {
     figures.note("into three running members (s)", mongorestore);
   }
 
-  /** Makes the base backup, and archives the oplog that follows the target time. */
+  /** Makes the base backup, and archives the updates and the accident that follow it. */
   private void backUp(S3Bucket bucket, BackupDisks disks) throws Exception {
     set.restartWith(bucket.credentials());
     harness.await("the base backup", Command.LONGEST, this::hasBaseBackup);
-    target = Instant.now().minusSeconds(1).truncatedTo(ChronoUnit.SECONDS);
-    data.causeAccident();
-    set.awaitArchived(Instant.now());
+
     harness.await(
         "an idle backup process", () -> set.copying().stream().allMatch(BackupProcess::isIdle));
     // The second base backup and its restore test would begin five minutes after the first.
     disks.pauseBaseBackups();
     set.restartWith(Map.of());
+    figures.note("the updates (s)", Harness.seconds(data::update));
+    target = Instant.now().plusSeconds(1).truncatedTo(ChronoUnit.SECONDS);
+    harness.await(
+        "the end of the target second", () -> Instant.now().isAfter(target.plusSeconds(2)));
+    data.dropCoupons();
+    set.awaitArchived(target);
     var _ = reference.awaitHealthy();
   }
 
@@ -130,19 +159,101 @@ public final class Recovery {
         .anyMatch(Pattern.compile(BackupLog.SAVED).asPredicate());
   }
 
-  private void restore() throws Exception {
-    String namespace = set.cluster().namespace() + "-restored";
+  private void bare(String mongod) throws Exception {
+    BareReplay bare =
+        new BareReplay(harness, mongod, reference.directory().resolve("bare"), data.orders());
+    double seconds = bare.seconds("0.5"); // the cache of a member with 2 GiB
+    figures.note("startup recovery (s)", seconds);
+    figures.note("replay of one member ÷ startup recovery", replay / seconds);
+  }
+
+  private void collection() throws Exception {
+    double seconds =
+        timed(
+            () -> pods(name -> !name.matches("mongo-\\d")),
+            "restore",
+            "--to=" + target,
+            "--collection=" + ReferenceSet.NAME + "." + RecoveryData.COUPONS);
+    data.checkCoupons();
+    figures.note("restore --collection ÷ restore", seconds / wholeRestore);
+  }
+
+  /** Compares the containers of the pod whose backup process works most during a bulk load. */
+  private void archiving() throws Exception {
+    List<Pod> members = pods(name -> name.matches("mongo-\\d")).toList();
+    List<CpuTime> before = members.stream().map(CpuTime::of).toList();
+    data.loadDrafts();
+    set.awaitArchived(Instant.now());
+    CpuTime used =
+        IntStream.range(0, MEMBERS)
+            .mapToObj(i -> CpuTime.of(members.get(i)).minus(before.get(i)))
+            .max(Comparator.comparingDouble(CpuTime::jvm))
+            .orElseThrow();
+    figures.note("mongod (CPU s)", used.mongod());
+    figures.note("JVM ÷ mongod", used.jvm() / used.mongod());
+    figures.note("JVM and restic ÷ mongod", (used.jvm() + used.restic()) / used.mongod());
+  }
+
+  /** The processor seconds of a pod's programs. */
+  private record CpuTime(double mongod, double jvm, double restic) {
+    static CpuTime of(Pod pod) {
+      String name = pod.getSpec().getContainers().getFirst().getName();
+      String mongod =
+          pod.getStatus().getContainerStatuses().stream()
+              .filter(it -> it.getName().equals(name))
+              .findFirst()
+              .orElseThrow()
+              .getContainerID();
+      long jvm = BackupProcess.in(Stream.of(pod)).getFirst().process().pid();
+      try {
+        return new CpuTime(
+            NodeProcesses.of(mongod).stream().mapToDouble(NodeProcesses::cpuMillis).sum() / 1000,
+            NodeProcesses.cpuMillis(jvm) / 1000,
+            NodeProcesses.cpuMillisOfChildren(jvm) / 1000);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+
+    CpuTime minus(CpuTime other) {
+      return new CpuTime(mongod - other.mongod, jvm - other.jvm, restic - other.restic);
+    }
+  }
+
+  /** The time of the first line with a text, in a log with timestamps. */
+  private static Instant timeOf(String log, String text) {
+    return Instant.parse(
+        log.lines().filter(it -> it.contains(text)).findFirst().orElseThrow().split(" ", 2)[0]);
+  }
+
+  private void restore(int members) throws Exception {
+    String namespace = set.cluster().namespace() + "-restored-" + members;
     KubernetesClient kubernetes = set.cluster().kubernetes();
     try {
       double seconds =
           timed(
-              () -> set.pods(namespace).stream(), "restore", "--to=" + target, "--into", namespace);
+              () -> set.pods(namespace).stream(),
+              "restore",
+              "--to=" + target,
+              "--replicas=" + members,
+              "--into",
+              namespace);
+      wholeRestore = seconds;
       figures.note("setkeeper restore ÷ mongorestore", seconds / mongorestore);
       int synced = 0;
       for (Pod pod : set.pods(namespace)) {
         String log =
             kubernetes.pods().resource(pod).inContainer("restore").usingTimestamps().getLog();
         System.err.print(log);
+        if (members == 1) {
+          replay =
+              Duration.between(
+                          timeOf(log, "Applying the oplog"),
+                          timeOf(log, "Checking the collections"))
+                      .toMillis()
+                  / 1000.0;
+          figures.note("replay (s)", replay);
+        }
         synced += log.contains("by initial sync") ? 1 : 0;
       }
       figures.note("members with an initial sync", synced);

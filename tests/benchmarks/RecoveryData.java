@@ -1,71 +1,81 @@
 import com.mongodb.ConnectionString;
 import com.mongodb.MongoClientSettings;
 import com.mongodb.ReadPreference;
+import com.mongodb.WriteConcern;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import com.mongodb.client.MongoCollection;
-import com.mongodb.client.model.Filters;
-import com.mongodb.client.model.IndexModel;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import javax.net.ssl.SSLContext;
 import org.bson.ByteBuf;
 import org.bson.Document;
 import org.bson.RawBsonDocument;
 import org.bson.codecs.DocumentCodec;
-import org.bson.types.ObjectId;
 
 /**
- * The data of {@link Recovery}: generated {@link Orders}, which mongorestore reads from a pipe.
+ * The data of {@link Recovery}: generated {@link SmallOrders}, which mongorestore reads from a
+ * pipe.
  *
  * @param secret the directory with the application's connection Secret
  */
-record RecoveryData(Path secret, int megabytes) {
+record RecoveryData(Path secret, SmallOrders orders) {
+  static final String COUPONS = "coupons";
+  private static final int COUPON_COUNT = 1000;
   private static final String ORDERS = "orders";
 
   /** Loads the orders, and then builds their indexes, as mongorestore does for a dump. */
   void load() throws Exception {
-    mongorestore(ORDERS, megabytes, 1);
+    mongorestore(ORDERS, orders);
     try (MongoClient client = connect(secret)) {
-      collection(client, ORDERS)
-          .createIndexes(
-              List.of(
-                  new IndexModel(new Document("customer", 1)),
-                  new IndexModel(new Document("sum", 1))));
+      orders.index(collection(client, ORDERS));
+      collection(client, COUPONS)
+          .insertMany(
+              IntStream.range(0, COUPON_COUNT).mapToObj(id -> new Document("_id", id)).toList());
     }
   }
 
-  /** Writes a tenth as much into another collection, drops that, and deletes some orders. */
-  void causeAccident() throws Exception {
-    mongorestore("drafts", megabytes / 10, 2);
+  void update() throws Exception {
     try (MongoClient client = connect(secret)) {
-      collection(client, "drafts").drop();
-      collection(client, ORDERS).deleteMany(Filters.lt("sum", 0.002));
+      orders.update(collection(client, ORDERS).withWriteConcern(WriteConcern.W3));
+    }
+  }
+
+  /** Loads a quarter as much into another collection. */
+  void loadDrafts() throws Exception {
+    mongorestore("drafts", new SmallOrders(orders.megabytes() / 4));
+  }
+
+  void dropCoupons() throws Exception {
+    try (MongoClient client = connect(secret)) {
+      collection(client, COUPONS).drop();
+    }
+  }
+
+  void checkCoupons() throws Exception {
+    try (MongoClient client = connect(secret)) {
+      if (collection(client, COUPONS).countDocuments() != COUPON_COUNT) {
+        throw new IllegalStateException("coupons are missing");
+      }
     }
   }
 
   /** Checks that a restored set has all orders, on the primary and on a secondary. */
   void checkIn(Path connection) throws Exception {
     try (MongoClient client = connect(connection)) {
-      for (var member : List.of(ReadPreference.primary(), ReadPreference.secondary())) {
-        long found =
-            collection(client, ORDERS)
-                .withReadPreference(member)
-                .countDocuments(Filters.gte("sum", 0));
-        if (found != (long) megabytes * Orders.IN_A_MEGABYTE) {
-          throw new IllegalStateException("%d orders on %s".formatted(found, member));
-        }
+      for (var member : List.of(ReadPreference.primary(), ReadPreference.secondaryPreferred())) {
+        orders.check(collection(client, ORDERS).withReadPreference(member));
       }
     }
   }
 
   /** Every batch waits for all members, so that none falls off the small oplog. */
-  private void mongorestore(String collection, int size, long seed) throws Exception {
+  private void mongorestore(String collection, SmallOrders documents) throws Exception {
     Process process =
         new ProcessBuilder(
                 "mongorestore",
@@ -76,13 +86,12 @@ record RecoveryData(Path secret, int megabytes) {
                 "--dir=-")
             .redirectError(secret.resolve("mongorestore.log").toFile())
             .start();
-    SplittableRandom random = new SplittableRandom(seed);
+
     DocumentCodec codec = new DocumentCodec();
     try (OutputStream out = new BufferedOutputStream(process.getOutputStream(), 1 << 16)) {
-      for (int i = 0; i < size; i++) {
-        for (Document order : Orders.batch(Orders.IN_A_MEGABYTE, random)) {
-          ByteBuf bytes =
-              new RawBsonDocument(order.append("_id", new ObjectId()), codec).getByteBuffer();
+      for (var batches = documents.batches().iterator(); batches.hasNext(); ) {
+        for (Document order : batches.next()) {
+          ByteBuf bytes = new RawBsonDocument(order, codec).getByteBuffer();
           out.write(bytes.array(), 0, bytes.remaining());
         }
       }

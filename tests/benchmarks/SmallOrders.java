@@ -1,0 +1,84 @@
+import com.mongodb.client.MongoCollection;
+import com.mongodb.client.model.Accumulators;
+import com.mongodb.client.model.Aggregates;
+import com.mongodb.client.model.Filters;
+import com.mongodb.client.model.IndexModel;
+import com.mongodb.client.model.UpdateOneModel;
+import com.mongodb.client.model.Updates;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.bson.Document;
+
+/** Documents of 500 bytes with three indexes on random keys, and updates scattered over them. */
+record SmallOrders(int megabytes) {
+  private static final int BATCH = 1000;
+
+  int count() {
+    return megabytes * 2000;
+  }
+
+  int updates() {
+    return count() / 10;
+  }
+
+  /** The same documents in every run. */
+  Stream<List<Document>> batches() {
+    SplittableRandom random = new SplittableRandom(1);
+    return IntStream.range(0, count())
+        .mapToObj(
+            id ->
+                new Document("_id", id)
+                    .append("customer", random.nextInt(1_000_000))
+                    .append("token", hex(random, 16))
+                    .append("due", random.nextDouble())
+                    .append("paid", 0)
+                    .append("note", hex(random, 100) + "x".repeat(200)))
+        .gather(Gatherers.windowFixed(BATCH));
+  }
+
+  private static String hex(SplittableRandom random, int size) {
+    byte[] bytes = new byte[size];
+    random.nextBytes(bytes);
+    return HexFormat.of().formatHex(bytes);
+  }
+
+  void index(MongoCollection<Document> orders) {
+    orders.createIndexes(
+        Stream.of("customer", "token", "due")
+            .map(it -> new IndexModel(new Document(it, 1)))
+            .toList());
+  }
+
+  /** Makes the same updates in every run. Each changes an indexed field. */
+  void update(MongoCollection<Document> orders) {
+    SplittableRandom random = new SplittableRandom(2);
+    IntStream.range(0, updates())
+        .mapToObj(
+            _ ->
+                new UpdateOneModel<Document>(
+                    Filters.eq(random.nextInt(count())),
+                    Updates.combine(
+                        Updates.inc("paid", 1), Updates.set("due", random.nextDouble()))))
+        .gather(Gatherers.windowFixed(BATCH))
+        .forEachOrdered(orders::bulkWrite);
+  }
+
+  /** Fails unless a collection has all documents and all updates. */
+  void check(MongoCollection<Document> orders) {
+    Document found =
+        orders
+            .aggregate(
+                List.of(
+                    Aggregates.group(
+                        0, Accumulators.sum("orders", 1), Accumulators.sum("paid", "$paid"))))
+            .first();
+    Document expected = new Document("_id", 0).append("orders", count()).append("paid", updates());
+    if (!expected.equals(found)) {
+      throw new IllegalStateException(found + " instead of " + expected);
+    }
+  }
+}
