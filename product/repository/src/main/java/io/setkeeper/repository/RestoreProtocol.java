@@ -24,6 +24,9 @@ public final class RestoreProtocol {
    */
   public static final String STAGING = "SETKEEPER_RESTORE_STAGING";
 
+  /** The line with which the first member says that the others can restore their volumes too. */
+  public static final String ALL_MEMBERS = "Restore scope: ALL_MEMBERS";
+
   /** The start of the message if a member's volume is left empty. */
   public static final String INITIAL_SYNC = "This member gets its data by initial sync from ";
 

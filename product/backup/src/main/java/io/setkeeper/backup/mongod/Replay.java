@@ -37,7 +37,7 @@ record Replay(
 
   /**
    * Without it, every replaced document version stays in {@code WiredTigerHS.wt} until the replay
-   * ends. The member then can't roll back a replayed entry, and never has to: see {@link
+   * ends. With it, the member can't roll back a replayed entry, and never has to: see {@link
    * MemberRecovery}.
    */
   private static final String DISCARD_HISTORY = "--setParameter=startupRecoveryForRestore=true";

@@ -12,7 +12,8 @@ public enum ReplayMode {
    */
   SMALL_CACHE,
   /**
-   * For a restore after a {@link ReplayFailure}: a small cache, and an ordinary startup recovery.
+   * For opening a new base backup, and after a {@link ReplayFailure}: a small cache, and an
+   * ordinary startup recovery.
    */
   CONSERVATIVE;
 

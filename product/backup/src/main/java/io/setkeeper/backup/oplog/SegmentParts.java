@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 /** The choice of the files of a segment that a restore needs, in parts that it fetches. Pure. */
 public final class SegmentParts {
   /** The size of a part, unless one file is larger. */
-  static final long LARGEST = 256L * 1024 * 1024;
+  public static final long LARGEST = 256L * 1024 * 1024;
 
   /** The most files in a part, because the system limits the length of a command. */
   private static final int MOST = 500;

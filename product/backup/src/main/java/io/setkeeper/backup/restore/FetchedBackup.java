@@ -15,9 +15,12 @@ import io.setkeeper.repository.restic.Repository;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import org.bson.RawBsonDocument;
@@ -44,6 +47,10 @@ public final class FetchedBackup implements LaterEntries {
   private final RecoveryPlan plan;
   private final Path directory;
   private final List<Parts> oplog = new ArrayList<>();
+
+  /** The parts that were fetched beside the base backup, and have not been read. */
+  private final IdentityHashMap<List<Contents.Item>, Path> prefetched = new IdentityHashMap<>();
+
   private OptionalLong copyBytes = OptionalLong.empty();
 
   /**
@@ -89,7 +96,7 @@ public final class FetchedBackup implements LaterEntries {
 
   /** The most that is in the directory at once. */
   public long partBytes() {
-    return sizes().max().orElse(0);
+    return Math.max(sizes().max().orElse(0), Math.min(oplogBytes(), SegmentParts.LARGEST));
   }
 
   private LongStream sizes() {
@@ -103,6 +110,45 @@ public final class FetchedBackup implements LaterEntries {
     } catch (BackupFailure e) {
       throw failure(plan.copy(), e);
     }
+  }
+
+  /** Fetches the base backup, and meanwhile as much of the oplog as the directory may hold. */
+  void fetchCopyAndFirstOplog(Path files) throws InterruptedException {
+    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      threads.execute(this::prefetch);
+      try {
+        fetchCopy(files);
+      } catch (InterruptedException | RuntimeException e) {
+        threads.shutdownNow();
+        throw e;
+      }
+    }
+  }
+
+  private void prefetch() {
+    long room = partBytes();
+    try {
+      var _ = DataFiles.empty(directory);
+      for (Parts parts : oplog) {
+        for (List<Contents.Item> part : parts.files()) {
+          room -= SegmentParts.bytes(part);
+          if (room < 0) {
+            return;
+          }
+          prefetched.put(
+              part, fetch(parts.segment(), part, directory.resolve("part-" + prefetched.size())));
+        }
+      }
+    } catch (BackupFailure | InterruptedException _) {
+      // read() fetches the rest, and handles a failure that lasts.
+    }
+  }
+
+  private Path fetch(OplogSegment segment, List<Contents.Item> part, Path to)
+      throws InterruptedException {
+    repository.contents().restore(segment.id(), part, DataFiles.empty(to));
+    checkComplete(part, to);
+    return to;
   }
 
   /**
@@ -131,12 +177,17 @@ public final class FetchedBackup implements LaterEntries {
   private OpTime read(Parts parts, ArchivedOplog.Reader reader) throws InterruptedException {
     reader.beginSegment();
     for (List<Contents.Item> part : parts.files()) {
+      Path ready = prefetched.remove(part);
       try {
-        repository.contents().restore(parts.segment().id(), part, DataFiles.empty(directory));
-        checkComplete(part);
-        reader.read(directory);
+        if (ready == null) {
+          prefetched.clear(); // the fetch empties the whole directory
+          ready = fetch(parts.segment(), part, directory);
+        }
+        reader.read(ready);
       } finally {
-        var _ = DataFiles.empty(directory);
+        if (prefetched.isEmpty()) {
+          var _ = DataFiles.empty(directory);
+        }
       }
     }
     if (parts.continuesAfterLimit()) {
@@ -186,7 +237,7 @@ public final class FetchedBackup implements LaterEntries {
   }
 
   /** restic succeeds if a name matches nothing, and the entries would not show the gap. */
-  private void checkComplete(List<Contents.Item> part) {
+  private static void checkComplete(List<Contents.Item> part, Path directory) {
     for (Contents.Item file : part) {
       if (directory.resolve(file.name()).toFile().length() != file.bytes()) {
         throw new BackupFailure("the file %s was not fetched".formatted(file.name()));

@@ -37,9 +37,10 @@ record JoinCheck(RestoredMembers members) {
   /**
    * Asks the first member, unless its address still belongs to the old set.
    *
+   * @param recovery the time that this member's recovery took. The first one may be slower.
    * @throws InitialSyncNeeded if the files can't be used
    */
-  void run(ObjectId replicaSetId, OpTime last) {
+  void run(ObjectId replicaSetId, OpTime last, Duration recovery) {
     if (members.isStaging()) {
       return;
     }
@@ -49,7 +50,7 @@ record JoinCheck(RestoredMembers members) {
             MongodAddress.of(members.hosts().getFirst()),
             members.settings().access(),
             "setkeeper-restore",
-            needsAnswer ? TIMEOUT : BRIEFLY,
+            needsAnswer ? TIMEOUT.plus(recovery) : BRIEFLY,
             TIMEOUT)) {
       BsonDocument config =
           first

@@ -94,6 +94,11 @@ record RestoredMembers(
         && (isPinned() || !isStaging());
   }
 
+  /** Whether this is the first member of a new set, whose other pods may not exist yet. */
+  boolean invitesOthers() {
+    return isFirst() && hosts.size() > 1 && mayRestore() && !isStaging();
+  }
+
   /** Whether the further members restore a base backup of this size. */
   boolean allRestore(long bytes) {
     String megabytes = settings.environment().getOrDefault(ALL_MEMBERS_FROM, DEFAULT_MEGABYTES);

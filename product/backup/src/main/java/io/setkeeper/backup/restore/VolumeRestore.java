@@ -29,6 +29,7 @@ import io.setkeeper.repository.restic.Repository;
 import io.setkeeper.repository.sharding.ClusterAddresses;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
@@ -83,7 +84,7 @@ record VolumeRestore(
         // A base backup that mongod can't open is deleted by its restore test. A set can end before
         // that.
         boolean mayBeUnverified = plan.copy().equals(own.copies().getLast());
-        if (!mayBeUnverified || plan.equals(plans.getLast()) || !mayOlderCopyHelp(e)) {
+        if (!mayBeUnverified || plan.equals(plans.getLast()) || !mayAnotherAttemptHelp(e)) {
           throw e;
         }
         out.accept("Falling back to an older base backup, because " + e.getMessage());
@@ -110,7 +111,7 @@ record VolumeRestore(
     try {
       watched(() -> replay(fetched, firstMode, scope));
     } catch (BackupFailure e) {
-      if (!(e.getCause() instanceof ReplayFailure) || !mayOlderCopyHelp(e)) {
+      if (!(e.getCause() instanceof ReplayFailure) || !mayAnotherAttemptHelp(e)) {
         throw e;
       }
       out.accept("Starting again with a slower replay, because " + e.getMessage());
@@ -138,8 +139,9 @@ record VolumeRestore(
     if (members.isFirst()) {
       recovery.first(copied, fetched, settings.access().credentials());
     } else {
+      Instant begun = Instant.now();
       OpTime last = recovery.further(copied, fetched);
-      new JoinCheck(members).run(set.id(last), last);
+      new JoinCheck(members).run(set.id(last), last, Duration.between(begun, Instant.now()));
     }
   }
 
@@ -151,7 +153,7 @@ record VolumeRestore(
     }
   }
 
-  private static boolean mayOlderCopyHelp(BackupFailure e) {
+  private static boolean mayAnotherAttemptHelp(BackupFailure e) {
     return !FailureReason.of(e).contains(Repository.FULL) && !isSharded(e);
   }
 
@@ -176,10 +178,13 @@ record VolumeRestore(
       if (!settings.isAnyway()) {
         RestoreSpace.check(fetched, DiskSpace.ofProcess(), data, work);
       }
-      watched(() -> fetched.fetchCopy(data));
+      if (members.invitesOthers() && members.allRestore(fetched.copyBytes())) {
+        out.accept(RestoreProtocol.ALL_MEMBERS);
+      }
+      watched(() -> fetched.fetchCopyAndFirstOplog(data));
       return fetched;
     } catch (BackupFailure e) {
-      if (plans.size() == 1 || !mayOlderCopyHelp(e)) {
+      if (plans.size() == 1 || !mayAnotherAttemptHelp(e)) {
         throw e;
       }
       out.accept("Falling back to an older base backup instead of " + e.getMessage());

@@ -54,20 +54,9 @@ public record ExpandedStorage(String claimTemplate, Quantity size) {
    */
   public Stream<ObjectNode> pvcs(ObjectNode statefulSet) {
     StatefulSetObject set = new StatefulSetObject(statefulSet);
+    ObjectNode template = writeInto(statefulSet.deepCopy());
     return IntStream.range(0, set.replicas())
-        .mapToObj(index -> pvc(statefulSet, set.name() + "-" + (set.firstOrdinal() + index)));
-  }
-
-  private ObjectNode pvc(ObjectNode statefulSet, String pod) {
-    ObjectNode pvc = writeInto(statefulSet.deepCopy());
-    pvc.put("apiVersion", "v1").put("kind", "PersistentVolumeClaim").remove("status");
-    Json.with(pvc, "metadata")
-        .put("name", pvcOf(pod))
-        .put("namespace", Json.namespace(statefulSet));
-    new StatefulSetObject(statefulSet)
-        .selector()
-        .forEach(Json.with(pvc, "metadata", "labels")::put);
-    return pvc;
+        .mapToObj(index -> new Replica(statefulSet, set.firstOrdinal() + index).pvc(template));
   }
 
   /** The name of a pod's PVC. */

@@ -7,6 +7,7 @@ import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.repository.RestoreFailure;
+import io.setkeeper.repository.RestoreProtocol;
 import io.setkeeper.restore.state.ResumeReason;
 import java.util.Collections;
 import java.util.HashMap;
@@ -54,6 +55,7 @@ public final class RestoreLogs {
           (pod.isRunning() ? text.substring(0, text.lastIndexOf('\n') + 1) : text).lines().toList();
       unseen(pod.run(), log).stream()
           .filter(it -> !it.startsWith(RestoreFailure.PREFIX))
+          .filter(it -> !it.equals(RestoreProtocol.ALL_MEMBERS))
           .filter(it -> results.stream().noneMatch(it::startsWith))
           .forEach(it -> out.accept(RestoreReason.LOG.with(prefix + it)));
       unreadable.remove(ref.name());

@@ -49,21 +49,31 @@ public final class RestoreResources {
   /** Raises the requests and the existing limits of an auxiliary pod to mongod's. Pure. */
   public static void raise(PodEditor pod, Container mongod) {
     ObjectNode minimum = Json.object();
-    for (ObjectNode container : sized(pod)) {
-      for (String resource : List.of("cpu", "memory")) {
-        for (String kind : List.of("requests", "limits")) {
-          String own = amount(container, kind, resource);
-          String wanted = amount(mongod.tree(), kind, resource);
-          boolean exists = Json.has(container, "resources", kind, resource);
-          if ((exists || kind.equals("requests")) && value(wanted).compareTo(value(own)) > 0) {
-            Json.with(minimum, kind).put(resource, exists ? own : null);
-            Json.with(container, "resources", kind).put(resource, wanted);
-          }
-        }
-      }
-    }
+    sized(pod).forEach(container -> raise(container, mongod, minimum));
     if (!minimum.isEmpty()) {
       pod.annotations().put(Annotations.MINIMUM_RESOURCES, minimum.toString());
+    }
+  }
+
+  /**
+   * Does the same for an init container of a member. It needs no fallback, because it ends before
+   * mongod starts, so the pod reserves no more than without it.
+   */
+  public static void raise(ObjectNode initContainer, Container mongod) {
+    raise(initContainer, mongod, Json.object());
+  }
+
+  private static void raise(ObjectNode container, Container mongod, ObjectNode previous) {
+    for (String resource : List.of("cpu", "memory")) {
+      for (String kind : List.of("requests", "limits")) {
+        String own = amount(container, kind, resource);
+        String wanted = amount(mongod.tree(), kind, resource);
+        boolean exists = Json.has(container, "resources", kind, resource);
+        if ((exists || kind.equals("requests")) && value(wanted).compareTo(value(own)) > 0) {
+          Json.with(previous, kind).put(resource, exists ? own : null);
+          Json.with(container, "resources", kind).put(resource, wanted);
+        }
+      }
     }
   }
 

@@ -177,6 +177,11 @@ final class Destination {
     return report;
   }
 
+  synchronized void createUnlessStopped(Runnable creation) {
+    checkNotStopped();
+    creation.run();
+  }
+
   synchronized void checkNotStopped() {
     if (isStopped) {
       throw new BlockedException(RestoreReason.STOPPED.with());

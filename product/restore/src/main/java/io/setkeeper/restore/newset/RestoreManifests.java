@@ -18,6 +18,7 @@ import io.setkeeper.repository.BackupSettings;
 import io.setkeeper.restore.common.Original;
 import io.setkeeper.restore.common.RestorePoint;
 import io.setkeeper.restore.common.RestoreRequest;
+import io.setkeeper.restore.common.RestoreResources;
 import io.setkeeper.restore.common.RestoringContainer;
 import io.setkeeper.restore.common.SeparateRepository;
 import io.setkeeper.restore.common.VolumeSizes;
@@ -73,6 +74,7 @@ public record RestoreManifests(String namespace, ObjectNode statefulSet, List<Ma
     // The restore runs after the containers that prepare the volumes, and before native sidecars.
     List<ObjectNode> init = new ArrayList<>(editor.initContainers().items());
     init.add(new RestoringContainer(from, request, namespace).of(point, zone));
+    RestoreResources.raise(init.getLast(), from.template().member().orElseThrow().container());
     init.sort(Comparator.comparing(it -> Container.of(it).isNativeSidecar()));
     editor.initContainers().set(init);
     editor.pod().sidecars().forEach(it -> PodEditor.env(it.tree()).remove(NAMESPACE::contains));

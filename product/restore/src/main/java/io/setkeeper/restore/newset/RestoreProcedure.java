@@ -179,7 +179,7 @@ public final class RestoreProcedure implements Procedure<RestoreProcedure.Phase>
             case CHOOSE_TIME -> start.orElseThrow().planner().time().whenArchived(this::planParts);
             case OPEN_NAMESPACE -> openNamespace();
             case CREATE_OBJECTS -> createObjects();
-            case AWAIT_DATA -> watch.orElseThrow().readFirstPods(this::report);
+            case AWAIT_DATA -> awaitData(watch.orElseThrow());
           };
       results.add(result instanceof StepResult.Waiting wait ? await(wait) : result);
     }
@@ -207,6 +207,14 @@ public final class RestoreProcedure implements Procedure<RestoreProcedure.Phase>
     List<String> report = destination.create(parts);
     watch = destination.restore().map(it -> new RestoreWatch(it, false));
     return new StepResult.Applied(RestoreReason.OBJECTS_CREATED.with(String.join("\n", report)));
+  }
+
+  private StepResult awaitData(RestoreWatch pods) {
+    StepResult result = pods.readFirstPods(this::report);
+    if (!(result instanceof StepResult.Blocked)) {
+      destination.createUnlessStopped(() -> pods.startOtherPods(this::report));
+    }
+    return result;
   }
 
   private StepResult await(StepResult.Waiting wait) {

@@ -24,6 +24,11 @@ final class RestoreWatch {
   private final PodProtection protection;
   private final List<String> firstPods;
   private final Set<String> done = new HashSet<>();
+
+  /** The StatefulSets whose other members can restore too, and those whose pods were started. */
+  private final Set<String> parallel = new HashSet<>();
+
+  private final Set<String> started = new HashSet<>();
   private final RestoreLogs logs;
   private final RestoreAttempts attempts = new RestoreAttempts(0);
   private boolean isFinished;
@@ -78,13 +83,26 @@ final class RestoreWatch {
     return attempts.result(name, pod);
   }
 
+  /** Starts the other pods of each set whose first pod has asked for that. */
+  void startOtherPods(Consumer<StepReason> out) {
+    for (String set : parallel) {
+      if (!started.contains(set)
+          && new ParallelStart(restore).run(set) instanceof StepResult.Done(var notes)) {
+        started.add(set);
+        notes.forEach(out);
+      }
+    }
+  }
+
   /** Reads the other pods, and returns what those wait for that have not restored their volumes. */
   List<StepResult.Waiting> readOtherPods(Consumer<StepReason> out) {
     List<StepResult.Waiting> waits = new ArrayList<>();
     for (JsonNode object : readPods()) {
       RestoringPod pod = new RestoringPod(object);
       String name = Json.name(object);
-      if (!done.contains(name) && (pod.isRunning() || logs.isFollowing(pod))) {
+      boolean hasFinishedEarly =
+          pod.isDone() && started.contains(StartedRestore.withoutOrdinal(name));
+      if (!done.contains(name) && (pod.isRunning() || hasFinishedEarly || logs.isFollowing(pod))) {
         readLog(pod, name + ": ", out);
         if (pod.isDone()) {
           done.add(name);
@@ -108,7 +126,11 @@ final class RestoreWatch {
   }
 
   private void readLog(RestoringPod pod, String prefix, Consumer<StepReason> out) {
-    if (logs.follow(pod, prefix, out).contains(RestoreProtocol.HAS_DATA)) {
+    List<String> log = logs.follow(pod, prefix, out);
+    if (log.contains(RestoreProtocol.ALL_MEMBERS)) {
+      parallel.add(StartedRestore.withoutOrdinal(Json.name(pod.pod())));
+    }
+    if (log.contains(RestoreProtocol.HAS_DATA)) {
       // The program of an earlier version takes any data for its own.
       otherData = Optional.of(restore.otherDataIn(Json.name(pod.pod())));
     }

@@ -125,7 +125,7 @@ public final class RestoredDeployment {
   }
 
   /**
-   * Reads the further members, which start only now, and passes the new lines of their logs on.
+   * Reads the other members, and passes the new lines of their logs on.
    *
    * @return what those wait for that are restoring their data or pulling an image
    * @throws CommandException if one has a volume with other data

@@ -17,6 +17,7 @@ public enum ResumeReason implements StepReason.Code {
   START_FAILS("container reason message"),
   EVICTED("pod"),
   NO_ROOM(""),
+  ONE_AT_A_TIME("cause"),
   NO_LOG("pod cause"),
   MAY_HAVE_WRITES("copy resume abort"),
   KEPT("copy resume abort"),

@@ -4,6 +4,7 @@ import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.PodObject;
+import io.setkeeper.manifests.model.Replica;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -150,7 +151,12 @@ final class StatefulSets {
       }
     }
     Note created = note(Note.Type.Normal, "SuccessfulCreate", done("create", ordinal));
-    changes.add(new Change.Create(PodTemplate.pod(view, revisions, ordinal), List.of(created)));
+    Replica replica = new Replica(view.set(), ordinal);
+    ObjectNode pod =
+        view.rolling() && ordinal < view.firstToUpdate()
+            ? replica.pod(revisions.currentTemplate(), revisions.current())
+            : replica.pod(view.template(), revisions.update());
+    changes.add(new Change.Create(pod, List.of(created)));
     return false;
   }
 
@@ -159,7 +165,7 @@ final class StatefulSets {
         "create Claim %s Pod %s in StatefulSet %s success"
             .formatted(view.claimName(template, ordinal), view.podName(ordinal), view.name());
     return new Change.Create(
-        PodTemplate.pvc(view, template, ordinal),
+        new Replica(view.set(), ordinal).pvc(template),
         List.of(note(Note.Type.Normal, "SuccessfulCreate", message)));
   }
 
