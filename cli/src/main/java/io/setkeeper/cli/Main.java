@@ -70,6 +70,7 @@ public final class Main {
     Exception e = explained(thrown);
     if (e instanceof CommandException refusal) {
       command.getErr().println("setkeeper: " + refusal.getMessage());
+      refusal.code().ifPresent(it -> command.getErr().println("  " + it.line()));
       return refusal.isAboutHealth() ? ExitCode.NOT_HEALTHY : ExitCode.WRONG;
     }
     if (e instanceof UnusableManifest unusable) {

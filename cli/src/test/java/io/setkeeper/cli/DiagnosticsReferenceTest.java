@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.setkeeper.authoring.join.JoinCode;
 import io.setkeeper.core.diagnostic.DiagnosticCode;
 import io.setkeeper.core.diagnostic.SidecarCode;
+import io.setkeeper.engine.wording.ObstacleCode;
 import io.setkeeper.kubernetes.exit.ExitReason;
 import io.setkeeper.manifests.CheckCode;
 import io.setkeeper.status.problem.StatusCode;
@@ -41,6 +42,7 @@ class DiagnosticsReferenceTest {
           new Section("Crashing containers", List.of(ExitReason.values())),
           new Section("Changes that a sidecar refuses", List.of(SidecarCode.values())),
           new Section("Manifests", List.of(CheckCode.values())),
+          new Section("Obstacles to an operation", List.of(ObstacleCode.values())),
           new Section("Obstacles to a migration", List.of(JoinCode.values())));
 
   static Stream<DiagnosticCode> codes() {

@@ -121,10 +121,7 @@ record RestoreRun(
           e instanceof ApiException api
               ? wording.runtime().refusal(api, KubernetesPermissions.TO_RESTORE)
               : (CommandException) e;
-      String remedy = cause.remedy() + "\n  " + wording.of(kept);
-      throw hasData && cause.isAboutHealth()
-          ? CommandException.notHealthy(cause.what(), remedy)
-          : new CommandException(cause.what(), remedy);
+      throw cause.withAdvice(wording.of(kept), hasData && cause.isAboutHealth());
     }
   }
 

@@ -6,6 +6,7 @@ import io.setkeeper.engine.Operation;
 import io.setkeeper.engine.OperationReason;
 import io.setkeeper.engine.Plan;
 import io.setkeeper.engine.StepResult;
+import io.setkeeper.engine.wording.ObstacleCode;
 import io.setkeeper.engine.wording.Wording;
 import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.remote.CommandException;
@@ -51,15 +52,18 @@ public record OperationRunner(
     for (int i = 0; i < plan.steps().size(); i++) {
       Plan.Step step = plan.steps().get(i);
       print((i + 1) + ". ", List.of(step.what()));
-      print("   First: ", step.obstacles());
+      step.obstacles().forEach(it -> printObstacle("   ", it));
       print("   Note: ", step.notes());
     }
-    for (StepReason obstacle : plan.obstacles()) {
-      print("First: ", List.of(obstacle));
-      wording.remedy(obstacle).ifPresent(remedy -> out.accept("  " + remedy));
-    }
+    plan.obstacles().forEach(it -> printObstacle("", it));
     print("Note: ", plan.notes());
     print("", plan.closing());
+  }
+
+  private void printObstacle(String indent, StepReason obstacle) {
+    print(indent + "First: ", List.of(obstacle));
+    wording.remedy(obstacle).ifPresent(it -> out.accept(indent + "  " + it));
+    Wording.code(obstacle).ifPresent(it -> out.accept(indent + "  " + it.line()));
   }
 
   private Plan introduce(Operation operation, Prelude prelude) throws InterruptedException {
@@ -194,7 +198,7 @@ public record OperationRunner(
         since = Instant.now();
       } else if (Instant.now().isAfter(since.plus(timeout))
           && !(result instanceof StepResult.Waiting waiting && waiting.isUnbounded())) {
-        throw standstill(operation, result, line);
+        throw standstill(operation, lastWait, line);
       }
       problems.report(operation.problems(), Instant.now()).forEach(it -> out.accept("  " + it));
       Thread.sleep(operation.isUrgent() ? pollInterval.dividedBy(10) : pollInterval);
@@ -214,19 +218,17 @@ public record OperationRunner(
   }
 
   /** A wait may have a remedy of its own. Otherwise the operation's advice is the remedy. */
-  private CommandException standstill(Operation operation, StepResult result, String line) {
+  private CommandException standstill(Operation operation, Optional<StepReason> wait, String line) {
     List<String> lines = new ArrayList<>();
     lines.add(
         "The set makes no progress. For %d s: %s".formatted(timeout.toSeconds(), line.strip()));
     lines.addAll(Problems.lines(operation.problems()));
-    Optional<String> own =
-        result instanceof StepResult.Waiting waiting
-            ? wording.remedy(waiting.what())
-            : Optional.empty();
-    return CommandException.notHealthy(
-        String.join("\n  ", lines),
-        own.orElseGet(
-            () -> String.join("\n  ", operation.advice().stream().map(wording::of).toList())));
+    String remedy =
+        wait.flatMap(wording::remedy)
+            .orElseGet(
+                () -> String.join("\n  ", operation.advice().stream().map(wording::of).toList()));
+    ObstacleCode code = wait.flatMap(Wording::code).orElse(ObstacleCode.NO_PROGRESS);
+    return new CommandException(code.error(String.join("\n  ", lines), remedy), true);
   }
 
   private void print(String prefix, List<StepReason> reasons) {

@@ -17,6 +17,7 @@ import io.setkeeper.engine.Operation;
 import io.setkeeper.engine.Plan;
 import io.setkeeper.engine.SetProcedure;
 import io.setkeeper.engine.StepResult;
+import io.setkeeper.engine.wording.ObstacleCode;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.operations.storage.resize.VolumeReason;
 import io.setkeeper.remote.CommandException;
@@ -278,5 +279,24 @@ class OperationRunnerTest {
     assertThatThrownBy(() -> runner(Duration.ZERO).run(operation(waits[0], waits[1], DONE)))
         .hasMessageContaining("no progress")
         .hasMessageContaining("the name is reserved");
+  }
+
+  @Test
+  void aPlanHasTheCodeBelowEachObstacle() throws InterruptedException {
+    List<StepReason> obstacles = List.of(VolumeReason.UNKNOWN_CLASS.with("fast"));
+    plan = new Plan(List.of(), List.of(), obstacles, List.of(), List.of());
+
+    runner(Duration.ZERO).printPlan(operation(), () -> {});
+
+    assertThat(printed)
+        .startsWith("First: There is no StorageClass fast")
+        .endsWith("  Code: input-invalid");
+  }
+
+  @Test
+  void aTimeoutHasACode() {
+    assertThatThrownBy(() -> runner(Duration.ZERO).run(operation(WAITING, WAITING, DONE)))
+        .isInstanceOfSatisfying(
+            CommandException.class, e -> assertThat(e.code()).contains(ObstacleCode.NO_PROGRESS));
   }
 }

@@ -7,9 +7,12 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import io.setkeeper.core.plan.RollOutReason;
 import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.core.plan.sharding.ClusterPlanReason;
+import io.setkeeper.engine.ClusterReason;
 import io.setkeeper.engine.OperationReason;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.engine.certificate.IssuanceReason;
+import io.setkeeper.engine.wording.ObstacleCode;
 import io.setkeeper.engine.wording.Wording;
 import io.setkeeper.operations.security.certificate.RenewalReason;
 import io.setkeeper.remote.CommandException;
@@ -63,12 +66,12 @@ class WordingTest {
     List<StepReason.Code> codes =
         Stream.of(type.getEnumConstants()).map(StepReason.Code.class::cast).toList();
     ResourceBundle sentences = Wording.sentences(codes.getFirst());
-    assertThat(sentences.keySet().stream().filter(key -> !key.endsWith(".remedy")))
+    assertThat(sentences.keySet().stream().filter(key -> !key.matches(".*\\.(remedy|code)")))
         .containsExactlyInAnyOrderElementsOf(codes.stream().map(StepReason.Code::name).toList());
     for (String key : sentences.keySet()) {
       StepReason.Code code =
           codes.stream()
-              .filter(it -> it.name().equals(key.replace(".remedy", "")))
+              .filter(it -> it.name().equals(key.replaceFirst("\\..*", "")))
               .findFirst()
               .orElseThrow();
       List<String> facts = List.of(code.facts().split(" ", -1));
@@ -120,5 +123,17 @@ class WordingTest {
     assertThat(refusal.remedy())
         .containsSubsequence(
             "kubectl delete pod db-2 -n shop --force", "\n  The other members keep running");
+  }
+
+  @Test
+  void aRefusalHasTheCodeOfTheObstacleThatItQuotes() {
+    StepReason why =
+        ClusterReason.CANT_BEGIN.with(
+            ClusterPlanReason.IN_PART.with("db-config", OperationReason.NO_SIDECAR.with()));
+
+    CommandException refusal = WORDING.refusal(StepResult.Blocked.refused(why));
+
+    assertThat(refusal.code()).contains(ObstacleCode.ROLLOUT_UNSAFE);
+    assertThat(refusal.withAdvice("Try again", false).code()).isEqualTo(refusal.code());
   }
 }

@@ -24,6 +24,7 @@ public enum OperationReason implements StepReason.Code {
   MIGRATING("command"),
   SOURCE_HAS_PRIMARY("command"),
   REPLACE_JOINING_MEMBER("pod objects"),
+  NO_CREDENTIALS("object cause remedy"),
   NO_ACCESS("cause remedy");
 
   private final String facts;

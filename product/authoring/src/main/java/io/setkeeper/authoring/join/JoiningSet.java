@@ -316,6 +316,7 @@ public final class JoiningSet {
 
   private static String text(Diagnostic obstacle) {
     String override = obstacle.isError() ? "" : "  To accept this risk, add --join-anyway.\n";
-    return "- %s.\n%s%s".formatted(obstacle.cause(), obstacle.remedy().indent(2), override);
+    return "- %s.\n%s%s  %s\n"
+        .formatted(obstacle.cause(), obstacle.remedy().indent(2), override, obstacle.code().line());
   }
 }

@@ -17,6 +17,11 @@ public interface DiagnosticCode {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
+  /** The line below a message, for commands without JSON output. */
+  default String line() {
+    return "Code: " + label();
+  }
+
   default Diagnostic of(Severity severity, String object, String cause, String remedy) {
     Optional<String> container = Optional.empty();
     return new Diagnostic(

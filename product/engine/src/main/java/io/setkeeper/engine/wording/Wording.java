@@ -29,7 +29,8 @@ import java.util.stream.Stream;
 /**
  * The sentences for the reasons of an operation. Each enum of codes has a properties file of the
  * same name in its package; those of {@code core} are beside this class. A file has a sentence for
- * each code, and may have a {@code .remedy}.
+ * each code, and may have a {@code .remedy}. An obstacle also has a {@code .code}, which is the
+ * label of an {@link ObstacleCode}.
  *
  * <p>A sentence names a fact as <code>{fact}</code>. It can also name those of {@link #CONTEXT}.
  *
@@ -78,9 +79,24 @@ public record Wording(RuntimeTarget runtime, MongoSet set, Optional<String> clus
             "\n  ",
             Stream.concat(remedy(blocked.why()).stream(), blocked.advice().stream().map(this::of))
                 .toList());
-    return blocked.isAboutHealth()
-        ? CommandException.notHealthy(what, remedy)
-        : new CommandException(what, remedy);
+    ObstacleCode code =
+        code(blocked.why())
+            .orElse(
+                blocked.isAboutHealth() ? ObstacleCode.NOT_READY : ObstacleCode.OPERATION_REFUSED);
+    return new CommandException(code.error(what, remedy), blocked.isAboutHealth());
+  }
+
+  /** The code of an obstacle, or else that of an obstacle among its facts. */
+  public static Optional<ObstacleCode> code(StepReason reason) {
+    return property(reason, ".code")
+        .map(ObstacleCode::ofLabel)
+        .or(
+            () ->
+                reason.facts().values().stream()
+                    .flatMap(
+                        it ->
+                            it instanceof StepReason inner ? code(inner).stream() : Stream.empty())
+                    .findFirst());
   }
 
   public Optional<String> remedy(StepReason reason) {
@@ -90,9 +106,12 @@ public record Wording(RuntimeTarget runtime, MongoSet set, Optional<String> clus
       facts.put("statefulSet", fact("part", reason));
       return remedy(new StepReason(what.code(), facts));
     }
-    return Optional.of(reason.code().name() + ".remedy")
-        .filter(sentences(reason.code())::containsKey)
-        .map(key -> fill(sentences(reason.code()).getString(key), reason));
+    return property(reason, ".remedy").map(it -> fill(it, reason));
+  }
+
+  private static Optional<String> property(StepReason reason, String suffix) {
+    ResourceBundle all = sentences(reason.code());
+    return Optional.of(reason.code().name() + suffix).filter(all::containsKey).map(all::getString);
   }
 
   public static ResourceBundle sentences(StepReason.Code code) {

@@ -89,8 +89,7 @@ final class AuthClient implements AuthMembers {
     Diagnostic problem = CredentialsProblem.of(target.set());
     if (seen.status().problems().contains(problem) && accessNow().equals(access)) {
       throw new BlockedException(
-          OperationReason.NO_ACCESS.with(
-              problem.object() + ": " + problem.cause(), problem.remedy()));
+          OperationReason.NO_CREDENTIALS.with(problem.object(), problem.cause(), problem.remedy()));
     }
     return seen;
   }

@@ -62,7 +62,7 @@ final class TlsProcedure implements SetProcedure {
     Diagnostic problem = CredentialsProblem.of(reader.set());
     if (set.status().problems().contains(problem)) {
       throw new BlockedException(
-          TlsReason.NO_CREDENTIALS.with(problem.object(), problem.cause(), problem.remedy()));
+          OperationReason.NO_CREDENTIALS.with(problem.object(), problem.cause(), problem.remedy()));
     }
     return checks.changesConnectionSecrets(set, reader.template(set))
         ? Stream.concat(notes.stream(), Stream.of(TlsReason.USERS_NEED_CA.with())).toList()

@@ -21,7 +21,6 @@ public enum TlsReason implements StepReason.Code {
 
   // What blocks the operation
   STAND_IN(""),
-  NO_CREDENTIALS("object cause remedy"),
   OTHER_SECRET_IN_USE("secret"),
   OTHER_FILES_IN_USE(""),
   HAS_CERTIFICATE(""),
