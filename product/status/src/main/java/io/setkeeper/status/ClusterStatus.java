@@ -135,7 +135,7 @@ public record ClusterStatus(
             .filter(it -> !it.status().healthy())
             .flatMap(
                 it -> new Symptoms(it.state()).obstacle().map((it.name() + ": ")::concat).stream()),
-        routing.routerIssues());
+        routing.routerIssuesBeside(problems()));
   }
 
   /** Whether all its StatefulSets are scaled to zero. */

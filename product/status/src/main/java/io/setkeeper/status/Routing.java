@@ -91,8 +91,18 @@ public record Routing(
 
   /** The routers that are missing, or do not serve. */
   public Stream<String> routerIssues() {
+    return routerIssuesBeside(List.of());
+  }
+
+  /** The same without the routers that are not ready because of one of these problems. */
+  Stream<String> routerIssuesBeside(List<Diagnostic> problems) {
     return Stream.concat(
-        routers.stream().flatMap(it -> it.issue().stream()),
+        routers.stream()
+            .filter(
+                it ->
+                    it.pod().isReady()
+                        || !Symptoms.isExplained(it.pod().name(), List.of(it.pod()), problems))
+            .flatMap(it -> it.issue().stream()),
         Stream.of(
                 "%d of %s have a pod"
                     .formatted(routers.size(), Plural.of(wantedRouters(), "router")))

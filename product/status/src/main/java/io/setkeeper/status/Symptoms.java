@@ -1,6 +1,8 @@
 package io.setkeeper.status;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.kubernetes.exit.ExitReason;
+import io.setkeeper.remote.cluster.PodInfo;
 import io.setkeeper.status.problem.Problems;
 import io.setkeeper.status.problem.StatusCode;
 import java.util.List;
@@ -31,18 +33,27 @@ public record Symptoms(StatusSnapshot snapshot) {
     return isEffect ? Optional.empty() : Optional.of(status.obstacle());
   }
 
-  /** The crashes on an unusable certificate are reported as a problem of its Secret. */
-  private boolean crashesOnItsCertificate(String pod) {
-    return snapshot.problems().stream()
-            .anyMatch(it -> Problems.isOfTlsSecret(it) || it.is(ExitReason.CERTIFICATE))
-        && snapshot.pods().stream()
-            .anyMatch(it -> it.name().equals(pod) && it.status().matches("CrashLoopBackOff|Error"));
+  private boolean isExplained(String pod) {
+    return isExplained(pod, snapshot.pods(), snapshot.problems());
   }
 
-  /** A failing probe is itself a symptom. */
-  private boolean isExplained(String pod) {
-    return crashesOnItsCertificate(pod)
-        || snapshot.problems().stream()
-            .anyMatch(it -> it.object().equals("pod/" + pod) && !it.is(StatusCode.PROBE_FAILED));
+  /** Whether a problem says why a pod does not work. A failing probe is itself a symptom. */
+  static boolean isExplained(String pod, List<PodInfo> pods, List<Diagnostic> problems) {
+    return problems.stream()
+            .anyMatch(it -> it.object().equals("pod/" + pod) && !it.is(StatusCode.PROBE_FAILED))
+        || pods.stream()
+            .filter(it -> it.name().equals(pod))
+            .anyMatch(it -> problems.stream().anyMatch(problem -> causes(problem, it)));
+  }
+
+  /** These failures of a pod are reported as a problem of a Secret or a ConfigMap. */
+  private static boolean causes(Diagnostic problem, PodInfo pod) {
+    return switch (pod.status()) {
+      case "CrashLoopBackOff", "Error" ->
+          Problems.isOfTlsSecret(problem) || problem.is(ExitReason.CERTIFICATE);
+      case "CreateContainerConfigError", "Init:CreateContainerConfigError" ->
+          problem.is(StatusCode.DEPENDENCY_MISSING);
+      default -> false;
+    };
   }
 }

@@ -5,12 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.kubernetes.exit.ExitReason;
 import io.setkeeper.remote.cluster.PodInfo;
+import io.setkeeper.status.problem.Problems;
 import io.setkeeper.status.problem.StatusCode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a status leaves out, because a problem explains it. */
 class SymptomsTest {
@@ -64,5 +68,23 @@ class SymptomsTest {
 
     assertThat(symptoms.issues()).containsExactly("db-1 is DOWN");
     assertThat(symptoms.obstacle()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "secret \"db-auth\" not found | 1",
+        "couldn't find key password in Secret shop/db-auth | 1",
+        "couldn't find key password in Secret shop/db-auth-2 | 2",
+        "configmap \"db-auth\" not found | 2",
+        "container has runAsNonRoot and image will run as root | 2"
+      })
+  void aMissingSecretExplainsOnlyTheContainersThatNeedIt(String message, int listed) {
+    Diagnostic missing = StatusCode.DEPENDENCY_MISSING.error("secret/db-auth", "gone", "Apply it");
+    Diagnostic effect = StatusCode.CONTAINER_CANNOT_RUN.error("pod/db-0", message, "Fix it");
+
+    assertThat(Problems.rootCauses(Stream.of(missing, effect))).hasSize(listed).startsWith(missing);
+    assertThat(obstacle("CreateContainerConfigError", missing)).isEmpty();
   }
 }

@@ -80,16 +80,7 @@ public record ProxyAddress(Kind kind, HostPort host, Optional<String> credential
   }
 
   private Socket withTls(Socket plain) throws IOException {
-    TlsSettings settings =
-        new TlsSettings(
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            false,
-            false);
-    return new TlsSockets(settings).over(plain, host.host());
+    return new TlsSockets(TlsSettings.DEFAULT).over(plain, host.host());
   }
 
   private Socket askForTunnel(Socket socket, HostPort server) throws IOException {

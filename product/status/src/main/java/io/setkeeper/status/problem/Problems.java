@@ -5,6 +5,7 @@ import io.setkeeper.kubernetes.exit.ExitReason;
 import io.setkeeper.manifests.json.Json;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
@@ -28,8 +29,19 @@ public final class Problems {
       case ExitReason.CERTIFICATE -> isOfTlsSecret(cause);
       // A crash on the full volume says more than its free space.
       case StatusCode.DISK_FULL -> isSameObject && cause.is(ExitReason.DISK_FULL);
+      case StatusCode.CONTAINER_CANNOT_RUN, StatusCode.POD_NOT_CREATED ->
+          cause.is(StatusCode.DEPENDENCY_MISSING) && lacks(effect, cause.object());
       default -> false;
     };
+  }
+
+  /** Whether the message of Kubernetes in a problem says that an object or its key is missing. */
+  private static boolean lacks(Diagnostic problem, String object) {
+    String[] kindAndName = object.split("/", 2);
+    String message =
+        "(?i)%1$s \"%2$s\" not found|find key \\S+ in %1$s (\\S+/)?%2$s$"
+            .formatted(kindAndName[0], Pattern.quote(kindAndName[1]));
+    return Pattern.compile(message).matcher(problem.cause()).find();
   }
 
   /** Whether a problem is about the certificate or the CA in a Secret. */
