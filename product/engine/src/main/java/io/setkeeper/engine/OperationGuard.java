@@ -4,10 +4,10 @@ import io.setkeeper.core.plan.OperationKind;
 import io.setkeeper.core.plan.OperationKind.Conflict;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.state.Join;
+import io.setkeeper.engine.progress.MigrationProgress;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
-import io.setkeeper.remote.cluster.UnfinishedMigration;
 import io.setkeeper.status.problem.InPlaceSwitch;
 import java.util.Optional;
 import java.util.function.Function;
@@ -44,14 +44,17 @@ public record OperationGuard(Kube kube, MongoSet set) {
       String command,
       Supplier<Optional<String>> deployment,
       Function<Join, StepReason> beforeTakeOver) {
-    Optional<StepReason> migration =
-        switch (kind.conflictWith(OperationKind.MIGRATION)) {
-          case NONE, WHILE_HELD -> Optional.empty();
-          case DURING_STEP, UNTIL_SETTLED ->
-              migration().filter(it -> !it.phase().takesOver()).map(beforeTakeOver);
-          case UNTIL_FINISHED -> migration().map(_ -> OperationReason.MIGRATING.with(command));
-        };
-    BlockedException.throwIfPresent(migration);
+    Conflict conflict = kind.conflictWith(OperationKind.MIGRATION);
+    if (conflict != Conflict.NONE) {
+      BlockedException.throwIfPresent(
+          MigrationProgress.read(kube, set.ref())
+              .filter(it -> it.progress().blocks(kind))
+              .map(
+                  it ->
+                      conflict == Conflict.UNTIL_FINISHED
+                          ? OperationReason.MIGRATING.with(command)
+                          : beforeTakeOver.apply(it.join())));
+    }
     if (kind.conflictWith(OperationKind.IN_PLACE_RESTORE) != Conflict.NONE) {
       BlockedException.throwIfPresent(
           deployment
@@ -77,10 +80,6 @@ public record OperationGuard(Kube kube, MongoSet set) {
             it.isPassive()
                 ? OperationReason.REPLACE_JOINING_MEMBER.with(pod, pvcs + "pod/" + pod)
                 : OperationReason.SOURCE_HAS_PRIMARY.with("replace"));
-  }
-
-  private Optional<Join> migration() {
-    return UnfinishedMigration.read(kube, set.ref());
   }
 
   private Optional<String> readDeployment() {

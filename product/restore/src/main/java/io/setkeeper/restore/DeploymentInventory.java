@@ -1,5 +1,6 @@
 package io.setkeeper.restore;
 
+import io.setkeeper.core.plan.OperationKind;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.operations.inventory.OperationInventory;
 import io.setkeeper.operations.inventory.UnfinishedOperation;
@@ -12,7 +13,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Everything that is unfinished in a deployment, for {@code status} and the web UI: the entries of
- * {@link OperationInventory}, and the restores, which that lower module can't read.
+ * {@link OperationInventory}, and the restores, which that lower module can't read. A migration is
+ * left out, because the status describes its stage in more detail.
  */
 public record DeploymentInventory(
     List<UnfinishedOperation> operations, List<UnfinishedRestore> restores) {
@@ -20,7 +22,10 @@ public record DeploymentInventory(
   public static DeploymentInventory read(
       MongoDeployment deployment, DeploymentReader reader, DeploymentStatus status) {
     return new DeploymentInventory(
-        OperationInventory.read(deployment, reader, status), UnfinishedRestore.of(deployment));
+        OperationInventory.read(deployment, reader, status).stream()
+            .filter(it -> it.progress().kind() != OperationKind.MIGRATION)
+            .toList(),
+        UnfinishedRestore.of(deployment));
   }
 
   /** Reads what is known if no member can be queried. */

@@ -8,10 +8,11 @@ import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.core.state.Compatibility;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.engine.ObservedSet;
+import io.setkeeper.engine.TemplateChange;
 import io.setkeeper.engine.progress.ClusterChange;
+import io.setkeeper.engine.progress.MigrationProgress;
 import io.setkeeper.engine.progress.OperationProgress;
 import io.setkeeper.engine.progress.ProgressReason;
-import io.setkeeper.engine.progress.TemplateChange;
 import io.setkeeper.engine.wording.Wording;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.operations.security.rotate.ClusterRotationProgress;
@@ -32,7 +33,6 @@ import io.setkeeper.status.DeploymentStatus;
 import io.setkeeper.status.SetStatus;
 import io.setkeeper.status.StatusReader;
 import io.setkeeper.status.StatusSnapshot;
-import io.setkeeper.status.migration.MigrationStatus;
 import io.setkeeper.status.problem.InPlaceSwitch;
 import java.util.ArrayList;
 import java.util.List;
@@ -151,12 +151,16 @@ public final class OperationInventory {
               0,
               true));
     }
+    set.snapshot()
+        .join()
+        .map(it -> MigrationProgress.of(it, set.status().migration()).progress())
+        .ifPresent(all::addFirst);
     return all.stream().map(it -> it.waitingFor(waitsFor(change))).toList();
   }
 
   /**
-   * The titles of the operations that keep another from beginning. It also finds the migration and
-   * the in-place restore, for a caller that does not ask the guard. Pure.
+   * The titles of the operations that keep another from beginning. It also finds the in-place
+   * restore, for a caller that does not ask the guard. Pure.
    *
    * @param replaced the ordinals whose replacements count
    * @param statefulSets those of the namespace
@@ -169,25 +173,11 @@ public final class OperationInventory {
       List<JsonNode> statefulSets) {
     List<OperationProgress> all = new ArrayList<>();
     if (InPlaceSwitch.isStaging(set.name(), statefulSets)) {
-      all.add(oneStep(OperationKind.IN_PLACE_RESTORE, ProgressReason.IN_PLACE_RESTORE, false));
-    }
-    if (set.snapshot().join().isPresent()) {
-      boolean isTakenOver =
-          set.status()
-              .migration()
-              .filter(it -> it.stage() == MigrationStatus.Stage.TAKEN_OVER)
-              .isPresent();
-      all.add(oneStep(OperationKind.MIGRATION, ProgressReason.MIGRATION, isTakenOver));
+      StepReason what = ProgressReason.IN_PLACE_RESTORE.with();
+      all.add(OperationProgress.of(OperationKind.IN_PLACE_RESTORE, what, List.of(what), 0, true));
     }
     all.addAll(of(set, pvcs, replaced));
     return all.stream().filter(it -> it.blocks(kind)).map(OperationProgress::what);
-  }
-
-  private static OperationProgress oneStep(
-      OperationKind kind, ProgressReason what, boolean isSettled) {
-    OperationProgress progress =
-        OperationProgress.of(kind, what.with(), List.of(what.with()), 0, !isSettled);
-    return isSettled ? progress.settled() : progress;
   }
 
   private static Optional<StepReason> waitsFor(TemplateChange change) {

@@ -4,9 +4,9 @@ import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.OperationKind;
 import io.setkeeper.core.plan.OperationMarks;
 import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.engine.TemplateChange;
 import io.setkeeper.engine.progress.OperationProgress;
 import io.setkeeper.engine.progress.ProgressReason;
-import io.setkeeper.engine.progress.TemplateChange;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,8 +1,8 @@
 package io.setkeeper.operations.storage.resize;
 
 import io.setkeeper.core.sharding.ClusterRole;
-import io.setkeeper.core.state.Join;
 import io.setkeeper.engine.RollbackFilesReason;
+import io.setkeeper.engine.progress.MigrationProgress;
 import io.setkeeper.engine.wording.Wording;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.ExpandedStorage;
@@ -15,7 +15,6 @@ import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.ObjectArgument;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.remote.cluster.RuntimeTarget;
-import io.setkeeper.remote.cluster.UnfinishedMigration;
 import io.setkeeper.status.external.ExternalWarnings;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,7 +55,8 @@ public record Scaling(Kube kube, Ref ref, ObjectNode current, int replicas, bool
 
   /** Refuses to stop the members whose votes the source of a migration needs. */
   public void checkMigration(RuntimeTarget runtime) {
-    if (replicas == 0 && UnfinishedMigration.read(kube, ref).filter(Join::needsPods).isPresent()) {
+    if (replicas == 0
+        && MigrationProgress.read(kube, ref).filter(it -> it.join().needsPods()).isPresent()) {
       throw new CommandException(
           ref + " is being migrated, and the source would have no primary without its votes",
           "Finish the migration, or return the votes first: setkeeper migrate --back statefulset/"

@@ -1,6 +1,5 @@
-package io.setkeeper.engine.progress;
+package io.setkeeper.engine;
 
-import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.model.StatefulSetObject;
