@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import org.zeroturnaround.exec.MessageLoggers;
 import org.zeroturnaround.exec.ProcessExecutor;
 import org.zeroturnaround.exec.StartedProcess;
@@ -24,7 +23,6 @@ public final class Subprocess {
   private final ByteArrayOutputStream errors = new ByteArrayOutputStream();
   private final ProcessExecutor executor;
   private Duration timeout = Poll.FOREVER;
-  private Consumer<Process> stop = Process::destroyForcibly;
 
   /**
    * The result of a program.
@@ -79,12 +77,6 @@ public final class Subprocess {
     return this;
   }
 
-  /** Lets an interruption send SIGTERM instead of SIGKILL, so that the program can clean up. */
-  public Subprocess terminateOnInterrupt() {
-    stop = Process::destroy;
-    return this;
-  }
-
   /**
    * Runs the program. Any exit code is a result.
    *
@@ -103,7 +95,7 @@ public final class Subprocess {
       int exitCode = started.getFuture().get().getExitValue();
       return new Result(exitCode, output.toString(UTF_8), errors.toString(UTF_8));
     } catch (InterruptedException e) {
-      stop.accept(process);
+      process.destroyForcibly();
       throw e;
     } catch (ExecutionException e) {
       throw new IOException("its output can't be read: " + e.getMessage(), e);

@@ -80,10 +80,8 @@ class SubprocessTest {
   }
 
   @Test
-  void anInterruptedProgramMayCleanUp() {
-    Subprocess run =
-        shell("trap 'touch cleaned; exit' TERM; touch ready; while :; do sleep 0.1; done")
-            .terminateOnInterrupt();
+  void anInterruptedProgramIsKilled() throws IOException {
+    Subprocess run = shell("echo $$ > pid; touch ready; exec sleep 300");
     FutureTask<Subprocess.Result> task = new FutureTask<>(run::run);
     Thread thread = Thread.ofPlatform().start(task);
     await().until(() -> Files.exists(directory.resolve("ready")));
@@ -91,6 +89,7 @@ class SubprocessTest {
     thread.interrupt();
 
     assertThatThrownBy(task::get).hasCauseInstanceOf(InterruptedException.class);
-    await().until(() -> Files.exists(directory.resolve("cleaned")));
+    long pid = Long.parseLong(Files.readString(directory.resolve("pid")).strip());
+    await().until(() -> ProcessHandle.of(pid).isEmpty());
   }
 }
