@@ -8,8 +8,10 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.backup.BackupReport;
+import io.setkeeper.mongodb.backup.RecoveryTime;
 import io.setkeeper.mongodb.backup.Window;
 import io.setkeeper.repository.report.ReportText;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -75,5 +77,23 @@ class BackupStatusTest {
                 .at("/backup/restoreNeedsAccount")
                 .asBoolean(false))
         .isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"70, the base backup alone takes 1 h 10 min", "20, replaying the oplog takes 1 h"})
+  void aMissedRecoveryTimeIsExplained(long base, String why) {
+    RecoveryTime time =
+        new RecoveryTime(
+            Duration.ofMinutes(80),
+            Duration.ofMinutes(base),
+            Optional.of(Duration.ofHours(1)),
+            true);
+    BackupReport report =
+        BackupReport.NONE.withWindows(List.of(new Window(0, 1))).withRecovery(Optional.of(time));
+
+    assertThat(new BackupStatus(report, "").lines())
+        .contains("A restore would take about 1 h 20 min (target: 1 h).");
+    assertThat(new BackupFaults(report, List.of(), Instant.EPOCH).warnings("").getFirst().cause())
+        .contains(why);
   }
 }

@@ -26,7 +26,8 @@ import org.slf4j.LoggerFactory;
 final class IntegrityTask {
   private static final Logger LOG = LoggerFactory.getLogger(IntegrityTask.class);
   private static final Duration PAUSE = Duration.ofSeconds(2);
-  private static final Duration AFTER_FAILURE = Duration.ofMinutes(30);
+  private static final Duration FIRST_RETRY = Duration.ofMinutes(1);
+  private static final Duration LATER_RETRY = Duration.ofHours(1);
 
   /** The time after 03:00 that is left to the nightly base backups and their deletions. */
   private static final Duration DELAY = Duration.ofHours(2);
@@ -45,6 +46,7 @@ final class IntegrityTask {
   private Instant finished = Instant.MIN;
   private Instant pausedUntil = Instant.MIN;
   private long requests;
+  private boolean isRequested;
 
   /**
    * @param task the name under which the catalog reports a check without a result
@@ -86,9 +88,12 @@ final class IntegrityTask {
 
   void ifDue(Instant now) throws InterruptedException {
     long fulfilled = catalog.fulfilledRequests();
-    boolean isRequested = fulfilled > requests;
-    requests = fulfilled;
-    if (now.isBefore(pausedUntil) && !isRequested) {
+    if (fulfilled > requests) {
+      requests = fulfilled;
+      isRequested = true;
+      pausedUntil = Instant.MIN;
+    }
+    if (now.isBefore(pausedUntil)) {
       return;
     }
     try {
@@ -99,11 +104,12 @@ final class IntegrityTask {
         check(state.orElseThrow(), now);
       }
       catalog.succeeded(task);
+      pausedUntil = Instant.MIN;
     } catch (BackupFailure e) {
       Interruption.check();
       LOG.warn("The integrity check did not finish: {}", e.getMessage());
       catalog.failed(task, FailureReason.of(e));
-      pausedUntil = now.plus(AFTER_FAILURE);
+      pausedUntil = Instant.now().plus(pausedUntil.equals(Instant.MIN) ? FIRST_RETRY : LATER_RETRY);
     }
   }
 
@@ -121,6 +127,7 @@ final class IntegrityTask {
     var _ = Poll.of(PAUSE, BACKUP_WAIT).until(catalog::isIdle);
     Integrity after = repository.integrity().run(before, now);
     finished = now;
+    isRequested = false;
     after
         .damage()
         .ifPresentOrElse(

@@ -6,6 +6,7 @@ import io.setkeeper.backup.disk.DiskSpace;
 import io.setkeeper.backup.mongod.CloneMongod;
 import io.setkeeper.backup.mongod.Fingerprint;
 import io.setkeeper.backup.mongod.IndexBuilds;
+import io.setkeeper.backup.mongod.ReplayFailure;
 import io.setkeeper.backup.mongod.ReplayMode;
 import io.setkeeper.backup.mongod.Restoration;
 import io.setkeeper.backup.mongod.Versions;
@@ -23,8 +24,10 @@ import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.repository.history.Backups;
 import io.setkeeper.repository.history.BaseBackup;
 import io.setkeeper.repository.history.RecoveryPlan;
+import io.setkeeper.repository.history.RestoreRates;
 import io.setkeeper.repository.history.StoredSet;
 import io.setkeeper.repository.history.Verification;
+import io.setkeeper.repository.log.WorkCounter;
 import io.setkeeper.repository.report.ReportText;
 import io.setkeeper.repository.restic.Inventory;
 import io.setkeeper.repository.restic.Repository;
@@ -37,6 +40,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAccumulator;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -65,6 +69,19 @@ record RestoreVerifier(
   /** The longest wait for index builds, because no base backup is made during a restore test. */
   private static final Duration INDEXED = Duration.ofHours(12);
 
+  /** The data in recovered files, and the durations of the steps that a restore has too. */
+  private record Recovered(Fingerprint data, Duration recovery, Duration validation) {}
+
+  /**
+   * A restored base backup.
+   *
+   * @param peak the most bytes that its files had
+   */
+  private record Restored(Fingerprint data, long peak, RestoreRates rates) {}
+
+  /** The end of a restore test, whose fault is empty if it has passed. */
+  private record Result(String fault, RestoreRates rates) {}
+
   /**
    * Opens a new base backup, and compares it with the one before it. The catalog gets the result.
    *
@@ -75,15 +92,23 @@ record RestoreVerifier(
   void verify(BaseBackup copy, Path files) throws InterruptedException {
     Instant begun = Instant.now();
     long bytes = DiskSpace.used(files);
-    Fingerprint expected;
+    Recovered expected;
     try {
-      expected = fingerprint(files, copy.at(), (after, _) -> after, false, () -> {});
+      // A base backup that does not open is deleted, so it gets the mode of a restore's last
+      // attempt.
+      expected =
+          watched(
+              new Restoration(program, files, ReplayMode.CONSERVATIVE),
+              copy.at(),
+              (after, _) -> after,
+              false,
+              () -> {});
     } catch (BackupFailure | MongoException e) {
       Interruption.check();
       throw new UnusableBackupException(e);
     } catch (AbortedException e) {
       // That is no fault of the base backup, so it stays.
-      conclude(copy, begun, FailureReason.of(e));
+      conclude(copy, begun, failed(e));
       return;
     } finally {
       var _ = DataFiles.empty(files);
@@ -106,9 +131,17 @@ record RestoreVerifier(
     conclude(copy, begun, compare(plan.get(), expected, bytes));
   }
 
-  private void conclude(BaseBackup copy, Instant begun, String fault) throws InterruptedException {
+  private Result failed(RuntimeException cause) {
+    return new Result(FailureReason.of(cause), catalog.backups().rates());
+  }
+
+  private void conclude(BaseBackup copy, Instant begun, Result result) throws InterruptedException {
+    String fault = result.fault();
     Instant ended = Instant.now();
-    note(copy.set(), new RestoreTestResult(ended, Duration.between(begun, ended), fault));
+    note(
+        copy.set(),
+        new RestoreTestResult(ended, Duration.between(begun, ended), fault),
+        result.rates());
     if (fault.isEmpty()) {
       LOG.info(
           "Restore test passed: the previous base backup and the archived oplog give identical data");
@@ -118,12 +151,13 @@ record RestoreVerifier(
   }
 
   /** Saves the result, so that it is known after the end of this process, too. */
-  private void note(String set, RestoreTestResult result) throws InterruptedException {
+  private void note(String set, RestoreTestResult result, RestoreRates rates)
+      throws InterruptedException {
     try {
-      catalog.add(repository.save(set, result, catalog.backups().rates()));
+      catalog.add(repository.save(set, result, rates));
     } catch (BackupFailure e) {
       LOG.warn("The result of the restore test can't be saved: {}", e.getMessage());
-      catalog.add(new Verification("", set, result));
+      catalog.add(new Verification("", set, result, rates));
     }
   }
 
@@ -137,49 +171,104 @@ record RestoreVerifier(
   }
 
   /**
-   * Returns what is wrong; empty if the data is identical, no earlier damage is left, and every
-   * second fits on a volume.
+   * Restores the earlier base backup, and compares it with the new one.
    *
    * @param bytes the size of the new base backup, to which the earlier one grows
    */
-  private String compare(RecoveryPlan plan, Fingerprint expected, long bytes)
+  private Result compare(RecoveryPlan plan, Recovered expected, long bytes)
       throws InterruptedException {
     try {
-      Path restored = DataFiles.empty(directory).resolve("files");
+      var _ = DataFiles.empty(directory);
       FetchedBackup parts = new FetchedBackup(repository, plan, directory.resolve("oplog"));
       long files = Math.max(bytes, parts.copyBytes()) + FetchedBackup.JOURNAL;
       DiskSpace.ofProcess()
           .check(directory, files + parts.oplogBytes() + parts.partBytes(), "the restore test");
-      SpaceWatch.of("the restore test", directory).during(() -> parts.fetchCopy(restored));
-      LongAccumulator peak = new LongAccumulator(Math::max, 0);
-      Runnable measure = () -> peak.accumulate(DiskSpace.used(restored));
-      SortedSet<String> different =
-          fingerprint(restored, plan.copy().at(), parts, true, measure).differences(expected);
-      if (!different.isEmpty()) {
-        return words(different) + " differ";
-      }
-      // The catalog of a snapshot's pod is as old as the restore test.
-      Backups own = repository.list().only(plan.copy().set());
-      Optional<String> earlier =
-          new UnverifiedBackups(repository, own, directory, this::opens).fault(plan.copy());
-      if (earlier.isPresent()) {
-        return earlier.get();
-      }
-      Optional<String> ofCluster =
-          expected.hasClusterMetadata()
-              ? new ClusterVerification(repository).fault(plan.limit().second())
-              : Optional.empty();
-      return RestoreSpace.obstacle(repository, own, volume.getAsLong(), directory)
-          .or(() -> RestoreSpace.obstacle(plan.limit().second(), peak.get(), volume.getAsLong()))
-          .or(() -> ofCluster)
-          .map(why -> Verification.ONLY_SPACE + why)
-          .orElse("");
+      Restored restored = restore(parts, plan.copy().at(), expected.recovery());
+      return new Result(fault(plan, restored, expected.data()), restored.rates());
     } catch (BackupFailure | MongoException | AbortedException e) {
       Interruption.check();
-      return FailureReason.of(e);
+      return failed(e);
     } finally {
       var _ = DataFiles.empty(directory);
     }
+  }
+
+  /**
+   * Like a restore, it tries an ordinary startup recovery if mongod fails with the faster one.
+   *
+   * @param starts the duration of a recovery without archived entries
+   */
+  private Restored restore(FetchedBackup parts, OpTime at, Duration starts)
+      throws InterruptedException {
+    try {
+      return restore(parts, at, starts, ReplayMode.SMALL_CACHE);
+    } catch (BackupFailure e) {
+      Interruption.check();
+      if (!(e.getCause() instanceof ReplayFailure)
+          || FailureReason.of(e).contains(Repository.FULL)) {
+        throw e;
+      }
+      LOG.warn("Starting the restore test again with a slower replay, because {}", e.getMessage());
+      return restore(parts, at, starts, ReplayMode.CONSERVATIVE);
+    }
+  }
+
+  private Restored restore(FetchedBackup parts, OpTime at, Duration starts, ReplayMode mode)
+      throws InterruptedException {
+    Path files = DataFiles.empty(directory).resolve("files");
+    Instant begun = Instant.now();
+    SpaceWatch.of("the restore test", directory).during(() -> parts.fetchCopy(files));
+    Duration download = Duration.between(begun, Instant.now());
+    LongAccumulator peak = new LongAccumulator(Math::max, 0);
+    AtomicLong work = new AtomicLong();
+    LaterEntries counted =
+        (after, to) -> parts.read(after, to.andThen(it -> work.addAndGet(WorkCounter.of(it))));
+    Recovered done =
+        watched(
+            new Restoration(program, files, mode),
+            at,
+            counted,
+            true,
+            () -> peak.accumulate(DiskSpace.used(files)));
+    // The other recovery may have been slow for reasons of its own.
+    Duration replay =
+        done.recovery().minusMillis(Math.min(starts.toMillis(), done.recovery().toMillis() / 2));
+    return new Restored(
+        done.data(),
+        peak.get(),
+        catalog
+            .backups()
+            .rates()
+            .withData(parts.copyBytes(), download.plus(done.validation()))
+            .withReplay(work.get(), replay));
+  }
+
+  /**
+   * Returns what is wrong; empty if the data is identical, no earlier damage is left, and every
+   * second fits on a volume.
+   */
+  private String fault(RecoveryPlan plan, Restored restored, Fingerprint expected)
+      throws InterruptedException {
+    SortedSet<String> different = restored.data().differences(expected);
+    if (!different.isEmpty()) {
+      return words(different) + " differ";
+    }
+    // The catalog of a snapshot's pod is as old as the restore test.
+    Backups own = repository.list().only(plan.copy().set());
+    Optional<String> earlier =
+        new UnverifiedBackups(repository, own, directory, this::opens).fault(plan.copy());
+    if (earlier.isPresent()) {
+      return earlier.get();
+    }
+    Optional<String> ofCluster =
+        expected.hasClusterMetadata()
+            ? new ClusterVerification(repository).fault(plan.limit().second())
+            : Optional.empty();
+    return RestoreSpace.obstacle(repository, own, volume.getAsLong(), directory)
+        .or(() -> RestoreSpace.obstacle(plan.limit().second(), restored.peak(), volume.getAsLong()))
+        .or(() -> ofCluster)
+        .map(why -> Verification.ONLY_SPACE + why)
+        .orElse("");
   }
 
   /** The first of the names, because a report has little room. */
@@ -208,31 +297,32 @@ record RestoreVerifier(
    * @param validates whether the collections are also checked, as a restore does it
    * @param measure runs each second
    */
-  private Fingerprint fingerprint(
-      Path files, OpTime at, LaterEntries later, boolean validates, Runnable measure)
+  private static Recovered watched(
+      Restoration restoration, OpTime at, LaterEntries later, boolean validates, Runnable measure)
       throws InterruptedException {
-    List<Fingerprint> result = new ArrayList<>();
-    SpaceWatch.of("the restore test", files)
-        .during(() -> result.add(recover(files, at, later, validates)), measure);
+    List<Recovered> result = new ArrayList<>();
+    SpaceWatch.of("the restore test", restoration.files())
+        .during(() -> result.add(recover(restoration, at, later, validates)), measure);
     return result.getFirst();
   }
 
-  private Fingerprint recover(Path files, OpTime at, LaterEntries later, boolean validates)
+  private static Recovered recover(
+      Restoration restoration, OpTime at, LaterEntries later, boolean validates)
       throws InterruptedException {
-    // A base backup that does not open is deleted, so it gets the mode of a restore's last attempt.
-    Restoration restoration =
-        new Restoration(
-            program, files, validates ? ReplayMode.SMALL_CACHE : ReplayMode.CONSERVATIVE);
+    Instant begun = Instant.now();
     try (CloneMongod mongod = restoration.recover(at, later)) {
+      Duration recovery = Duration.between(begun, Instant.now());
       try {
         if (!IndexBuilds.finish(mongod, INDEXED, restoration.supervision())) {
           throw new AbortedException(
               "an index build did not finish within %d hours".formatted(INDEXED.toHours()));
         }
+        Instant indexed = Instant.now();
         if (validates) {
           restoration.validate(mongod);
         }
-        return Fingerprint.of(mongod.client());
+        Duration validation = Duration.between(indexed, Instant.now());
+        return new Recovered(Fingerprint.of(mongod.client()), recovery, validation);
       } catch (MongoException e) {
         mongod.checkProgress();
         throw e;

@@ -111,7 +111,7 @@ final class SetArchive {
     OpTime read = spool.last().orElse(OpTime.NONE);
     Spool.Ready ready = spool.take();
     try {
-      catalog.add(repository.save(ready.directory(), set, ready.from(), ready.to()));
+      catalog.add(repository.save(ready.directory(), set, ready.from(), ready.to(), ready.work()));
     } catch (BackupFailure e) {
       hasFailed = true;
       trouble.has(Step.SAVING, EFFECT, String.valueOf(e.getMessage()));

@@ -2,6 +2,8 @@ package io.setkeeper.backup.oplog;
 
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.repository.BackupFailure;
+import io.setkeeper.repository.history.ReplayWork;
+import io.setkeeper.repository.log.WorkCounter;
 import io.setkeeper.system.FileTree;
 import java.io.IOException;
 import java.io.InputStream;
@@ -31,12 +33,13 @@ public final class Spool implements AutoCloseable {
   private record Part(OpTime from, OpTime to, long size, int lastSize, boolean isAfterGap) {}
 
   /** A segment that can be saved. */
-  public record Ready(Path directory, OpTime from, OpTime to) {}
+  public record Ready(Path directory, OpTime from, OpTime to, ReplayWork work) {}
 
   private final Path directory;
   private final Path segment;
   private final long segmentSize;
   private final SegmentFiles writer;
+  private final WorkCounter work = new WorkCounter();
   private final Deque<Part> waiting = new ArrayDeque<>();
   private Optional<Part> open = Optional.empty();
   private long waitingSize;
@@ -81,6 +84,7 @@ public final class Spool implements AutoCloseable {
     }
     open = Optional.of(new Part(before.from, at, before.size + size, size, before.isAfterGap));
     waitingSize += size;
+    work.add(at, entry);
     isAfterGap = false;
     if (before.size + size >= fileSize()) {
       cut();
@@ -143,7 +147,8 @@ public final class Spool implements AutoCloseable {
         takenSize += next.size;
         unsavedSize += next.size;
       }
-      return new Ready(segment, from, taken.orElseThrow().to);
+      OpTime to = taken.orElseThrow().to;
+      return new Ready(segment, from, to, work.ofSegment(from, to));
     } catch (IOException e) {
       throw unusable(e);
     }

@@ -61,10 +61,15 @@ class RestoreVerifierIT {
   }
 
   private String verify(BackedUpMongod set, BaseBackup copy, Path files) throws Exception {
+    return verify(set, copy, files, Need.MONGOD.program());
+  }
+
+  private String verify(BackedUpMongod set, BaseBackup copy, Path files, Path mongod)
+      throws Exception {
     BackupCatalog catalog = new BackupCatalog(_ -> {});
     catalog.begin(set.repository().list(), Optional.of(BackedUpMongod.SET));
     new RestoreVerifier(
-            Need.MONGOD.program(),
+            mongod,
             set.repository(),
             catalog,
             directory.resolve("proof"),
@@ -302,6 +307,36 @@ class RestoreVerifierIT {
 
       set.repository().delete(List.of(first.id()));
       assertThat(nextRestoreTest(set)).isEmpty();
+    }
+  }
+
+  @Test
+  @Tag("long")
+  void aFailedFastReplayIsRepeatedConservativelyAndItsRateIsSaved() throws Exception {
+    Path mongod = directory.resolve("failing-mongod");
+    Files.writeString(
+        mongod,
+        """
+     #!/bin/sh
+     case "$*" in *startupRecoveryForRestore*) touch "$0.failed"; exit 14;; esac
+     exec '%s' "$@"
+     """
+            .formatted(Need.MONGOD.program()));
+    assertThat(mongod.toFile().setExecutable(true)).isTrue();
+    Path files = directory.resolve("second");
+    try (BackedUpMongod set = new BackedUpMongod(directory)) {
+      BaseBackup first = set.saveCopy();
+      MongoDatabase shop = set.client().getDatabase("shop");
+      shop.getCollection("orders")
+          .insertMany(Stream.generate(Document::new).limit(10_000).toList());
+      run(shop, "{update: 'orders', updates: [{q: {}, u: {$set: {paid: true}}, multi: true}]}");
+      BaseBackup second = saveShort(set, files);
+      set.archive(first.at(), second.at());
+
+      assertThat(verify(set, second, files, mongod)).isEmpty();
+
+      assertThat(directory.resolve("failing-mongod.failed")).exists();
+      assertThat(set.repository().list().rates().workPerSecond()).isPositive();
     }
   }
 

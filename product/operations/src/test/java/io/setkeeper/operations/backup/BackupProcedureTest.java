@@ -12,7 +12,6 @@ import io.setkeeper.engine.wording.Wording;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.mongodb.backup.BackupReport;
-import io.setkeeper.mongodb.backup.BaseBackupProgress;
 import io.setkeeper.mongodb.backup.RestoreTestResult;
 import io.setkeeper.mongodb.backup.Topology;
 import io.setkeeper.mongodb.backup.Window;
@@ -112,7 +111,13 @@ class BackupProcedureTest {
         new Topology(
             "shop", List.of(new Topology.Shard("shop-shard-0", "shop-shard-0", 0)), List.of());
     BackupReport report =
-        new BackupReport(saved,List.of(new Window(1, 1100)),Optional.of(saved),Optional.of(new RestoreTestResult(saved, Duration.ofSeconds(1), fault)),"").withTopology(Optional.of(topology));
+        new BackupReport(
+                saved,
+                List.of(new Window(1, 1100)),
+                Optional.of(saved),
+                Optional.of(new RestoreTestResult(saved, Duration.ofSeconds(1), fault)),
+                "")
+            .withTopology(Optional.of(topology));
     ObjectNode pod = Meta.create("v1", "Pod", "prod", set + "-2");
     Json.with(pod, "metadata", "annotations").put(Annotations.BACKUP_REPORT, report.json());
     fixture.store("prod", List.of(pod));

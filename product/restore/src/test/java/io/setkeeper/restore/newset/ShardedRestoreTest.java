@@ -21,7 +21,6 @@ import io.setkeeper.manifests.template.MongodOption;
 import io.setkeeper.manifests.template.MongodSpec;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.backup.BackupReport;
-import io.setkeeper.mongodb.backup.BaseBackupProgress;
 import io.setkeeper.mongodb.backup.Topology;
 import io.setkeeper.mongodb.backup.Window;
 import io.setkeeper.remote.Environment;
@@ -96,7 +95,9 @@ class ShardedRestoreTest {
     for (String set : List.of("shop-config", "shop-shard-0", "shop-shard-1")) {
       ObjectNode pod = Meta.create("v1", "Pod", "prod", set + "-2");
       BackupReport report =
-          new BackupReport(NOW,List.of(new Window(1000, 9000)),Optional.empty(),Optional.empty(),"").withTopology(Optional.of(TOPOLOGY));
+          new BackupReport(
+                  NOW, List.of(new Window(1000, 9000)), Optional.empty(), Optional.empty(), "")
+              .withTopology(Optional.of(TOPOLOGY));
       Json.with(pod, "metadata", "annotations").put(Annotations.BACKUP_REPORT, report.json());
       objects.add(pod);
     }
