@@ -6,7 +6,7 @@ import java.util.Map;
 
 /**
  * A benchmark for what a test run and a look at a set cost. Each figure stands beside its limit:
- * {@link BareSet} for the sandbox, and {@code kubectl get pods} for a cluster.
+ * {@link BareSet}. {@link StatusTimes} measures {@code status} on Kubernetes.
  *
  * <p>Run it from a built checkout: {@code java -cp 'cli/target/dist/lib/*'
  * tests/benchmarks/StartAndStatus.java --mongod PATH}. Further options:
@@ -17,9 +17,6 @@ import java.util.Map;
  *   <li>{@code --before CHECKOUT}: adds a column for another built checkout.
  *   <li>{@code --memory-server DIRECTORY}: adds one for npm's {@code mongodb-memory-server-core},
  *       which is installed in that directory. It runs the same mongod.
- *   <li>{@code --kubeconfig FILE --namespace NAME [--kubectl PATH]}: measures only {@code status}
- *       for the set in that namespace. A cluster on the same machine would slow down the other
- *       rows.
  * </ul>
  */
 public final class StartAndStatus {
@@ -31,7 +28,6 @@ public final class StartAndStatus {
   private static final String THREE = "`up -- true`, three members";
   private static final String DOWN = "`down --volumes`";
   private static final String STATUS = "`status` in the sandbox";
-  private static final String CLUSTER = "`status` on a cluster";
 
   private static final String MEMORY_SERVER_SCRIPT =
       """
@@ -57,7 +53,7 @@ public final class StartAndStatus {
 
   public static void main(String[] args) throws Exception {
     System.setProperty("org.slf4j.simpleLogger.defaultLogLevel", "off");
-    if (!Harness.mongod(args).contains("/") && !List.of(args).contains("--kubeconfig")) {
+    if (!Harness.mongod(args).contains("/")) {
       throw new IllegalArgumentException("name the program that all columns run: --mongod PATH");
     }
     new StartAndStatus(args).round();
@@ -69,10 +65,7 @@ public final class StartAndStatus {
   }
 
   private void round() throws Exception {
-    if (!option("--kubeconfig").isEmpty()) {
-      cluster("--kubeconfig=" + option("--kubeconfig"), "--namespace=" + option("--namespace"));
-      return;
-    }
+
     start(ONE, 1);
     start(THREE, 3);
     for (var launcher : launchers.entrySet()) {
@@ -110,20 +103,6 @@ public final class StartAndStatus {
     }
   }
 
-  private void cluster(String kubeconfig, String namespace) throws Exception {
-    for (var it : launchers.entrySet()) {
-      time(CLUSTER, it.getKey(), it.getValue(), "status", kubeconfig, namespace);
-    }
-    time(
-        CLUSTER,
-        LIMIT,
-        Harness.option(args, "--kubectl", "kubectl"),
-        "get",
-        "pods",
-        kubeconfig,
-        namespace);
-  }
-
   private void time(String row, String column, String... command) throws Exception {
     column(column).note(row, Harness.seconds(() -> Command.run(command)));
   }
@@ -143,10 +122,7 @@ public final class StartAndStatus {
         "%n| median (ratio to the limit) | %s |%n|---%s|%n",
         String.join(" | ", columns.keySet()), "|---".repeat(columns.size()));
     Harness limits = columns.get(LIMIT);
-    for (String row : List.of(ONE, THREE, DOWN, STATUS, CLUSTER)) {
-      if (columns.get(OURS).median(row).isEmpty()) {
-        continue;
-      }
+    for (String row : List.of(ONE, THREE, DOWN, STATUS)) {
       double limit = limits.median(row).or(() -> limits.median(ONE)).orElseThrow();
       List<String> cells =
           columns.values().stream()

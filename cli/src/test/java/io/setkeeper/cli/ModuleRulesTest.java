@@ -134,7 +134,8 @@ class ModuleRulesTest {
                       "io.setkeeper.manifests.",
                       "io.setkeeper.mongodb.",
                       "io.setkeeper.kubernetes.",
-                      "io.fabric8.kubernetes.client.")),
+                      "io.fabric8.kubernetes.client.",
+                      "tools.jackson.")),
               Map.entry(
                   "kubernetes",
                   List.of(

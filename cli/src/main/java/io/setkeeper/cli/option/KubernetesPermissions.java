@@ -23,6 +23,9 @@ public final class KubernetesPermissions {
       "get and list on statefulsets.apps, pods, persistentvolumeclaims and configmaps, get on"
           + " leases.coordination.k8s.io, and get and create on pods/portforward";
 
+  public static final String TO_VIEW =
+      "get and list on statefulsets.apps and pods, and get on leases.coordination.k8s.io";
+
   public static final String TO_READ_ALL =
       "list on statefulsets.apps in all namespaces, which a ClusterRoleBinding gives. Without it,"
           + " name one namespace in place of -A: -n NAMESPACE";

@@ -11,8 +11,8 @@ import io.setkeeper.remote.cluster.Access;
 import io.setkeeper.remote.cluster.KubeSession;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.restore.DeploymentInventory;
-import io.setkeeper.status.DeploymentReader;
 import io.setkeeper.status.DeploymentStatus;
+import io.setkeeper.status.StatusSession;
 import io.setkeeper.status.UserOutput;
 import io.setkeeper.status.overview.Overview;
 import io.setkeeper.status.overview.OverviewJson;
@@ -25,6 +25,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -37,9 +38,7 @@ import tools.jackson.databind.node.ObjectNode;
       "Shows the state of a replica set or a sharded cluster. Exits with 0 if it is healthy, and"
           + " with 1 if it is not.",
       KubernetesPermissions.WHICH_CLUSTER_TO_READ,
-      "If the mongods require authentication or TLS, set the sidecar's variables in this"
-          + " command's environment: MONGODB_USERNAME, MONGODB_PASSWORD, MONGO_SSL_ENABLED,"
-          + " MONGO_TLS_CA and so on."
+      "MONGODB_USERNAME, MONGODB_PASSWORD, MONGO_SSL_ENABLED and MONGO_TLS_CA override the Secrets."
     })
 public final class StatusCommand implements Callable<Integer> {
 
@@ -63,13 +62,17 @@ public final class StatusCommand implements Callable<Integer> {
   @Option(names = "--strict", description = "Also exits with 1 if there is a warning.")
   private boolean strict;
 
+  @Option(names = "--direct", description = "Queries the mongods instead of their sidecars.")
+  private boolean direct;
+
   private Optional<ObjectNode> printed = Optional.empty();
 
   @Override
   public Integer call() throws InterruptedException {
     waiting.check(!all && !watch);
     if (!all) {
-      return set.readingAny(KubernetesPermissions.TO_READ, this::show);
+      return set.readingAny(
+          direct ? KubernetesPermissions.TO_READ : KubernetesPermissions.TO_VIEW, this::show);
     }
     if (set.named().isPresent()) {
       throw new CommandException(
@@ -83,26 +86,30 @@ public final class StatusCommand implements Callable<Integer> {
     WatchDisplay display =
         new WatchDisplay(deployment.displayName(), Environment.ofProcess(), streams.out());
     Duration pause = Duration.ofMillis(deployment.select(_ -> 500, _ -> 2000));
-    try (DeploymentReader reader = DeploymentReader.open(deployment)) {
+    try (StatusSession session = new StatusSession(deployment, direct, watch)) {
       DeploymentStatus status;
       do {
-        status =
+        StatusSession.Reading reading =
             waiting.read(
-                reader::diagnose,
-                DeploymentStatus::healthy,
-                DeploymentStatus::obstacle,
+                session::read,
+                it -> it.status().healthy(),
+                it -> it.status().obstacle(),
                 streams.err());
-        DeploymentInventory unfinished = DeploymentInventory.read(deployment, reader, status);
+        status = reading.status();
+        DeploymentInventory unfinished =
+            DeploymentInventory.read(deployment, reading.reader(), status);
+        List<String> footer =
+            Stream.concat(unfinished.lines().stream(), reading.source().notes().stream()).toList();
         if (format.isJson()) {
-          print(unfinished.addTo(status.json()));
+          print(unfinished.addTo(reading.source().addTo(status.json())));
         } else if (watch) {
-          display.update(status, unfinished.lines());
+          display.update(status, footer);
         } else {
           List<String> advice =
               UserOutput.advice(
                   status.users(), deployment.namespace(), deployment.runtime().kubectlOptions());
           WatchDisplay.render(status, Colours.NONE, advice).forEach(streams::println);
-          unfinished.lines().forEach(streams::println);
+          footer.forEach(streams::println);
         }
       } while (repeatsAfter(pause));
       return exitCode(status.healthy(), status.warnings());
@@ -117,11 +124,14 @@ public final class StatusCommand implements Callable<Integer> {
             Access.of(Environment.ofProcess()),
             KubernetesPermissions.TO_READ,
             Overview.LIMIT);
+    Overview.ReportUse use =
+        strict ? Overview.ReportUse.IF_NECESSARY : Overview.ReportUse.IF_HEALTHY;
     Overview.Listing listing;
     do {
       try {
         listing =
             overview.read(
+                direct ? Overview.ReportUse.NEVER : use,
                 (read, total) -> progress("Read %d of %d StatefulSets".formatted(read, total)));
       } finally {
         progress("");

@@ -11,6 +11,7 @@ import io.setkeeper.keeper.access.MemberHostnames;
 import io.setkeeper.keeper.access.SidecarClusterAccess;
 import io.setkeeper.keeper.history.HistoryObserver;
 import io.setkeeper.keeper.history.HistoryWriter;
+import io.setkeeper.keeper.http.Endpoints;
 import io.setkeeper.keeper.http.Health;
 import io.setkeeper.keeper.identity.SetFinder;
 import io.setkeeper.keeper.loop.ControlLoop;
@@ -46,6 +47,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * The wiring of the control loop of one replica set. It creates the loop's parts and runs it.
@@ -56,6 +58,7 @@ import java.util.Optional;
  * @param finalArchive waits for that process if the set is shutting down
  * @param copyOrder tells that process which base backup is requested
  * @param restarts has the kubelet restart this pod's mongod
+ * @param serveReports takes the receiver of the requests for this member's report
  */
 record ControllerWiring(
     SidecarSettings settings,
@@ -69,7 +72,8 @@ record ControllerWiring(
     BackupReports backups,
     FinalArchiveGate finalArchive,
     StatefulSetRequests copyOrder,
-    RestartRequests restarts) {
+    RestartRequests restarts,
+    Consumer<Endpoints.Receiver> serveReports) {
   /** The samples themselves show whether mongod answers, so the driver need not ask often. */
   private static final Timeouts FOR_SAMPLES = Timeouts.NEAR.polledEvery(Duration.ofMinutes(1));
 
@@ -189,12 +193,18 @@ record ControllerWiring(
               cluster::statefulSet, () -> mongods.oplog(settings.ownMongod()), podEvents::record);
       listeners.add(oplog);
       shutdown.onHalt(oplog.start()::interrupt);
+      MemberReporter reporter =
+          new MemberReporter(
+              new SidecarReportAccess(settings, mongods, cluster, ownPod), wakeup::ring, clock);
+      listeners.add(reporter);
+      serveReports.accept(reporter);
+      shutdown.onHalt(reporter.start()::interrupt);
       listeners.add(
           new CoordinatorWiring(settings, client, scope, clock, steady)
               .listener(
                   cluster::statefulSet,
                   routers,
-                  meters.ofCluster(),
+                  List.of(meters.ofCluster(), reporter),
                   setEvents,
                   mark -> {
                     observer.add(mark);

@@ -38,12 +38,11 @@ record CoordinatorWiring(
   ControlLoop.Listener listener(
       Supplier<Optional<ObjectNode>> statefulSet,
       RouterUsers users,
-      ClusterPass.Listener metrics,
+      List<ClusterPass.Listener> observers,
       EventRecorder events,
       Consumer<Mark> history,
       Shutdown shutdown) {
-    List<ClusterPass.Listener> listeners = new ArrayList<>();
-    listeners.add(metrics);
+    List<ClusterPass.Listener> listeners = new ArrayList<>(observers);
     listeners.add(users);
     listeners.add(
         new AccessReporter(

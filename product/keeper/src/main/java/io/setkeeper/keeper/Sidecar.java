@@ -40,6 +40,7 @@ import io.setkeeper.mongodb.ConnectedClient;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.backup.SidecarPaths;
 import io.setkeeper.mongodb.settings.UnusableSettings;
+import io.setkeeper.observe.MemberReport;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -82,6 +83,8 @@ final class Sidecar {
   private final StatefulSetRequests copyOrder = new StatefulSetRequests();
   private final ForeignMemberRequests foreignMembers = new ForeignMemberRequests();
   private final RestartRequests restarts = new RestartRequests();
+  private volatile Endpoints.Receiver reports =
+      _ -> EndpointResponse.unavailable("the set has not been read yet");
   private String lastProblem = "";
 
   Sidecar(SidecarSettings settings, KubernetesClient client, Shutdown shutdown) {
@@ -166,6 +169,7 @@ final class Sidecar {
             entry(SidecarPaths.STALLED_MEMBERS, _ -> foreignMembers.stalled()),
             entry(SidecarPaths.MEMBERS_PER_NODE, _ -> foreignMembers.perNode()),
             entry(RestartProbe.PATH, restarts),
+            entry(MemberReport.PATH, text -> reports.receive(text)),
             entry(
                 ConnectedClient.PATH,
                 new SourceClientRequests(foreignMembers::latest, settings.access())),
@@ -268,7 +272,8 @@ final class Sidecar {
             backups,
             finalArchive,
             copyOrder,
-            restarts);
+            restarts,
+            it -> reports = it);
     try {
       wiring.run(
           memory,

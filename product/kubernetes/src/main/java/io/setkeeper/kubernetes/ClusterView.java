@@ -7,9 +7,12 @@ import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.Pvc;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.kubernetes.exit.MongodTermination;
+import io.setkeeper.manifests.model.StatefulSetObject;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The Kubernetes part of a snapshot.
@@ -34,6 +37,25 @@ public record ClusterView(
     ends = Map.copyOf(ends);
     pvcs = List.copyOf(pvcs);
     users = Map.copyOf(users);
+  }
+
+  /**
+   * The view of objects that were read already. The PVCs and the Lease are unknown in it.
+   *
+   * @param state the state ConfigMap; empty if it is missing, or can't be read
+   */
+  public static ClusterView of(
+      JsonNode statefulSet, List<JsonNode> pods, Optional<ObjectNode> state) {
+    List<ObjectNode> objects = pods.stream().map(ObjectNode.class::cast).toList();
+    String why = "it was not read";
+    return new ClusterView(
+        StateMapper.statefulSet(statefulSet, true),
+        ClusterLayouts.pods(new StatefulSetObject(statefulSet), pods),
+        Containers.ends(objects),
+        List.of(Pvc.unlisted(why)),
+        state.map(StateConfigMaps::read).orElseGet(() -> new PersistedState.Unknown(why)),
+        new LeaseView.Unknown(why),
+        UserReport.ofPods(objects));
   }
 
   /** The pods' routable names must come from the same view of the StatefulSet as all else. */

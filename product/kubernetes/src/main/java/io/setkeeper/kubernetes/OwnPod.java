@@ -116,6 +116,11 @@ public final class OwnPod {
                         + SidecarContract.HOLDS_REMOVAL)));
   }
 
+  /** Writes the report for {@code status} on the pod. */
+  public Outcome publishReport(String report) {
+    return merge(Map.of("annotations", Map.of(Annotations.MEMBER_REPORT, report)));
+  }
+
   /** Writes the state of the backups on the pod. */
   public Outcome publishBackup(String report) {
     return merge(Map.of("annotations", Map.of(Annotations.BACKUP_REPORT, report)));

@@ -10,6 +10,7 @@ import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.core.users.Declaration;
 import io.setkeeper.mongodb.connection.Connection;
 import io.setkeeper.mongodb.connection.Credentials;
+import io.setkeeper.mongodb.connection.Failures;
 import io.setkeeper.mongodb.connection.KeyFile;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.mongodb.connection.MongodAddress;
@@ -35,6 +36,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bson.BsonDocument;
 
 /**
  * The mongods of a replica set, with a connection to each that is kept as long as it is used. Every
@@ -44,6 +46,7 @@ import java.util.stream.Stream;
  */
 public final class Mongods implements AutoCloseable {
   private final Map<MongodAddress, Connection> connections = new ConcurrentHashMap<>();
+  private final Map<Credentials, BsonDocument> acceptedIn = new ConcurrentHashMap<>();
   private final Optional<Credentials> credentials;
   private final Optional<TlsContext> tls;
   private final Optional<Path> keyFile;
@@ -398,7 +401,24 @@ public final class Mongods implements AutoCloseable {
 
   /** Whether a server rejects these credentials. They are tried on a separate connection. */
   public boolean rejects(HostPort address, Credentials tried) {
-    return Users.isRejected(
+    return authenticate(address, tried).filter(Failures::isAuthFailure).isPresent();
+  }
+
+  /**
+   * Whether a server is known to accept a key or the password of a user in admin. A success is
+   * reused for as long as nothing that decides it has changed.
+   */
+  public boolean accepts(HostPort address, Credentials tried) {
+    Optional<BsonDocument> state = Users.authenticationState(connection(address), tried);
+    boolean accepts =
+        state.filter(it -> it.equals(acceptedIn.get(tried))).isPresent()
+            || authenticate(address, tried).isEmpty();
+    state.filter(_ -> accepts).ifPresent(it -> acceptedIn.put(tried, it));
+    return accepts;
+  }
+
+  private Optional<MongoException> authenticate(HostPort address, Credentials tried) {
+    return Users.authenticate(
         new MongodAddress(address, nameOf.apply(address)), timeouts, tried, tls);
   }
 

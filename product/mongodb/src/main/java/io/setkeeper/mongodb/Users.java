@@ -142,8 +142,29 @@ final class Users {
         .append("wtimeout", new BsonInt64(MAJORITY_MILLIS));
   }
 
-  /** Whether a server rejects credentials on a new connection. A missing answer is no rejection. */
-  static boolean isRejected(
+  /**
+   * Everything that decides whether a mongod accepts credentials: its process, which reads the key
+   * file only at its start, and the user's stored keys. Empty if it does not report them.
+   */
+  static Optional<BsonDocument> authenticationState(Commands mongod, Credentials credentials) {
+    try {
+      BsonDocument state = new BsonDocument();
+      if (credentials.canBeCreated()) {
+        BsonDocument command =
+            new BsonDocument("usersInfo", new BsonString(credentials.user()))
+                .append("showCredentials", BsonBoolean.TRUE);
+        state.append("users", mongod.ask("admin", command).getArray("users", new BsonArray()));
+      }
+      return Replies.document(mongod.ask("hello"), "topologyVersion")
+          .map(it -> it.get("processId"))
+          .map(it -> state.append("process", it));
+    } catch (MongoException _) {
+      return Optional.empty();
+    }
+  }
+
+  /** Authenticates on a new connection, and returns the failure. */
+  static Optional<MongoException> authenticate(
       MongodAddress target, Timeouts timeouts, Credentials credentials, Optional<TlsContext> tls) {
     try (MongoClient client =
         ClientFactory.open(
@@ -152,9 +173,9 @@ final class Users {
           .getDatabase("admin")
           .withTimeout(timeouts.answer().toMillis(), TimeUnit.MILLISECONDS)
           .runCommand(new BsonDocument("ping", new BsonInt32(1)));
-      return false;
+      return Optional.empty();
     } catch (MongoException e) {
-      return Failures.isAuthFailure(e);
+      return Optional.of(e);
     }
   }
 }

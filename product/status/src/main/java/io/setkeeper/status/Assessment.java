@@ -39,8 +39,12 @@ public final class Assessment {
    */
   public static SetStatus of(
       MongoSet set, Snapshot observed, List<PodInfo> pods, Instant now, ToLongFunction<Long> rss) {
+    return of(set, SourceDryRun.ofSet(observed, pods, Policy.of(set.setName()), now), pods, rss);
+  }
+
+  /** The same for a decision that is known already. */
+  static SetStatus of(MongoSet set, DryRun dryRun, List<PodInfo> pods, ToLongFunction<Long> rss) {
     Policy policy = Policy.of(set.setName());
-    DryRun dryRun = SourceDryRun.ofSet(observed, pods, policy, now);
     Snapshot snapshot = dryRun.snapshot();
     Decision decision = dryRun.decision();
     Optional<Mongod.InSet> seen =

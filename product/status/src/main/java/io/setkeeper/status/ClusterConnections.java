@@ -12,7 +12,6 @@ import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.RuntimeTarget;
 import io.setkeeper.remote.cluster.SetReader;
 import io.setkeeper.remote.cluster.ShardedCluster;
-import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +26,7 @@ final class ClusterConnections implements PodTransport, AutoCloseable {
   private final Kube kube;
   private final RuntimeTarget runtime;
   private final Function<MongoSet, MongodAccess> access;
-  private final InstantSource clock;
+  private final Function<MongoSet, StatusReader> open;
   private final Map<String, StatusReader> sets = new HashMap<>();
   private Optional<SetReader> routers = Optional.empty();
   private volatile ShardedCluster cluster;
@@ -37,12 +36,12 @@ final class ClusterConnections implements PodTransport, AutoCloseable {
       RuntimeTarget runtime,
       ShardedCluster cluster,
       Function<MongoSet, MongodAccess> access,
-      InstantSource clock) {
+      Function<MongoSet, StatusReader> open) {
     this.kube = kube;
     this.runtime = runtime;
     this.cluster = cluster;
     this.access = access;
-    this.clock = clock;
+    this.open = open;
   }
 
   /** Lists the cluster's StatefulSets again, and closes the connections to those that are gone. */
@@ -61,9 +60,7 @@ final class ClusterConnections implements PodTransport, AutoCloseable {
   }
 
   synchronized StatusReader reader(MongoSet set) {
-    return sets.computeIfAbsent(
-        set.name(),
-        _ -> Access.using(() -> new StatusReader(kube, runtime, set, access.apply(set), clock)));
+    return sets.computeIfAbsent(set.name(), _ -> open.apply(set));
   }
 
   /**

@@ -11,6 +11,7 @@ import io.setkeeper.core.sharding.ClusterSnapshot;
 import io.setkeeper.core.sharding.Shard;
 import io.setkeeper.core.sharding.ShardState;
 import io.setkeeper.mongodb.connection.AccessFailure;
+import io.setkeeper.observe.CoordinatorReport;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.ShardedCluster;
 import io.setkeeper.status.problem.StatusCode;
@@ -46,6 +47,9 @@ record ClusterProblems(Routing routing) {
     if (!parts.isEmpty()) {
       return parts.stream();
     }
+    if (routing.report().isPresent()) {
+      return ofReport(routing.report().get());
+    }
     return switch (snapshot.catalog()) {
       case Catalog.Unknown(String why) when AccessFailure.kindOf(why).isPresent() ->
           Stream.of(
@@ -62,6 +66,29 @@ record ClusterProblems(Routing routing) {
                       + log(routing.cluster().routers().getFirst())));
       case Catalog.Known catalog -> ofShards(snapshot.layout(), catalog);
     };
+  }
+
+  /** The coordinator reports a shard without a StatefulSet as a refusal. */
+  private Stream<Diagnostic> ofReport(CoordinatorReport report) {
+    String why = report.decision().reason().why();
+    String remedy = "If this persists, read the sidecar's log on the config servers' primary";
+    if (report.decision() instanceof ClusterDecision.Refuse refused) {
+      return Stream.of(refusal(cluster(), refused));
+    }
+    if (report.listed().orElse(0) == 0) {
+      StatusCode code =
+          report.listed().isEmpty() ? StatusCode.SHARDS_UNKNOWN : StatusCode.SHARDS_MISSING;
+      return Stream.of(code.error(cluster(), "no shard is known: " + why, remedy));
+    }
+    return routing.cluster().parts(ClusterRole.SHARD).stream()
+        .map(ShardedCluster.Part::name)
+        .filter(_ -> routing.hold().isEmpty())
+        .filter(
+            it -> report.state(it) == ShardState.JOINING || report.state(it) == ShardState.UNKNOWN)
+        .map(
+            it ->
+                StatusCode.SHARD_NOT_ADDED.error(
+                    "statefulset/" + it, "it has not been added as a shard yet", remedy));
   }
 
   /** The problem of config servers without a primary. */

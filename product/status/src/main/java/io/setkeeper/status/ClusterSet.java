@@ -5,6 +5,7 @@ import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.PodInfo;
 import io.setkeeper.status.problem.CredentialsProblem;
+import io.setkeeper.status.problem.StatusCode;
 import java.util.List;
 import java.util.Locale;
 
@@ -24,6 +25,11 @@ public record ClusterSet(MongoSet set, ClusterRole role, StatusSnapshot state) {
     return status().problems().contains(CredentialsProblem.of(set));
   }
 
+  /** Whether its state is not known, because a sidecar does not report it. */
+  boolean lacksReport() {
+    return status().problems().stream().anyMatch(it -> it.is(StatusCode.REPORT_MISSING));
+  }
+
   /** Whether one of these problems is about one of its pods. */
   boolean hasPodIn(List<Diagnostic> problems) {
     return problems.stream().anyMatch(it -> set.owns(it.object().replaceFirst("^pod/", "")));
@@ -31,7 +37,7 @@ public record ClusterSet(MongoSet set, ClusterRole role, StatusSnapshot state) {
 
   /** Its health in a word. */
   public String health() {
-    if (lacksCredentials()) {
+    if (lacksCredentials() || lacksReport()) {
       return "unknown";
     }
     return status().healthy() ? "healthy" : "unhealthy";

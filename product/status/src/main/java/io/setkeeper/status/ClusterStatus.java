@@ -179,7 +179,7 @@ public record ClusterStatus(
             : routing.problems();
     Stream<Diagnostic> ofConfig =
         config()
-            .filter(it -> coordinator().isEmpty() && !it.lacksCredentials())
+            .filter(it -> coordinator().isEmpty() && !it.lacksCredentials() && !it.lacksReport())
             .filter(it -> !it.hasPodIn(diagnosis) && !it.state().isStopped())
             .map(it -> new ClusterProblems(routing).withoutPrimary(it.set()))
             .stream();

@@ -17,6 +17,8 @@ import io.setkeeper.mongodb.Router;
 import io.setkeeper.mongodb.connection.AccessFailure;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.observe.ClusterSnapshotReader;
+import io.setkeeper.observe.CoordinatorReport;
+import io.setkeeper.remote.cluster.Access;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
@@ -54,6 +56,7 @@ public final class ClusterStatusReader implements DeploymentReader {
   private final ClusterSnapshotReader snapshots;
   private final ProblemReader problems;
   private final DiagnosisReader diagnosis;
+  private final boolean isReported;
   private boolean isFirstRead = true;
 
   /**
@@ -68,10 +71,31 @@ public final class ClusterStatusReader implements DeploymentReader {
       ShardedCluster cluster,
       Function<MongoSet, MongodAccess> access,
       InstantSource clock) {
+    this(kube, runtime, cluster, access, clock, false);
+  }
+
+  private ClusterStatusReader(
+      Kube kube,
+      RuntimeTarget runtime,
+      ShardedCluster cluster,
+      Function<MongoSet, MongodAccess> access,
+      InstantSource clock,
+      boolean isReported) {
+    this.isReported = isReported;
     this.kube = kube;
     this.runtime = runtime;
     this.clock = clock;
-    this.connections = new ClusterConnections(kube, runtime, cluster, access, clock);
+    this.connections =
+        new ClusterConnections(
+            kube,
+            runtime,
+            cluster,
+            access,
+            set ->
+                isReported
+                    ? new SetReports(kube, runtime, set, clock).published()
+                    : Access.using(
+                        () -> new StatusReader(kube, runtime, set, access.apply(set), clock)));
     this.snapshots = new ClusterSnapshotReader(Router.Detail.FULL, connections);
     this.diagnosis = new DiagnosisReader(kube, runtime, cluster.namespace());
     this.problems = new ProblemReader(kube, runtime, cluster.namespace());
@@ -85,6 +109,12 @@ public final class ClusterStatusReader implements DeploymentReader {
         it.cluster(),
         set -> it.open(set).access(),
         InstantSource.system());
+  }
+
+  /** A reader for one reading of the reports on the pods. It connects to no server. */
+  public static ClusterStatusReader ofReports(
+      Kube kube, RuntimeTarget runtime, ShardedCluster cluster, InstantSource clock) {
+    return new ClusterStatusReader(kube, runtime, cluster, _ -> MongodAccess.OPEN, clock, true);
   }
 
   @Override
@@ -132,7 +162,7 @@ public final class ClusterStatusReader implements DeploymentReader {
     ClusterLayout layout = status.snapshot().layout();
     Map<String, RouterPools> answers =
         Parallel.map(
-                status.routers().stream().filter(RouterStatus::serves).toList(),
+                status.routers().stream().filter(it -> it.isQueried() && it.serves()).toList(),
                 router ->
                     send(layout, router.pod().name(), (mongods, at) -> mongods.router(at).pools())
                         .map(pools -> Map.entry(router.pod().name(), pools)))
@@ -157,6 +187,18 @@ public final class ClusterStatusReader implements DeploymentReader {
 
   private Routing routing(ShardedCluster cluster, List<JsonNode> pods) {
     ClusterLayout layout = layout(cluster);
+    if (isReported) {
+      CoordinatorReport report =
+          cluster
+              .config()
+              .map(it -> new SetReports(kube, runtime, it, clock).coordinator())
+              .orElse(CoordinatorReport.MISSING);
+      return routing(
+          cluster,
+          new ClusterSnapshot(layout, new Catalog.Unknown("no router was queried"), Map.of()),
+          routerPods(cluster, pods).stream().map(RouterStatus::unqueried).toList(),
+          Optional.of(report));
+    }
     List<RouterStatus> probed = Parallel.map(routerPods(cluster, pods), pod -> router(layout, pod));
     isFirstRead = false;
     ClusterSnapshot snapshot = snapshots.read(layout);
@@ -166,6 +208,14 @@ public final class ClusterStatusReader implements DeploymentReader {
             && AccessFailure.kindOf(why).isPresent();
     List<RouterStatus> routers =
         isRejected ? Parallel.map(probed, it -> withFailure(layout, it)) : probed;
+    return routing(cluster, snapshot, routers, Optional.empty());
+  }
+
+  private Routing routing(
+      ShardedCluster cluster,
+      ClusterSnapshot snapshot,
+      List<RouterStatus> routers,
+      Optional<CoordinatorReport> report) {
     List<Diagnostic> found =
         cluster.routers().stream()
             .filter(
@@ -175,7 +225,8 @@ public final class ClusterStatusReader implements DeploymentReader {
             .flatMap(set -> SetObjects.read(kube, set.namespace(), set.name()).stream())
             .flatMap(set -> problems.of(set, clock.instant()).stream())
             .toList();
-    return new Routing(cluster, snapshot, routers, found, runtime.options(cluster.namespace()));
+    return new Routing(
+        cluster, snapshot, routers, found, runtime.options(cluster.namespace()), report);
   }
 
   /** The first read also opens the connection, which takes long far away or on a busy machine. */

@@ -9,8 +9,19 @@ import java.util.Optional;
  *
  * @param version what its mongos reports; empty if it does not answer
  * @param failure how TLS or authentication has failed; empty if neither has
+ * @param isQueried false if only its readiness is known
  */
-public record RouterStatus(PodInfo pod, Optional<String> version, Optional<String> failure) {
+public record RouterStatus(
+    PodInfo pod, Optional<String> version, Optional<String> failure, boolean isQueried) {
+  /** A router that was queried. */
+  public RouterStatus(PodInfo pod, Optional<String> version, Optional<String> failure) {
+    this(pod, version, failure, true);
+  }
+
+  static RouterStatus unqueried(PodInfo pod) {
+    return new RouterStatus(pod, Optional.empty(), Optional.empty(), false);
+  }
+
   /** The step at which the connection has failed, as a clause. */
   Optional<String> failedStep() {
     return failure.flatMap(AccessFailure::kindOf).map(AccessFailure.Kind::text);
@@ -18,7 +29,7 @@ public record RouterStatus(PodInfo pod, Optional<String> version, Optional<Strin
 
   /** Whether its pod is ready and its mongos answers. */
   public boolean serves() {
-    return pod.isReady() && version.isPresent() && failure.isEmpty();
+    return pod.isReady() && (version.isPresent() || !isQueried) && failure.isEmpty();
   }
 
   /** Why it does not serve. */

@@ -8,6 +8,7 @@ import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.core.sharding.ClusterSnapshot;
 import io.setkeeper.core.sharding.ShardState;
 import io.setkeeper.core.state.Plural;
+import io.setkeeper.observe.CoordinatorReport;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.ShardedCluster;
 import java.util.List;
@@ -20,21 +21,48 @@ import java.util.stream.Stream;
  *
  * @param podProblems those of the routers' pods
  * @param options the options that name the place and the namespace in a command
+ * @param report replaces the catalog for a user who may not query a router
  */
 public record Routing(
     ShardedCluster cluster,
     ClusterSnapshot snapshot,
     List<RouterStatus> routers,
     List<Diagnostic> podProblems,
-    String options) {
+    String options,
+    Optional<CoordinatorReport> report) {
   public Routing {
     routers = List.copyOf(routers);
     podProblems = List.copyOf(podProblems);
   }
 
+  /** The result of a query of the routers. */
+  public Routing(
+      ShardedCluster cluster,
+      ClusterSnapshot snapshot,
+      List<RouterStatus> routers,
+      List<Diagnostic> podProblems,
+      String options) {
+    this(cluster, snapshot, routers, podProblems, options, Optional.empty());
+  }
+
+  /** Where the replica set of a StatefulSet stands. */
+  ShardState state(String statefulSet) {
+    return report.map(it -> it.state(statefulSet)).orElseGet(() -> snapshot.state(statefulSet));
+  }
+
+  /** The number of shards that the routers list; empty if that is unknown. */
+  public Optional<Integer> listedShards() {
+    return snapshot
+        .known()
+        .map(it -> it.shards().size())
+        .or(() -> report.flatMap(CoordinatorReport::listed));
+  }
+
   /** What the coordinator does now. */
   public ClusterDecision decision() {
-    return ClusterReconciler.decide(snapshot);
+    return report
+        .map(CoordinatorReport::decision)
+        .orElseGet(() -> ClusterReconciler.decide(snapshot));
   }
 
   public int wantedRouters() {
@@ -47,7 +75,7 @@ public record Routing(
 
   /** Whether a set counts for the cluster's health. One that is out of the cluster does not. */
   public boolean needs(String statefulSet) {
-    ShardState state = snapshot.state(statefulSet);
+    ShardState state = state(statefulSet);
     return state != ShardState.REMOVED && state != ShardState.OUTSIDE;
   }
 

@@ -8,6 +8,7 @@ import io.setkeeper.core.sharding.ClusterSnapshot;
 import io.setkeeper.core.sharding.Shard;
 import io.setkeeper.core.sharding.ShardState;
 import io.setkeeper.core.state.Plural;
+import io.setkeeper.observe.CoordinatorReport;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -32,7 +33,7 @@ public record ShardStatus(
     Stream<ShardStatus> running =
         status.sets().stream()
             .filter(it -> it.role() == ClusterRole.SHARD || snapshot.shard(it.name()).isPresent())
-            .map(it -> of(snapshot, it));
+            .map(it -> of(status.routing(), it));
     Stream<ShardStatus> missing =
         snapshot.known().stream()
             .flatMap(it -> it.shards().stream())
@@ -48,15 +49,19 @@ public record ShardStatus(
     return Stream.concat(running, missing).toList();
   }
 
-  private static ShardStatus of(ClusterSnapshot snapshot, ClusterSet set) {
+  private static ShardStatus of(Routing routing, ClusterSet set) {
+    ClusterSnapshot snapshot = routing.snapshot();
     Optional<Shard> listed = snapshot.shard(set.name());
     return new ShardStatus(
         listed.map(Shard::name).orElse(set.set().setName()),
         Optional.of(set.name()),
-        snapshot.state(set.name()).label(),
+        routing.state(set.name()).label(),
         listed,
         set.role() == ClusterRole.SHARD
-            ? ClusterReconciler.decide(snapshot, set.name())
+            ? routing
+                .report()
+                .map(CoordinatorReport::decision)
+                .orElseGet(() -> ClusterReconciler.decide(snapshot, set.name()))
             : new ClusterDecision.Converged(
                 Reason.of(
                     "config-shard", "nothing to do", "Setkeeper does not change a config shard")));

@@ -13,7 +13,6 @@ import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.users.UserStatus;
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.pod.BackupContainer;
 import io.setkeeper.manifests.template.ConfigMaps;
@@ -35,7 +34,6 @@ import io.setkeeper.status.diagnosis.DiagnosisReader;
 import io.setkeeper.status.diagnosis.Target;
 import io.setkeeper.status.external.ExternalWarnings;
 import io.setkeeper.status.migration.MigrationStatus;
-import io.setkeeper.status.problem.CredentialsProblem;
 import io.setkeeper.status.problem.ProblemReader;
 import io.setkeeper.status.problem.Problems;
 import io.setkeeper.status.problem.RemedyCommands;
@@ -62,7 +60,7 @@ public final class StatusReader implements DeploymentReader {
   private final Kube kube;
   private final RuntimeTarget runtime;
   private final MongoSet set;
-  private final SetReader reader;
+  private final MemberSource reader;
   private final ProblemReader problems;
   private final DiagnosisReader diagnosis;
   private final VitalsReader vitals;
@@ -85,16 +83,26 @@ public final class StatusReader implements DeploymentReader {
    */
   public StatusReader(
       Kube kube, RuntimeTarget runtime, MongoSet set, MongodAccess access, InstantSource clock) {
+    this(
+        kube,
+        runtime,
+        set,
+        new MemberSource.Queried(kube, set, SetReader.open(kube, runtime, set, access)),
+        clock);
+  }
+
+  StatusReader(
+      Kube kube, RuntimeTarget runtime, MongoSet set, MemberSource reader, InstantSource clock) {
     this.kube = kube;
     this.runtime = runtime;
     this.set = set;
-    this.reader = SetReader.open(kube, runtime, set, access);
+    this.reader = reader;
     this.problems = new ProblemReader(kube, runtime, set.namespace());
     this.diagnosis = new DiagnosisReader(kube, runtime, set.namespace());
-    this.vitals = new VitalsReader(kube, runtime, set, reader);
+    this.vitals = new VitalsReader(kube, runtime, set, reader::vitalSigns);
     this.zones = new NodeZones(kube);
     this.external = new ExternalWarnings(kube, pod -> reader.send(pod, Mongods::protection));
-    this.versions = new ReportedVersions(pod -> reader.send(pod, Mongods::version));
+    this.versions = new ReportedVersions(reader::version);
     this.identity = new IdentityReader(kube);
     this.clock = clock;
   }
@@ -115,19 +123,17 @@ public final class StatusReader implements DeploymentReader {
     List<JsonNode> own = set.pods(kube);
     List<PodInfo> pods = own.stream().map(PodInfo::of).sorted(PodInfo.BY_ORDINAL).toList();
     List<JsonNode> ownPvcs =
-        kube.list(Kind.PERSISTENT_VOLUME_CLAIM, set.namespace()).stream()
-            .filter(pvc -> set.ownsPvc(Json.name(pvc)))
-            .toList();
+        reader.pvcs().stream().filter(pvc -> set.ownsPvc(Json.name(pvc))).toList();
     Map<String, String> pvcs =
         ownPvcs.stream()
             .collect(toUnmodifiableMap(Json::name, c -> Json.text(c, "status", "phase")));
     Optional<ObjectNode> statefulSet = kube.find(set.ref());
     objects = statefulSet.map(it -> new ApiObjects(it, own, ownPvcs));
     int wanted = statefulSet.map(it -> new StatefulSetObject(it).replicas()).orElse(0);
-    Snapshot snapshot = reader.requireSnapshot();
+    Snapshot snapshot = reader.snapshot();
     last = Optional.of(snapshot);
     SetStatus status =
-        Assessment.of(set, snapshot, pods, clock.instant(), runtime::rssMiB)
+        Assessment.of(set, reader.decide(snapshot, pods, clock.instant()), pods, runtime::rssMiB)
             .withOpen(statefulSet.map(it -> missingSafeguards(it, own, snapshot)).orElse(List.of()))
             .withUsers(UserStatus.of(snapshot.users()))
             .withCluster(statefulSet.flatMap(it -> new StatefulSetObject(it).cluster()))
@@ -173,12 +179,12 @@ public final class StatusReader implements DeploymentReader {
 
   /** The pods of the last reading, for a diagnosis. */
   public List<Target> targets() {
-    return Target.of(snapshot(), reader::send);
+    return Target.of(snapshot(), reader);
   }
 
   /** What the members reported when the state was read last. */
   public Snapshot snapshot() {
-    return last.orElseGet(reader::requireSnapshot);
+    return last.orElseGet(reader::snapshot);
   }
 
   /** The objects of the last read; empty before the first one, or if the StatefulSet is gone. */
@@ -261,9 +267,15 @@ public final class StatusReader implements DeploymentReader {
     boolean formed = !status.members().isEmpty();
     return status.withProblems(
         Stream.concat(
-                reader.lacksCredentials() ? Stream.of(CredentialsProblem.of(set)) : Stream.empty(),
+                reader.problems(),
                 problems
-                    .of(set, status.keeper().decision(), formed, snapshot, reader, now)
+                    .of(
+                        set,
+                        status.keeper().decision(),
+                        formed,
+                        snapshot,
+                        pod -> reader.send(pod, Mongods::isTooStale),
+                        now)
                     .stream())
             .toList());
   }

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
+import com.mongodb.client.MongoDatabase;
+import io.setkeeper.fixture.Status;
 import io.setkeeper.fixture.TestSet;
+import io.setkeeper.manifests.json.Json;
 import io.setkeeper.server.ServerProcess;
 import io.setkeeper.server.StateDirectory;
 import io.setkeeper.testkit.Authority;
@@ -16,6 +19,7 @@ import io.setkeeper.testkit.Run;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.bson.Document;
 import org.junit.jupiter.api.BeforeAll;
@@ -24,6 +28,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Commands on a set from {@code create} with one member, where a rolling restart takes least time.
@@ -69,6 +74,44 @@ class SingleMemberIT {
 
     assertThat(setkeeper.at("--kubeconfig=" + kubeconfig).ok("status", "--all-namespaces"))
         .containsPattern("default +shop");
+  }
+
+  @Test
+  @Order(1)
+  void theSidecarsReportGivesTheSameStatusAsAQueryOfItsMongod() {
+    TestSet.patiently("the same status from both sources")
+        .untilAsserted(
+            () -> {
+              ObjectNode reported = (ObjectNode) Status.of(set.clusterCli());
+              ObjectNode queried =
+                  Json.parse(set.clusterCli().run("status", "--direct", "-o", "json").out());
+              assertThat(Json.text(reported, "source")).isEqualTo("sidecars");
+              assertThat(reported.at("/vitals/certificateExpiry"))
+                  .isEqualTo(queried.at("/vitals/certificateExpiry"));
+              // The free space of the machine's disk differs in each reading.
+              List<String> varying = List.of("source", "vitals", "warnings");
+              assertThat(reported.remove(varying).toPrettyString())
+                  .isEqualTo(queried.remove(varying).toPrettyString());
+            });
+  }
+
+  @Test
+  @Order(1)
+  void aPasswordThatWasChangedInMongoDbIsFoundAlthoughTheSidecarIsStillConnected() {
+    Status.await(set.clusterCli(), it -> Json.text(it, "source").equals("sidecars"));
+    String user = set.secret("shop-auth", "username");
+    String password = set.secret("shop-auth", "password");
+    String uri =
+        setkeeper
+            .ok("uri", "--login")
+            .replaceFirst("//[^@]*@([^/]*)/.*", "//%s:%s@$1/admin".formatted(user, password));
+    try (MongoClient client = MongoClients.create(uri)) {
+      MongoDatabase admin = client.getDatabase("admin");
+      admin.runCommand(new Document("updateUser", user).append("pwd", "changed by hand"));
+      String status = set.clusterCli().run("status").out();
+      admin.runCommand(new Document("updateUser", user).append("pwd", password));
+      assertThat(status).contains("rejects the sidecar's password");
+    }
   }
 
   @Test

@@ -159,6 +159,7 @@ public final class Annotations {
   /** The state of the backups, beside the process that makes them. */
   public static final String BACKUP_REPORT = "setkeeper.io/backup";
 
+  public static final String MEMBER_REPORT = "setkeeper.io/member-report";
   public static final String USERS_REPORT = "setkeeper.io/users-report";
   public static final String DISK_GROWTH = "setkeeper.io/disk-growth";
   public static final String ROLLBACKS = "setkeeper.io/rollbacks";

@@ -1,6 +1,10 @@
 package io.setkeeper.mongodb.connection;
 
 import com.mongodb.MongoCredential;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 
@@ -63,6 +67,16 @@ public record Credentials(
   /** Whether the user logs in with the client's certificate. */
   public boolean isCertificate() {
     return mechanism.filter(X509::equals).isPresent();
+  }
+
+  /** A hash by which two processes compare their credentials. It must not be stored or logged. */
+  public String digest() {
+    try {
+      byte[] text = String.join("\0", user, authSource, password).getBytes(StandardCharsets.UTF_8);
+      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(text));
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every Java runtime has SHA-256", e);
+    }
   }
 
   MongoCredential forDriver() {

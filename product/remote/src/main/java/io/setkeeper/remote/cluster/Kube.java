@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -43,9 +44,15 @@ public final class Kube implements AutoCloseable {
   private final ApiConnection connection;
   private final KubernetesClient client;
   private final ApiRequests api;
+  private final Optional<ResponseCache> cache;
 
   /** A client with an open connection, which is closed with it. */
   Kube(ApiConnection connection) {
+    this(connection, Optional.empty());
+  }
+
+  private Kube(ApiConnection connection, Optional<ResponseCache> cache) {
+    this.cache = cache;
     this.connection = connection;
     this.client = connection.client();
     this.api = new ApiRequests(client, this::refusal);
@@ -55,6 +62,38 @@ public final class Kube implements AutoCloseable {
   public static Kube open(Path kubeconfig) {
     return KubeContext.read(Optional.of(kubeconfig), Optional.empty(), new Environment(Map.of()))
         .open();
+  }
+
+  /**
+   * A client on the same connection that reads each object and list only once. It is for a single
+   * reading that changes nothing, not even the returned objects. Do not close it.
+   */
+  public Kube caching() {
+    return new Kube(connection, Optional.of(new ResponseCache()));
+  }
+
+  /** Whether the API server says that the user may not forward the ports of a pod. */
+  public boolean deniesPortForward(Ref pod) {
+    return Stream.of("get", "create").anyMatch(action -> deniesPortForward(pod, action));
+  }
+
+  private boolean deniesPortForward(Ref pod, String action) {
+    String version = "authorization.k8s.io/v1";
+    ObjectNode review =
+        Json.object().put("apiVersion", version).put("kind", "SelfSubjectAccessReview");
+    Json.with(review, "spec", "resourceAttributes")
+        .put("namespace", pod.namespace())
+        .put("name", pod.name())
+        .put("verb", action)
+        .put("resource", "pods")
+        .put("subresource", "portforward");
+    try {
+      String answer =
+          api.send("/apis/" + version + "/selfsubjectaccessreviews", "POST", review.toString());
+      return !Json.at(Json.parse(answer), "status", "allowed").asBoolean(true);
+    } catch (ApiException unsupported) {
+      return false;
+    }
   }
 
   /** fabric8's client, for requests that this class does not offer. */
@@ -75,7 +114,7 @@ public final class Kube implements AutoCloseable {
 
   /** The object, if it exists. */
   public Optional<ObjectNode> find(Ref ref) {
-    return api.get(ref.path()).map(Json::parse);
+    return cache.isPresent() ? cache.get().find(ref, () -> findAt(ref.path())) : findAt(ref.path());
   }
 
   /** The object at a path, for a kind that {@link Kind} does not have. */
@@ -127,6 +166,12 @@ public final class Kube implements AutoCloseable {
   }
 
   private List<JsonNode> items(String collection) {
+    return cache.isPresent()
+        ? cache.get().read(collection, () -> fetch(collection))
+        : fetch(collection);
+  }
+
+  private List<JsonNode> fetch(String collection) {
     return api.list(collection).stream()
         .map(JsonNode.class::cast)
         .sorted(Comparator.comparing(Json::name))

@@ -64,7 +64,7 @@ record CertificateExpiry(
       return shorter(
           NOTICE, MaintenanceAnnotations.policy(statefulSet).certificateLifetime().dividedBy(6));
     }
-    return managedCertificate().isPresent()
+    return managedCertificate().isPresent() || isSecretForbidden()
         ? shorter(NOTICE, served.lifetime().dividedBy(6))
         : NOTICE;
   }
@@ -79,6 +79,9 @@ record CertificateExpiry(
   }
 
   private String renewal(Validity served) {
+    if (isSecretForbidden()) {
+      return "Have it renewed: docs/security/rotation.md";
+    }
     if (isSwitchPending()) {
       return "Finish the switch to the new CA: docs/security/tls.md#when-the-issuers-ca-changes";
     }
@@ -130,6 +133,12 @@ record CertificateExpiry(
         ? "Clients will need the new CA (%s). Replace it: %s --new-ca"
             .formatted(page, subject.command("rotate certificates"))
         : "Replace it: " + page;
+  }
+
+  /** Who renews the certificate is then unknown. */
+  private boolean isSecretForbidden() {
+    return tls.filter(it -> it.objects().isUnreadable(Kind.SECRET, it.certificate().secret()))
+        .isPresent();
   }
 
   private boolean hasOwnCa() {

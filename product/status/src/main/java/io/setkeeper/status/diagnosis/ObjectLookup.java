@@ -33,6 +33,10 @@ final class ObjectLookup implements ContainerVariables.Sources {
     return result(kind, name).object();
   }
 
+  boolean isUnreadable(Kind kind, String name) {
+    return find(kind, name).isEmpty() && !isMissing(kind, name);
+  }
+
   boolean isMissing(Kind kind, String name) {
     return result(kind, name).isMissing();
   }

@@ -5,6 +5,7 @@ import io.setkeeper.core.state.MemberKeys;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.Snapshot;
+import io.setkeeper.manifests.model.ContainerVariables;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.Mongods;
 import io.setkeeper.mongodb.connection.AccessFailure;
@@ -15,6 +16,7 @@ import io.setkeeper.system.Parallel;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 /**
  * A pod whose mongod or mongos is to be checked.
@@ -26,6 +28,11 @@ public record Target(Pod pod, Optional<String> failure, boolean isPrimary, Trans
   public interface Transport {
     /** Sends a request, which returns empty if there was no answer. */
     <T> Optional<T> send(Pod pod, BiFunction<Mongods, HostPort, Optional<T>> request);
+
+    /** The certificates that the server presents. */
+    default Optional<CertificateText> certificate(Pod pod) {
+      return send(pod, Mongods::servedChain);
+    }
   }
 
   /** The pods of a replica set. */
@@ -60,25 +67,37 @@ public record Target(Pod pod, Optional<String> failure, boolean isPrimary, Trans
    */
   Server check(PodTemplate spec, ObjectLookup objects) {
     boolean usesTls = spec.server().filter(it -> it.tlsMode().connectsWithTls()).isPresent();
-    Optional<CertificateText> certificate =
-        usesTls ? transport.send(pod, Mongods::servedChain) : Optional.empty();
+    Optional<CertificateText> certificate = usesTls ? transport.certificate(pod) : Optional.empty();
     if (failedStep().equals(Optional.of(AccessFailure.Kind.TLS))) {
       return new Server(pod.name(), spec, failure.filter(_ -> usesTls), certificate, false, false);
     }
     if (spec.server().filter(it -> it.requiresAuth()).isEmpty()) {
       return new Server(pod.name(), spec, failure, certificate, false, false);
     }
-    List<Credentials> user =
-        SetCredentials.of(spec, objects)
-            .user()
-            .filter(it -> it.canBeCreated() && (isPrimary || failure.isPresent()))
-            .stream()
-            .toList();
+    List<Credentials> user = user(spec, objects, isPrimary || failure.isPresent());
     return Parallel.both(
         () -> rejectsAll(user),
         () -> rejectsAll(keys(spec, objects)),
         (password, keyFile) ->
             new Server(pod.name(), spec, failure, certificate, password, keyFile));
+  }
+
+  /** The credentials that a diagnosis tries on a pod, in groups of which one each must work. */
+  public static List<List<Credentials>> credentialsToCheck(
+      PodTemplate spec, ContainerVariables.Sources sources, boolean isPrimary) {
+    ObjectLookup objects = new ObjectLookup(sources);
+    return spec.server().filter(it -> it.requiresAuth()).stream()
+        .flatMap(_ -> Stream.of(user(spec, objects, isPrimary), keys(spec, objects)))
+        .filter(it -> !it.isEmpty())
+        .toList();
+  }
+
+  private static List<Credentials> user(PodTemplate spec, ObjectLookup objects, boolean isChecked) {
+    return SetCredentials.of(spec, objects)
+        .user()
+        .filter(it -> it.canBeCreated() && isChecked)
+        .stream()
+        .toList();
   }
 
   private static List<Credentials> keys(PodTemplate spec, ObjectLookup objects) {

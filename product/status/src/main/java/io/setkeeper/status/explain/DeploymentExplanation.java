@@ -10,6 +10,7 @@ import io.setkeeper.manifests.check.FindingText;
 import io.setkeeper.manifests.check.Scope;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.ApiException;
+import io.setkeeper.mongodb.Mongods;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.Access;
@@ -142,7 +143,7 @@ public record DeploymentExplanation(ObjectNode json, List<String> lines) {
               explanation.reason().what(),
               explanation.config().isPresent(),
               explanation.snapshot(),
-              reader,
+              pod -> reader.send(pod, Mongods::isTooStale),
               explanation.at());
     } catch (ApiException notAllowed) {
       return List.of();

@@ -14,6 +14,7 @@ import io.setkeeper.remote.cluster.ShardedCluster;
 import io.setkeeper.status.ClusterStatusReader;
 import io.setkeeper.status.DeploymentStatus;
 import io.setkeeper.status.Routing;
+import io.setkeeper.status.SetReports;
 import io.setkeeper.status.StatusReader;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,6 +23,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
@@ -88,6 +90,15 @@ public record Overview(
     }
   }
 
+  /** When the reports on the pods replace a query of the mongods. */
+  public enum ReportUse {
+    NEVER,
+    /** Only if the user may not query them. */
+    IF_NECESSARY,
+    /** Also if they show a healthy set. Its credentials are then not checked. */
+    IF_HEALTHY
+  }
+
   /** An observer of the reading. */
   @FunctionalInterface
   public interface Progress {
@@ -99,12 +110,14 @@ public record Overview(
    *
    * @throws ApiException if the StatefulSets of all namespaces can't be listed
    */
-  public Listing read(Progress progress) throws InterruptedException {
-    List<JsonNode> statefulSets = kube.list(Kind.STATEFUL_SET, "");
+  public Listing read(ReportUse wanted, Progress progress) throws InterruptedException {
+    ReportUse use = runtime.isLocal() ? ReportUse.NEVER : wanted;
+    Kube cached = kube.caching();
+    List<JsonNode> statefulSets = cached.list(Kind.STATEFUL_SET, "");
     List<SummaryReader> readers =
         statefulSets.stream()
             .sorted(Comparator.comparing(Json::namespace).thenComparing(Json::name))
-            .map(statefulSet -> new SummaryReader(this, statefulSet))
+            .map(statefulSet -> new SummaryReader(this, statefulSet, use, cached))
             .toList();
     List<SetSummary> sets =
         LimitedTasks.run(readers, AT_ONCE, limit, ended -> progress.read(ended, readers.size()))
@@ -112,7 +125,9 @@ public record Overview(
             .flatMap(outcome -> outcome.task().summary(outcome.failure()).stream())
             .toList();
     List<RoutingTask> tasks =
-        clusters(statefulSets).stream().map(it -> new RoutingTask(this, it)).toList();
+        clusters(statefulSets).stream()
+            .map(it -> new RoutingTask(this, it, () -> routing(it, use, cached)))
+            .toList();
     return new Listing(
         sets,
         LimitedTasks.run(tasks, AT_ONCE, limit, _ -> {}).stream()
@@ -124,7 +139,7 @@ public record Overview(
    * Reads one set; empty if the StatefulSet is no replica set. A failure makes its health unknown.
    */
   public Optional<SetRow> row(JsonNode statefulSet, ReaderCache<StatusReader> connections) {
-    SummaryReader reading = new SummaryReader(this, statefulSet);
+    SummaryReader reading = new SummaryReader(this, statefulSet, ReportUse.NEVER, kube);
     try {
       reading.readWith(connections);
       return reading.row(Optional.empty(), connections.credentials());
@@ -149,6 +164,21 @@ public record Overview(
     try (ClusterStatusReader reader = open(cluster)) {
       return reader.routing();
     }
+  }
+
+  private Routing routing(ShardedCluster cluster, ReportUse use, Kube cached) {
+    boolean isViewer =
+        use != ReportUse.NEVER
+            && cluster.sets().stream()
+                .limit(1)
+                .anyMatch(it -> reports(it, cached).areOnlySource(given));
+    return isViewer
+        ? ClusterStatusReader.ofReports(cached, runtime, cluster, InstantSource.system()).routing()
+        : routing(cluster);
+  }
+
+  SetReports reports(MongoSet set, Kube cached) {
+    return new SetReports(cached, runtime, set, InstantSource.system());
   }
 
   /** The credentials and TLS settings for a set. */
@@ -184,16 +214,18 @@ public record Overview(
   private static final class RoutingTask implements Runnable {
     private final Overview all;
     private final ShardedCluster cluster;
+    private final Supplier<Routing> read;
     private volatile Optional<Routing> routing = Optional.empty();
 
-    RoutingTask(Overview all, ShardedCluster cluster) {
+    RoutingTask(Overview all, ShardedCluster cluster, Supplier<Routing> read) {
+      this.read = read;
       this.all = all;
       this.cluster = cluster;
     }
 
     @Override
     public void run() {
-      routing = Optional.of(all.routing(cluster));
+      routing = Optional.of(read.get());
     }
 
     ClusterSummary summary(Optional<Throwable> failure, List<SetSummary> sets) {

@@ -9,9 +9,12 @@ import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.connection.Credentials;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.remote.CommandException;
+import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.status.SetReports;
 import io.setkeeper.status.SetStatus;
 import io.setkeeper.status.StatusReader;
+import io.setkeeper.status.StatusSession;
 import io.setkeeper.status.StatusSnapshot;
 import io.setkeeper.status.backup.SetBackups;
 import io.setkeeper.status.diagnosis.DiagnosisReader;
@@ -29,14 +32,18 @@ import tools.jackson.databind.JsonNode;
 final class SummaryReader implements Runnable {
   private final Overview all;
   private final JsonNode statefulSet;
+  private final Overview.ReportUse use;
+  private final Kube cached;
 
   /** Empty as long as nothing shows that the StatefulSet is a replica set. */
   private volatile Optional<SetSummary> known;
 
   private Optional<SetRow.Answers> answers = Optional.empty();
 
-  SummaryReader(Overview all, JsonNode statefulSet) {
+  SummaryReader(Overview all, JsonNode statefulSet, Overview.ReportUse use, Kube cached) {
     this.all = all;
+    this.use = use;
+    this.cached = cached;
     this.statefulSet = statefulSet;
     this.known = MongoSet.of(statefulSet).map(set -> SetSummary.of(set, statefulSet));
   }
@@ -49,7 +56,7 @@ final class SummaryReader implements Runnable {
   }
 
   void readWith(ReaderCache<StatusReader> connections) {
-    PodTemplate template = MongoSet.template(all.kube(), statefulSet);
+    PodTemplate template = MongoSet.template(cached, statefulSet);
     Optional<SetSummary> found =
         MongoSet.of(statefulSet, template).map(set -> SetSummary.of(set, statefulSet));
     known = found;
@@ -59,13 +66,42 @@ final class SummaryReader implements Runnable {
     SetSummary summary = found.get();
     if (summary.hasBackups()) {
       summary =
-          summary.withBackups(
-              Optional.of(SetBackups.report(summary.set().pods(all.kube()).stream())));
+          summary.withBackups(Optional.of(SetBackups.report(summary.set().pods(cached).stream())));
       known = Optional.of(summary);
+    }
+    Optional<SetSummary> reported =
+        use == Overview.ReportUse.NEVER ? Optional.empty() : fromReports(summary);
+    if (reported.isPresent()) {
+      known = reported;
+      return;
     }
     MongoSet set = summary.set();
     MongodAccess access = connections.access(set, () -> all.access(set, template));
     known = Optional.of(askMembers(summary, access, connections));
+  }
+
+  private Optional<SetSummary> fromReports(SetSummary summary) {
+    SetReports reports = all.reports(summary.set(), cached);
+    return Optional.of(reports)
+        .filter(it -> use == Overview.ReportUse.IF_HEALTHY && it.exist())
+        .map(it -> it.published().diagnose())
+        .filter(StatusSession::needsNoDiagnosis)
+        .or(
+            () ->
+                Optional.of(reports)
+                    .filter(it -> it.areOnlySource(all.given()))
+                    .map(it -> it.published().diagnose()))
+        .map(
+            state ->
+                state.problems().stream()
+                    .filter(it -> it.is(StatusCode.REPORT_MISSING))
+                    .findFirst()
+                    .map(
+                        it ->
+                            summary
+                                .with(state)
+                                .unknown(it.withCause(it.object() + ": " + it.cause())))
+                    .orElseGet(() -> summary.with(state)));
   }
 
   private SetSummary askMembers(

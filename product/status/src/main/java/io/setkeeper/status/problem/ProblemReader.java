@@ -16,18 +16,17 @@ import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.model.StatefulSetObject;
-import io.setkeeper.mongodb.Mongods;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.remote.cluster.RuntimeTarget;
-import io.setkeeper.remote.cluster.SetReader;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -62,19 +61,19 @@ public final class ProblemReader {
    * @param decision what the sidecar does now
    * @param formed whether the set is initiated
    * @param snapshot what the members reported
-   * @param members asks them for more
+   * @param isTooStale asks a member whether it has fallen off the oplog
    */
   public List<Diagnostic> of(
       MongoSet mongo,
       String decision,
       boolean formed,
       Snapshot snapshot,
-      SetReader members,
+      Function<Pod, Optional<Boolean>> isTooStale,
       Instant now) {
     Stream<Diagnostic> stale =
         StaleMembers.of(
             snapshot,
-            pod -> members.send(pod, Mongods::isTooStale).orElse(false),
+            pod -> isTooStale.apply(pod).orElse(false),
             new RemedyCommands(runtime, namespace));
     return SetObjects.read(kube, namespace, mongo.name())
         .map(

@@ -57,7 +57,7 @@ public record SetObjects(
     return new SetObjects(
         statefulSet,
         pods,
-        kube.list(Kind.PERSISTENT_VOLUME_CLAIM, namespace).stream()
+        kube.listIfAllowed(Kind.PERSISTENT_VOLUME_CLAIM, namespace).orElse(List.of()).stream()
             .filter(pvc -> used.contains(Json.name(pvc)))
             .toList(),
         ifAllowed(kube, Kind.STORAGE_CLASS, "").stream().map(Json::name).toList(),

@@ -51,6 +51,7 @@ public enum StatusCode implements DiagnosticCode {
   PVC_UNBOUND("A PVC gets no volume"),
   RECONFIG_REFUSED("MongoDB refuses a change that the sidecar has decided on"),
   RECOVERY_TIME_EXCEEDED("A restore would take longer than the recovery time target"),
+  REPORT_MISSING("A sidecar has no current report, and the CLI may not query its `mongod`"),
   REPOSITORY_MAINTENANCE_FAILED("A maintenance task of the backup repository failed"),
   RESTORE_TEST_FAILED("The last restore test failed"),
   ROUTE_TLS_FAILED("TLS fails at an external address"),

@@ -170,7 +170,7 @@ public final class ClusterTable {
     return "%s is healthy: %s, %s"
         .formatted(
             status.cluster(),
-            Plural.of(status.snapshot().known().orElseThrow().shards().size(), "shard"),
+            Plural.of(status.routing().listedShards().orElseThrow(), "shard"),
             Plural.of(status.routers().size(), "router"));
   }
 

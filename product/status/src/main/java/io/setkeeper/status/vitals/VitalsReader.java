@@ -7,32 +7,29 @@ import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.vitals.DiskUse;
 import io.setkeeper.kubernetes.DiskGrowth;
+import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.template.PodTemplate;
-import io.setkeeper.mongodb.vitals.VitalsProbe;
+import io.setkeeper.mongodb.vitals.VitalSigns;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.remote.cluster.RuntimeTarget;
-import io.setkeeper.remote.cluster.SetReader;
 import io.setkeeper.status.problem.RemedyCommands;
 import io.setkeeper.system.Parallel;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/**
- * The reader of a set's vital signs. It queries the mongods, so it works with sidecars of any
- * version. Used by one thread.
- */
+/** The reader of a set's vital signs. Used by one thread. */
 public final class VitalsReader {
   /** A watch repeats the reading only this often, or when a member changes. */
   private static final Duration MAX_AGE = Duration.ofSeconds(10);
@@ -41,7 +38,7 @@ public final class VitalsReader {
 
   private final Kube kube;
   private final MongoSet set;
-  private final SetReader reader;
+  private final BiFunction<Pod, MemberState, VitalSigns> reader;
   private final RemedyCommands commands;
   private List<Member> queried = List.of();
   private List<MemberVitals> members = List.of();
@@ -50,7 +47,11 @@ public final class VitalsReader {
   private Instant expiry = Instant.MIN;
 
   /** A reader that sends no request yet. */
-  public VitalsReader(Kube kube, RuntimeTarget runtime, MongoSet set, SetReader reader) {
+  public VitalsReader(
+      Kube kube,
+      RuntimeTarget runtime,
+      MongoSet set,
+      BiFunction<Pod, MemberState, VitalSigns> reader) {
     this.kube = kube;
     this.set = set;
     this.reader = reader;
@@ -85,43 +86,47 @@ public final class VitalsReader {
   }
 
   private List<MemberVitals> queryAll(List<Member> answering, List<JsonNode> pods) {
-    List<JsonNode> pvcs = kube.list(Kind.PERSISTENT_VOLUME_CLAIM, set.namespace());
+    List<JsonNode> pvcs =
+        kube.listIfAllowed(Kind.PERSISTENT_VOLUME_CLAIM, set.namespace()).orElse(List.of());
     return Parallel.map(answering, it -> query(it, named(it.pod().name(), pods), pvcs)).stream()
         .filter(it -> !it.diskText().isEmpty() || !it.oplogText().isEmpty())
         .toList();
   }
 
   private MemberVitals query(Member member, Optional<JsonNode> pod, List<JsonNode> pvcs) {
-    Optional<DiskUse> disk = ask(member, VitalsProbe::disk);
+    VitalSigns signs = reader.apply(member.pod(), member.state());
+    Optional<DiskUse> disk = signs.disk();
     long growth = pod.map(it -> DiskGrowth.of(it).orElse(0)).orElse(0L);
-    boolean isSyncing = member.state() == MemberState.STARTUP2;
     return new MemberVitals(
         member.pod().name(),
         disk,
         disk.flatMap(it -> it.untilFull(growth)),
-        pod.flatMap(it -> volume(it, pvcs)),
-        isSyncing || member.state() == MemberState.ARBITER
-            ? Optional.empty()
-            : ask(member, VitalsProbe::oplog),
-        isSyncing ? ask(member, VitalsProbe::initialSync) : Optional.empty());
+        pod.flatMap(it -> volume(it, pvcs, disk)),
+        signs.oplog(),
+        signs.initialSync());
   }
 
-  private <T> Optional<T> ask(Member member, Function<VitalsProbe, Optional<T>> question) {
-    return reader.send(member.pod(), (mongods, at) -> question.apply(mongods.vitals(at)));
-  }
-
-  private Optional<MemberVitals.Volume> volume(JsonNode pod, List<JsonNode> pvcs) {
+  private Optional<MemberVitals.Volume> volume(
+      JsonNode pod, List<JsonNode> pvcs, Optional<DiskUse> disk) {
     PodTemplate template = new PodObject(pod).template(this::configMap);
     return template
         .server()
         .flatMap(mongod -> mongod.mount(template.spec(), mongod.dataDirectory()))
         .flatMap(
             data ->
-                named(Json.text(data.volume(), "persistentVolumeClaim", "claimName"), pvcs)
-                    .flatMap(it -> Quantity.parse(Json.text(it, "status", "capacity", "storage")))
-                    .map(
-                        it ->
-                            new MemberVitals.Volume(Json.text(data.volume(), "name"), it.bytes())));
+                capacity(data.volume(), pvcs, disk)
+                    .map(it -> new MemberVitals.Volume(Json.text(data.volume(), "name"), it)));
+  }
+
+  /** For a PVC that the user may not read, the size of its file system stands in. */
+  private static Optional<Long> capacity(
+      JsonNode volume, List<JsonNode> pvcs, Optional<DiskUse> disk) {
+    Optional<String> name = Fields.optional(volume, "persistentVolumeClaim", "claimName");
+    return pvcs.isEmpty()
+        ? name.flatMap(_ -> disk).map(DiskUse::totalBytes)
+        : name.flatMap(it -> named(it, pvcs))
+            .flatMap(it -> Quantity.parse(Json.text(it, "status", "capacity", "storage")))
+            .map(Quantity::bytes);
   }
 
   private Optional<? extends JsonNode> configMap(String name) {

@@ -31,10 +31,13 @@ public record Rehearsal(Path directory) {
 
   /** The other commands. With a kubeconfig, a command takes the path through a cluster. */
   public List<List<String>> afterUp() throws IOException {
+    String kubeconfig = "--kubeconfig=" + writeKubeconfig();
     return List.of(
         List.of("status", stateOption()),
         List.of("status", "--output=json", stateOption()),
-        List.of("status", "--kubeconfig=" + writeKubeconfig()),
+        List.of("status", "--direct", kubeconfig),
+        List.of("status", kubeconfig),
+        List.of("status", "--all-namespaces", kubeconfig),
         List.of("uri", stateOption()),
         List.of("down", stateOption()),
         List.of("down", "--volumes", stateOption()));

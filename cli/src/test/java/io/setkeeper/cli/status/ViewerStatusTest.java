@@ -1,0 +1,226 @@
+package io.setkeeper.cli.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.setkeeper.cli.Main;
+import io.setkeeper.core.keys.Annotations;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.observe.MemberReport;
+import io.setkeeper.testkit.FakeApi;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * {@code status} from the reports on the pods, for a user who may read only pods, StatefulSets and
+ * Leases.
+ */
+class ViewerStatusTest {
+  private static final String SETS = "/apis/apps/v1/namespaces/shop/statefulsets";
+  private static final String PODS = "/api/v1/namespaces/shop/pods/";
+  private static final Instant STARTED = Instant.parse("2026-01-01T00:00:00Z");
+
+  @AutoClose private final FakeApi api = FakeApi.withStore();
+  private final Map<String, ObjectNode> reports = new HashMap<>();
+  private final Instant now = Instant.now();
+  private final Path kubeconfig;
+
+  ViewerStatusTest(@TempDir Path directory) throws IOException {
+    kubeconfig = api.kubeconfig(directory);
+    for (String resource :
+        List.of("persistentvolumeclaims", "configmaps", "secrets", "events", "nodes")) {
+      api.forbidding("get " + resource).forbidding("list " + resource);
+    }
+    add("db", "", "mongod --replSet rs0 --auth");
+  }
+
+  private void add(String name, String labels, String command) {
+    String spec =
+        "{\"containers\": [{\"name\": \"mongo\", \"command\": [\"%s\"]}]}"
+            .formatted(command.replace(" ", "\", \""));
+    api.has(
+        SETS + "/" + name,
+        """
+        {"metadata": {"name": "%1$s", "namespace": "shop", "uid": "%1$s", "labels": {%2$s}},
+         "spec": {"replicas": 3, "serviceName": "%1$s", "template": {"spec": %3$s}},
+         "status": {"readyReplicas": 3}}
+        """
+            .formatted(name, labels, spec));
+    for (int i = 0; i < 3; i++) {
+      api.has(
+          PODS + name + "-" + i,
+          """
+          {"metadata": {"name": "%1$s-%2$d", "namespace": "shop", "uid": "%1$s-%2$d",
+             "ownerReferences": [{"kind": "StatefulSet", "name": "%1$s", "uid": "%1$s", "controller": true}]},
+           "spec": %3$s,
+           "status": {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}],
+             "containerStatuses": [{"name": "mongo", "ready": true, "imageID": "mongo",
+               "state": {"running": {"startedAt": "%4$s"}}}]}}
+          """
+              .formatted(name, i, spec, STARTED));
+      reports.put(name + "-" + i, format1(name, i));
+    }
+  }
+
+  /** The report of a member of a healthy set whose primary is the first pod. */
+  private ObjectNode format1(String set, int ordinal) {
+    List<String> states = List.of("PRIMARY", "SECONDARY", "SECONDARY");
+    IntFunction<String> member =
+        id ->
+            """
+        {"id": %1$d, "host": "%2$s-%1$d.%2$s.shop.svc.cluster.local:27017", "votes": 1, "priority": 1,
+         "state": "%3$s", "healthy": true, "term": 4, "t": 1000, "i": 1}
+        """
+                .formatted(id, set, states.get(id));
+    return Json.parse(
+        """
+        {"format": 1, "at": %d, "mongodSince": %d, "specHash": "%s", "kind": "%s", "what": "Nothing to do",
+         "version": "8.0.23", "disk": {"bytes": 900, "of": 1000},
+         "member": {"id": %d, "state": "%s", "writable": %b, "term": 4, "set": "rs0",
+           "configTerm": 4, "configVersion": 7, "heartbeatMillis": 2000, "members": %s}}
+        """
+            .formatted(
+                now.toEpochMilli(),
+                STARTED.toEpochMilli(),
+                MemberReport.hashOf(api.objects().get(SETS + "/" + set)),
+                ordinal == 0 ? "rest" : "wait",
+                ordinal,
+                states.get(ordinal),
+                ordinal == 0,
+                IntStream.range(0, 3).mapToObj(member).toList()));
+  }
+
+  private ObjectNode report(String pod) {
+    return Objects.requireNonNull(reports.get(pod));
+  }
+
+  private String status(int exitCode, String arguments) {
+    reports.forEach(
+        (pod, report) ->
+            Json.with(api.objects().get(PODS + pod), "metadata", "annotations")
+                .put(Annotations.MEMBER_REPORT, report.toString()));
+    api.with("GET /apis/apps/v1/statefulsets", "{\"items\": " + api.objects().list(SETS) + "}");
+    StringWriter text = new StringWriter();
+    PrintWriter out = new PrintWriter(text, true);
+    int actual =
+        Main.run(("status --kubeconfig=" + kubeconfig + " " + arguments).split(" ", 0), out, out);
+    assertThat(actual).as(text.toString()).isEqualTo(exitCode);
+    assertThat(api.requests()).noneMatch(it -> it.contains("/portforward"));
+    return text.toString().replaceAll("\\s+", " ");
+  }
+
+  @Test
+  void aHealthySetHasItsMembersVersionAndWarnings() {
+    assertThat(status(0, "db"))
+        .contains(
+            "rs0 is healthy: 3 members, 3 votes, primary db-0, config version 7",
+            "SECONDARY 1 0s",
+            "is 90% full",
+            "MongoDB 8.0.23",
+            "what their sidecars last reported");
+    assertThat(Json.text(Json.parse(status(0, "-o json")), "source")).isEqualTo("annotations");
+  }
+
+  @Test
+  void theOverviewQueriesNoMongodOfAHealthySetEvenIfItMay() {
+    api.reset("list persistentvolumeclaims");
+    assertThat(status(0, "-A")).contains("db 3/3 healthy 8.0.23");
+  }
+
+  @Test
+  void aUserWhoLacksOnlyPortForwardingGetsTheReports() {
+    api.reset("list persistentvolumeclaims");
+    api.with("create selfsubjectaccessreviews", "{\"status\": {\"allowed\": false}}");
+    reports.remove("db-2");
+    assertThat(status(0, "db")).contains("rs0 is healthy", "last reported");
+  }
+
+  @Test
+  void expiredReportsMakeTheHealthUnknown() {
+    reports.values().forEach(it -> it.put("at", now.minus(MemberReport.LIFETIME).toEpochMilli()));
+    assertThat(status(1, "db")).contains("no current report").doesNotContain("PRIMARY");
+    assertThat(status(1, "-A")).contains("db 3/3 unknown");
+  }
+
+  @Test
+  void aReportInALaterFormatIsIgnored() {
+    report("db-0").put("format", 2);
+    assertThat(status(1, "db")).contains("no current report");
+  }
+
+  @Test
+  void aReportOnAnEarlierRunOfMongodIsIgnored() {
+    report("db-0").put("mongodSince", STARTED.minusSeconds(60).toEpochMilli());
+    assertThat(status(1, "db")).contains("no current report");
+  }
+
+  @Test
+  void aPrimaryOfAnEarlierTermIsNotBelieved() {
+    report("db-1").withObject("/member").put("term", 5);
+    assertThat(status(1, "-o json")).contains("\"primary\" : null");
+  }
+
+  @Test
+  void aPrimaryThatLaterReportsSeeAsDownIsNotBelieved() {
+    report("db-1")
+        .put("at", now.plusSeconds(5).toEpochMilli())
+        .withObject("/member/members/0")
+        .put("state", "DOWN")
+        .put("healthy", false);
+    assertThat(status(1, "-o json")).contains("\"primary\" : null");
+  }
+
+  @Test
+  void aLaterReportOfASecondaryDoesNotHideItsLag() {
+    report("db-0")
+        .put("at", now.minusSeconds(50).toEpochMilli())
+        .withObject("/member/members/1")
+        .put("t", 960);
+    assertThat(status(1, "db")).contains("db-1 is 40 s behind the primary");
+  }
+
+  @Test
+  void aSetIsNotHealthyBeforeItsSidecarsHaveSeenANewAnnotation() {
+    Json.with(api.objects().get(SETS + "/db"), "metadata", "annotations")
+        .put(Annotations.SIZE, "2");
+    assertThat(status(1, "db")).contains("have changed since the last one");
+  }
+
+  @Test
+  void aSetIsNotHealthyOnceAPodIsGone() {
+    reports.remove("db-2");
+    api.objects().remove(PODS + "db-2");
+    assertThat(status(1, "db")).contains("have changed since the last one");
+  }
+
+  @Test
+  void aShardedClusterIsAsHealthyAsItsCoordinatorReports() {
+    String label = "\"setkeeper.io/cluster\": \"orders\"";
+    add("orders-config", label, "mongod --replSet config --configsvr");
+    add("orders-shard-0", label, "mongod --replSet shard-0 --shardsvr");
+    add("orders-router", label, "mongos");
+    assertThat(status(1, "orders")).contains("no sidecar of the config servers reports");
+
+    ObjectNode coordinator =
+        report("orders-config-0").putObject("coordinator").put("kind", "rest").put("listed", 1);
+    coordinator.putObject("shards").put("orders-shard-0", "ACTIVE");
+    assertThat(status(0, "orders"))
+        .contains("cluster/orders is healthy: 1 shard, 3 routers", "active");
+    assertThat(status(0, "-A")).contains("cluster/orders 9/9 healthy");
+
+    coordinator.put("kind", "refuse").put("what", "keep shard-1").put("remedy", "apply it again");
+    assertThat(status(1, "orders -o json")).contains("keep shard-1", "Apply it again");
+  }
+}

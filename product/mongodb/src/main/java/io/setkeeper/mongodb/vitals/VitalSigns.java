@@ -1,0 +1,22 @@
+package io.setkeeper.mongodb.vitals;
+
+import io.setkeeper.core.state.MemberState;
+import io.setkeeper.core.vitals.DiskUse;
+import io.setkeeper.core.vitals.OplogWindow;
+import java.util.Optional;
+
+/** The vital signs that {@code status} shows. Each is empty if mongod does not report it. */
+public record VitalSigns(
+    Optional<DiskUse> disk, Optional<OplogWindow> oplog, Optional<SyncProgress> initialSync) {
+  public static final VitalSigns UNKNOWN =
+      new VitalSigns(Optional.empty(), Optional.empty(), Optional.empty());
+
+  /** Reads those that a member in this state has. */
+  public static VitalSigns read(VitalsProbe mongod, MemberState state) {
+    boolean isSyncing = state == MemberState.STARTUP2;
+    return new VitalSigns(
+        mongod.disk(),
+        isSyncing || state == MemberState.ARBITER ? Optional.empty() : mongod.oplog(),
+        isSyncing ? mongod.initialSync() : Optional.empty());
+  }
+}
