@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The failures of a replica set's base backups, oplog archive and restore tests. Pure.
@@ -52,7 +53,7 @@ public record BackupFaults(BackupReport report, List<Pod> pods, Instant now) {
         .filter(it -> !it.isEmpty())
         .map("the last restore test failed: "::concat)
         .ifPresent(it -> all.add(StatusCode.RESTORE_TEST_FAILED.warning(it, retry)));
-    String trouble = report.trouble();
+    String trouble = isForming() ? BackupReport.POSTPONED + report.trouble() : report.trouble();
     // The stored report marks a postponement only by this prefix.
     boolean isPostponed = trouble.startsWith(BackupReport.POSTPONED);
     if (!trouble.isEmpty() && !isPostponed) {
@@ -122,14 +123,23 @@ public record BackupFaults(BackupReport report, List<Pod> pods, Instant now) {
         : "no new base backup can be taken";
   }
 
+  /** A new set has no member to copy until its third pod has started and joined. */
+  private boolean isForming() {
+    return report.trouble().equals(BackupReport.NO_SPARE_MEMBER)
+        && report.window().isEmpty()
+        && lastStart().filter(it -> !it.plus(FIRST_REPORT).isBefore(now)).isPresent();
+  }
+
   private boolean isSilent() {
     return report.window().isEmpty()
         && report.at().plus(FIRST_BACKUP).isBefore(now)
-        && pods.stream()
-            .flatMap(pod -> pod.mongod().stream())
-            .map(MongodContainer::since)
-            .max(Comparator.naturalOrder())
-            .filter(it -> it.plus(FIRST_REPORT).isBefore(now))
-            .isPresent();
+        && lastStart().filter(it -> it.plus(FIRST_REPORT).isBefore(now)).isPresent();
+  }
+
+  private Optional<Instant> lastStart() {
+    return pods.stream()
+        .flatMap(pod -> pod.mongod().stream())
+        .map(MongodContainer::since)
+        .max(Comparator.naturalOrder());
   }
 }

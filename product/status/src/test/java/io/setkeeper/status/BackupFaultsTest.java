@@ -2,6 +2,9 @@ package io.setkeeper.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.state.HostPort;
+import io.setkeeper.core.state.MongodContainer;
+import io.setkeeper.core.state.Pod;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.backup.RestoreTestResult;
 import io.setkeeper.mongodb.backup.Window;
@@ -11,6 +14,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class BackupFaultsTest {
   private static final Instant NOW = Instant.ofEpochSecond(1_000_000);
@@ -44,6 +49,29 @@ class BackupFaultsTest {
     return StatusJson.of(SetStatus.unknown("rs0").withBackup(Optional.of(backup)))
         .at("/backup/warnings")
         .findValuesAsString("cause");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"60, BACKUP_POSTPONED", "3600, BACKUP_FAILED"})
+  void aSetThatIsStillStartingItsMembersIsNotCalledFailing(int age, StatusCode code) {
+    BackupReport report =
+        new BackupReport(
+            NOW, List.of(), Optional.empty(), Optional.empty(), BackupReport.NO_SPARE_MEMBER);
+    Pod first =
+        new Pod(
+                "db-0",
+                0,
+                "uid",
+                new HostPort("db-0", 27017),
+                Optional.empty(),
+                true,
+                Optional.empty(),
+                Optional.empty())
+            .withMongod(Optional.of(new MongodContainer("mongo", NOW.minusSeconds(age), false)));
+
+    assertThat(new BackupFaults(report, List.of(first), NOW).warnings(""))
+        .singleElement()
+        .matches(it -> it.is(code));
   }
 
   @Test

@@ -7,6 +7,7 @@ import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.core.state.PeerView;
 import io.setkeeper.mongodb.Mongods;
+import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.repository.history.BackupSource;
 import java.util.Comparator;
 import java.util.List;
@@ -90,7 +91,7 @@ final class Role {
 
   /** Why no member can be copied. */
   static String obstacle() {
-    return "a base backup needs a healthy secondary that the replica set does not need for its majority. Run 3 members with data, or add a non-voting member";
+    return BackupReport.NO_SPARE_MEMBER;
   }
 
   /** The set's primary if the files of this pod's mongod may be copied now; otherwise empty. */

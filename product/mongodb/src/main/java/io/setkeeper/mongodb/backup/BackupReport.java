@@ -67,6 +67,12 @@ public record BackupReport(
    */
   public static final String POSTPONED = "the backup was postponed, because ";
 
+  /**
+   * The trouble of a set in which no member can be copied. Older processes report the same text.
+   */
+  public static final String NO_SPARE_MEMBER =
+      "a base backup needs a healthy secondary that the replica set does not need for its majority. Run 3 members with data, or add a non-voting member";
+
   /** What is known before any process has reported. */
   public static final BackupReport NONE =
       new BackupReport(Instant.EPOCH, List.of(), Optional.empty(), Optional.empty(), "");

@@ -81,7 +81,10 @@ final class Activity {
       firstFailure = firstFailure == 0 ? lastFailure : firstFailure;
       if (!now.get().equals(cause)) {
         cause = now.get();
-        listener.delay().accept(cause);
+        // The caller creates a missing repository, or reports the failure.
+        if (!ResticErrors.isAbsence(text)) {
+          listener.delay().accept(cause);
+        }
       }
     }
   }
@@ -104,7 +107,7 @@ final class Activity {
       }
     }
     return idle().compareTo(patience.idle()) >= 0
-        || cause.contains(Restic.NO_BUCKET)
+        || ResticErrors.lacksBucket(cause)
         || lastFailure - firstFailure >= patience.failing().toNanos();
   }
 

@@ -54,11 +54,12 @@ record Restic(
   /** What older versions say then, but also if the repository can't be reached (measured). */
   private static final String NOT_OPENED = "unable to open config file";
 
-  /** restic 0.18 repeats the request then, until it is ended. Its init creates the bucket. */
-  static final String NO_BUCKET = "bucket does not exist";
-
   /** What {@code init} says if there is a repository. */
   private static final Pattern EXISTS = Pattern.compile("already (exists|initialized)");
+
+  /** What it says while another process is creating the bucket or the repository. */
+  private static final Pattern IN_CREATION =
+      Pattern.compile("already (contains keys|own it)|conflicting conditional operation");
 
   /** A status line every 5 seconds. restic would print up to 60 a second. */
   private static final String STATUS_RATE = "0.2";
@@ -231,17 +232,21 @@ record Restic(
    * Creates the repository if it does not exist. If it can't be reached, or has another password,
    * nothing happens: restic itself creates none then, and never over another (measured).
    *
-   * @return whether it exists now, and did not before
+   * @return whether it exists now. Another set of a sharded cluster may have just created it
    * @throws BackupFailure if it can't be created
    */
   boolean createIfMissing(Path directory) throws InterruptedException {
     Result<String> seen = once(directory, List.of("cat", "config"));
     if (seen.exitCode() != NO_REPOSITORY
         && !seen.errors().contains(NOT_OPENED)
-        && !seen.errors().contains(NO_BUCKET)) {
-      return false;
+        && !ResticErrors.lacksBucket(seen.errors())) {
+      return seen.exitCode() == 0;
     }
     Result<String> created = once(directory, List.of("init"));
+    if (IN_CREATION.matcher(created.errors()).find()) {
+      Thread.sleep(StrayKeys.OTHER_CREATION);
+      created = once(directory, List.of("init"));
+    }
     if (!EXISTS.matcher(created.errors()).find()) {
       var _ = output(directory, created);
     }
@@ -249,7 +254,7 @@ record Restic(
       Thread.sleep(StrayKeys.OTHER_CREATION);
       new StrayKeys(this, directory).remove();
     }
-    return created.exitCode() == 0;
+    return true;
   }
 
   /** Runs a command once. Any exit code is a result. */

@@ -50,7 +50,22 @@ final class ResticErrors {
   private static final Pattern NOT_DELETED =
       Pattern.compile(NO_UNLOCK + "|unable to remove .* from the repository");
 
+  private static final Pattern NO_BUCKET =
+      Pattern.compile("(bucket|container) does(n't| not) exist|ContainerNotFound");
+
   private ResticErrors() {}
+
+  /**
+   * Whether the bucket is missing. restic 0.18 keeps retrying then. Its init creates the bucket.
+   */
+  static boolean lacksBucket(String errors) {
+    return NO_BUCKET.matcher(errors).find();
+  }
+
+  /** Whether a request has failed only because there is no repository yet. */
+  static boolean isAbsence(String line) {
+    return lacksBucket(line) || line.matches("(?s).*Stat\\(<config/.*does(n't| not) exist.*");
+  }
 
   /** Whether restic has given up deleting a lock or another file. */
   static boolean isDeletionRefused(String errors) {

@@ -93,6 +93,26 @@ class ResticRunTest {
 
     assertThatThrownBy(() -> run(new ResticTimeouts(NEVER, NEVER, NEVER), script))
         .hasMessageContaining("bucket does not exist");
+    assertThat(delays).isEmpty();
+  }
+
+  @Test
+  void aRepositoryThatAnotherShardIsCreatingIsNoFailure() throws Exception {
+    String script =
+        """
+        if [ "$0" = cat ]; then
+          echo 'Stat(<config/>) returned error, retrying after 1s: The specified key does not exist.' >&2
+          [ -e created ] && exit || exit 10
+        fi
+        [ -e created ] && echo 'config file already exists' >&2 || echo 'repository already contains keys' >&2
+        touch created
+        exit 1
+        """;
+    Restic restic = restic(new ResticTimeouts(NEVER, NEVER, NEVER), script);
+
+    assertThat(restic.createIfMissing(directory)).as("during its creation").isTrue();
+    assertThat(restic.createIfMissing(directory)).as("after it").isTrue();
+    assertThat(delays).isEmpty();
   }
 
   /** restic 0.14 repeats even a request that was denied, for longer than a question may take. */
