@@ -30,6 +30,12 @@ import java.util.stream.Stream;
  *   <li>Only then is the fence removed. Whoever creates a member's PVC now gets the reserved PV.
  * </ol>
  *
+ * <p>The exception is a PV that does not match the claim template, for example by its
+ * VolumeAttributesClass, which Kubernetes does not let anybody remove. Such PVCs are replaced first
+ * and one at a time, so at most one of their names is free. If the StatefulSet takes it, the switch
+ * stops again. After a kill at that moment, that one member can start empty. Its PV is retained,
+ * and it gets it when the switch is resumed.
+ *
  * <p>The StatefulSets are scaled to 0 only while their PVCs are terminating, so a {@code
  * persistentVolumeClaimRetentionPolicy} finds nothing to delete.
  *
@@ -46,6 +52,8 @@ public record SwitchPlan(
    * @param ownPolicy its reclaim policy before the switch
    * @param claimName from its {@code claimRef}
    * @param pvcUid from there too; empty if the PV is only reserved for the name
+   * @param needsOwnPvc whether its member is to use it, but a PVC from the template would not bind
+   *     it
    */
   public record Pv(
       String name,
@@ -55,7 +63,8 @@ public record SwitchPlan(
       String ownPolicy,
       String claimName,
       String pvcUid,
-      boolean isAvailable) {}
+      boolean isAvailable,
+      boolean needsOwnPvc) {}
 
   /**
    * A PersistentVolumeClaim.
@@ -116,6 +125,7 @@ public record SwitchPlan(
     AWAIT_VOLUMES,
     END_RESERVING,
     STOP_AGAIN,
+    REPLACE_PVC,
     RELEASE_PVCS,
     BIND_VOLUMES,
     AWAIT_PVCS,
@@ -148,6 +158,7 @@ public record SwitchPlan(
       case BINDING ->
           onMembers(Action.STOP_AGAIN, this::hasWrongVolume)
               .or(this::reserve)
+              .or(this::replaceOne)
               .or(this::release)
               .or(this::bind)
               .or(() -> onVolumes(Action.RESET_POLICIES, it -> !it.policy().equals(it.ownPolicy())))
@@ -197,12 +208,28 @@ public record SwitchPlan(
             : next.anyMatch(it -> it.uid().equals(volume.pvcUid())));
   }
 
-  /** The StatefulSet's own PVC gets a new PV if the reserved one is smaller than its template. */
+  /** Whether a PVC has another PV than the reserved one, or is going to get one. */
   private boolean hasWrongVolume(Pvc pvc) {
     return !pvc.isTerminating()
-        && !pvc.volume().isEmpty()
         && volumes.stream()
+            .filter(it -> it.needsOwnPvc() || !pvc.volume().isEmpty())
             .anyMatch(it -> it.nextPvc().equals(pvc.name()) && !it.name().equals(pvc.volume()));
+  }
+
+  /** Gives the next PV that does not match the claim template its PVC. */
+  private Optional<Step> replaceOne() {
+    return volumes.stream()
+        .filter(it -> it.needsOwnPvc() && livePvc(it.nextPvc()).findAny().isEmpty())
+        .findFirst()
+        .map(
+            volume ->
+                pvc(volume.nextPvc())
+                    .map(
+                        it ->
+                            it.isFenced()
+                                ? new Step(Action.REPLACE_PVC, List.of(volume.name()))
+                                : new Step(Action.AWAIT_PVCS, List.of(it.name())))
+                    .orElse(new Step(Action.BIND_VOLUMES, List.of(volume.name()))));
   }
 
   /** Deletes the spare PVCs that have lost their PVs, and removes the fence. */

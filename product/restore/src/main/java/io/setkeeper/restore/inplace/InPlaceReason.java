@@ -25,6 +25,7 @@ public enum InPlaceReason implements StepReason.Code {
   TEMPLATE_CHANGED("name side"),
   MOVED("claim from to"),
   OTHER_CLASS("claim from to"),
+  UNLIKE_TEMPLATE("claims"),
   FINALIZERS("claims"),
   CONSEQUENCES("time"),
   CHANGE_STREAMS(""),

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -54,7 +55,30 @@ record VolumeAttributes(InPlaceState state, ObservedRestore seen) {
         annotations);
   }
 
-  /** A warning for each member whose StorageClass a switch changes. */
+  /** Whether Kubernetes would not bind a volume to the PVC that its StatefulSet creates. */
+  boolean differsFromTemplate(Volume volume) {
+    return seen.volume(volume.name()).stream()
+        .anyMatch(
+            pv ->
+                templates(volume.claim())
+                    .anyMatch(
+                        it ->
+                            !Json.text(it, "spec", CLASS).equals(Json.text(pv, "spec", CLASS))
+                                || !SwitchObjects.fits(SwitchObjects.request(it), pv)));
+  }
+
+  private Stream<ObjectNode> templates(String pvc) {
+    return seen.sets().stream()
+        .filter(set -> set.ownsPvc(pvc))
+        .flatMap(
+            set ->
+                seen.statefulSet(set).claimTemplates().stream()
+                    .filter(it -> pvc.startsWith(Json.name(it) + "-" + set.name() + "-")));
+  }
+
+  /**
+   * The warnings about volumes that differ from the members' current ones, or from the template.
+   */
   List<StepReason> warnings(Side goal) {
     List<StepReason> warnings = new ArrayList<>();
     for (Volume volume : state.volumesOf(goal)) {
@@ -63,6 +87,14 @@ record VolumeAttributes(InPlaceState state, ObservedRestore seen) {
       if (from.isPresent() && to.isPresent() && !from.equals(to)) {
         warnings.add(InPlaceReason.OTHER_CLASS.with(volume.claim(), from.get(), to.get()));
       }
+    }
+    List<String> unlike =
+        state.volumesOf(goal).stream()
+            .filter(this::differsFromTemplate)
+            .map(Volume::claim)
+            .toList();
+    if (!unlike.isEmpty()) {
+      warnings.add(InPlaceReason.UNLIKE_TEMPLATE.with(unlike));
     }
     return warnings;
   }

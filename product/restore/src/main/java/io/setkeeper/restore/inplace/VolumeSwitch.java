@@ -177,7 +177,9 @@ record VolumeSwitch(InPlaceState state, ObservedRestore seen) {
         volume.reclaimPolicy(),
         Json.text(object, "spec", "claimRef", "name"),
         SwitchObjects.boundUid(object),
-        SwitchObjects.isIn("Available", object));
+        SwitchObjects.isIn("Available", object),
+        volume.side() == state.active()
+            && new VolumeAttributes(state, seen).differsFromTemplate(volume));
   }
 
   private SwitchPlan.Pvc pvc(JsonNode pvc) {
@@ -227,7 +229,7 @@ record VolumeSwitch(InPlaceState state, ObservedRestore seen) {
       case AWAIT_VOLUMES -> InPlaceReason.VOLUMES_PENDING.with(names);
       case END_RESERVING -> InPlaceReason.RESERVED.with();
       case STOP_AGAIN -> InPlaceReason.WRONG_VOLUME.with(names.getFirst());
-      case RELEASE_PVCS, BIND_VOLUMES -> InPlaceReason.BINDING.with();
+      case REPLACE_PVC, RELEASE_PVCS, BIND_VOLUMES -> InPlaceReason.BINDING.with();
       case AWAIT_PVCS -> InPlaceReason.PVCS_PENDING.with(pvcs);
       case RESET_POLICIES -> InPlaceReason.POLICIES_RESET.with();
       case SCALE_UP -> InPlaceReason.STARTING.with(names);
@@ -264,6 +266,12 @@ record VolumeSwitch(InPlaceState state, ObservedRestore seen) {
       case RESERVE_VOLUMES -> volumes.map(this::reservation);
       case END_RESERVING -> save(state.in(InPlacePhase.BINDING));
       case STOP_AGAIN -> save(state.in(InPlacePhase.STOPPING));
+      case REPLACE_PVC ->
+          volumes.flatMap(
+              it ->
+                  Stream.of(
+                      SwitchObjects.removeFence(seen.pvc(it.claim()).orElseThrow()),
+                      SwitchObjects.create(seen.namespace(), state, it, object(it))));
       case RELEASE_PVCS ->
           pvcs.map(
               it ->

@@ -297,6 +297,7 @@ final class ModelCluster {
     Optional<ObjectNode> volume =
         (wanted.isEmpty() ? all(PV).stream() : objects.find(path(PV, wanted)).stream())
             .filter(it -> Json.text(it, "spec", "claimRef", "name").equals(Json.name(pvc)))
+            .filter(it -> !wanted.isEmpty() || !Json.has(it, "spec", "volumeAttributesClassName"))
             .filter(
                 it ->
                     SwitchObjects.boundUid(it).equals(Json.uid(pvc))

@@ -234,6 +234,47 @@ class VolumeSwitchTest {
   }
 
   @Test
+  void backToVolumesWithAnAttributesClassFreesOneNameAtATime() {
+    switchFromVolumesWithAnAttributesClass();
+    List<String> data = cluster.stored();
+    assertThat(
+            new VolumeAttributes(cluster.state.orElseThrow(), cluster.observe())
+                .warnings(Side.PREVIOUS))
+        .extracting(StepReason::code)
+        .containsExactly(InPlaceReason.UNLIKE_TEMPLATE);
+    betweenRequests =
+        () -> {
+          cluster.runControllers();
+          assertThat(cluster.observe().memberPvcs()).hasSizeGreaterThanOrEqualTo(3);
+        };
+
+    assertSwitchesTo(Side.PREVIOUS, data);
+  }
+
+  @Test
+  void aPvcFromTheTemplateThatCannotBindItsVolumeIsFencedBeforeItsPodStarts() {
+    switchFromVolumesWithAnAttributesClass();
+    while (cluster.observe().pvc("data-db-0").isPresent()) {
+      assertThat(run(BACK, 1)).isTrue();
+    }
+    cluster.send(new Write.Create(PVC, Meta.create("v1", PVC.kind(), "shop", "data-db-0")));
+
+    assertThat(new VolumeSwitch(cluster.state.orElseThrow(), cluster.observe()).next().what())
+        .isEqualTo(InPlaceReason.WRONG_VOLUME.with("data-db-0"));
+    complete(BACK);
+    assertThat(cluster.running()).containsExactly("previous", "previous", "previous");
+  }
+
+  private void switchFromVolumesWithAnAttributesClass() {
+    cluster
+        .observe()
+        .memberPvcs()
+        .map(it -> cluster.get(Kind.PERSISTENT_VOLUME, SwitchObjects.volumeName(it)))
+        .forEach(it -> Json.with(it, "spec").put("volumeAttributesClassName", "fast"));
+    complete(FORWARD);
+  }
+
+  @Test
   void aSetThatHasLostAllItsVolumesIsRestored() {
     cluster.send(new Write.Scale("db", 0));
     cluster.settle();
