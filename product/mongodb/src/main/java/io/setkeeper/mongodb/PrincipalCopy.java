@@ -4,6 +4,7 @@ import com.mongodb.MongoCommandException;
 import com.mongodb.MongoException;
 import io.setkeeper.core.users.Principal;
 import io.setkeeper.mongodb.connection.Commands;
+import io.setkeeper.mongodb.connection.ErrorCodes;
 import io.setkeeper.mongodb.connection.Replies;
 import java.util.List;
 import java.util.Optional;
@@ -70,7 +71,7 @@ record PrincipalCopy(Commands target, SetGlobals wanted, Optional<Principal> spa
             .append("updates", new BsonArray(List.of(update))));
   }
 
-  /** mongod's message may quote the command with the credentials, so only the code is passed on. */
+  /** mongod's message may quote the command with the credentials, so it is not passed on. */
   private void write(String database, BsonDocument command) {
     String what = command.getFirstKey() + " " + command.getString(command.getFirstKey()).getValue();
     command.append("writeConcern", BsonDocument.parse("{w: 'majority', wtimeout: 10000}"));
@@ -88,7 +89,8 @@ record PrincipalCopy(Commands target, SetGlobals wanted, Optional<Principal> spa
       code = OptionalLong.of(e.getErrorCode());
     }
     if (code.isPresent()) {
-      throw new MongoException("%s failed with the code %d".formatted(what, code.getAsLong()));
+      throw new MongoException(
+          what + " failed: " + ErrorCodes.explain((int) code.getAsLong(), "", ""));
     }
   }
 }

@@ -56,7 +56,7 @@ class ShardCommandsTest {
         new Script().reply("find", batch("")).error("update", 13, "not authorized: storedKey");
 
     assertThat(new ShardCommands(config).copyPrincipals(wanted, Optional.empty()).toString())
-        .contains("code 13")
+        .contains("error 13", "lacks a permission; grant it the role root")
         .doesNotContain("storedKey");
   }
 }

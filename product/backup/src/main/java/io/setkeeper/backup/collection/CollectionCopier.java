@@ -7,6 +7,7 @@ import io.setkeeper.core.state.Plural;
 import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.repository.collection.CollectionName;
 import io.setkeeper.repository.collection.CollectionSelection;
+import io.setkeeper.repository.collection.WorkerProtocol;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -211,9 +212,7 @@ record CollectionCopier(
     if (!existing(temporary).identity().equals(identity)) {
       throw dropped(temporary);
     }
-    lines.addFirst(
-        "%s: restored %s, with options and indexes"
-            .formatted(target, Plural.of(count, "document")));
+    lines.addFirst(target + ": restored " + Plural.of(count, "document") + WorkerProtocol.RENAMED);
     if (source.expires()) {
       lines.add(expiryWarning(target));
     }

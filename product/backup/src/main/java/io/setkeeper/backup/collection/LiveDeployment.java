@@ -108,7 +108,7 @@ final class LiveDeployment {
 
   /** Of the commands that define a collection, only an index build can quote a document. */
   private static MongoException explained(String command, MongoCommandException e) {
-    return command.equals("createIndexes") || isTransient(e) || FailureReason.hasAdvice(e.getCode())
+    return command.equals("createIndexes") || isTransient(e) || ErrorCodes.hasAdvice(e.getCode())
         ? e
         : new MongoException(
             e.getCode(),

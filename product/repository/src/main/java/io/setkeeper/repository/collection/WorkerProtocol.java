@@ -26,6 +26,9 @@ public final class WorkerProtocol {
   /** The start of the last line if the worker keeps the restored data and waits for the user. */
   public static final String STOPPED = "Stopped: ";
 
+  /** The end of the line about a collection that has got its name by a rename. */
+  public static final String RENAMED = ", with options and indexes";
+
   static final String TEMPORARY = "setkeeper_restore_";
 
   private WorkerProtocol() {}

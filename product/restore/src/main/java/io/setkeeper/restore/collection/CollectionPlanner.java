@@ -115,12 +115,11 @@ record CollectionPlanner(
         (selection.onlyMissing() ? CollectionReason.INSERT_MISSING : CollectionReason.COPY)
             .with(selection.source().toString(), selection.target().toString()));
     steps.add(CollectionReason.REMOVE_WORKER.with());
-    return new Plan(
-            List.of(),
-            List.of(),
-            List.of(),
-            choice.notes(),
-            List.of(CollectionReason.CHECKED_LATER.with(), CollectionReason.CHANGE_STREAMS.with()))
-        .after(steps);
+    List<StepReason> closing = new ArrayList<>(List.of(CollectionReason.CHECKED_LATER.with()));
+    CollectionName target = selection.target();
+    if (!live.names(target.database()).orElse(List.of()).contains(target.collection())) {
+      closing.add(CollectionReason.CHANGE_STREAMS.with());
+    }
+    return new Plan(List.of(), List.of(), List.of(), choice.notes(), closing).after(steps);
   }
 }

@@ -191,11 +191,12 @@ public final class CollectionRestoreProcedure implements Procedure<Optional<Coll
     if (result.isPresent()) {
       hasConflicts = result.get().startsWith(WorkerProtocol.INCOMPLETE);
       var _ = worker.remove(live::drop);
-      return new StepResult.Done(
-          List.of(
-              CollectionReason.WORKER_REMOVED.with(),
-              CollectionReason.CHANGE_STREAMS.with(),
-              RestoreReason.LOG.with(result.get())));
+      List<StepReason> lines = new ArrayList<>(List.of(CollectionReason.WORKER_REMOVED.with()));
+      if (worker.state().detail(CollectionWorker.RENAMED).map(Boolean::parseBoolean).orElse(true)) {
+        lines.add(CollectionReason.CHANGE_STREAMS.with());
+      }
+      lines.add(RestoreReason.LOG.with(result.get()));
+      return new StepResult.Done(lines);
     }
     ObjectNode pod = worker.pod();
     StepResult status = attempts.result(worker.podRef().name(), new RestoringPod(pod));
@@ -223,7 +224,12 @@ public final class CollectionRestoreProcedure implements Procedure<Optional<Coll
     }
     result = line(log, WorkerProtocol.FINISHED).or(() -> line(log, WorkerProtocol.INCOMPLETE));
     if (result.isPresent()) {
-      store.update(worker.state().with(CollectionWorker.RESULT, result.get()));
+      boolean hasRenamed = log.stream().anyMatch(it -> it.endsWith(WorkerProtocol.RENAMED));
+      store.update(
+          worker
+              .state()
+              .with(CollectionWorker.RESULT, result.get())
+              .with(CollectionWorker.RENAMED, String.valueOf(hasRenamed)));
       return new StepResult.Running(List.of(), Duration.ZERO);
     }
     stop =

@@ -38,6 +38,9 @@ public record CollectionWorker(Kube kube, RestoreState state) {
    */
   static final String RESULT = "result";
 
+  /** Whether the worker has renamed a collection. It is stored with the result. */
+  static final String RENAMED = "renamed";
+
   /**
    * The removal of a restore that another command began.
    *

@@ -125,10 +125,25 @@ class CollectionRestoreTest {
     List<StepResult> results = List.of(step(again), step(again), step(again), step(again));
 
     assertThat(results.toString())
-        .containsSubsequence(
-            "RESUMING", "Copying", "Done", "CHANGE_STREAMS", "restored 2 documents");
+        .containsSubsequence("RESUMING", "Copying", "Done", "restored 2 documents");
     kube.delete(pod);
     assertThat(api.stored()).isEqualTo(before);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'restored 2 documents, with options and indexes', true",
+    "inserted 2 missing documents, false"
+  })
+  void changeStreamsAreMentionedOnlyAfterARename(String line, boolean isMentioned) {
+    CollectionRestoreProcedure restore = restore("shop.orders", true);
+    var _ = step(restore);
+    var _ = runPod(RUNNING, "shop.orders: " + line + "\nFinished: restored 2 documents\n");
+
+    String results = List.of(step(restore), step(restore), step(restore)).toString();
+
+    assertThat(results).contains("Done");
+    assertThat(results.contains("CHANGE_STREAMS")).isEqualTo(isMentioned);
   }
 
   @Test
