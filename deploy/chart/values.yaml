@@ -223,7 +223,7 @@ backup:
     # The size of the backups' scratch volume, which exists as long as the pod. docs/backup/configure.md#disk-space says what it needs.
     # Empty: the disk of the node.
     size: ""
-    # Empty: the cluster's default class.
+    # Empty: `storage.className`. With `helm template` and Argo CD, and for an existing volume without a class: the cluster's default.
     className: ""
 
 # A CronJob that runs `setkeeper maintain` from the sidecar's image, with its own ServiceAccount.

@@ -47,6 +47,7 @@ spec:
       - name: mongo
         # Has no version, so that applying this file again does not downgrade a running set. Install a
         # new set from ../mongodb-8.0, or name the version that you run (5.0 or later; 4.4 for an existing set).
+        # Kustomizations select it by this short name, which CRI-O may reject. Add newName: docker.io/library/mongo to yours.
         image: mongo
         command:
         - mongod

@@ -145,6 +145,19 @@ setkeeper/backup:{{ .Chart.AppVersion }}
     mountPath: /program
 {{- end }}
 
+{{/*
+The work volume's default class is that of the data, because a cluster may have no default. Adding it would restart a set whose
+work volume has none, and without the cluster any set may be one.
+*/}}
+{{- define "setkeeper.workVolumeClass" -}}
+{{- include "setkeeper.observe" . -}}
+{{- $inherits := .Live.hasCluster -}}
+{{- range dig "spec" "template" "spec" "volumes" list .Live.set -}}
+{{- if and (eq .name "backup-work") .ephemeral }}{{ $inherits = .ephemeral.volumeClaimTemplate.spec.storageClassName }}{{ end -}}
+{{- end -}}
+{{- if $inherits }}{{ .Values.storage.className | default "" }}{{ end -}}
+{{- end }}
+
 {{/* The volumes for the program, and for copies of the data. */}}
 {{- define "setkeeper.backupVolumes" -}}
 - name: backup-program
@@ -155,7 +168,7 @@ setkeeper/backup:{{ .Chart.AppVersion }}
   ephemeral:
     volumeClaimTemplate:
       spec:
-        {{- with .className }}
+        {{- with .className | default (include "setkeeper.workVolumeClass" $) }}
         storageClassName: {{ . | quote }}
         {{- end }}
         accessModes:

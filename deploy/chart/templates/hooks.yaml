@@ -40,6 +40,9 @@ spec:
   {{- with include "setkeeper.scheduling" $ | trim }}
   {{- . | nindent 2 }}
   {{- end }}
+  {{- with ($.Values.affinity).nodeAffinity }}
+  affinity: {{ toJson (dict "nodeAffinity" .) }}
+  {{- end }}
   containers:
   - name: {{ .name }}
     {{- include "setkeeper.program" $ | nindent 4 }}

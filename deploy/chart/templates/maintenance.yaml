@@ -27,6 +27,8 @@ spec:
       # The next run resumes whatever this one leaves unfinished.
       backoffLimit: 0
       activeDeadlineSeconds: 1800
+      # A failed Job keeps alerts such as KubeJobFailed firing until it is deleted.
+      ttlSecondsAfterFinished: 3600
       template:
         # The proxy of a service mesh would keep the pod from finishing.
         metadata:
@@ -41,6 +43,9 @@ spec:
           {{- /* Without the members' priority, the pod displaces no other one. */}}
           {{- with omit (include "setkeeper.scheduling" . | fromYaml) "priorityClassName" }}
           {{- toYaml . | nindent 10 }}
+          {{- end }}
+          {{- with (.Values.affinity).nodeAffinity }}
+          affinity: {{ toJson (dict "nodeAffinity" .) }}
           {{- end }}
           containers:
           - name: maintain

@@ -81,6 +81,8 @@ spec:
       # The next run resumes whatever this one leaves unfinished.
       backoffLimit: 0
       activeDeadlineSeconds: 1800
+      # A failed Job keeps alerts such as KubeJobFailed firing until it is deleted.
+      ttlSecondsAfterFinished: 3600
       template:
         # The proxy of a service mesh would keep the pod from finishing.
         metadata:

@@ -42,6 +42,12 @@ public final class AppliedFiles implements AutoCloseable {
     directory = temporary.resolve("shop");
     kubeconfig = api.kubeconfig(temporary);
     kube = Kube.open(kubeconfig);
+    api.with(
+        "GET /apis/storage.k8s.io/v1/storageclasses",
+        """
+        {"items": [{"metadata": {"name": "standard",
+          "annotations": {"storageclass.kubernetes.io/is-default-class": "true"}}}]}
+        """);
     Run created =
         plain(
             Stream.concat(

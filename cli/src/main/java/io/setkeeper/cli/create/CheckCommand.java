@@ -1,5 +1,6 @@
 package io.setkeeper.cli.create;
 
+import io.setkeeper.authoring.files.Kustomization;
 import io.setkeeper.authoring.files.SourceFile;
 import io.setkeeper.authoring.files.SourceReader;
 import io.setkeeper.cli.option.ExitCode;
@@ -15,9 +16,11 @@ import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.KubernetesVersion;
 import io.setkeeper.manifests.modernize.Requirements;
 import io.setkeeper.operations.writeback.LiveComparison;
+import io.setkeeper.operations.writeback.ManifestFiles;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.KubeSession;
 import io.setkeeper.server.manifest.Manifests;
+import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -97,6 +100,17 @@ public final class CheckCommand implements Callable<Integer> {
     List<SourceFile> files = SourceReader.read(paths);
     files.forEach(file -> file.warning().ifPresent(streams.err()::println));
     Bundle objects = SourceReader.objects(files, namespace);
+    for (String directory : Kustomization.around(paths)) {
+      String remedy = "Check its result: " + Kustomization.checkCommand(directory);
+      if (objects.items("StatefulSet").allMatch(ManifestFiles::isPatch)
+          && paths.stream().map(Path::of).anyMatch(Path.of(directory)::equals)) {
+        throw new CommandException(
+            "The kustomization in %s has no complete StatefulSet among its own files"
+                .formatted(directory),
+            remedy);
+      }
+      streams.err().println("Only the files are checked, without the kustomization. " + remedy);
+    }
     Requirements.checkSets(objects);
     return objects;
   }

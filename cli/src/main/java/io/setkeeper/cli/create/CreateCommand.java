@@ -12,6 +12,7 @@ import io.setkeeper.cli.option.CertificateOptions;
 import io.setkeeper.cli.option.ExitCode;
 import io.setkeeper.cli.option.Streams;
 import io.setkeeper.core.diagnostic.Diagnostic;
+import io.setkeeper.manifests.check.FindingText;
 import io.setkeeper.manifests.modernize.Source;
 import io.setkeeper.manifests.template.KnownImages;
 import io.setkeeper.remote.CommandException;
@@ -137,16 +138,18 @@ public final class CreateCommand implements Callable<Integer> {
           first.remedy());
     }
     requireFreeNames(set, files);
+    List<Diagnostic> warnings = rules.warnings(files.manifests(), set.namespace());
     if (writesValues) {
       JoinValues values = new JoinValues(set, set.join().orElseThrow());
       SetFiles written = values.files(Instant.now());
       directory.write(written);
       streams.print(new NextSteps(set, directory, rules.cluster()).text(written, values));
-      return ExitCode.OK;
+    } else {
+      directory.write(files);
+      streams.print(new NextSteps(set, directory, rules.cluster()).text(files));
+      monitored.map(Monitoring::notes).ifPresent(streams::print);
     }
-    directory.write(files);
-    streams.print(new NextSteps(set, directory, rules.cluster()).text(files));
-    monitored.map(Monitoring::notes).ifPresent(streams::print);
+    warnings.forEach(it -> FindingText.lines(it).forEach(streams.err()::println));
     return ExitCode.OK;
   }
 

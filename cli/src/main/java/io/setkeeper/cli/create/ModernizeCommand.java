@@ -89,9 +89,10 @@ public final class ModernizeCommand implements Callable<Integer> {
           .liveChecks(result.files(), options.namespace())
           .ifPresent(LiveChecks::requireProtectedPods);
     }
+    List<Diagnostic> warnings = rules.warnings(result.files(), options.namespace());
     List<Note> written = write(manifests, read.getOrDefault(true, List.of()), result.files());
     PrintWriter err = streams.err();
-    Report.lines(withRemarks(result, manifests, written), report).forEach(err::println);
+    Report.lines(withRemarks(result, manifests, written, warnings), report).forEach(err::println);
     return result.findings().stream().anyMatch(Diagnostic::isError) ? ExitCode.FAULTY : ExitCode.OK;
   }
 
@@ -118,7 +119,8 @@ public final class ModernizeCommand implements Callable<Integer> {
   }
 
   /** The result with notes on files whose encoding is a guess, and on those written. */
-  private static Result withRemarks(Result result, List<SourceFile> files, List<Note> written) {
+  private static Result withRemarks(
+      Result result, List<SourceFile> files, List<Note> written, List<Diagnostic> warnings) {
     Stream<Note> remarks =
         files.stream()
             .flatMap(
@@ -129,7 +131,7 @@ public final class ModernizeCommand implements Callable<Integer> {
         result.files(),
         result.changes(),
         Stream.concat(remarks, Stream.concat(result.notes().stream(), written.stream())).toList(),
-        result.findings());
+        Stream.concat(result.findings().stream(), warnings.stream()).toList());
   }
 
   private void checkOptions() {

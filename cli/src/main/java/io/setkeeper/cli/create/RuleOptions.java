@@ -4,6 +4,7 @@ import io.setkeeper.authoring.create.KubernetesFacts;
 import io.setkeeper.authoring.create.LiveChecks;
 import io.setkeeper.cli.option.BackupKeepOption;
 import io.setkeeper.cli.option.KubeconfigOption;
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.engine.RandomSecrets;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.BackupOptions;
@@ -164,6 +165,11 @@ final class RuleOptions {
   /** The checks of files against the cluster. Empty if the options name none. */
   Optional<LiveChecks> liveChecks(List<Source> files, String defaultNamespace) {
     return kubeContext().map(it -> LiveChecks.of(it, files, defaultNamespace));
+  }
+
+  /** Why files may not run on the cluster, if the options name one. */
+  List<Diagnostic> warnings(List<Source> files, String defaultNamespace) {
+    return liveChecks(files, defaultNamespace).map(LiveChecks::warnings).orElse(List.of());
   }
 
   /** The cluster that the options name, if any. */

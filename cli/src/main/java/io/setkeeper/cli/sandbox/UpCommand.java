@@ -198,7 +198,7 @@ public final class UpCommand implements Callable<Integer>, CommandAfterDashes.Re
       }
       return List.of(Kustomization.render(kustomization.get(), Environment.ofProcess()));
     }
-    Kustomization.refuse(files);
+    Kustomization.refuse(files, "Render it with -k "::concat);
     return files.isEmpty()
         ? SourceReader.read(List.of(dist.examples().toString()))
         : SandboxSecrets.addTo(SourceReader.read(files), files, out()::println);

@@ -80,6 +80,54 @@ class LiveChecksTest {
         .doesNotContain("runAsUser", "fsGroup:");
   }
 
+  @Test
+  void aClusterWithoutADefaultClassIsReportedUntilEveryVolumeNamesOne() throws IOException {
+    String classes = "GET /apis/storage.k8s.io/v1/storageclasses";
+    String warning = "no default StorageClass";
+    api.with(classes, "{\"items\": [{\"metadata\": {\"name\": \"gp2\"}}]}");
+
+    assertThat(
+            run("create", "shop", "--backup=s3:s3.example.org/b", "-o", files()).succeeded().err())
+        .contains(warning, "available: gp2");
+    assertThat(run("modernize", files()).err()).contains(warning).doesNotContain("manifests suit");
+
+    run("modernize", "--in-place", files(), "--storage-class=gp2").succeeded();
+    Run withWorkVolume = run("modernize", files(), "--backup-work-volume=5Gi").succeeded();
+    assertThat(withWorkVolume.err()).doesNotContain(warning);
+    assertThat(withWorkVolume.out().lines())
+        .filteredOn(it -> it.contains("storageClassName: gp2"))
+        .hasSize(2);
+  }
+
+  @Test
+  void shortImageNamesAreReportedOnCrioAndPlainLoadBalancersOnAws() throws IOException {
+    Run elsewhere =
+        run(
+            "create",
+            "shop",
+            "--mongodb-image=mongo:8.0.23",
+            "--member-names=shop-{ordinal}.example.org:27017",
+            "-o",
+            files());
+    assertThat(elsewhere.succeeded().err()).doesNotContain("CRI-O", "nlb-target-type");
+    api.with(
+        "GET /api/v1/nodes",
+        """
+        {"items": [{"spec": {"providerID": "aws:///a/i-1"},
+          "status": {"nodeInfo": {"containerRuntimeVersion": "cri-o://1.34.0"}}}]}
+        """);
+
+    assertThat(run("modernize", files()).err())
+        .contains("without a registry: mongo:8.0.23 [short-image-name]", "nlb-target-type: ip");
+  }
+
+  @Test
+  void aSingleMemberIsNotAdvisedToAddBackupsThatCreateRefuses() throws IOException {
+    assertThat(run("create", "shop", "--replicas=1", "-o", files()).out())
+        .contains("They need three members")
+        .doesNotContain("--backup");
+  }
+
   private Run openWhileAPodHas(String flag) throws IOException {
     api.with(CORE + "pods", "{\"items\": [%s]}".formatted(POD.replace("FLAG", flag)));
     return run("modernize", "--external=shop-{ordinal}.example.org:27017", files());

@@ -185,4 +185,43 @@ class MaintenanceManifestsTest {
     assertThat(run("create shop --cert-manager %s -o".formatted(options)).err()).contains(message);
     assertThat(directory).isEmptyDirectory();
   }
+
+  @ParameterizedTest
+  @CsvSource({"--replicas=3, statefulset.yaml", "--shards=1, shop-config.yaml"})
+  void theCronJobFollowsThePlacementOfTheMembers(String option, String file) throws IOException {
+    run("create shop --cert-manager %s -o".formatted(option)).succeeded();
+    JsonNode created = object("CronJob", "shop-maintain");
+    String before = Files.readString(directory.resolve(file));
+    edit(
+        file,
+        "      affinity:\n",
+        "      nodeSelector: {pool: db}\n      tolerations: [{key: reserved}]\n$0        nodeAffinity: {preferredDuringSchedulingIgnoredDuringExecution: [{weight: 1}]}\n");
+    assertThat(run("check").out()).contains("its pods may not start");
+
+    run("modernize --in-place").succeeded();
+    assertThat(object("CronJob", "shop-maintain").toString())
+        .contains("pool", "reserved", "nodeAffinity")
+        .doesNotContain("podAntiAffinity");
+    assertThat(run("check").out()).contains("No faults found");
+
+    Files.writeString(directory.resolve(file), before);
+    run("modernize --in-place").succeeded();
+    assertThat(object("CronJob", "shop-maintain")).isEqualTo(created);
+  }
+
+  @Test
+  void anOlderCronJobGetsATimeToLiveAndMayKeepItsOwnPlacement() throws IOException {
+    run("create shop --cert-manager -o").succeeded();
+    edit("maintenance.yaml", " +ttlSecondsAfterFinished.*\n", "");
+    edit("maintenance.yaml", "( +)restartPolicy", "$1nodeSelector: {pool: jobs}\n$0");
+    edit(
+        "maintenance.yaml",
+        "kind: CronJob\nmetadata:\n",
+        "$0  annotations: {maintain.setkeeper.io/own-placement: 'true'}\n");
+
+    run("modernize --in-place").succeeded();
+
+    assertThat(object("CronJob", "shop-maintain").toString())
+        .contains("ttlSecondsAfterFinished", "pool");
+  }
 }

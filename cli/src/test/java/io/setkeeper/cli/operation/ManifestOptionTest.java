@@ -249,6 +249,7 @@ class ManifestOptionTest {
     assertThat(shop.text(SECRETS)).isEqualTo(before);
     assertThat(files.remaining(RotationReason.UPDATE_SECRET.with("key", "shop-auth", "")))
         .isPresent();
+    assertThat(files.finish()).singleElement().asString().startsWith("No file was edited");
   }
 
   @Test
@@ -484,5 +485,73 @@ class ManifestOptionTest {
     assertThat(new PrintedChange(shop.live("shop", Aspect.AUTHENTICATION)).finish())
         .contains(
             "Or add to helm upgrade: --set auth.secret= --set auth.generate=true --set auth.mode=required");
+  }
+
+  /** An overlay with a patch, and a kubectl that renders it as the unchanged base. */
+  private Path overlay() throws IOException {
+    Path prod = Files.createDirectory(shop.directory.resolveSibling("prod"));
+    Files.writeString(prod.resolve("kustomization.yaml"), "resources: [../shop]\n");
+    Files.writeString(
+        prod.resolve("patch.yaml"),
+        """
+        apiVersion: apps/v1
+        kind: StatefulSet
+        metadata: {name: shop}
+        spec:
+          template:
+            spec:
+              containers:
+              - name: mongo
+                resources: {limits: {memory: 9Gi}}
+        """);
+    Files.setPosixFilePermissions(
+        Files.writeString(
+            prod.resolve("kubectl"), "#!/bin/sh\ncat \"$2/../shop/statefulset.yaml\"\n"),
+        PosixFilePermissions.fromString("rwx------"));
+    return prod;
+  }
+
+  private String finish(Aspect aspect, Path programs, Path... files) {
+    return String.join(
+        "\n",
+        new EditedFiles(
+                Stream.of(files).map(Path::toString).toList(),
+                shop.live("shop", aspect),
+                new Environment(Map.of("PATH", programs.toString())))
+            .finish());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"STORAGE, 20Gi, 30Gi", "TLS, requireTLS, preferTLS"})
+  void anOverlayWhoseBaseWouldUndoTheChangeGetsItPrinted(Aspect aspect, String from, String to)
+      throws IOException {
+    Path prod = overlay();
+    Path patch = prod.resolve("patch.yaml");
+    String before = Files.readString(patch);
+    shop.replace(from, to);
+
+    assertThat(finish(aspect, prod, prod))
+        .startsWith("Applying the kustomization")
+        .contains(to)
+        .isEqualTo(finish(aspect, prod, patch));
+    assertThat(finish(aspect, shop.directory, prod))
+        .as("without kubectl")
+        .contains("could not be rendered", to)
+        .doesNotContain("Nothing to change");
+    assertThat(finish(aspect, prod, prod, shop.directory))
+        .isEqualTo("Updated " + shop.directory.resolve(FILE));
+    assertThat(finish(aspect, prod, prod)).startsWith("Nothing to change");
+    assertThat(patch).hasContent(before);
+  }
+
+  @Test
+  void aPatchAloneIsNotTakenForTheManifest() throws IOException {
+    Path prod = overlay();
+    assertThat(shop.run("check", prod.toString()).err())
+        .contains("kubectl kustomize " + prod)
+        .doesNotContain("--replSet");
+
+    Files.delete(prod.resolve("kustomization.yaml"));
+    assertThat(finish(Aspect.STORAGE, prod, prod)).startsWith("The files have only a patch");
   }
 }

@@ -96,4 +96,17 @@ class BackupTest {
     assertThat(requireNonNull(objects.get("StatefulSet mongo")).at("/spec/selector").toString())
         .doesNotContain("identity");
   }
+
+  @Test
+  void aNewWorkVolumeGetsTheClassOfTheDataAndAnExistingOneStaysAsItIs() {
+    String[] values = {
+      "backup.secret=backups", "storage.className=gp3", "backup.workVolume.size=1Gi"
+    };
+    Release added = Release.ofOlderChart(values[0], values[1]).upgrade(values).upgrade(values);
+    Release existing = Release.ofOlderChart(values).upgrade(values);
+
+    assertThat(Documents.pod(added.objects()).findValuesAsString("storageClassName"))
+        .containsExactly("gp3");
+    assertThat(Documents.pod(existing.objects()).findValuesAsString("storageClassName")).isEmpty();
+  }
 }

@@ -38,4 +38,17 @@ class MaintenanceTest {
     assertThat(changed.statefulSet().toString())
         .contains("keeper-token", "maintain.setkeeper.io/schedule");
   }
+
+  @Test
+  void theJobsHaveTheNodeAffinityOfTheMembersAndExpire() {
+    String term =
+        "affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms[0].matchExpressions[0].";
+
+    assertThat(
+            Chart.render("mongo", "1.31.0", TLS, term + "key=pool", term + "operator=Exists")
+                .get(CRON_JOB))
+        .asString()
+        .contains("nodeAffinity", "pool", "ttlSecondsAfterFinished")
+        .doesNotContain("podAntiAffinity");
+  }
 }

@@ -53,6 +53,18 @@ class CreateIT {
 
       assertThat(type(set, "setkeeper connect -n shop --login -- " + APPLICATION))
           .contains("transaction: committed in shop");
+
+      try (TestSet web = TestSet.in(target, "created-web", "web")) {
+        type(
+            set,
+            new Page("docs/deploy/networking.md")
+                .block("sh", "shop-app-connection")
+                .replace(" web ", " " + web.namespace() + " "));
+        ApplicationPod application = new ApplicationPod(web);
+        application.loadImage(directory);
+        assertThat(application.run("app", ApplicationPod.documented()))
+            .contains("transaction: committed in shop");
+      }
     }
   }
 

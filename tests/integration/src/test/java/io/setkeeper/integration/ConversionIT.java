@@ -9,12 +9,15 @@ import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Bank;
+import io.setkeeper.testkit.Checkout;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
 import io.setkeeper.testkit.Printed;
 import io.setkeeper.testkit.Run;
 import io.setkeeper.testkit.Shell;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -95,7 +98,7 @@ class ConversionIT {
   }
 
   /** The command is killed on the way, and the users change after their first copy. */
-  private void convert(MongoClient direct) {
+  private void convert(MongoClient direct) throws IOException {
     String[] shard = {"shard", "--routers=1", "--timeout=2m", "-o", kept.toString()};
     assertThat(setkeeper.ok("shard", "--dry-run", "-o", kept.toString()))
         .contains("6. Move the declared users")
@@ -109,13 +112,26 @@ class ConversionIT {
         .until(() -> admin(direct, "{getCmdLineOpts: 1}").toJson().contains("--shardsvr"));
     admin(direct, "{dropUser: 'gone'}");
     admin(direct, "{createUser: 'ann', pwd: 'secret', roles: ['auditor']}");
-    assertThat(set.secret("shop-app-connection", "uri")).contains("replicaSet=");
+    set.kubectl().ok("create", "namespace", "web");
+    assertThat(uriInAnotherNamespace()).contains("@shop-0.shop.default.svc", "replicaSet=");
 
     assertThat(setkeeper.ok(shard)).contains("mongodb://shop-router-0.shop-router.");
 
-    assertThat(set.secret("shop-app-connection", "uri"))
-        .contains("@shop-router-0.")
-        .doesNotContain("replicaSet=");
+    assertThat(uriInAnotherNamespace()).contains("@shop-router-0.").doesNotContain("replicaSet=");
+  }
+
+  /** Copies the connection Secret with the documented commands, and reads the copy. */
+  private String uriInAnotherNamespace() throws IOException {
+    String commands =
+        Printed.blocks(Files.readString(Checkout.ROOT.resolve("docs/deploy/networking.md")), "sh")
+            .findFirst()
+            .orElseThrow();
+    Shell shell = Shell.of(setkeeper);
+    String setup = "export KUBECONFIG='%s'\n".formatted(set.target().kubeconfig());
+    shell.ok(setup + commands.replace("-n shop", "-n default"));
+    return shell.ok(
+        setup
+            + "kubectl get secret shop-app-connection -n web -o jsonpath='{.data.uri}' | base64 -d");
   }
 
   /** The manifests that the conversion has written restart no pod. */

@@ -1,5 +1,6 @@
 package io.setkeeper.authoring.create;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Bundle;
@@ -48,6 +49,13 @@ public record LiveChecks(KubeContext context, Bundle files) {
                 remedy);
           }
         });
+  }
+
+  /** The warnings of the {@link PlatformCheck}. */
+  public List<Diagnostic> warnings() {
+    try (Kube kube = context.open()) {
+      return new PlatformCheck(kube).findings(files);
+    }
   }
 
   private Stream<String> taken(Kube kube, Item item) {

@@ -227,6 +227,11 @@ public record NextSteps(NewSet set, ManifestDirectory directory, String cluster)
                     "The cluster needs the StorageClass: kubectl get storageclass "
                         + name
                         + cluster));
+    if (options.storageClass().isEmpty() && cluster.isEmpty()) {
+      notes.add(
+          "The cluster needs a default StorageClass, which EKS lacks. To name a class: %s --storage-class NAME"
+              .formatted(modernize));
+    }
     boolean isMaintained = options.maintenance().cronJob().orElse(false);
     if (isMaintained
         && !options.maintenance().annotations().containsKey(MaintenanceAnnotations.MAX_STORAGE)) {
@@ -266,10 +271,14 @@ public record NextSteps(NewSet set, ManifestDirectory directory, String cluster)
         .ifPresent(
             it ->
                 notes.add(
-                    "%s must lead to the pods' Services, for all members and clients. To test that from here:\n  %s"
+                    "%s must lead to the pods' Services, for all members and clients. To test that from here:\n  %s\n  Each pod must also reach its own name. On AWS, that needs an annotation: docs/deploy/member-names.md#aws-load-balancers"
                         .formatted(it, onCluster("uri --external"))));
     if (options.backup().isPresent()) {
       notes.addAll(backupNotes());
+    } else if (set.members().replicas() < 3) {
+      notes.add(
+          "The %s has no backups. They need three members."
+              .formatted(set.sharding().isPresent() ? "cluster" : "set"));
     } else {
       notes.add(
           "The %s has no backups. To add them: %s --backup REPOSITORY"

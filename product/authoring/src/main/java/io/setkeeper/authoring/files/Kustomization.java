@@ -3,12 +3,15 @@ package io.setkeeper.authoring.files;
 import io.setkeeper.manifests.Limits;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
+import io.setkeeper.remote.ShellWord;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -29,9 +32,25 @@ public final class Kustomization {
     return file.map(path -> FILES.contains(String.valueOf(path.getFileName()))).orElse(false);
   }
 
-  /** Whether a name after {@code -f} is a directory with a kustomization. */
-  public static boolean isIn(String name) {
-    return file(SourceReader.path(name)).isPresent();
+  /** The directories with a kustomization that names after {@code -f} stand for, or are in. */
+  public static List<String> around(List<String> names) {
+    return names.stream()
+        .filter(it -> !it.equals("-"))
+        .map(SourceReader::path)
+        .map(
+            it ->
+                Files.isDirectory(it)
+                    ? it
+                    : Objects.requireNonNullElse(it.getParent(), Path.of(".")))
+        .filter(it -> file(it).isPresent())
+        .map(Path::toString)
+        .distinct()
+        .toList();
+  }
+
+  /** The command that checks what a kustomization renders. */
+  public static String checkCommand(String directory) {
+    return "kubectl kustomize %s | setkeeper check -".formatted(ShellWord.of(directory));
   }
 
   /** The kustomization's file that a name after {@code -f} stands for or contains. */
@@ -45,15 +64,15 @@ public final class Kustomization {
   /**
    * Checks that no name after {@code -f} stands for a kustomization, which is no object.
    *
-   * @throws CommandException that names {@code -k}
+   * @param remedy how the command takes the kustomization in a directory
    */
-  public static void refuse(List<String> names) {
+  public static void refuse(List<String> names, UnaryOperator<String> remedy) {
     for (String name : names) {
       Optional<Path> file = file(SourceReader.path(name));
       if (file.isPresent()) {
         throw new CommandException(
             file.get() + " is a kustomization, and -f reads only manifests",
-            "Render it with -k " + file.map(Path::getParent).orElse(Path.of(".")));
+            remedy.apply(ShellWord.of(file.map(Path::getParent).orElse(Path.of(".")).toString())));
       }
     }
   }
@@ -103,7 +122,7 @@ public final class Kustomization {
         .orElseThrow(
             () ->
                 new CommandException(
-                    "-k needs kubectl or kustomize, and neither is on the PATH",
+                    "A kustomization needs kubectl or kustomize, and neither is on the PATH",
                     "Install one: https://kubernetes.io/docs/tasks/tools/"));
   }
 }

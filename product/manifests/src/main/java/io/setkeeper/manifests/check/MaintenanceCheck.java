@@ -7,16 +7,33 @@ import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.MaintenanceAnnotations;
+import io.setkeeper.manifests.rule.MaintenanceCronJob;
 import io.setkeeper.manifests.rule.MaintenancePermissions;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The check that the maintenance policy is valid, and that the CronJob's Role allows it. */
+/** The check that the maintenance policy is valid, and that the CronJob can carry it out. */
 final class MaintenanceCheck implements Check {
 
   @Override
   public Stream<Diagnostic> findings(DeclaredSet set, Scope scope) {
+    return Stream.concat(policy(set, scope), placement(set, scope));
+  }
+
+  private static Stream<Diagnostic> placement(DeclaredSet set, Scope scope) {
+    return MaintenanceCronJob.placementUpdate(set, scope.objects()).stream()
+        .filter(_ -> MaintenanceAnnotations.isScheduled(set.item().tree()))
+        .map(
+            it ->
+                CheckCode.MAINTENANCE.warning(
+                    it.item(),
+                    "its pods may not start, because they don't have " + it.what(),
+                    "Update it: setkeeper modernize. To keep the difference, annotate it with %s: \"true\""
+                        .formatted(MaintenanceCronJob.OWN_PLACEMENT)));
+  }
+
+  private static Stream<Diagnostic> policy(DeclaredSet set, Scope scope) {
     return Stream.concat(
         Stream.concat(
                 MaintenanceAnnotations.errors(set.item().tree()).stream(), tooSmallMaximum(set))

@@ -32,7 +32,10 @@ public final class Report {
     }
     List<String> lines = new ArrayList<>();
     if (result.changes().isEmpty()) {
-      lines.add("Nothing to change: the manifests suit current Kubernetes versions");
+      lines.add(
+          result.findings().isEmpty()
+              ? "Nothing to change: the manifests suit current Kubernetes versions"
+              : "Nothing to change automatically. The findings below need your decision");
     } else if (format == Format.full) {
       result.changes().forEach(change -> lines.add(line(change)));
     } else {

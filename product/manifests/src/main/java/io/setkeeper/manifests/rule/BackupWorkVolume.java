@@ -10,6 +10,7 @@ import io.setkeeper.manifests.model.ModernizeOptions;
 import io.setkeeper.manifests.model.Step;
 import io.setkeeper.manifests.pod.PodEditor;
 import io.setkeeper.manifests.template.PodTemplate;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
@@ -39,13 +40,20 @@ final class BackupWorkVolume implements Rule.OfSet {
 
   private static void change(
       DeclaredSet set, PodEditor editor, Quantity size, ModernizeOptions options) {
+    boolean isNew = !volume(set, editor.pod()).has("ephemeral");
     ObjectNode pvc =
         Json.with(
             volume(set, editor.pod()).retain("name", "ephemeral"),
             "ephemeral",
             "volumeClaimTemplate",
             "spec");
-    options.storageClass().ifPresent(name -> pvc.put("storageClassName", name));
+    // A cluster may have no default class, and the restarted member would then stay pending.
+    Optional<String> ofData =
+        set.pvcs().stream()
+            .flatMap(it -> PvcStorageClasses.of(it).stream())
+            .filter(it -> isNew && !it.isEmpty())
+            .findFirst();
+    options.storageClass().or(() -> ofData).ifPresent(name -> pvc.put("storageClassName", name));
     pvc.putArray("accessModes").add("ReadWriteOnce");
     Json.with(pvc, "resources", "requests").put("storage", size.text());
     // These limits apply only to the node's disk.

@@ -1,6 +1,8 @@
 package io.setkeeper.manifests.rule;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.keys.Labels;
+import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.manifests.UnusableManifest;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
@@ -13,8 +15,10 @@ import io.setkeeper.manifests.model.ModernizeOptions;
 import io.setkeeper.manifests.model.Step;
 import io.setkeeper.manifests.template.PodPaths;
 import io.setkeeper.manifests.text.Scalars;
+import io.setkeeper.manifests.text.TreeDiff;
 import io.setkeeper.manifests.text.Yaml;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -35,6 +39,12 @@ public final class MaintenanceCronJob {
   static final JsonPointer SCHEDULE = JsonPointer.compile("/spec/schedule");
   static final JsonPointer IMAGE =
       JsonPointer.compile("/spec/jobTemplate" + PodPaths.POD + "/containers/0/image");
+
+  static final JsonPointer JOB = JsonPointer.compile("/spec/jobTemplate/spec");
+  private static final JsonPointer POD = JsonPointer.compile("/spec/jobTemplate" + PodPaths.POD);
+
+  /** With {@code "true"} in this annotation, a CronJob does not follow the members' placement. */
+  public static final String OWN_PLACEMENT = Annotations.MAINTAIN_PREFIX + "own-placement";
 
   private static final String SUFFIX = "-maintain";
   private static final int LONGEST_NAME = 52;
@@ -113,6 +123,8 @@ public final class MaintenanceCronJob {
               # The next run resumes whatever this one leaves unfinished.
               backoffLimit: 0
               activeDeadlineSeconds: 1800
+              # A failed Job keeps alerts such as KubeJobFailed firing until it is deleted.
+              ttlSecondsAfterFinished: 3600
               template:
                 # The proxy of a service mesh would keep the pod from finishing.
                 metadata:
@@ -127,10 +139,56 @@ public final class MaintenanceCronJob {
         + (Yaml.block(podFields(set, bundle)) + "\n" + container(set)).indent(10);
   }
 
-  /** The pod runs where the members may run, and pulls its image as they do. */
+  /** The step that lets a set's CronJob run where its members now run; empty if it does. */
+  public static Optional<Step> placementUpdate(DeclaredSet set, Bundle bundle) {
+    return find("CronJob", name(set), set, bundle)
+        .filter(
+            _ ->
+                bundle
+                    .clusterOf(set)
+                    .filter(it -> it.is(ClusterRole.CONFIG))
+                    .findFirst()
+                    .map(it -> it.name().equals(set.name()))
+                    .orElse(set.cluster().isEmpty()))
+        .filter(
+            it ->
+                it.tree().at(POD).isObject()
+                    && !Meta.annotation(it.tree(), OWN_PLACEMENT).equals("true"))
+        .map(
+            it ->
+                new Step(
+                    it,
+                    List.copyOf(
+                        TreeDiff.between(
+                            POD,
+                            it.tree().at(POD),
+                            placed(it.tree().at(POD).deepCopy().asObject(), set, bundle))),
+                    "the node selector, node affinity, tolerations and pull Secrets of "
+                        + set.item(),
+                    "its pods must be able to start where the members do"))
+        .filter(it -> !it.edits().isEmpty());
+  }
+
   private static ObjectNode podFields(DeclaredSet set, Bundle bundle) {
-    ObjectNode pod =
-        Json.object().put("serviceAccountName", name(set)).put("restartPolicy", "Never");
+    return placed(
+        Json.object().put("serviceAccountName", name(set)).put("restartPolicy", "Never"),
+        set,
+        bundle);
+  }
+
+  /**
+   * The pod runs where the members may run, and pulls its image as they do. Its pull Secrets stay
+   * if the files show none, because a ServiceAccount elsewhere may have them.
+   */
+  private static ObjectNode placed(ObjectNode pod, DeclaredSet set, Bundle bundle) {
+    pod.remove(List.of("nodeSelector", "tolerations"));
+    ObjectNode affinity = Json.with(pod, "affinity").without("nodeAffinity");
+    if (Json.at(set.pod(), "affinity", "nodeAffinity") instanceof ObjectNode ofMembers) {
+      affinity.set("nodeAffinity", ofMembers.deepCopy());
+    }
+    if (affinity.isEmpty()) {
+      pod.remove("affinity");
+    }
     bundle
         .find("ServiceAccount", Names.account(set), set.item())
         .ifPresent(it -> pod.setAll(it.tree().deepCopy().asObject().retain("imagePullSecrets")));

@@ -8,6 +8,7 @@ import io.setkeeper.manifests.model.MaintenanceAnnotations;
 import io.setkeeper.manifests.model.ModernizeOptions;
 import io.setkeeper.manifests.model.Step;
 import io.setkeeper.manifests.text.Edit;
+import java.util.Optional;
 import java.util.stream.Stream;
 import tools.jackson.core.JsonPointer;
 import tools.jackson.databind.JsonNode;
@@ -43,7 +44,8 @@ final class MaintenanceSchedule implements Rule.OfSet {
                 "renews certificates, grows volumes and rebuilds members, as far as the StatefulSet's annotations allow;"
                     + " to change the policy or the schedule, run setkeeper modernize --in-place"),
             MaintenanceCronJob.find("CronJob", name, set, bundle).stream()
-                .flatMap(it -> updates(it, options)))
+                .flatMap(it -> Stream.concat(updates(it, options), expiry(it))),
+            MaintenanceCronJob.placementUpdate(set, bundle).stream())
         .flatMap(steps -> steps);
   }
 
@@ -55,6 +57,19 @@ final class MaintenanceSchedule implements Rule.OfSet {
         options.imageGiven()
             ? replace(cronJob, MaintenanceCronJob.IMAGE, options.image(), "--sidecar-image")
             : Stream.empty());
+  }
+
+  private static Stream<Step> expiry(Item cronJob) {
+    JsonNode job = cronJob.tree().at(MaintenanceCronJob.JOB);
+    String entry = "ttlSecondsAfterFinished: 3600";
+    return !job.isObject() || job.has("ttlSecondsAfterFinished")
+        ? Stream.empty()
+        : Stream.of(
+            Step.of(
+                cronJob,
+                new Edit.Put(MaintenanceCronJob.JOB, entry, Optional.of("template")),
+                entry,
+                "a failed Job keeps alerts such as KubeJobFailed firing until it is deleted"));
   }
 
   private static Stream<Step> replace(

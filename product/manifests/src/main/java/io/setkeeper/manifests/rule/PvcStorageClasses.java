@@ -2,12 +2,15 @@ package io.setkeeper.manifests.rule;
 
 import io.setkeeper.core.keys.WellKnownKeys;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Item;
 import io.setkeeper.manifests.model.ModernizeOptions;
+import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.model.Step;
 import io.setkeeper.manifests.template.PodPaths;
+import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.text.Edit;
 import io.setkeeper.manifests.text.Scalars;
 import java.util.ArrayList;
@@ -17,6 +20,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tools.jackson.core.JsonPointer;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.node.StringNode;
 
 /**
@@ -52,6 +56,26 @@ public final class PvcStorageClasses implements Rule.OfSet {
       }
     }
     return Optional.empty();
+  }
+
+  /** The templates of all PVCs that the pods get. */
+  public static List<ObjectNode> templates(JsonNode statefulSet) {
+    List<ObjectNode> pvcs = new ArrayList<>(new StatefulSetObject(statefulSet).claimTemplates());
+    for (ObjectNode volume : PodTemplate.of(statefulSet).volumes()) {
+      if (Json.at(volume, "ephemeral", "volumeClaimTemplate") instanceof ObjectNode pvc) {
+        pvcs.add(pvc);
+      }
+    }
+    return pvcs;
+  }
+
+  /** Whether PVCs that name no class get this StorageClass. */
+  public static boolean isDefault(JsonNode storageClass) {
+    return Stream.of("storageclass", "storageclass.beta")
+        .anyMatch(
+            it ->
+                Meta.annotation(storageClass, it + ".kubernetes.io/is-default-class")
+                    .equals("true"));
   }
 
   private static Optional<Step> step(Item item, JsonPointer at, String wanted) {

@@ -9,12 +9,14 @@ import io.setkeeper.manifests.drift.ChartValues;
 import io.setkeeper.manifests.drift.Drift;
 import io.setkeeper.manifests.drift.ObsoleteObjects;
 import io.setkeeper.manifests.model.ApiException;
+import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.Item;
 import io.setkeeper.operations.migrate.MigrateReason;
 import io.setkeeper.operations.security.rotate.RotationReason;
 import io.setkeeper.operations.security.user.UserPasswordReason;
 import io.setkeeper.operations.sharding.ConversionReason;
 import io.setkeeper.remote.CommandException;
+import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.ShellWord;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -35,14 +37,22 @@ public final class EditedFiles implements ManifestSync {
   private final LiveSets live;
   private final Set<String> written = new LinkedHashSet<>();
   private final Set<String> editedSecrets = new HashSet<>();
+  private final KustomizedResult kustomized;
   private boolean hasMovedSecrets;
+  private boolean hasAskedForEdit;
+
+  /** The files, whose kustomizations are rendered by a program on this process's PATH. */
+  public EditedFiles(List<String> paths, LiveSets live) {
+    this(paths, live, Environment.ofProcess());
+  }
 
   /**
    * Validates the files, and writes nothing.
    *
    * @throws CommandException if they do not declare the sets, or can't be edited
    */
-  public EditedFiles(List<String> paths, LiveSets live) {
+  public EditedFiles(List<String> paths, LiveSets live, Environment environment) {
+    this.kustomized = new KustomizedResult(paths, live, environment);
     this.paths = paths;
     this.live = live;
     ManifestFiles files = read();
@@ -132,17 +142,26 @@ public final class EditedFiles implements ManifestSync {
       throw notUpdated(e.what());
     }
     lines.addAll(written);
-    if (lines.isEmpty()) {
-      lines.add("Nothing to change in " + String.join(", ", paths));
+    lines.addAll(kustomized.differences());
+    if (Kustomization.around(paths).isEmpty() && hasOnlyPatches()) {
+      lines.add(
+          "The files have only a patch of the StatefulSet, so its base may undo this operation. Check the result: "
+              + Kustomization.checkCommand("DIRECTORY")
+              + options());
     }
-    paths.stream()
-        .filter(Kustomization::isIn)
-        .map(
-            it ->
-                "The kustomization was not edited. Check its result: kubectl kustomize %s | setkeeper check -%s"
-                    .formatted(ShellWord.of(it), options()))
-        .forEach(lines::add);
+    if (lines.isEmpty()) {
+      lines.add(
+          (hasAskedForEdit ? "No file was edited in " : "Nothing to change in ")
+              + String.join(", ", paths));
+    }
     return lines;
+  }
+
+  private boolean hasOnlyPatches() {
+    Bundle objects = read().objects();
+    return live.reader().get().stream()
+        .map(it -> Drift.manifests(objects, it))
+        .anyMatch(it -> !it.isEmpty() && it.stream().allMatch(ManifestFiles::isPatch));
   }
 
   private CommandException notUpdated(String why) {
@@ -177,6 +196,10 @@ public final class EditedFiles implements ManifestSync {
           case MigrateReason.UPDATE_MANIFESTS -> true;
           default -> false;
         };
+    hasAskedForEdit |=
+        !isDone
+            && (line.code() == RotationReason.UPDATE_SECRET
+                || line.code() == UserPasswordReason.UPDATE_MANIFEST);
     return Optional.of(line).filter(_ -> !isDone);
   }
 }

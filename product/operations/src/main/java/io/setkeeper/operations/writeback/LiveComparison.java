@@ -1,5 +1,6 @@
 package io.setkeeper.operations.writeback;
 
+import io.setkeeper.authoring.create.PlatformCheck;
 import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.manifests.drift.ApplyCheck;
 import io.setkeeper.manifests.drift.Aspect;
@@ -24,7 +25,10 @@ public record LiveComparison(KubeSession at, List<String> paths) {
   /** What an apply of the files would undo or break. */
   public List<Diagnostic> findings(Bundle files) {
     String fix = EditedFiles.fixCommand(paths, at.runtime().options(at.namespace()));
-    return new ApplyCheck(files, this::namespace, fix).findings();
+    return Stream.concat(
+            new ApplyCheck(files, this::namespace, fix).findings().stream(),
+            new PlatformCheck(at.kube()).findings(files).stream())
+        .toList();
   }
 
   /**

@@ -19,6 +19,7 @@ import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.Item;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.modernize.Source;
+import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.text.Edit;
 import io.setkeeper.manifests.text.ObjectText;
 import io.setkeeper.manifests.text.ParsedFile;
@@ -89,10 +90,27 @@ public final class ManifestFiles {
   public void copy(Aspect aspect, JsonNode statefulSet, LiveNamespace live) {
     Drift.of(aspect, objects(), statefulSet, live).stream()
         .filter(Drift::isWritable)
+        .filter(it -> !breaksBase(it))
         .forEach(it -> apply(it.item(), it.patch()));
     if (aspect == Aspect.JOIN) {
       JoinObjects.obsolete(objects(), statefulSet).forEach(this::remove);
     }
+  }
+
+  /** Whether a document is only a part of a StatefulSet, as in a Kustomize overlay. */
+  public static boolean isPatch(Item item) {
+    return item.is("StatefulSet")
+        && !Json.has(item.tree(), "spec", "selector")
+        && !Json.has(item.tree(), "spec", "serviceName");
+  }
+
+  /**
+   * In a patch, a list with only the options of one feature would replace mongod's command line.
+   */
+  private static boolean breaksBase(Drift drift) {
+    return List.of(Aspect.TLS, Aspect.AUTHENTICATION, Aspect.SHARDING).contains(drift.aspect())
+        && isPatch(drift.item())
+        && PodTemplate.of(drift.item().tree()).member().isEmpty();
   }
 
   void apply(Item item, Patch patch) {
@@ -142,7 +160,7 @@ public final class ManifestFiles {
    * The values of a set. Empty if the files have its manifest, or if it is a drained shard that has
    * been removed from them.
    *
-   * @throws CommandException unless exactly one document declares it
+   * @throws CommandException if no document declares it, or several that are not patches
    */
   Optional<Item> valuesOf(JsonNode set, List<String> paths) {
     List<Item> manifests = Drift.manifests(objects(), set);
@@ -154,7 +172,7 @@ public final class ManifestFiles {
                 .toList()
             : manifests;
     String name = "StatefulSet %s of namespace '%s'".formatted(Json.name(set), Json.namespace(set));
-    if (found.size() > 1) {
+    if (found.stream().filter(it -> !isPatch(it)).count() > 1) {
       throw new CommandException(
           "More than one document may declare %s: %s"
               .formatted(name, found.stream().map(Item::file).collect(Collectors.joining(", "))),
@@ -167,7 +185,9 @@ public final class ManifestFiles {
               .formatted(
                   ChartValues.isOfChart(set)
                       ? "the values file of its Helm release (not that of a parent chart)"
-                      : "its manifest"));
+                      : Kustomization.around(paths).isEmpty()
+                          ? "its manifest"
+                          : "the base that has its manifest"));
     }
     return found.stream().findFirst().filter(_ -> manifests.isEmpty());
   }

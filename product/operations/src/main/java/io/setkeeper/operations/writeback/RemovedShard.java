@@ -9,6 +9,8 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Item;
 import io.setkeeper.operations.sharding.drain.DrainReason;
 import io.setkeeper.remote.CommandException;
+import io.setkeeper.remote.Environment;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
@@ -59,7 +61,9 @@ public final class RemovedShard implements ManifestSync {
 
   @Override
   public List<String> finish() {
-    return edited().write();
+    List<String> lines = new ArrayList<>(edited().write());
+    lines.addAll(new KustomizedResult(paths, live, Environment.ofProcess()).remainsOf(shards));
+    return lines;
   }
 
   @Override

@@ -7,6 +7,7 @@ import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.ContainerVariables;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.pod.ExternalIssuer;
+import io.setkeeper.manifests.rule.PvcStorageClasses;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.text.ParsedFile;
 import java.util.ArrayList;
@@ -71,9 +72,7 @@ public final class NamespaceObjects {
   private static boolean matters(Kind type, JsonNode object, String statefulSet) {
     return !List.of(Kind.CONFIG_MAP, Kind.STORAGE_CLASS).contains(type)
         || statefulSet.contains('"' + Json.name(object) + '"')
-        || Json.text(
-                object, "metadata", "annotations", "storageclass.kubernetes.io/is-default-class")
-            .equals("true");
+        || PvcStorageClasses.isDefault(object);
   }
 
   /** An item of a list has neither kind nor version. */

@@ -2,14 +2,11 @@ package io.setkeeper.restore.repository;
 
 import io.setkeeper.core.keys.WellKnownKeys;
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.pod.BackupContainer;
 import io.setkeeper.manifests.pod.PodEditor;
-import io.setkeeper.manifests.template.PodTemplate;
-import java.util.ArrayList;
+import io.setkeeper.manifests.rule.PvcStorageClasses;
 import java.util.List;
 import java.util.Optional;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -55,7 +52,7 @@ public record Overrides(
       pod.spec().remove(OF_NODES);
     }
     if (isLocal || storageClass.isPresent()) {
-      for (ObjectNode pvc : pvcs(statefulSet)) {
+      for (ObjectNode pvc : PvcStorageClasses.templates(statefulSet)) {
         if (Json.at(pvc, "metadata", "annotations") instanceof ObjectNode annotations) {
           annotations.remove(WellKnownKeys.BETA_STORAGE_CLASS);
         }
@@ -64,16 +61,5 @@ public record Overrides(
         storageClass.filter(_ -> !isLocal).ifPresent(name -> spec.put("storageClassName", name));
       }
     }
-  }
-
-  /** The templates of all PVCs that the pods get. */
-  static List<ObjectNode> pvcs(JsonNode statefulSet) {
-    List<ObjectNode> pvcs = new ArrayList<>(new StatefulSetObject(statefulSet).claimTemplates());
-    for (ObjectNode volume : PodTemplate.of(statefulSet).volumes()) {
-      if (Json.at(volume, "ephemeral", "volumeClaimTemplate") instanceof ObjectNode pvc) {
-        pvcs.add(pvc);
-      }
-    }
-    return pvcs;
   }
 }

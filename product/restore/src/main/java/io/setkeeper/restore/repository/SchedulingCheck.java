@@ -1,6 +1,7 @@
 package io.setkeeper.restore.repository;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.setkeeper.authoring.create.PlatformCheck;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
@@ -16,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -28,15 +30,22 @@ record SchedulingCheck(Kube kube) {
   /**
    * Checks the cluster.
    *
-   * @return a warning if no node fits. An autoscaler may add one for the pending pod
+   * @return warnings if no node fits, or no class is the default. Both can still be added
    * @throws CommandException if it lacks a class
    */
-  Optional<String> check(JsonNode statefulSet) {
+  List<String> check(JsonNode statefulSet) {
     kube.listIfAllowed(Kind.STORAGE_CLASS, "")
         .ifPresent(classes -> checkClasses(statefulSet, classes));
     checkExists(statefulSet, "priorityClassName", "/apis/scheduling.k8s.io/v1/priorityclasses/");
     checkExists(statefulSet, "runtimeClassName", "/apis/node.k8s.io/v1/runtimeclasses/");
-    return kube.listIfAllowed(Kind.NODE, "").flatMap(nodes -> checkNodes(statefulSet, nodes));
+    return Stream.of(
+            new PlatformCheck(kube)
+                .missingDefaultClass(statefulSet)
+                .map(
+                    "Warning: %s. Press Ctrl-C, and restore with --storage-class CLASS"::formatted),
+            kube.listIfAllowed(Kind.NODE, "").flatMap(nodes -> checkNodes(statefulSet, nodes)))
+        .flatMap(Optional::stream)
+        .toList();
   }
 
   private void checkExists(JsonNode statefulSet, String field, String collection) {
@@ -60,7 +69,7 @@ record SchedulingCheck(Kube kube) {
 
   static void checkClasses(JsonNode statefulSet, List<? extends JsonNode> classes) {
     List<String> names = classes.stream().map(Json::name).toList();
-    for (ObjectNode pvc : Overrides.pvcs(statefulSet)) {
+    for (ObjectNode pvc : PvcStorageClasses.templates(statefulSet)) {
       Optional<String> lacking =
           PvcStorageClasses.of(pvc).filter(name -> !name.isEmpty() && !names.contains(name));
       if (lacking.isPresent()) {

@@ -389,7 +389,9 @@ public record StoredDeployment(
 
   /** Reads the objects in the user's files. */
   public static List<JsonNode> readFiles(List<String> files, Consumer<String> notes) {
-    Kustomization.refuse(files);
+    Kustomization.refuse(
+        files,
+        "Render it, and name the result with -f: kubectl kustomize %s > rendered.yaml"::formatted);
     List<SourceFile> read = SourceReader.read(files);
     // They are not taken unasked, because a rotation outdates them.
     for (String file : ManifestDirectory.unreadSecrets(files, read)) {

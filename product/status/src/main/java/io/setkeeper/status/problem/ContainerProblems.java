@@ -68,6 +68,15 @@ record ContainerProblems(SetObjects set, Function<Run, String> logs, RemedyComma
                   container,
                   message,
                   "Correct the image in %s".formatted(set.name())));
+      case "ImageInspectError" ->
+          Optional.of(
+              cannotRun(
+                  StatusCode.IMAGE_PULL_FAILED,
+                  pod,
+                  container,
+                  message,
+                  "If the image names no registry, add one in %s, as in docker.io/library/mongo"
+                      .formatted(set.name())));
       case "CreateContainerConfigError" ->
           Optional.of(
               cannotRun(

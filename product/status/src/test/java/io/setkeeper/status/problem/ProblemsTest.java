@@ -65,7 +65,13 @@ class ProblemsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"ImagePullBackOff", "CreateContainerConfigError", "RunContainerError"})
+  @ValueSource(
+      strings = {
+        "ImagePullBackOff",
+        "ImageInspectError",
+        "CreateContainerConfigError",
+        "RunContainerError"
+      })
   void aContainerThatCannotStartSaysWhyAndWaitingIsOfNoUse(String reason) {
     JsonNode pod =
         pod(
