@@ -4,15 +4,21 @@ import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.storage.ReplaceState;
 import io.setkeeper.core.plan.storage.ReplaceStep;
 import io.setkeeper.engine.RollbackFilesReason;
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.ExpandedStorage;
 import io.setkeeper.operations.storage.resize.ConfigOnlySettings;
 import io.setkeeper.operations.storage.resize.InitialSync;
 import io.setkeeper.operations.storage.resize.VolumeReason;
 import io.setkeeper.operations.storage.resize.VoteHold;
+import io.setkeeper.remote.ShellWord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The description of a replacement: its steps, what Kubernetes' objects put in its way, and what a
@@ -91,6 +97,33 @@ record ReplacePlan(
         notes.add((isLocal ? ReplaceReason.SAME_NODE : ReplaceReason.NOT_LOCAL).with(node));
       }
     }
+    member.pvcs().forEach(pvc -> lostAttributes(pvc).ifPresent(notes::add));
     return List.copyOf(notes);
+  }
+
+  /** The class and the labels that a PVC has beyond its template, as a patch for its successor. */
+  private Optional<StepReason> lostAttributes(JsonNode pvc) {
+    JsonNode template =
+        member.set().view().claimTemplates().stream()
+            .filter(it -> Json.name(pvc).equals(Json.name(it) + "-" + member.name()))
+            .findFirst()
+            .orElseGet(Json::object);
+    ObjectNode patch = Json.object();
+    String field = "volumeAttributesClassName";
+    Fields.optional(pvc, "spec", field)
+        .filter(it -> !it.equals(Json.text(template, "spec", field)))
+        .ifPresent(it -> Json.with(patch, "spec").put(field, it));
+    Meta.labels(pvc)
+        .forEach(
+            (key, value) -> {
+              if (!value.equals(Meta.labels(template).get(key))
+                  && !member.set().view().selector().containsKey(key)
+                  && !key.contains("setkeeper.io/")) {
+                Json.with(patch, "metadata", "labels").put(key, value);
+              }
+            });
+    return Optional.of(
+            ReplaceReason.ATTRIBUTES_LOST.with(Json.name(pvc), ShellWord.of(patch.toString())))
+        .filter(_ -> !patch.isEmpty());
   }
 }

@@ -10,6 +10,7 @@ public enum ReplaceReason implements StepReason.Code {
   NODE_MAY_RUN("node"),
   SAME_NODE("node"),
   NOT_LOCAL("node"),
+  ATTRIBUTES_LOST("claim patch"),
   DELETING("pod claims"),
   VOLUME_MAY_STAY("volume"),
   FORCE_DELETING("pod node"),

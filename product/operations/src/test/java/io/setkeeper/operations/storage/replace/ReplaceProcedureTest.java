@@ -101,6 +101,19 @@ class ReplaceProcedureTest {
   }
 
   @Test
+  void whatTheNewPvcWillLackIsPrintedAsAPatch() {
+    try (Operation operation = operation()) {
+      assertThat(operation.plan().notes().toString()).doesNotContain("ATTRIBUTES_LOST");
+      var pvc = fixture.objects().get(DeadNodeSet.PVC);
+      Json.with(pvc, "spec").put("volumeAttributesClassName", "fast");
+      Json.with(pvc, "metadata", "labels").put("backup", "daily");
+
+      assertThat(operation.plan().notes().toString())
+          .contains("\"volumeAttributesClassName\":\"fast\"", "{\"backup\":\"daily\"}");
+    }
+  }
+
+  @Test
   void aMemberThatDoesNotAnswerMayHaveRollbackFiles() {
     try (Operation operation = operation()) {
       assertThat(operation.plan().notes()).contains(RollbackFilesReason.NOT_KNOWN.with("db-2"));
