@@ -139,7 +139,7 @@ public final class UpCommand implements Callable<Integer>, CommandAfterDashes.Re
     }
     List<SourceFile> sources =
         source.isPresent()
-            ? SandboxJoin.files(source.get(), dist, setup.database())
+            ? SandboxJoin.files(source.get(), dist, setup.database(), out()::println)
             : sources(dist);
     sources.forEach(file -> file.warning().ifPresent(streams.err()::println));
     UpObjects objects =

@@ -15,7 +15,8 @@ class ResizeWordingTest {
     StepReason why =
         VolumeReason.OPLOG_TOO_SHORT.with(Duration.ofSeconds(20), Duration.ofSeconds(30), "1Mi");
 
-    assertThat(remedy(why)).contains("covers 20 seconds", "about 30 seconds", "replSetResizeOplog");
+    assertThat(remedy(why))
+        .contains("covers 20 seconds", "about 30 seconds", "oplog.setkeeper.io/size");
   }
 
   @Test

@@ -46,8 +46,7 @@ public enum CheckCode implements DiagnosticCode {
   NO_SIDECAR("The pod has no sidecar"),
   NO_VOLUME("The data is not on a persistent volume"),
   OPERATOR("An operator manages the StatefulSet, and would revert changes"),
-  OPLOG_SETTINGS(
-      "The oplog settings are invalid, too large for the volumes, or missing from `mongod`'s options"),
+  OPLOG_SETTINGS("The oplog settings are invalid, too large, or not in effect"),
   POD_PERMISSIONS("The pods may patch the pods of other workloads"),
   POD_SECURITY("A container violates the `restricted` Pod Security Standard"),
   QUOTED_VALUE("A number or boolean is written as a string"),

@@ -5,6 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
+import com.mongodb.client.MongoDatabase;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.fixture.TestSet;
 import io.setkeeper.fixture.Writes;
 import io.setkeeper.testkit.Background;
@@ -46,10 +48,15 @@ class MigrationRehearsalIT {
     Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("r--------"));
     String members =
         "mongodb://__system:%s@%s/?authSource=local&directConnection=true".formatted(KEY, source);
-    try (Background mongod = start("--replSet=legacy", "--keyFile=" + key)) {
+    try (Background mongod =
+        start(
+            "--replSet=legacy",
+            "--keyFile=" + key,
+            "--oplogSize=1100",
+            "--oplogMinRetentionHours=5")) {
       command(
           members,
-          "{replSetInitiate: {_id: 'legacy', members: [{_id: 0, host: '%s', priority: 5}]}}"
+          "{replSetInitiate: {_id: 'legacy', members: [{_id: 0, host: '%s', priority: 5, tags: {use: 'reports'}}]}}"
               .formatted(source));
       awaitLog(mongod, "Transition to primary complete");
       command(members, "{createUser: 'ann', pwd: 'secret', roles: ['readWriteAnyDatabase']}");
@@ -66,6 +73,18 @@ class MigrationRehearsalIT {
         assertThat(voters(members)).containsExactly(source);
 
         migrate(writer);
+        List<Document> joined =
+            members(members).stream().filter(it -> !it.getString("host").equals(source)).toList();
+        assertThat(joined)
+            .map(it -> it.get("tags"))
+            .containsOnlyOnce(new Document("use", "reports"));
+        List<String> uris =
+            joined.stream().map(it -> members.replace(source, it.getString("host"))).toList();
+        awaitOplogs(uris, 1100, 5);
+        set.annotate(Annotations.OPLOG_SIZE, "1Gi");
+        set.annotate(Annotations.OPLOG_RETENTION, "1d");
+        awaitOplogs(uris, 1024, 24);
+
         migrate(writer, "--finish");
         Background.kill(mongod.process());
 
@@ -147,6 +166,30 @@ class MigrationRehearsalIT {
         .run(Stream.concat(Stream.of("migrate", "--timeout=3m"), Stream.of(options)).toList())
         .succeeded();
     writer.awaitMore(5);
+  }
+
+  private static void awaitOplogs(List<String> members, long mebibytes, double hours) {
+    for (String uri : members) {
+      try (MongoClient client = MongoClients.create(uri)) {
+        MongoDatabase local = client.getDatabase("local");
+        await()
+            .atMost(Run.SHORT)
+            .untilAsserted(
+                () -> {
+                  assertThat(
+                          local
+                              .runCommand(new Document("collStats", "oplog.rs"))
+                              .get("maxSize", Number.class)
+                              .longValue())
+                      .isEqualTo(mebibytes << 20);
+                  assertThat(
+                          local
+                              .runCommand(new Document("serverStatus", 1))
+                              .get("oplogTruncation", Document.class))
+                      .containsEntry("oplogMinRetentionHours", hours);
+                });
+      }
+    }
   }
 
   private static void assertNothingLost(Writer writer) {

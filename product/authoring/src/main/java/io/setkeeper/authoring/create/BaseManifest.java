@@ -75,13 +75,18 @@ record BaseManifest(NewSet set) {
         : yaml;
   }
 
-  /** Adds the annotations of a set that joins another, and removes what its source rules out. */
+  /** Removes what the source of a joining set rules out. */
   private String forSource(String yaml) {
     String text =
         set.declaresUser() ? yaml : yaml.replaceFirst(" +#.*\\R +setkeeper.io/users: .*\\R", "");
     if (set.authMode() == AuthMode.OFF) {
       text = text.replaceFirst(" +initContainers:\\R.*\\R.*\\R", "");
     }
+    return text;
+  }
+
+  /** Adds the annotations of a joining set. Its source's tags may look like placeholders. */
+  private String annotated(String text) {
     String annotations = set.join().map(it -> Yaml.map(it.allAnnotations(), 4) + "\n").orElse("");
     return text.replace("  annotations:\n", "  annotations:\n" + annotations);
   }
@@ -109,7 +114,7 @@ record BaseManifest(NewSet set) {
             .replaceAll(
                 found ->
                     Matcher.quoteReplacement(Objects.requireNonNull(values.get(found.group(1)))));
-    return edited(readable(edited(text, this::security).text()), this::additions).text();
+    return edited(readable(edited(annotated(text), this::security).text()), this::additions).text();
   }
 
   private List<Edit.Within> security(PodTemplate pod) {

@@ -32,7 +32,8 @@ import tools.jackson.databind.node.ObjectNode;
  * @param peers the source's members, as the peers of a NetworkPolicy
  * @param sourcePolicies the NetworkPolicies that the source needs for the new members
  * @param declarations the Secrets of the users and roles that the source declares
- * @param notes what the user should know
+ * @param inheritanceNotes the notes about the source's settings, which also apply in a sandbox
+ * @param notes everything that the user should know
  */
 public record JoinSettings(
     String setName,
@@ -43,6 +44,7 @@ public record JoinSettings(
     List<ObjectNode> peers,
     List<ObjectNode> sourcePolicies,
     Map<Principal.Kind, List<ObjectNode>> declarations,
+    List<String> inheritanceNotes,
     List<String> notes) {
   /** The file with the objects that are needed only during the migration. */
   public static final String FILE = "join.yaml";
@@ -59,6 +61,7 @@ public record JoinSettings(
     annotations = Collections.unmodifiableMap(new TreeMap<>(annotations));
     peers = List.copyOf(peers);
     sourcePolicies = List.copyOf(sourcePolicies);
+    inheritanceNotes = List.copyOf(inheritanceNotes);
     notes = List.copyOf(notes);
   }
 

@@ -40,6 +40,8 @@ public record JoinValues(NewSet set, JoinSettings join) {
           "--sidecar-image",
           "--storage",
           "--storage-class",
+          "--oplog-size",
+          "--oplog-retention",
           "--cpu",
           "--memory",
           "--mongod-env",
@@ -97,7 +99,14 @@ public record JoinValues(NewSet set, JoinSettings join) {
         Json.object().put("fullnameOverride", set.name()).put("replicaSet", join.setName());
     values.put("replicas", members.replicas()).put("clusterDomain", set.domain());
     set.podLabels().forEach(values.putObject("labels")::put);
-    source(values.putObject("join"));
+    source(values);
+    set.options()
+        .oplog()
+        .values()
+        .forEach(
+            (key, value) ->
+                Json.with(values, "oplog")
+                    .put(key.equals(Annotations.OPLOG_SIZE) ? "size" : "minRetention", value));
     ObjectNode mongod = values.putObject("mongod").put("image", members.image());
     Json.with(mongod, "resources", "requests")
         .put("cpu", members.cpu())
@@ -163,7 +172,8 @@ public record JoinValues(NewSet set, JoinSettings join) {
             });
   }
 
-  private void source(ObjectNode values) {
+  private void source(ObjectNode root) {
+    ObjectNode values = root.putObject("join");
     join.annotations()
         .forEach(
             (key, value) -> {
@@ -172,7 +182,7 @@ public record JoinValues(NewSet set, JoinSettings join) {
                     Stream.of(value.split(",", -1)).forEach(values.putArray("seeds")::add);
                 case Annotations.JOIN_ID -> values.put("replicaSetId", value);
                 case Annotations.JOIN_SOURCE -> values.put("source", value);
-                default -> throw new IllegalArgumentException("the chart has no value for " + key);
+                default -> Json.with(root, "statefulSet", "annotations").put(key, value);
               }
             });
     join.peers().forEach(it -> Json.list(values, "from").add(it));

@@ -9,6 +9,7 @@ import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.core.state.Plural;
 import io.setkeeper.core.state.ReplicaSetConfig;
+import io.setkeeper.core.vitals.OplogSpec;
 import io.setkeeper.engine.certificate.CertificateSource;
 import io.setkeeper.engine.certificate.SetNames;
 import io.setkeeper.manifests.json.Fields;
@@ -43,7 +44,6 @@ final class JoinChecks {
   private static final String GIVE_KEY =
       "Name the members' key file: --join-key-from FILE, env:VARIABLE or secret/NAME/KEY.";
   private static final int MOST_MEMBERS = 50;
-  private static final long LEAST_OPLOG_MEGABYTES = 990;
 
   private final JoinRequest request;
   private final JoinSource source;
@@ -325,7 +325,7 @@ final class JoinChecks {
           JoinCode.WRITE_CONCERN.warning(
               "Its custom write concerns (%s) need member tags, so mongod refuses to remove the old members until the new ones have them"
                   .formatted(String.join(", ", replication.writeModes())),
-              "Remove settings.getLastErrorModes, or add the tags with setkeeper.io/member-N before migrate --finish: docs/reference/sidecar.md#annotations"));
+              "Remove settings.getLastErrorModes, or check before migrate --finish that the tags in setkeeper.io/member-N satisfy them. Tags of locations are not copied: docs/deploy/migrate.md#what-is-carried-over"));
     }
   }
 
@@ -380,7 +380,7 @@ final class JoinChecks {
                         "Run on each member, if its disk has the space: db.adminCommand({replSetResizeOplog: 1, size: %d})"
                             .formatted(
                                 Math.max(
-                                    LEAST_OPLOG_MEGABYTES,
+                                    OplogSpec.MIN_MEBIBYTES,
                                     it.bytesFor(syncTime.multipliedBy(3)) >> 20)))));
   }
 }

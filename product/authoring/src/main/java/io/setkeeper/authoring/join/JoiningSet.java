@@ -12,6 +12,7 @@ import io.setkeeper.engine.certificate.CertificateSource;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.ApiException;
+import io.setkeeper.manifests.model.OplogAnnotations;
 import io.setkeeper.manifests.template.KnownImages;
 import io.setkeeper.mongodb.connection.Credentials;
 import io.setkeeper.mongodb.survey.ServerSurvey;
@@ -20,7 +21,6 @@ import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.KubeContext;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +32,6 @@ import tools.jackson.databind.node.ObjectNode;
 /** Fits the request for a new set to the source that it joins. */
 public final class JoiningSet {
   private static final String SIDECAR_USER = "setkeeper";
-  private static final long GIBIBYTE = 1L << 30;
 
   private final JoinRequest request;
   private final JoinSource source;
@@ -40,6 +39,7 @@ public final class JoiningSet {
   private final JoinSource.Server server;
   private final ServerSurvey survey;
   private final ReplicaSetConfig config;
+  private final InheritedSettings inherited;
 
   private JoiningSet(JoinRequest request, JoinSource source, NewSet set) {
     this.request = request;
@@ -48,6 +48,7 @@ public final class JoiningSet {
     server = source.server().orElseThrow();
     survey = server.survey();
     config = survey.replication().orElseThrow().config();
+    inherited = new InheritedSettings(request, source, set);
   }
 
   /**
@@ -100,7 +101,8 @@ public final class JoiningSet {
     risks.forEach(it -> notes.add("You accepted a risk of the source: " + it.cause() + "."));
     notes.addAll(networkNotes(network, cluster));
     notes.addAll(securityNotes());
-    notes.addAll(differences());
+    notes.addAll(inherited.notes());
+    memoryNote().ifPresent(notes::add);
     source
         .workload()
         .flatMap(SetkeeperSource::of)
@@ -120,6 +122,7 @@ public final class JoiningSet {
             network.peers(request.networks()),
             network.sourcePolicies(),
             declarations(),
+            inherited.notes(),
             notes);
     return new NewSet(
         set.name(),
@@ -128,13 +131,13 @@ public final class JoiningSet {
         set.user(),
         certificates(),
         set.pullSecrets(),
-        set.options(),
+        set.options().withOplog(OplogAnnotations.of(inherited.oplog())),
         set.sharding(),
         Optional.of(join));
   }
 
   private Map<String, String> annotations() {
-    Map<String, String> annotations = new HashMap<>();
+    Map<String, String> annotations = new HashMap<>(inherited.memberAnnotations());
     annotations.put(
         Annotations.JOIN_SEEDS,
         config.members().stream()
@@ -163,17 +166,13 @@ public final class JoiningSet {
 
   private NewSet.Members members() {
     NewSet.Members asked = set.members();
-    Quantity twice =
-        Quantity.parse(Math.max(1, Math.ceilDiv(2 * survey.dataBytes(), GIBIBYTE)) + "Gi")
-            .orElseThrow();
-    Quantity present =
-        source.workload().flatMap(SourceWorkload::volumeSize).orElse(asked.storage());
+
     return new NewSet.Members(
         asked.replicas(),
         request.hasImage()
             ? asked.image()
             : KnownImages.OFFICIAL + ":" + survey.version().replaceFirst("[^\\d.].*", ""),
-        request.hasStorage() ? asked.storage() : Collections.max(List.of(present, twice)),
+        inherited.storage(),
         asked.cpu(),
         asked.memory(),
         asked.platform());
@@ -281,29 +280,16 @@ public final class JoiningSet {
     return notes;
   }
 
-  /** What the source has, and the new members don't inherit. */
-  private List<String> differences() {
-    List<String> notes = new ArrayList<>();
-    if (!survey.options().tuning().isEmpty()) {
-      notes.add(
-          "These settings of the source's mongod were not copied: %s."
-              .formatted(String.join(", ", survey.options().tuning())));
-    }
-    if (config.members().stream().anyMatch(it -> !it.tags().isEmpty() || it.delaySecs() > 0)) {
-      notes.add(
-          "The members' tags and delays were not copied. If you rely on them, set setkeeper.io/member-N: docs/reference/sidecar.md#annotations");
-    }
-    source
+  private Optional<String> memoryNote() {
+    return source
         .workload()
         .flatMap(
             it -> Quantity.parse(Json.text(it.container().tree(), "resources", "limits", "memory")))
         .filter(it -> it.compareTo(set.members().memory()) > 0)
-        .ifPresent(
+        .map(
             it ->
-                notes.add(
-                    "The source's mongod has %s of memory, and the new ones only %s: see --memory."
-                        .formatted(it, set.members().memory())));
-    return notes;
+                "The source's mongod has %s of memory, and the new ones only %s: see --memory."
+                    .formatted(it, set.members().memory()));
   }
 
   /** One error that lists all obstacles. */

@@ -128,8 +128,7 @@ record SetkeeperSource(SourceWorkload workload) {
     }
     List<String> settings =
         annotations().keySet().stream()
-            .filter(
-                it -> it.startsWith(Annotations.MEMBER) || it.equals(Annotations.ELECTION_TIMEOUT))
+            .filter(Set.of(Annotations.ELECTION_TIMEOUT, Annotations.STALL_TIMEOUT)::contains)
             .sorted()
             .toList();
     if (!settings.isEmpty()) {

@@ -104,6 +104,45 @@ class JoiningSetTest {
   }
 
   @Test
+  void theOplogKeepsItsSizeAndRetentionOnVolumesWithRoomForIt() {
+    source.oplog =
+        Optional.of(
+            new OplogWindow(Duration.ofDays(9), 20L << 30, 20L << 30, Duration.ofMinutes(90)));
+
+    assertThat(object("StatefulSet shop").toString())
+        .contains("20Gi", "42Gi", "--oplogMinRetentionHours=2");
+    assertThat(chartFiles().manifests().getLast().text())
+        .containsPattern("size: .?20Gi")
+        .containsPattern("minRetention: .?2h");
+  }
+
+  @Test
+  void anOplogThatExceedsTheVolumeIsReducedAndNamed() {
+    source.oplog = Optional.of(new OplogWindow(Duration.ofDays(9), 1, 50L << 30, Duration.ZERO));
+
+    assertThat(Meta.annotation(object("StatefulSet shop"), Annotations.OPLOG_SIZE))
+        .isEqualTo("3584Mi");
+    assertThat(source.join().join().orElseThrow().inheritanceNotes())
+        .anyMatch(it -> it.contains("larger oplog, of 50 GiB"));
+  }
+
+  @Test
+  void tagsAreCopiedExceptForLocationsWhichAreNamed() {
+    source.members.set(
+        0,
+        source
+            .members
+            .getFirst()
+            .withTags(Map.of("use", "${reports}", "dc", "east", "setkeeper", "priority")));
+
+    assertThat(Meta.annotation(object("StatefulSet shop"), Annotations.MEMBER + 0))
+        .isEqualTo("{\"tags\":{\"use\":\"${reports}\"}}");
+    assertThat(chartFiles().manifests().getLast().text()).contains(Annotations.MEMBER + 0);
+    assertThat(source.join().join().orElseThrow().inheritanceNotes())
+        .anyMatch(it -> it.contains("not copied") && it.contains("dc=east"));
+  }
+
+  @Test
   void aSourceWithoutAuthenticationGetsMembersWithoutSecrets() {
     source.options = "";
 

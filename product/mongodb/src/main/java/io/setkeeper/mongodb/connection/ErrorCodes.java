@@ -61,7 +61,7 @@ public final class ErrorCodes {
       case 26, 43, 175, 237, 276, 11601 ->
           "the operation was killed, or its collection or index was dropped; try again";
       case 136 ->
-          "the oplog was overwritten before it was read; enlarge it with replSetResizeOplog";
+          "the oplog was overwritten before it was read; enlarge it with the annotation oplog.setkeeper.io/size";
       case 146, 292 ->
           "the operation needs more memory than mongod allows; raise the limit that its log names";
       case 14031 -> "its volume has too little free space; expand the volume";

@@ -2,7 +2,9 @@ package io.setkeeper.operations.migrate;
 
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Member;
+import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Pod;
+import io.setkeeper.core.vitals.OplogWindow;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.SetClient;
 import io.setkeeper.manifests.template.Container;
@@ -16,6 +18,8 @@ import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -31,6 +35,9 @@ interface MigrateClient extends AutoCloseable {
    * @throws IOException with the reason, if they are unknown
    */
   List<ConnectedClient> clients(ObservedSet seen, Member member) throws IOException;
+
+  /** The shortest oplog window of the new members; empty if none reports one. */
+  Optional<Duration> oplogWindow(ObservedSet seen);
 
   @Override
   default void close() {}
@@ -71,6 +78,15 @@ interface MigrateClient extends AutoCloseable {
               e);
         }
       }
+    }
+
+    @Override
+    public Optional<Duration> oplogWindow(ObservedSet seen) {
+      return seen.snapshot().pods().stream()
+          .filter(it -> seen.snapshot().mongod(it.name()) instanceof Mongod.InSet)
+          .flatMap(it -> client.send(it, (mongods, at) -> mongods.vitals(at).oplog()).stream())
+          .map(OplogWindow::span)
+          .min(Comparator.naturalOrder());
     }
 
     private static String post(HostPort sidecar, String body) throws IOException {

@@ -169,6 +169,13 @@ public final class MigrateProcedure implements SetProcedure {
     if (movesForward(set) && RestoreTestCheck.of(set).isEmpty()) {
       notes.add(MigrateReason.NO_BACKUPS.with());
     }
+    if (movesForward(set)) {
+      client.oplogWindow(set).ifPresent(it -> notes.add(MigrateReason.RESUME_TOKENS.with(it)));
+      List<String> tags = MigrationMembers.of(set.snapshot()).missingTags();
+      if (!tags.isEmpty()) {
+        notes.add(MigrateReason.TAGS_MISSING.with(tags));
+      }
+    }
     return notes;
   }
 

@@ -14,6 +14,8 @@ public enum MigrateReason implements StepReason.Code {
   CLEAN_UP(""),
   STEP("step"),
   ONE_ELECTION(""),
+  RESUME_TOKENS("window"),
+  TAGS_MISSING("tags"),
   WHEN_STEPS_BEGIN(""),
   WAITS("why"),
   SIDECAR("pod decision reason"),

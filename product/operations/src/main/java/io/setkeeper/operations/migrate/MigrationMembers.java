@@ -1,13 +1,17 @@
 package io.setkeeper.operations.migrate;
 
 import io.setkeeper.core.join.JoinProgress;
+import io.setkeeper.core.join.SourceTags;
 import io.setkeeper.core.quorum.MemberNames;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.PeerView;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.Snapshot;
+import io.setkeeper.core.state.StatefulSetView;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -53,6 +57,21 @@ record MigrationMembers(
   /** Those of them that drivers discover. */
   List<Member> visible(List<Member> members) {
     return running(members).stream().filter(it -> !it.hidden() && it.delaySecs() == 0).toList();
+  }
+
+  /** The source's tags that the new members lack, even with their annotations and zones. */
+  List<String> missingTags() {
+    return SourceTags.missing(source, own.stream().map(this::plannedTags).toList());
+  }
+
+  private Map<String, String> plannedTags(Member member) {
+    Map<String, String> tags = new HashMap<>(member.tags());
+    snapshot.pod(member.host()).flatMap(Pod::zone).ifPresent(it -> tags.put("zone", it));
+    if (snapshot.statefulSet() instanceof StatefulSetView.Known set) {
+      MemberNames.ordinal(snapshot, set, member.host())
+          .ifPresent(it -> tags.putAll(set.annotations().member(it).tags()));
+    }
+    return tags;
   }
 
   List<String> names(List<Member> members) {

@@ -26,6 +26,7 @@ import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.status.SetStatus;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,6 +49,7 @@ final class JoinedSet implements MigrateClient {
   final List<ConnectedClient> newClients = new ArrayList<>();
   final ObjectNode pod = Meta.create("v1", "Pod", "shop", "db-0");
   boolean listsClients = true;
+  Map<String, String> oldTags = Map.of();
 
   private final Kube kube;
   private Phase phase = Phase.FOLLOW;
@@ -114,7 +116,7 @@ final class JoinedSet implements MigrateClient {
     int votes = phase.takesOver() ? 1 : 0;
     List<Member> members =
         List.of(
-            Member.voter(0, OLD).with(1 - votes, 1 - votes),
+            Member.voter(0, OLD).with(1 - votes, 1 - votes).withTags(oldTags),
             new Member(1, NEW, votes, votes, phase == Phase.FOLLOW, 0, false, false, Map.of()));
     List<PeerView> peers =
         members.stream()
@@ -139,5 +141,10 @@ final class JoinedSet implements MigrateClient {
       throw new IOException("timeout");
     }
     return member.host().equals(OLD) ? oldClients : newClients;
+  }
+
+  @Override
+  public Optional<Duration> oplogWindow(ObservedSet seen) {
+    return Optional.of(Duration.ofHours(2));
   }
 }

@@ -123,6 +123,15 @@ class MigrateProcedureTest {
   }
 
   @Test
+  void missingTagsAndTheAgeOfResumeTokensAreNamedBeforeEachStepForward() {
+    set.oldTags = Map.of("use", "reports", "podName", "old-0");
+
+    assertThat(run(Goal.NEW_MEMBERS))
+        .containsSubsequence("RESUME_TOKENS", "TAGS_MISSING{tags=[{use=reports}]}", "ANNOUNCE");
+    assertThat(run(Goal.FINISH)).containsSubsequence("TAGS_MISSING", "REMOVE_SOURCE");
+  }
+
+  @Test
   void aCommandStopsWhenAnotherOneGoesBack() {
     set.oldClients.add(REPORTS);
     try (Operation first = operation(Goal.NEW_MEMBERS, false)) {

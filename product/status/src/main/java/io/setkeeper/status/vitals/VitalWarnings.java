@@ -1,15 +1,21 @@
 package io.setkeeper.status.vitals;
 
+import io.setkeeper.core.decision.KubectlCommands;
 import io.setkeeper.core.diagnostic.Diagnostic;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.state.SizeText;
 import io.setkeeper.core.vitals.DiskUse;
 import io.setkeeper.core.vitals.MaintenanceDeadline;
+import io.setkeeper.core.vitals.OplogSpec;
 import io.setkeeper.core.vitals.OplogWindow;
+import io.setkeeper.manifests.CheckCode;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.MaintenanceAnnotations;
+import io.setkeeper.manifests.model.OplogAnnotations;
 import io.setkeeper.manifests.model.StatefulSetObject;
+import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.status.problem.RemedyCommands;
 import io.setkeeper.status.problem.StatusCode;
 import io.setkeeper.system.DurationText;
@@ -37,8 +43,8 @@ record VitalWarnings(JsonNode statefulSet, List<MemberVitals> members, RemedyCom
   /** A sandbox has no CronJob, and an initial sync costs little there. */
   List<Diagnostic> all(Instant now) {
     return (commands.runtime().isLocal()
-            ? Stream.of(disk())
-            : Stream.of(disk(), oplog(), maintenance(now)))
+            ? Stream.of(disk(), oplogSettings())
+            : Stream.of(disk(), oplogSettings().or(this::oplog), maintenance(now)))
         .flatMap(Optional::stream)
         .toList();
   }
@@ -107,7 +113,7 @@ record VitalWarnings(JsonNode statefulSet, List<MemberVitals> members, RemedyCom
         .map(it -> oplogWarning(it.pod(), it.oplog().orElseThrow()));
   }
 
-  /** Proposes a size for one day, but at most half of the free space. */
+  /** Proposes a size for one day, but at most half of the free space and of the disk. */
   private Diagnostic oplogWarning(String pod, OplogWindow oplog) {
     long room =
         members.stream()
@@ -115,13 +121,72 @@ record VitalWarnings(JsonNode statefulSet, List<MemberVitals> members, RemedyCom
             .mapToLong(it -> it.freeBytes() / 2)
             .min()
             .orElse(oplog.maxBytes());
-    long bytes = Math.min(oplog.bytesFor(Duration.ofDays(1)), oplog.maxBytes() + room);
+    long halfDisk =
+        members.stream()
+            .flatMap(it -> it.disk().stream())
+            .mapToLong(it -> it.totalBytes() / 2)
+            .min()
+            .orElse(Long.MAX_VALUE);
+    long most = Math.min(oplog.maxBytes() + room, halfDisk) / GIB;
+    long gibibytes = Math.min(Math.ceilDiv(oplog.bytesFor(Duration.ofDays(1)), GIB), most);
     return StatusCode.OPLOG_SHORT.warning(
         "pod/" + pod,
         "the oplog of %s covers only %s, so a member that is unavailable for longer needs an initial sync"
             .formatted(pod, MemberVitals.text(oplog.span())),
-        "Unless a bulk load caused this, run db.adminCommand({replSetResizeOplog: 1, size: %d}) on each member: docs/operate/storage.md#enlarge-the-oplog"
-            .formatted(Math.max(GIB, bytes) / MIB));
+        gibibytes * GIB > oplog.maxBytes()
+            ? "Unless a bulk load caused this, enlarge it, also in your manifests (docs/operate/storage.md#enlarge-the-oplog): "
+                + KubectlCommands.annotate(
+                    commands.namespace(),
+                    Json.name(statefulSet),
+                    Annotations.OPLOG_SIZE,
+                    gibibytes + "Gi")
+                + commands.runtime().kubectlOptions()
+            : "The volumes have no room for a larger oplog. Unless a bulk load caused this, expand them first: docs/operate/storage.md#expand-the-volumes");
+  }
+
+  private Optional<Diagnostic> oplogSettings() {
+    OplogAnnotations declared = OplogAnnotations.of(statefulSet);
+    return declared.errors().stream()
+        .findFirst()
+        .map(it -> CheckCode.OPLOG_SETTINGS.warning(it, "Correct or remove it"))
+        .or(
+            () ->
+                members.stream()
+                    .flatMap(
+                        it ->
+                            it
+                                .oplog()
+                                .flatMap(oplog -> notApplied(declared.spec(), it, oplog))
+                                .stream())
+                    .findFirst())
+        .or(
+            () ->
+                PodTemplate.of(statefulSet)
+                    .member()
+                    .flatMap(declared::missingOption)
+                    .map(
+                        it ->
+                            CheckCode.OPLOG_SETTINGS.warning(
+                                "mongod lacks %s, so it does not start with the declared retention"
+                                    .formatted(it),
+                                "Run setkeeper modernize on your manifests and apply them, or set the chart's oplog.minRetention")));
+  }
+
+  private Optional<Diagnostic> notApplied(OplogSpec spec, MemberVitals member, OplogWindow oplog) {
+    OplogSpec missing = spec.missingIn(oplog);
+    if (missing.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        CheckCode.OPLOG_SETTINGS.warning(
+            "pod/" + member.pod(),
+            "the oplog of %s does not have %s yet".formatted(member.pod(), missing.text()),
+            member.disk().filter(it -> !spec.fits(oplog, it)).isPresent()
+                ? "Its disk has too little free space. Expand the volumes, or lower "
+                    + Annotations.OPLOG_SIZE
+                : "If this lasts, check that the set is not paused and its sidecars are up to date, and read the pod's Events: kubectl describe pod/%s -n %s%s"
+                    .formatted(
+                        member.pod(), commands.namespace(), commands.runtime().kubectlOptions())));
   }
 
   /**

@@ -2,6 +2,7 @@ package io.setkeeper.status.vitals;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.vitals.DiskUse;
 import io.setkeeper.core.vitals.OplogWindow;
 import io.setkeeper.manifests.json.Json;
@@ -92,8 +93,23 @@ class VitalWarningsTest {
     oplog = Optional.of(new OplogWindow(Duration.ofHours(4), GIB, GIB, Duration.ofDays(1)));
     assertThat(text(10, 100)).isEmpty();
     oplog = Optional.of(new OplogWindow(Duration.ofHours(4), GIB, GIB, Duration.ZERO));
-    assertThat(text(10, 100)).contains("covers only 4h", "size: 6144");
-    assertThat(text(98, 100)).contains("size: 2048");
+    assertThat(text(10, 100))
+        .contains("covers only 4h", "statefulset/db oplog.setkeeper.io/size=6Gi");
+    assertThat(text(98, 100)).contains("size=2Gi");
+    assertThat(text(99, 100)).contains("no room for a larger oplog");
+  }
+
+  @Test
+  void aDeclaredOplogSizeIsReportedUntilEveryMemberHasIt() {
+    oplog = Optional.of(new OplogWindow(Duration.ofDays(1), GIB, GIB, Duration.ZERO));
+    ObjectNode annotations = Json.with(statefulSet, "metadata", "annotations");
+    annotations.put(Annotations.OPLOG_SIZE, "40Gi");
+    assertThat(text(10, 100)).contains("does not have a size of 40 GiB", "not paused");
+    assertThat(text(70, 100)).contains("too little free space");
+    annotations.put(Annotations.OPLOG_SIZE, "40GB");
+    assertThat(text(10, 100)).contains("is not a size");
+    annotations.put(Annotations.OPLOG_SIZE, "1Gi");
+    assertThat(text(10, 100)).isEmpty();
   }
 
   @Test

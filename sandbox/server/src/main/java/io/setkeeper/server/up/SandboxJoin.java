@@ -33,6 +33,7 @@ import io.setkeeper.server.mongod.MongodProgram;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -49,7 +50,8 @@ public final class SandboxJoin {
    *
    * @throws CommandException with all obstacles
    */
-  public static List<SourceFile> files(JoinRequest request, Dist dist, Optional<String> database) {
+  public static List<SourceFile> files(
+      JoinRequest request, Dist dist, Optional<String> database, Consumer<String> notes) {
     if (!(request.address() instanceof JoinAddress.Uri uri)
         || !uri.hosts().stream().allMatch(HostPort::isLoopback)) {
       throw notLocal(request.address() + " is not a loopback address");
@@ -74,6 +76,7 @@ public final class SandboxJoin {
     if (!JoinSettings.isLocal(set.join().orElseThrow().annotations())) {
       throw notLocal("The members of %s have no loopback addresses".formatted(uri));
     }
+    set.join().orElseThrow().inheritanceNotes().forEach(notes);
     SetFiles files = SetFiles.of(set, Instant.now());
     return Stream.concat(
             files.manifests().stream(),
