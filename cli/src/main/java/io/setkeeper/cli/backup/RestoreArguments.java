@@ -45,11 +45,7 @@ record RestoreArguments(
       throws InterruptedException {
     try (Operation operation = new Operation(() -> procedure)) {
       OperationRunner runner = new OperationRunner(wording, pollInterval, limit, streams::println);
-      if (options.isDryRun()) {
-        runner.printPlan(operation, () -> {});
-      } else {
-        runner.runOrAbort(operation);
-      }
+      runner.restore(operation, options.isDryRun());
     }
   }
 }

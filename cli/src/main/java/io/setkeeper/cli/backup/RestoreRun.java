@@ -104,11 +104,7 @@ record RestoreRun(
     Operation operation = new Operation(() -> restore);
     boolean hasData = false;
     try (operation) {
-      if (isDryRun) {
-        runner.printPlan(operation, () -> {});
-        return ExitCode.OK;
-      }
-      runner.runOrAbort(operation);
+      runner.restore(operation, isDryRun); if (isDryRun) { return ExitCode.OK; }
       hasData = true;
       restore.hints().forEach(out::println);
       return use.of(restore.result(wording.runtime(), access.get()), () -> runner.abort(operation));

@@ -41,11 +41,10 @@ public record UnfinishedRestore(
 
   /** Reads the restores of which a deployment is the original or the result. */
   public static List<UnfinishedRestore> of(MongoDeployment deployment) {
-    String source = RestoreState.sourceOf(deployment);
+    
     RuntimeTarget runtime = deployment.runtime();
     return new RestoreStore(deployment.kube())
-        .in(deployment.namespace()).stream()
-            .filter(it -> it.source().equals(source))
+        .of(deployment).stream()
             .map(
                 it ->
                     new UnfinishedRestore(

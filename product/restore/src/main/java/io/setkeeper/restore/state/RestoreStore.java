@@ -1,5 +1,6 @@
 package io.setkeeper.restore.state;
 
+import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.core.keys.Labels;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
@@ -41,7 +42,13 @@ public record RestoreStore(Kube kube) {
     return in("");
   }
 
-  /** The current state of a restore; empty if it is finished or aborted. */
+  /** The unfinished restores of which a deployment is the original or the result. */
+public List<RestoreState> of(MongoDeployment deployment) {
+String source = RestoreState.sourceOf(deployment);
+return in(deployment.namespace()).stream().filter(it -> it.source().equals(source)).toList();
+}
+
+/** The current state of a restore; empty if it is finished or aborted. */
   public Optional<RestoreState> reread(RestoreState state) {
     return kube.find(state.ref())
         .flatMap(RestoreState::of)
