@@ -25,6 +25,7 @@ import io.setkeeper.manifests.pod.PodEditor;
 import io.setkeeper.mongodb.connection.DirectClient;
 import io.setkeeper.operations.inventory.OperationInventory;
 import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.remote.cluster.UnfinishedMigration;
 import io.setkeeper.restore.DeploymentInventory;
 import io.setkeeper.restore.UnfinishedRestore;
 import io.setkeeper.system.Poll;
@@ -76,6 +77,37 @@ class ModuleRulesTest {
           // The claims of a JWT
           "claims?|getStringClaim",
           ".*/glusterfs/.*(Token|VolumeServiceClientTest).*");
+
+  /** The classes that may search for a phrase which Setkeeper itself writes. */
+  private static final Set<String> MESSAGE_READERS =
+      Set.of(
+          // The messages of older images
+          "LegacyRestoreLog",
+          // Texts that released images store or send, and that therefore can't change
+          "BackupFaults",
+          "CollectionRestoreProcedure",
+          "ContainerProblems",
+          "OperationMarks",
+          "Reason",
+          "RestoreLogs",
+          "RestoreWatch",
+          "Staging",
+          "StartedRecovery",
+          "Verification",
+          "VolumeServiceClient",
+          // The name of a command in a remedy
+          "Checks",
+          // The texts of other programs, whose words also occur in our messages
+          "CommandFailure",
+          "DirectRepositoryReader",
+          "Failures",
+          "MountProbe",
+          "PvcProblems",
+          "RecoveryLog",
+          "Restic",
+          "ResticErrors",
+          "RestoringPod",
+          "VolumeCreation");
 
   /** The allowed dependencies of each module: modules by name, libraries by package. */
   private static final Map<String, List<String>> ALLOWED =
@@ -529,6 +561,9 @@ class ModuleRulesTest {
     assertThat(callers(DeploymentInventory.class, "read"))
         .contains("StatusCommand", "DetailReader");
     assertThat(callers(UnfinishedRestore.class, "of")).containsOnly("DeploymentInventory");
+    // The module of ClientUri is below the inventory, and it needs only the source's address.
+    assertThat(callers(UnfinishedMigration.class, "read"))
+        .containsOnly("MigrationProgress", "ClientUri");
     assertThat(callers(OperationInventory.class, "blocking")).contains("MaintainedSet");
     assertThat(callers(OperationMarks.class, "alerting")).contains("StateMapper");
     assertThat(callers(OperationProgress.class, "of"))
@@ -576,6 +611,26 @@ class ModuleRulesTest {
                 .filter(field -> field.getName().matches(".*[rR]emed(y|ies)"))
                 .map(field -> field.getOwner().getName()))
         .containsExactly(Diagnostic.class.getName());
+  }
+
+  @Test
+  void onlyReadersOfReleasedFormatsSearchForOurOwnMessages() throws IOException {
+    Map<String, String> sources = new TreeMap<>();
+    for (Path file : sources()) {
+      if (file.toString().matches("\\.\\./(cli|product/\\w+)/src/main/.*")) {
+        sources.merge(
+            file.getFileName().toString().replace(".java", ""),
+            Files.readString(file),
+            String::concat);
+      }
+    }
+    Map<String, Set<String>> searches = MessageSearches.in(sources);
+
+    assertThat(searches).containsKey("LegacyRestoreLog");
+    assertThat(searches.entrySet())
+        .filteredOn(it -> !MESSAGE_READERS.contains(it.getKey()))
+        .as("Pass a value, such as a DiagnosticCode, instead of searching a message")
+        .isEmpty();
   }
 
   @Test

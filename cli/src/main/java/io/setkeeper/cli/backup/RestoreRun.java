@@ -104,7 +104,10 @@ record RestoreRun(
     Operation operation = new Operation(() -> restore);
     boolean hasData = false;
     try (operation) {
-      runner.restore(operation, isDryRun); if (isDryRun) { return ExitCode.OK; }
+      runner.restore(operation, isDryRun);
+      if (isDryRun) {
+        return ExitCode.OK;
+      }
       hasData = true;
       restore.hints().forEach(out::println);
       return use.of(restore.result(wording.runtime(), access.get()), () -> runner.abort(operation));

@@ -109,10 +109,15 @@ public record OperationRunner(
   }
 
   /**
-   * Starts or resumes a restore of any mode, or prints its plan. Ctrl-C aborts it, and so does a failure of the restore itself. It continues in
-   * the cluster after a hang-up, a timeout, or a failure to reach the API server.
+   * Starts or resumes a restore of any mode, or prints its plan. Ctrl-C aborts it, and so does a
+   * failure of the restore itself. It continues in the cluster after a hang-up, a timeout, or a
+   * failure to reach the API server.
    */
-  public void restore(Operation operation, boolean isDryRun) throws InterruptedException { if (isDryRun) { printPlan(operation, () -> {}); return; }
+  public void restore(Operation operation, boolean isDryRun) throws InterruptedException {
+    if (isDryRun) {
+      printPlan(operation, () -> {});
+      return;
+    }
     try (ShutdownSignal.Action _ = ShutdownSignal.unlessHangUp("abort", () -> abort(operation))) {
       runSteps(
           operation,

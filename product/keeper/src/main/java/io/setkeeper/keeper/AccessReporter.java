@@ -2,10 +2,10 @@ package io.setkeeper.keeper;
 
 import io.setkeeper.core.loop.Reconciliation;
 import io.setkeeper.core.sharding.Catalog;
+import io.setkeeper.core.state.AccessFailure;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.keeper.loop.ControlLoop;
 import io.setkeeper.keeper.sharding.ClusterPass;
-import io.setkeeper.mongodb.connection.AccessFailure;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -58,9 +58,8 @@ final class AccessReporter implements ControlLoop.Listener, ClusterPass.Listener
         .mongods()
         .forEach(
             (pod, answer) -> {
-              if (answer instanceof Mongod.Unknown(String why, boolean _)) {
-                AccessFailure.kindOf(why)
-                    .ifPresent(kind -> failures.put(new Failure(pod, kind), why));
+              if (answer instanceof Mongod.Unknown(String why, _, AccessFailure access)) {
+                access.kind().ifPresent(kind -> failures.put(new Failure(pod, kind), why));
               }
             });
     // AuthFailureReporter reports this one.
@@ -70,11 +69,13 @@ final class AccessReporter implements ControlLoop.Listener, ClusterPass.Listener
 
   @Override
   public void taken(ClusterPass pass) {
-    String why = pass.snapshot().catalog() instanceof Catalog.Unknown(String text) ? text : "";
     see(
-        AccessFailure.kindOf(why)
-            .map(kind -> Map.of(new Failure("the routers", kind), why))
-            .orElse(Map.of()));
+        pass.snapshot().catalog() instanceof Catalog.Unknown(String why, AccessFailure access)
+            ? access
+                .kind()
+                .map(kind -> Map.of(new Failure("the routers", kind), why))
+                .orElse(Map.of())
+            : Map.of());
   }
 
   private void see(Map<Failure, String> failures) {

@@ -205,7 +205,7 @@ final class ActiveTlsWriter {
     if (outcome instanceof Outcome.Done) {
       announce(secret, write);
     }
-    return outcome instanceof Outcome.Refused(String why) ? Optional.of(why) : Optional.empty();
+    return outcome instanceof Outcome.Refused(String why, _) ? Optional.of(why) : Optional.empty();
   }
 
   private void announce(ActiveTlsSecret secret, CaTransition.Write write) {

@@ -1,6 +1,8 @@
 package io.setkeeper.keeper;
 
 import io.setkeeper.core.loop.Reconciliation;
+import io.setkeeper.core.state.AccessFailure;
+import io.setkeeper.core.state.Mongod;
 import io.setkeeper.keeper.loop.ControlLoop;
 import java.time.Instant;
 import java.util.Optional;
@@ -13,35 +15,36 @@ import org.slf4j.LoggerFactory;
 final class AuthFailureReporter implements ControlLoop.Listener {
   private static final Logger log = LoggerFactory.getLogger(AuthFailureReporter.class);
 
-  private final Supplier<Optional<String>> refusal;
+  private final Supplier<Optional<Mongod.Unknown>> refusal;
   private final Consumer<String> writeEvent;
-  private Optional<String> reported = Optional.empty();
+  private Optional<Mongod.Unknown> reported = Optional.empty();
 
   /**
    * @param refusal why the mongod refuses the credentials; empty if it accepts them
    * @param writeEvent writes an Event; it does not block
    */
-  AuthFailureReporter(Supplier<Optional<String>> refusal, Consumer<String> writeEvent) {
+  AuthFailureReporter(Supplier<Optional<Mongod.Unknown>> refusal, Consumer<String> writeEvent) {
     this.refusal = refusal;
     this.writeEvent = writeEvent;
   }
 
   @Override
   public void taken(Reconciliation step, Instant begun) {
-    Optional<String> why = refusal.get();
+    Optional<Mongod.Unknown> why = refusal.get();
     if (!why.equals(reported)) {
       reported = why;
       why.ifPresent(this::report);
     }
   }
 
-  private void report(String why) {
+  private void report(Mongod.Unknown failure) {
     String restart =
-        why.contains("MONGODB_PASSWORD")
+        failure.access() == AccessFailure.WRONG_CREDENTIALS
             ? ". It reads these variables when it starts: after you have corrected the Secret, delete the pod"
             : "";
     String text =
-        "The sidecar can't authenticate to this pod's mongod: %s%s".formatted(why, restart);
+        "The sidecar can't authenticate to this pod's mongod: %s%s"
+            .formatted(failure.why(), restart);
     log.warn("{}", text);
     writeEvent.accept(text);
   }

@@ -76,7 +76,7 @@ final class CertificateEvents {
           case Outcome.Done done ->
               "its own file has not changed: Kubernetes never updates a mount with subPath";
           case Outcome.Stale(String refusal) -> refusal;
-          case Outcome.Refused(String refusal) -> refusal;
+          case Outcome.Refused(String refusal, _) -> refusal;
           case Outcome.Unknown(String silence) -> silence;
         };
     report(

@@ -52,7 +52,7 @@ final class ClusterReporter implements ClusterPass.Listener {
       }
     }
     if (pass.snapshot().known().isPresent()
-        && publish.apply(pass.snapshot()) instanceof Outcome.Refused(String why)
+        && publish.apply(pass.snapshot()) instanceof Outcome.Refused(String why, _)
         && !why.equals(lastRefusal)) {
       lastRefusal = why;
       log.warn("Can't report the state of the shards: {}", why);
@@ -76,7 +76,7 @@ final class ClusterReporter implements ClusterPass.Listener {
         log.info("cluster: {}", reason);
         record(Mark.Kind.ACTION, reason);
       }
-      case Outcome.Refused(String why) -> routerNotRestarted(reason, why);
+      case Outcome.Refused(String why, _) -> routerNotRestarted(reason, why);
       case Outcome.Unknown(String why) -> routerNotRestarted(reason, why);
     }
   }

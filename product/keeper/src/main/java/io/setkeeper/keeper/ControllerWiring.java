@@ -5,6 +5,7 @@ import io.setkeeper.core.decision.Policy;
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.loop.Reconciliation;
 import io.setkeeper.core.state.HostPort;
+import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.SidecarMemory;
 import io.setkeeper.keeper.access.GuardedAccess;
 import io.setkeeper.keeper.access.MemberHostnames;
@@ -291,7 +292,7 @@ record ControllerWiring(
   private AuthFailureReporter authReporter(Mongods mongods, SidecarMetrics meters) {
     return new AuthFailureReporter(
         () -> {
-          Optional<String> refusal = mongods.authRefusal(settings.ownMongod());
+          Optional<Mongod.Unknown> refusal = mongods.authRefusal(settings.ownMongod());
           meters.authRefused(refusal.isPresent());
           return refusal;
         },

@@ -107,7 +107,7 @@ final class DecisionReporter implements ControlLoop.Listener {
     return switch (outcome) {
       case Outcome.Done done -> "done";
       case Outcome.Stale(String why) -> "retrying: " + why;
-      case Outcome.Refused(String why) -> "refused: " + why;
+      case Outcome.Refused(String why, _) -> "refused: " + why;
       case Outcome.Unknown(String why) -> "unknown, the action may have succeeded: " + why;
     };
   }

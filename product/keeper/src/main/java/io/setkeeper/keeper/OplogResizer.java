@@ -122,7 +122,7 @@ final class OplogResizer implements ControlLoop.Listener {
     }
     switch (commands.resize(change)) {
       case Outcome.Done _ -> log.info("Gave the oplog {}", change.text());
-      case Outcome.Refused(String why) ->
+      case Outcome.Refused(String why, _) ->
           warn("Can't give the oplog %s: %s".formatted(change.text(), why));
       case Outcome.Stale _, Outcome.Unknown _ -> {}
     }

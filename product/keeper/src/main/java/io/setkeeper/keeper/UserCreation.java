@@ -8,7 +8,6 @@ import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.keeper.loop.ControlLoop;
-import io.setkeeper.mongodb.connection.AccessFailure;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -82,14 +81,15 @@ final class UserCreation implements ControlLoop.Listener {
 
   private void report(Outcome outcome, String user) {
     boolean isRejected =
-        outcome instanceof Outcome.Refused(String why) && AccessFailure.kindOf(why).isPresent();
+        outcome instanceof Outcome.Refused it
+            && it.subject() == Outcome.Refused.Subject.CREDENTIALS;
     String text =
         switch (outcome) {
-          case Outcome.Refused(String why) when isRejected ->
+          case Outcome.Refused(String why, _) when isRejected ->
               "MongoDB rejects the sidecar's password: " + why;
           case Outcome.Done done -> "Created " + user;
           case Outcome.Stale(String why) -> "Waiting to create " + user + ": " + why;
-          case Outcome.Refused(String why) -> "Can't create " + user + ": " + why;
+          case Outcome.Refused(String why, _) -> "Can't create " + user + ": " + why;
           case Outcome.Unknown(String why) ->
               "No answer when creating " + user + ", it may exist now: " + why;
         };

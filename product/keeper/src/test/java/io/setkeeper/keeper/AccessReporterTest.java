@@ -2,6 +2,7 @@ package io.setkeeper.keeper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.state.AccessFailure;
 import io.setkeeper.core.state.Mongod;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -31,7 +32,9 @@ class AccessReporterTest {
 
   private void passes(String... failures) {
     for (String why : failures) {
-      reporter.taken(Sets.rests(Sets.snapshot(Sets.pods(), new Mongod.Unknown(why, false))), now);
+      var access = why.equals(HANDSHAKE) ? AccessFailure.WRONG_CERTIFICATE : AccessFailure.NONE;
+      reporter.taken(
+          Sets.rests(Sets.snapshot(Sets.pods(), new Mongod.Unknown(why, false, access))), now);
       now = now.plus(AccessReporter.GRACE);
     }
   }

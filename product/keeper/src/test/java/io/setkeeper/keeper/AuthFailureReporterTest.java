@@ -2,6 +2,7 @@ package io.setkeeper.keeper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.state.AccessFailure;
 import io.setkeeper.core.state.Mongod;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -10,8 +11,14 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class AuthFailureReporterTest {
+  private static final Mongod.Unknown REJECTED =
+      new Mongod.Unknown(
+          "it rejects the credentials: check MONGODB_PASSWORD",
+          false,
+          AccessFailure.WRONG_CREDENTIALS);
+
   private final List<String> events = new ArrayList<>();
-  private Optional<String> refusal = Optional.empty();
+  private Optional<Mongod.Unknown> refusal = Optional.empty();
   private final AuthFailureReporter reporter = new AuthFailureReporter(() -> refusal, events::add);
 
   private void pass() {
@@ -23,7 +30,7 @@ class AuthFailureReporterTest {
   @Test
   void refusedCredentialsAreOneEventUntilTheyAreAccepted() {
     pass();
-    refusal = Optional.of("it rejects the credentials: check MONGODB_PASSWORD");
+    refusal = Optional.of(REJECTED);
     pass();
     pass();
     assertThat(events)
@@ -33,7 +40,7 @@ class AuthFailureReporterTest {
 
     refusal = Optional.empty();
     pass();
-    refusal = Optional.of("it rejects the credentials: check MONGODB_PASSWORD");
+    refusal = Optional.of(REJECTED);
     pass();
     assertThat(events).hasSize(2);
   }

@@ -81,7 +81,10 @@ class UserCreationTest {
     pass(Sets.statefulSet(), locked());
     assertThat(events).isEmpty();
 
-    outcome = new Outcome.Refused("the set has users, so the key file is used instead");
+    outcome =
+        new Outcome.Refused(
+            "the set has users, so the key file is used instead",
+            Outcome.Refused.Subject.CREDENTIALS);
     pass(Sets.statefulSet(), locked());
     pass(Sets.statefulSet(), locked());
 

@@ -67,7 +67,7 @@ public final class StateWriter {
     return switch (record(record, record)) {
       case Outcome.Done done -> initiation.get();
       case Outcome.Stale stale -> stale;
-      case Outcome.Refused(String why) -> new Outcome.Refused(UNWRITTEN + why);
+      case Outcome.Refused(String why, _) -> new Outcome.Refused(UNWRITTEN + why);
       case Outcome.Unknown(String why) -> new Outcome.Refused(UNWRITTEN + why);
     };
   }

@@ -318,7 +318,7 @@ public final class Mongods implements AutoCloseable {
    * credentials are tried again after a pause that grows to a minute, and at once when the mongod
    * was restarted, its set has changed, or the key file has another content.
    */
-  public Optional<String> authRefusal(HostPort address) {
+  public Optional<Mongod.Unknown> authRefusal(HostPort address) {
     return open(address).flatMap(c -> c.authRefusal().stream()).findFirst();
   }
 

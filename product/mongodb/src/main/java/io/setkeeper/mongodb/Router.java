@@ -55,7 +55,7 @@ public final class Router {
     try {
       return new CatalogProbe(mongos).read(detail);
     } catch (MongoException e) {
-      return new Catalog.Unknown(Failures.words(e));
+      return new Catalog.Unknown(Failures.words(e), Failures.access(e));
     } catch (RuntimeException e) {
       return new Catalog.Unknown("its answer has an unknown format: " + e);
     }

@@ -38,8 +38,6 @@ public final class StoredUsers {
   /** BadValue, FailedToParse, and a password that can't be normalized. */
   private static final Set<Integer> BAD_CONTENT = Set.of(2, 9, 50692);
 
-  private static final String CORRECT = ". Correct Secret ";
-
   private final Commands mongod;
   private final PasswordCheck passwords;
   private final Map<Principal, BsonDocument> documents = new LinkedHashMap<>();
@@ -187,12 +185,12 @@ public final class StoredUsers {
                       .filter(former::containsKey)
                       .forEach(field -> command.put(field, former.get(field))));
     }
-    return send(wanted.principal(), command, CORRECT + wanted.secret());
+    return send(wanted.principal(), command, ". Correct Secret " + wanted.secret());
   }
 
   /** Whether mongod would refuse the same declaration again. */
   public static boolean isAboutContent(Outcome outcome) {
-    return outcome instanceof Outcome.Refused(String why) && why.contains(CORRECT);
+    return outcome instanceof Outcome.Refused it && it.subject() == Outcome.Refused.Subject.CONTENT;
   }
 
   /** Drops a principal, but no role that anybody has: that would change a person's users, too. */
@@ -231,11 +229,13 @@ public final class StoredUsers {
         return new Outcome.Refused(NO_RIGHT); // mongod's message quotes the command
       }
       Outcome outcome = Failures.outcome(e);
-      return outcome instanceof Outcome.Refused(String why) && Failures.answered(e)
+      boolean isBad = BAD_CONTENT.contains(e.getCode());
+      return outcome instanceof Outcome.Refused(String why, _) && Failures.answered(e)
           ? new Outcome.Refused(
-              "mongod answers "
-                  + why
-                  + (BAD_CONTENT.contains(e.getCode()) ? remedy : ". The sidecar tries again"))
+              "mongod answers " + why + (isBad ? remedy : ". The sidecar tries again"),
+              isBad && !remedy.isEmpty()
+                  ? Outcome.Refused.Subject.CONTENT
+                  : Outcome.Refused.Subject.OTHER)
           : outcome;
     }
   }

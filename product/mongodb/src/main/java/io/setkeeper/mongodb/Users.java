@@ -4,7 +4,6 @@ import com.mongodb.MongoException;
 import com.mongodb.client.MongoClient;
 import com.mongodb.event.ServerListener;
 import io.setkeeper.core.decision.Outcome;
-import io.setkeeper.mongodb.connection.AccessFailure;
 import io.setkeeper.mongodb.connection.ClientFactory;
 import io.setkeeper.mongodb.connection.Commands;
 import io.setkeeper.mongodb.connection.Credentials;
@@ -50,9 +49,10 @@ final class Users {
       }
       if (mongod.isPeer() && hasUsers(mongod)) {
         return new Outcome.Refused(
-            "the set has users, but does not accept %s, so %s: check"
-                    .formatted(credentials, AccessFailure.KEY_INSTEAD)
-                + " MONGODB_USERNAME, MONGODB_PASSWORD and the user's database, MONGODB_DATABASE");
+            "the set has users, but does not accept %s, so the key file is used instead: check"
+                    .formatted(credentials)
+                + " MONGODB_USERNAME, MONGODB_PASSWORD and the user's database, MONGODB_DATABASE",
+            Outcome.Refused.Subject.CREDENTIALS);
       }
     } catch (MongoException e) {
       return new Outcome.Stale(Failures.words(e));
@@ -79,8 +79,9 @@ final class Users {
         e ->
             e.getCode() == ErrorCodes.USER_ALREADY_EXISTS
                 ? new Outcome.Refused(
-                    "the source already has %s with another password, so %s: put that password or another username into the sidecar's Secret, and delete the pods"
-                        .formatted(credentials, AccessFailure.KEY_INSTEAD))
+                    "the source already has %s with another password, so the key file is used instead: put that password or another username into the sidecar's Secret, and delete the pods"
+                        .formatted(credentials),
+                    Outcome.Refused.Subject.CREDENTIALS)
                 : Failures.outcome(e));
   }
 

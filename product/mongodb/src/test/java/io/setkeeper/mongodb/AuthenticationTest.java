@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.setkeeper.core.decision.Outcome;
+import io.setkeeper.core.state.AccessFailure;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.Mongod;
@@ -83,7 +84,8 @@ class AuthenticationTest {
                   "it rejects the credentials (18 AuthenticationFailed: Authentication"
                       + " failed.): check MONGODB_USERNAME, MONGODB_PASSWORD and the user's"
                       + " database, MONGODB_DATABASE",
-                  false));
+                  false,
+                  AccessFailure.WRONG_CREDENTIALS));
     }
   }
 
@@ -129,7 +131,8 @@ class AuthenticationTest {
               new Mongod.Unknown(
                   "it requires authentication (13 Unauthorized: command replSetGetStatus requires"
                       + " authentication): set MONGODB_USERNAME and MONGODB_PASSWORD",
-                  false));
+                  false,
+                  AccessFailure.NO_CREDENTIALS));
       assertThat(mongods.lacksCredentials()).isTrue();
     }
   }

@@ -78,7 +78,7 @@ public final class FakeMongod implements Closeable {
         .until(
             () -> mongods.ask(address()),
             answer ->
-                !(answer instanceof Mongod.Unknown(String why, boolean refused)
+                !(answer instanceof Mongod.Unknown(String why, boolean refused, _)
                     && why.equals("no answer in time")));
   }
 

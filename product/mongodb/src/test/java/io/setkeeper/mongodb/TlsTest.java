@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.setkeeper.core.state.AccessFailure;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.mongodb.connection.Credentials;
@@ -195,5 +196,13 @@ class TlsTest {
           invalidCertificates,
           invalidHostnames);
     }
+  }
+
+  @Test
+  void aProbeTellsAnUntrustedCertificateFromAClosedConnection() {
+    assertThat(ask(SERVER, false, trusting(THEIRS), HOST))
+        .hasFieldOrPropertyWithValue("access", AccessFailure.WRONG_CERTIFICATE);
+    assertThat(ask(SERVER, true, trusting(OURS), HOST))
+        .hasFieldOrPropertyWithValue("access", AccessFailure.HANDSHAKE);
   }
 }

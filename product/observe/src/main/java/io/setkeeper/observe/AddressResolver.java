@@ -1,6 +1,7 @@
 package io.setkeeper.observe;
 
 import io.setkeeper.core.state.HostPort;
+import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.mongodb.connection.Timeouts;
 import java.util.Optional;
@@ -24,11 +25,11 @@ public interface AddressResolver {
   }
 
   /**
-   * The text to report when no answer came in this way.
+   * What to report when no answer came in this way.
    *
    * @param why what happened when the mongod was probed
    */
-  default String failure(Pod pod, String why) {
+  default Mongod.Unknown failure(Pod pod, Mongod.Unknown why) {
     return why;
   }
 }

@@ -55,12 +55,9 @@ public final class ClusterSnapshotReader {
             .flatMap(part -> running(part).stream().map(pod -> new Route(part, pod)))
             .sorted(Comparator.comparing(it -> !it.pod().name().equals(last)))
             .toList();
-    List<String> failures =
-        new ArrayList<>(
-            List.of(
-                layout
-                    .unknown()
-                    .orElse(routes.isEmpty() ? "no router runs" : "no router can be reached")));
+    String unreached = routes.isEmpty() ? "no router runs" : "no router can be reached";
+    List<Catalog> failures =
+        new ArrayList<>(List.of(new Catalog.Unknown(layout.unknown().orElse(unreached))));
     for (Route next : routes) {
       Optional<Catalog> answer =
           transport.send(
@@ -68,8 +65,8 @@ public final class ClusterSnapshotReader {
               next.pod(),
               (mongods, at) -> {
                 Catalog catalog = mongods.router(at).catalog(detail);
-                if (catalog instanceof Catalog.Unknown(String why)) {
-                  failures.add(next.pod().name() + ": " + why);
+                if (catalog instanceof Catalog.Unknown(String why, var access)) {
+                  failures.add(new Catalog.Unknown(next.pod().name() + ": " + why, access));
                   return Optional.empty();
                 }
                 return Optional.of(catalog);
@@ -79,7 +76,7 @@ public final class ClusterSnapshotReader {
         return answer.get();
       }
     }
-    return new Catalog.Unknown(failures.getLast());
+    return failures.getLast();
   }
 
   private Candidate candidate(ClusterPart part, Catalog.Known catalog) {

@@ -2,6 +2,7 @@ package io.setkeeper.observe;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.setkeeper.core.reconcile.Horizons;
+import io.setkeeper.core.state.AccessFailure;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Pod;
@@ -129,17 +130,20 @@ public final class RemoteSnapshotReader implements AutoCloseable {
       }
       names.put(address.get(), pod.clusterHost().host());
       Mongod answer = askBy(resolver).ask(address.get());
-      if (!(answer instanceof Mongod.Unknown(String why, boolean refused))) {
+      if (!(answer instanceof Mongod.Unknown unknown)) {
         return answer;
       }
-      String failure = resolver.failure(pod, why);
-      unanswered =
-          Optional.of(
-              new Mongod.Unknown(
-                  unanswered.map(before -> before.why() + "; " + failure).orElse(failure),
-                  refused));
+      Mongod.Unknown failure = resolver.failure(pod, unknown);
+      unanswered = Optional.of(unanswered.map(before -> both(before, failure)).orElse(failure));
     }
     return unanswered.orElseGet(ParallelProbes::withoutAddress);
+  }
+
+  private static Mongod.Unknown both(Mongod.Unknown first, Mongod.Unknown second) {
+    return new Mongod.Unknown(
+        first.why() + "; " + second.why(),
+        second.refused(),
+        second.access() == AccessFailure.NONE ? first.access() : second.access());
   }
 
   private Mongods askBy(AddressResolver resolver) {

@@ -41,7 +41,7 @@ public record UnfinishedRestore(
 
   /** Reads the restores of which a deployment is the original or the result. */
   public static List<UnfinishedRestore> of(MongoDeployment deployment) {
-    
+
     RuntimeTarget runtime = deployment.runtime();
     return new RestoreStore(deployment.kube())
         .of(deployment).stream()

@@ -10,7 +10,6 @@ import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.core.sharding.ClusterSnapshot;
 import io.setkeeper.core.sharding.Shard;
 import io.setkeeper.core.sharding.ShardState;
-import io.setkeeper.mongodb.connection.AccessFailure;
 import io.setkeeper.observe.CoordinatorReport;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.ShardedCluster;
@@ -51,13 +50,13 @@ record ClusterProblems(Routing routing) {
       return ofReport(routing.report().get());
     }
     return switch (snapshot.catalog()) {
-      case Catalog.Unknown(String why) when AccessFailure.kindOf(why).isPresent() ->
+      case Catalog.Unknown(String why, var access) when access.kind().isPresent() ->
           Stream.of(
               StatusCode.SHARDS_UNKNOWN.error(
                   cluster(),
                   "the shards can't be listed: " + why,
                   "Fix the connection to the routers first. They may still be serving clients"));
-      case Catalog.Unknown(String why) ->
+      case Catalog.Unknown(String why, _) ->
           Stream.of(
               StatusCode.SHARDS_UNKNOWN.error(
                   cluster(),

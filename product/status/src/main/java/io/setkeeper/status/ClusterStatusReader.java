@@ -14,7 +14,6 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.mongodb.Mongods;
 import io.setkeeper.mongodb.Router;
-import io.setkeeper.mongodb.connection.AccessFailure;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.observe.ClusterSnapshotReader;
 import io.setkeeper.observe.CoordinatorReport;
@@ -204,8 +203,8 @@ public final class ClusterStatusReader implements DeploymentReader {
     ClusterSnapshot snapshot = snapshots.read(layout);
     // Up to MongoDB 8.0, a router reports its version even to a client that it has rejected.
     boolean isRejected =
-        snapshot.catalog() instanceof Catalog.Unknown(String why)
-            && AccessFailure.kindOf(why).isPresent();
+        snapshot.catalog() instanceof Catalog.Unknown unknown
+            && unknown.access().kind().isPresent();
     List<RouterStatus> routers =
         isRejected ? Parallel.map(probed, it -> withFailure(layout, it)) : probed;
     return routing(cluster, snapshot, routers, Optional.empty());
@@ -253,10 +252,9 @@ public final class ClusterStatusReader implements DeploymentReader {
         : router;
   }
 
-  private static Optional<String> accessFailure(Mongods servers, HostPort address) {
-    return servers.ask(address) instanceof Mongod.Unknown(String why, boolean _)
-            && AccessFailure.kindOf(why).isPresent()
-        ? Optional.of(why)
+  private static Optional<Mongod.Unknown> accessFailure(Mongods servers, HostPort address) {
+    return servers.ask(address) instanceof Mongod.Unknown it && it.access().kind().isPresent()
+        ? Optional.of(it)
         : Optional.empty();
   }
 

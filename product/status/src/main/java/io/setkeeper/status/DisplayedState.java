@@ -1,12 +1,12 @@
 package io.setkeeper.status;
 
+import io.setkeeper.core.state.AccessFailure;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.PeerView;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.Snapshot;
-import io.setkeeper.mongodb.connection.AccessFailure;
 import java.util.Optional;
 
 /**

@@ -1,6 +1,7 @@
 package io.setkeeper.status;
 
-import io.setkeeper.mongodb.connection.AccessFailure;
+import io.setkeeper.core.state.AccessFailure;
+import io.setkeeper.core.state.Mongod;
 import io.setkeeper.remote.cluster.PodInfo;
 import java.util.Optional;
 
@@ -12,9 +13,9 @@ import java.util.Optional;
  * @param isQueried false if only its readiness is known
  */
 public record RouterStatus(
-    PodInfo pod, Optional<String> version, Optional<String> failure, boolean isQueried) {
+    PodInfo pod, Optional<String> version, Optional<Mongod.Unknown> failure, boolean isQueried) {
   /** A router that was queried. */
-  public RouterStatus(PodInfo pod, Optional<String> version, Optional<String> failure) {
+  public RouterStatus(PodInfo pod, Optional<String> version, Optional<Mongod.Unknown> failure) {
     this(pod, version, failure, true);
   }
 

@@ -3,6 +3,7 @@ package io.setkeeper.status;
 import static io.setkeeper.status.explain.Snapshots.host;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.state.AccessFailure;
 import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.core.state.LeaseView;
 import io.setkeeper.core.state.Member;
@@ -133,8 +134,8 @@ class AssessmentTest {
 
   @Test
   void aMemberThatIsCutOffDoesNotMakeTheOthersLookDown() {
-    for (String why : List.of("its certificate is not accepted (no path)", "no answer in time")) {
-      SetStatus status = seenByTheThird(new Mongod.Unknown(why, false));
+    for (AccessFailure access : List.of(AccessFailure.WRONG_CERTIFICATE, AccessFailure.NONE)) {
+      SetStatus status = seenByTheThird(new Mongod.Unknown("no answer", false, access));
 
       assertThat(status.members())
           .extracting(SetStatus.MemberStatus::state)

@@ -1,13 +1,13 @@
 package io.setkeeper.web;
 
 import io.setkeeper.core.quorum.MemberNames;
+import io.setkeeper.core.state.AccessFailure;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.mongodb.connection.AccessFailure;
 import io.setkeeper.status.DisplayedState;
 import io.setkeeper.status.explain.SetExplanation;
 import java.util.Comparator;

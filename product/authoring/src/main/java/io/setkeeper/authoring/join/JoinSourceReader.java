@@ -3,6 +3,7 @@ package io.setkeeper.authoring.join;
 import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.MemberKeys;
+import io.setkeeper.core.state.Mongod;
 import io.setkeeper.engine.PrivateDirectory;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
@@ -10,6 +11,7 @@ import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.users.KeyText;
 import io.setkeeper.mongodb.Mongods;
 import io.setkeeper.mongodb.connection.Credentials;
+import io.setkeeper.mongodb.connection.Failures;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.mongodb.connection.Timeouts;
 import io.setkeeper.mongodb.survey.ServerSurvey;
@@ -30,7 +32,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
@@ -117,8 +119,9 @@ final class JoinSourceReader {
               .readUnless(
                   SourceKinds.ofAddress(uri),
                   uri.hosts(),
-                  (host, why) ->
-                      "%s does not answer: %s".formatted(host, why.replace(host + ": ", "")));
+                  (host, failure) ->
+                      "%s does not answer: %s"
+                          .formatted(host, failure.why().replace(host + ": ", "")));
       case JoinAddress.Workload address -> {
         Kube api =
             kube.orElseThrow(
@@ -140,9 +143,10 @@ final class JoinSourceReader {
               .readUnless(
                   SourceKinds.ofWorkload(workload),
                   List.copyOf(pods.keySet()),
-                  (host, why) -> {
+                  (host, failure) -> {
                     String pod = Objects.requireNonNull(pods.get(host));
-                    return "Pod %s does not answer %s".formatted(pod, forwards.failure(pod, why));
+                    return "Pod %s does not answer %s"
+                        .formatted(pod, forwards.failure(pod, failure).why());
                   });
         }
       }
@@ -187,7 +191,7 @@ final class JoinSourceReader {
   private JoinSource readUnless(
       Optional<Diagnostic> known,
       List<HostPort> hosts,
-      BiFunction<HostPort, String, String> silence) {
+      BiFunction<HostPort, Mongod.Unknown, String> silence) {
     if (known.isPresent()) {
       return new JoinSource(workload, Optional.empty(), certificate, List.of(known.get()));
     }
@@ -209,7 +213,8 @@ final class JoinSourceReader {
     }
   }
 
-  private Attempt contact(HostPort host, PrivateDirectory files, UnaryOperator<String> silence) {
+  private Attempt contact(
+      HostPort host, PrivateDirectory files, Function<Mongod.Unknown, String> silence) {
     Optional<CertificateText> served;
     try (Mongods mongods =
         open(Optional.empty(), Optional.of(TlsSettings.DEFAULT.acceptingAnyServer()))) {
@@ -232,14 +237,14 @@ final class JoinSourceReader {
           Optional.of(new Contact(host, mongods.survey(host).role(), tls, settings)),
           Optional.empty());
     } catch (IOException e) {
+      var failure = new Mongod.Unknown(String.valueOf(e.getMessage()), false, Failures.access(e));
       String remedy =
           tls.isPresent()
               ? "Use a host name that its certificate has. If it requires a client certificate, add the CA's key with --join-ca-from, or use --join-certificate-from."
               : "Check that it runs, and that this machine can reach it. For pods, use --join [NAMESPACE/]statefulset/NAME, which needs the permission to port-forward.";
       return new Attempt(
           Optional.empty(),
-          Optional.of(
-              JoinCode.UNAVAILABLE.error(silence.apply(String.valueOf(e.getMessage())), remedy)));
+          Optional.of(JoinCode.UNAVAILABLE.error(silence.apply(failure), remedy)));
     }
   }
 

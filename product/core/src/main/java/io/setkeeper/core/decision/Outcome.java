@@ -16,7 +16,19 @@ public sealed interface Outcome {
    *
    * @param why the server's message, with its code
    */
-  record Refused(String why) implements Outcome {}
+  record Refused(String why, Subject subject) implements Outcome {
+    public Refused(String why) {
+      this(why, Subject.OTHER);
+    }
+
+    /** What the server has refused, as far as a caller depends on it. */
+    public enum Subject {
+      CREDENTIALS,
+      /** The server would refuse the same command again. */
+      CONTENT,
+      OTHER
+    }
+  }
 
   /**
    * The action may have been carried out: no answer came, or the server stopped before it was sure.

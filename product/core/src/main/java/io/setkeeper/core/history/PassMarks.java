@@ -57,7 +57,7 @@ public final class PassMarks {
                               Mark.of(at, kind, self, reason.what(), reason.why())
                                   .warning(action instanceof Action.ForceReconfig));
                       case Outcome.Stale _ -> Optional.empty();
-                      case Outcome.Refused(String why) ->
+                      case Outcome.Refused(String why, _) ->
                           Optional.of(
                               Mark.of(at, kind, self, reason.what() + " (refused)", why)
                                   .warning(true));

@@ -166,7 +166,7 @@ public record Readiness(
 
   private static Optional<String> objectionOfMember(Snapshot snapshot, Duration allowedLag) {
     return switch (snapshot.ownMongod()) {
-      case Mongod.Unknown(String why, boolean refused) ->
+      case Mongod.Unknown(String why, boolean refused, _) ->
           Optional.of("the set has a primary, but this pod's mongod does not answer: " + why);
       case Mongod.Uninitiated uninitiated -> Optional.of(NO_MEMBER);
       case Mongod.Removed removed -> Optional.of(NO_MEMBER);

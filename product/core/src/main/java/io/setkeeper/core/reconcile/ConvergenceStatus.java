@@ -186,7 +186,7 @@ final class ConvergenceStatus {
     }
     String why =
         switch (view.snapshot().mongod(name)) {
-          case Mongod.Unknown(String cause, boolean refused) ->
+          case Mongod.Unknown(String cause, boolean refused, _) ->
               "its mongod does not answer yet: " + cause;
           case Mongod.Uninitiated(var contents, var setName)
               when contents == Mongod.Contents.UNSEEN ->

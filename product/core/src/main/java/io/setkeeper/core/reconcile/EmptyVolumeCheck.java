@@ -73,7 +73,7 @@ final class EmptyVolumeCheck {
   private static Optional<String> mayHoldAConfig(Snapshot snapshot, Pod pod) {
     return switch (snapshot.mongod(pod.name())) {
       case Mongod.Uninitiated(var contents, var setName) -> mayHaveData(snapshot, pod, contents);
-      case Mongod.Unknown(String why, boolean refused) ->
+      case Mongod.Unknown(String why, boolean refused, _) ->
           Optional.of("%s does not answer yet (%s)".formatted(pod.name(), why));
       case Mongod.Removed removed -> Optional.of(pod.name() + " already has a replica-set config");
       case Mongod.InSet in -> Optional.of(pod.name() + " is already a member of a replica set");

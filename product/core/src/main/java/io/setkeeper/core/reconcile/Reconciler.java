@@ -110,7 +110,7 @@ public final class Reconciler {
                   "Changing nothing: the set is stopped",
                   "its StatefulSet has 0 replicas")
               : waits("own-mongod", "Waiting for the first pod", "the StatefulSet has none yet");
-      case Mongod.Unknown(String why, boolean refused) ->
+      case Mongod.Unknown(String why, boolean refused, _) ->
           waits("own-mongod", "Waiting for this pod's mongod to answer", why);
       case Mongod.Removed own -> SecondaryReconciler.removed(snapshot, wanted, own);
       case Mongod.Uninitiated own -> Initiation.decide(snapshot, wanted, own, policy, now);

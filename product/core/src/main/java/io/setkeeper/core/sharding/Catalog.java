@@ -1,5 +1,6 @@
 package io.setkeeper.core.sharding;
 
+import io.setkeeper.core.state.AccessFailure;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.MongoVersion;
 import java.util.List;
@@ -10,7 +11,11 @@ import java.util.Set;
 /** What the config servers store about the cluster, as a router reports it. */
 public sealed interface Catalog {
   /** No router has answered. No rule may treat this as a cluster without shards. */
-  record Unknown(String why) implements Catalog {}
+  record Unknown(String why, AccessFailure access) implements Catalog {
+    public Unknown(String why) {
+      this(why, AccessFailure.NONE);
+    }
+  }
 
   /**
    * The shards that store a database's unsharded collections.

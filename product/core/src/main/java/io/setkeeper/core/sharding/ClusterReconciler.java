@@ -73,7 +73,7 @@ public final class ClusterReconciler {
       return absent(layout, configs.isEmpty() ? "config servers" : "routers");
     }
     return switch (snapshot.catalog()) {
-      case Catalog.Unknown(String why) ->
+      case Catalog.Unknown(String why, _) ->
           new ClusterDecision.Wait("cluster-unknown", "wait for a router", why);
       case Catalog.Known catalog -> rules.apply(catalog);
     };

@@ -101,7 +101,7 @@ public record Coordination(Optional<ClusterDecision.Act> running, Map<String, Re
           case Outcome.Done _ -> Optional.empty();
           case Outcome.Stale(String why) ->
               Optional.of(new CommandFailure(what, why, Math.min(times, 2))); // it needs no person
-          case Outcome.Refused(String why) -> Optional.of(new CommandFailure(what, why, times));
+          case Outcome.Refused(String why, _) -> Optional.of(new CommandFailure(what, why, times));
           case Outcome.Unknown(String why) -> Optional.of(new CommandFailure(what, why, times));
         };
     failure.ifPresent(it -> next.put(act.statefulSet(), new Retry(it, from)));

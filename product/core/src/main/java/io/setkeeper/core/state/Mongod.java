@@ -16,7 +16,11 @@ public sealed interface Mongod {
    * @param refused whether its address refused the connection. Then the process does not run, but
    *     the content of its volume is still unknown.
    */
-  record Unknown(String why, boolean refused) implements Mongod {}
+  record Unknown(String why, boolean refused, AccessFailure access) implements Mongod {
+    public Unknown(String why, boolean refused) {
+      this(why, refused, AccessFailure.NONE);
+    }
+  }
 
   /**
    * The mongod runs without a replica-set config: replSetGetStatus answers 94 NotYetInitialized.

@@ -109,7 +109,7 @@ public final class HistoryWriter implements AutoCloseable {
     pace = pace.after(outcome instanceof Outcome.Done, steady.instant());
     if (outcome instanceof Outcome.Done) {
       journal = Objects.requireNonNull(rest.get());
-    } else if (outcome instanceof Outcome.Refused(String why) && !why.equals(logged)) {
+    } else if (outcome instanceof Outcome.Refused(String why, _) && !why.equals(logged)) {
       logged = why;
       log.warn("Can't write the set's history: {}", why);
     }

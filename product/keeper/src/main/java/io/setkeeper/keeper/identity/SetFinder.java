@@ -170,7 +170,8 @@ public final class SetFinder {
      * @param self the member's name that was tried
      */
     public Outcome explain(Outcome initiation, HostPort self, SidecarSettings settings) {
-      return initiation instanceof Outcome.Refused(String why) && why.contains("maps to this node")
+      return initiation instanceof Outcome.Refused(String why, _)
+              && why.contains("maps to this node")
           ? new Outcome.Refused(
               "%s; this pod's mongod does not reach itself as %s: %s"
                   .formatted(why, self, warning.orElseGet(() -> causes(settings))))

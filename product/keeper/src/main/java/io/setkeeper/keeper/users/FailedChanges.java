@@ -35,9 +35,9 @@ final class FailedChanges {
     switch (outcome) {
       case Outcome.Done _ -> failures.remove(principal);
       case Outcome.Stale _ -> {}
-      case Outcome.Refused(String why) when StoredUsers.isAboutContent(outcome) ->
+      case Outcome.Refused(String why, _) when StoredUsers.isAboutContent(outcome) ->
           failures.put(principal, new Failure(why, steady.instant(), UNTIL_CORRECTED));
-      case Outcome.Refused(String why) -> add(principal, why);
+      case Outcome.Refused(String why, _) -> add(principal, why);
       case Outcome.Unknown(String why) -> add(principal, why + ". The sidecar tries again");
     }
   }

@@ -13,6 +13,7 @@ import com.mongodb.connection.ServerType;
 import com.mongodb.event.ServerDescriptionChangedEvent;
 import com.mongodb.event.ServerListener;
 import io.setkeeper.core.state.HostPort;
+import io.setkeeper.core.state.Mongod;
 import io.setkeeper.mongodb.tls.TlsContext;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -165,8 +166,8 @@ public final class Connection implements Commands, AutoCloseable {
   }
 
   /** Why the mongod refuses the credentials, as of the last attempt; empty if it accepts them. */
-  public Optional<String> authRefusal() {
-    return rejectedCredentials.answer().map(answer -> Failures.words(explained(answer)));
+  public Optional<Mongod.Unknown> authRefusal() {
+    return rejectedCredentials.answer().map(answer -> Failures.unknown(explained(answer)));
   }
 
   /** Whether the mongod requires authentication, and no credentials were given. */

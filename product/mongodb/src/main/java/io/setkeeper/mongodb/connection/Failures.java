@@ -9,6 +9,7 @@ import com.mongodb.MongoSocketReadException;
 import com.mongodb.MongoSocketReadTimeoutException;
 import com.mongodb.MongoTimeoutException;
 import io.setkeeper.core.decision.Outcome;
+import io.setkeeper.core.state.AccessFailure;
 import io.setkeeper.core.state.Mongod;
 import java.net.ConnectException;
 import java.net.SocketException;
@@ -24,8 +25,8 @@ public final class Failures {
   private Failures() {}
 
   /** The state of a mongod that did not answer, or refused the command: it is unknown. */
-  public static Mongod unknown(MongoException e) {
-    return new Mongod.Unknown(words(e), refusedTheConnection(e));
+  public static Mongod.Unknown unknown(MongoException e) {
+    return new Mongod.Unknown(words(e), refusedTheConnection(e), access(e));
   }
 
   /**
@@ -34,6 +35,9 @@ public final class Failures {
    * may have succeeded.
    */
   public static Outcome outcome(MongoException e) {
+    if (access(e).kind().equals(Optional.of(AccessFailure.Kind.AUTHENTICATION))) {
+      return new Outcome.Refused(words(e), Outcome.Refused.Subject.CREDENTIALS);
+    }
     if (!answered(e)) {
       return refusedTheConnection(e) || e instanceof MongoSecurityException
           ? new Outcome.Refused(words(e))
@@ -113,27 +117,48 @@ public final class Failures {
 
   /** The server's message with its code, or what went wrong on the way to the server. */
   public static String words(MongoException e) {
+    Description it = describe(e);
+    return it.advice.isEmpty() ? it.cause : it.cause + ": " + it.advice;
+  }
+
+  /** The same without the advice, which is about the sidecar's variables. */
+  public static String withoutAdvice(MongoException e) {
+    return describe(e).cause;
+  }
+
+  /** How access has failed, given the driver's exception or one that wraps it. */
+  public static AccessFailure access(Throwable e) {
+    return cause(e, MongoException.class).map(it -> describe(it).access).orElse(AccessFailure.NONE);
+  }
+
+  private record Description(AccessFailure access, String cause, String advice) {
+    Description(String cause) {
+      this(AccessFailure.NONE, cause, "");
+    }
+  }
+
+  private static Description describe(MongoException e) {
     if (isShuttingDown(e)) {
-      return "it is shutting down";
+      return new Description("it is shutting down");
     }
     if (e instanceof MongoSecurityException) {
       return authFailure(e);
     }
     if (requiresAuth(e)) {
-      return AccessFailure.NO_CREDENTIALS
-          + " ("
-          + reply(e)
-          + "): set MONGODB_USERNAME and MONGODB_PASSWORD";
+      return new Description(
+          AccessFailure.NO_CREDENTIALS,
+          "it requires authentication (%s)".formatted(reply(e)),
+          "set MONGODB_USERNAME and MONGODB_PASSWORD");
     }
     if (answered(e)) {
       return e.getCode() == ErrorCodes.UNAUTHORIZED
-          ? reply(e) + ": " + AccessFailure.NO_ROLE
-          : reply(e);
+          ? new Description(AccessFailure.NO_ROLE, reply(e) + ": the user needs the role root", "")
+          : new Description(reply(e));
     }
-    Optional<String> tls = tls(e);
-    if (tls.isPresent()) {
-      return tls.get();
-    }
+    return tls(e).orElseGet(() -> new Description(network(e)));
+  }
+
+  private static String network(MongoException e) {
     return switch (e) {
       case MongoSocketOpenException open -> String.valueOf(open.getMessage());
       // The driver's message lists its whole view of the server, with times.
@@ -157,16 +182,20 @@ public final class Failures {
     return false;
   }
 
-  private static String authFailure(MongoException e) {
+  private static Description authFailure(MongoException e) {
     return e.getCause() instanceof MongoCommandException refused
-        ? AccessFailure.WRONG_CREDENTIALS
-            + " (%s): check MONGODB_USERNAME, MONGODB_PASSWORD and".formatted(reply(refused))
-            + " the user's database, MONGODB_DATABASE"
+        ? new Description(
+            AccessFailure.WRONG_CREDENTIALS,
+            "it rejects the credentials (%s)".formatted(reply(refused)),
+            "check MONGODB_USERNAME, MONGODB_PASSWORD and the user's database, MONGODB_DATABASE")
         // The driver's message names the user and hides the password.
-        : "authentication failed: " + e.getMessage();
+        : new Description(
+            e instanceof KeyFile.Rejected ? AccessFailure.WRONG_KEY : AccessFailure.NONE,
+            "authentication failed: " + e.getMessage(),
+            "");
   }
 
-  private static Optional<String> tls(MongoException e) {
+  private static Optional<Description> tls(MongoException e) {
     Optional<String> certificate =
         cause(e, CertPathValidatorException.class)
             .map(Throwable::getMessage)
@@ -174,9 +203,10 @@ public final class Failures {
             .or(() -> cause(e, CertificateException.class).map(Throwable::getMessage));
     if (certificate.isPresent()) {
       return Optional.of(
-          AccessFailure.WRONG_CERTIFICATE
-              + " (%s): check MONGO_TLS_CA, and the names in the".formatted(certificate.get())
-              + " certificate");
+          new Description(
+              AccessFailure.WRONG_CERTIFICATE,
+              "its certificate is not accepted (%s)".formatted(certificate.get()),
+              "check MONGO_TLS_CA, and the names in the certificate"));
     }
     Optional<SSLException> handshake = cause(e, SSLException.class);
     if (handshake.isPresent()) {
@@ -188,16 +218,18 @@ public final class Failures {
                 closed ->
                     unreached.overTls()
                         ? tlsFails(closed)
-                        : AccessFailure.NO_TLS
-                            + ": if it requires TLS, set"
-                            + " MONGO_SSL_ENABLED to true")
+                        : new Description(
+                            AccessFailure.HANDSHAKE,
+                            "it closes connections without an answer",
+                            "if it requires TLS, set MONGO_SSL_ENABLED to true"))
         : Optional.empty();
   }
 
-  private static String tlsFails(Throwable how) {
-    return AccessFailure.TLS_FAILED
-        + " (%s): check that it uses TLS, and whether it requires a client certificate (MONGO_TLS_CERT)"
-            .formatted(how.getMessage());
+  private static Description tlsFails(Throwable how) {
+    return new Description(
+        AccessFailure.HANDSHAKE,
+        "TLS failed (%s)".formatted(how.getMessage()),
+        "check that it uses TLS, and whether it requires a client certificate (MONGO_TLS_CERT)");
   }
 
   /**

@@ -6,6 +6,7 @@ import com.mongodb.connection.ServerDescription;
 import com.mongodb.event.ServerDescriptionChangedEvent;
 import com.mongodb.event.ServerListener;
 import io.setkeeper.core.state.HostPort;
+import io.setkeeper.core.state.Mongod;
 import io.setkeeper.mongodb.tls.TlsContext;
 import java.time.Duration;
 import java.util.List;
@@ -51,7 +52,7 @@ public final class HelloStream implements AutoCloseable {
     }
 
     /** The mongod does not answer. */
-    record Silence(String why) implements News {}
+    record Silence(Mongod.Unknown failure) implements News {}
   }
 
   /**
@@ -81,9 +82,9 @@ public final class HelloStream implements AutoCloseable {
           onNews.accept(hello(now));
         } else if (error instanceof MongoException e) {
           MongoException why = Failures.answered(e) ? e : new Unreached(e, overTls);
-          onNews.accept(new News.Silence(Failures.words(why)));
+          onNews.accept(new News.Silence(Failures.unknown(why)));
         } else if (error != null) {
-          onNews.accept(new News.Silence(error.toString()));
+          onNews.accept(new News.Silence(new Mongod.Unknown(error.toString(), false)));
         }
       }
     };

@@ -58,4 +58,13 @@ public final class KeyFile {
             + " empty the volume if it has data of another set",
         authFailure);
   }
+
+  /** The failure of a mongod that accepts none of the keys. */
+  static final class Rejected extends MongoSecurityException {
+    private static final long serialVersionUID = 1L;
+
+    Rejected(String why) {
+      super(MongoCredential.createCredential(USER, DATABASE, new char[0]), why);
+    }
+  }
 }

@@ -81,10 +81,10 @@ final class PeerAuthentication implements AutoCloseable {
    * @param norUser whether it does not accept a user either
    */
   MongoSecurityException refused(boolean norUser) {
-    return KeyFile.unusable(
+    return new KeyFile.Rejected(
         norUser
-            ? AccessFailure.WRONG_USER_AND_KEY + " in " + file
-            : AccessFailure.WRONG_KEY + " in " + file);
+            ? "it accepts neither the sidecar's user nor the key in " + file
+            : "it does not accept the key in " + file);
   }
 
   /** Ends the session. The next command begins with the first key. */

@@ -150,9 +150,7 @@ public record SurveyProbe(Commands mongod) {
     }
   }
 
-  /** The advice in a failure's text is about the sidecar's variables, so it is cut off. */
   private static IOException failure(MongoException e) {
-    return new IOException(
-        Failures.words(e).replaceFirst(": (check|set|if it requires) .*", ""), e);
+    return new IOException(Failures.withoutAdvice(e), e);
   }
 }

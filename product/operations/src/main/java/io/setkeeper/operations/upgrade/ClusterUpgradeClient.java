@@ -197,7 +197,7 @@ final class ClusterUpgradeClient implements AutoCloseable {
             .orElseGet(() -> new Outcome.Unknown(""));
     return switch (outcome) {
       case Outcome.Done _ -> new StepResult.Applied(done);
-      case Outcome.Refused(String why) ->
+      case Outcome.Refused(String why, _) ->
           new StepResult.Blocked(
               ClusterUpgradeReason.ROUTER_REFUSES.with(name, why), true, advice());
       case Outcome.Stale _, Outcome.Unknown _ ->

@@ -1,10 +1,11 @@
 package io.setkeeper.remote.cluster;
 
 import io.fabric8.kubernetes.client.http.WebSocketHandshakeException;
+import io.setkeeper.core.state.AccessFailure;
 import io.setkeeper.core.state.HostPort;
+import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.manifests.model.ApiException;
-import io.setkeeper.mongodb.connection.AccessFailure;
 import io.setkeeper.mongodb.connection.Timeouts;
 import io.setkeeper.observe.AddressResolver;
 import java.io.IOException;
@@ -73,15 +74,23 @@ public final class Forwards implements AddressResolver, AutoCloseable {
   }
 
   @Override
-  public String failure(Pod pod, String why) {
+  public Mongod.Unknown failure(Pod pod, Mongod.Unknown why) {
     return failure(pod.name(), why);
   }
 
-  /** The reason why a pod did not answer. */
+  /** The reason why a pod's server other than mongod or mongos did not answer. */
   public String failure(String pod, String why) {
+    return failure(pod, new Mongod.Unknown(why, false)).why();
+  }
+
+  /** The reason why a pod did not answer. */
+  public Mongod.Unknown failure(String pod, Mongod.Unknown probe) {
     // An aborted handshake can also reset the forwarded connection, which is only its effect.
-    String cause = error(pod).filter(_ -> !AccessFailure.isIn(why)).map(this::message).orElse(why);
-    return "through the API server's port-forward: " + cause;
+    Optional<String> own = error(pod).filter(_ -> !probe.access().isLasting()).map(this::message);
+    return new Mongod.Unknown(
+        "through the API server's port-forward: " + own.orElse(probe.why()),
+        probe.refused(),
+        own.isPresent() ? AccessFailure.NONE : probe.access());
   }
 
   /**

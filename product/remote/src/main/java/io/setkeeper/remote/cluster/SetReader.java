@@ -5,7 +5,6 @@ import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.mongodb.Mongods;
-import io.setkeeper.mongodb.connection.AccessFailure;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.mongodb.connection.Timeouts;
 import io.setkeeper.observe.AddressResolver;
@@ -116,7 +115,7 @@ public final class SetReader implements AutoCloseable {
         .filter(
             pod ->
                 snapshot.mongod(pod.name()) instanceof Mongod.Unknown it
-                    && !AccessFailure.isIn(it.why()))
+                    && !it.access().isLasting())
         .filter(pod -> pod.placement().unreportedSince().isEmpty()) // a dead node forwards nothing
         .anyMatch(pod -> forwards.filter(it -> it.isOpen(pod.name())).isPresent());
   }

@@ -61,7 +61,8 @@ public final class Connect implements AutoCloseable {
     this.watch = watch(kube, set, wakeup::release);
     this.forwards = new Forwards(kube, set.namespace());
     this.listening = new HelloListeners(set, forwards, access, wakeup::release);
-    this.missingPods = new MissingPods(forwards::failure, cluster.isPresent());
+    this.missingPods =
+        new MissingPods((pod, why) -> forwards.failure(pod, why).why(), cluster.isPresent());
     this.proxies = ports.proxies();
     this.ports = ports;
   }

@@ -1,5 +1,6 @@
 package io.setkeeper.remote.connect;
 
+import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.mongodb.connection.HelloStream.News;
 import java.util.List;
@@ -7,14 +8,14 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.BinaryOperator;
+import java.util.function.BiFunction;
 
 /**
  * The search for pods that should be reachable but are not.
  *
  * @param failure the reason why a pod can't be reached, given the pod's name and the client's error
  */
-record MissingPods(BinaryOperator<String> failure, boolean areRouters) {
+record MissingPods(BiFunction<String, Mongod.Unknown, String> failure, boolean areRouters) {
 
   /**
    * The unreachable pods, with the reasons.
@@ -56,7 +57,7 @@ record MissingPods(BinaryOperator<String> failure, boolean areRouters) {
           areRouters || hello.set().isPresent()
               ? Optional.empty()
               : Optional.of("it is not in a replica set yet");
-      case News.Silence(String why) -> Optional.of(failure.apply(pod.name(), why));
+      case News.Silence(Mongod.Unknown why) -> Optional.of(failure.apply(pod.name(), why));
     };
   }
 }

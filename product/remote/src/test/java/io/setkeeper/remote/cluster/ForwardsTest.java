@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.setkeeper.core.state.HostPort;
+import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Pod;
 import java.io.IOException;
 import java.net.Socket;
@@ -112,7 +113,8 @@ class ForwardsTest {
           .atMost(1, MINUTES)
           .untilAsserted(
               () ->
-                  assertThat(forwards.failure(pod(true), "no answer"))
+                  assertThat(
+                          forwards.failure(pod(true), new Mongod.Unknown("no answer", false)).why())
                       .contains("may not create pods/portforward in namespace shop"));
       assertThat(forwards.isOpen("db-0")).isFalse();
       assertThat(forwards.bypass().to(pod(true))).contains(new HostPort("10.0.0.7", 27017));

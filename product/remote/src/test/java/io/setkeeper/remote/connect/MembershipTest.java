@@ -3,6 +3,7 @@ package io.setkeeper.remote.connect;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.state.HostPort;
+import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.mongodb.connection.HelloStream.News;
 import io.setkeeper.proxy.MemberAddress;
@@ -89,7 +90,7 @@ class MembershipTest {
                 "shop",
                 SET,
                 List.of(pod(0, "10.0.0.7")),
-                Map.of("mongo-0", new News.Silence("refused")),
+                Map.of("mongo-0", new News.Silence(new Mongod.Unknown("refused", false))),
                 Optional.empty()))
         .isEmpty();
   }
@@ -171,7 +172,7 @@ class MembershipTest {
 
   @Test
   void withoutAReportedSetThereIsNoMembership() {
-    News silence = new News.Silence("no answer");
+    News silence = new News.Silence(new Mongod.Unknown("no answer", false));
     News alone =
         new News.Hello(Optional.empty(), 0, Optional.empty(), List.of(), Optional.empty(), false);
 

@@ -3,6 +3,7 @@ package io.setkeeper.remote.connect;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.state.HostPort;
+import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.mongodb.connection.HelloStream.News;
 import io.setkeeper.proxy.MemberAddress;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class MissingPodsTest {
   private static final MissingPods ABSENCES =
-      new MissingPods((pod, why) -> "forwarded: " + why, false);
+      new MissingPods((pod, why) -> "forwarded: " + why.why(), false);
   private static final News IN_SET = hello(Optional.of("rs0"));
   private static final News ALONE = hello(Optional.empty());
 
@@ -61,7 +62,11 @@ class MissingPodsTest {
   void aPodThatDoesNotRunOrAnswerOrIsInNoSetIsMissing() {
     assertThat(of(List.of(pod(false)), Map.of(), Map.of()))
         .containsEntry("mongo-0", "its mongod is not running");
-    assertThat(of(List.of(pod(true)), Map.of("mongo-0", new News.Silence("no")), Map.of()))
+    assertThat(
+            of(
+                List.of(pod(true)),
+                Map.of("mongo-0", new News.Silence(new Mongod.Unknown("no", false))),
+                Map.of()))
         .containsEntry("mongo-0", "forwarded: no");
     assertThat(of(List.of(pod(true)), Map.of("mongo-0", ALONE), Map.of()))
         .containsEntry("mongo-0", "it is not in a replica set yet");

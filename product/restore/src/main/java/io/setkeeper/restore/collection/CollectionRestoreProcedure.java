@@ -85,11 +85,8 @@ public final class CollectionRestoreProcedure implements Procedure<Optional<Coll
     Optional<RestoreState> state =
         own.isPresent()
             ? store.reread(own.get())
-            : store.in(deployment.namespace()).stream()
-                .filter(
-                    it ->
-                        it.mode() == RestoreState.Mode.COLLECTIONS
-                            && it.source().equals(RestoreState.sourceOf(deployment)))
+            : store.of(deployment).stream()
+                .filter(it -> it.mode() == RestoreState.Mode.COLLECTIONS)
                 .findFirst();
     return state.map(it -> new CollectionWorker(deployment.kube(), it));
   }
@@ -137,7 +134,7 @@ public final class CollectionRestoreProcedure implements Procedure<Optional<Coll
             id,
             RestoreState.Mode.COLLECTIONS,
             deployment.namespace(),
-            RestoreState.sourceOf(deployment),
+            deployment.ref(),
             deployment.namespace(),
             choice.point().second(),
             request.command(),

@@ -5,10 +5,8 @@ import io.setkeeper.engine.StepResult;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.PodObject;
-import io.setkeeper.repository.BackupSettings;
 import io.setkeeper.repository.RestoreFailure;
 import io.setkeeper.repository.RestoreProtocol;
-import io.setkeeper.repository.report.ReplicaSetLineage;
 import io.setkeeper.restore.state.ResumeReason;
 import java.util.List;
 import java.util.Optional;
@@ -191,7 +189,7 @@ public record RestoringPod(JsonNode pod) {
     }
     return RestoreFailure.parse(Json.text(end, "message"))
         .map(it -> reason(it, last))
-        .orElseGet(() -> withoutCode(last));
+        .orElseGet(() -> LegacyRestoreLog.failure(last, Json.name(pod)));
   }
 
   private static StepReason reason(RestoreFailure failure, String message) {
@@ -203,34 +201,6 @@ public record RestoringPod(JsonNode pod) {
       case AMBIGUOUS_LATEST -> RestoreReason.YOUNG_SET.with(facts.getFirst(), facts.getLast());
       case OTHER_VERSION -> RestoreReason.OTHER_RELEASE.with(message, facts.getFirst());
     };
-  }
-
-  /** Older images log no {@link RestoreFailure}, so their messages are recognized. */
-  private StepReason withoutCode(String last) {
-    if (last.startsWith(RestoreProtocol.OTHER_DATA)) {
-      // The rest is for the owner of a set that runs.
-      return RestoreReason.FAILED.with(RestoreProtocol.OTHER_DATA);
-    }
-    if (last.equals(RestoreProtocol.SHARDED_DATA)) {
-      return RestoreReason.SHARDED_DATA.with();
-    }
-    if (last.startsWith(BackupSettings.RESTORE_AS)) {
-      return RestoreReason.OLD_BACKUP_IMAGE.with(Json.name(pod).replaceFirst("-[0-9]+$", ""));
-    }
-    if (last.startsWith(BackupSettings.RESTORE_TO)) {
-      return RestoreReason.WHOLE_SECONDS_ONLY.with();
-    }
-    if (last.startsWith(RestoreProtocol.UNSAFE)) {
-      return RestoreReason.UNSAFE_SECOND.with(last.substring(RestoreProtocol.UNSAFE.length()));
-    }
-    if (last.startsWith(ReplicaSetLineage.UNCLEAR) && last.contains(". ")) {
-      int stop = last.indexOf(". ");
-      return RestoreReason.YOUNG_SET.with(last.substring(0, stop), last.substring(stop + 2));
-    }
-    return last.startsWith(RestoreProtocol.OTHER_RELEASE)
-        ? RestoreReason.OTHER_RELEASE.with(
-            last, last.substring(RestoreProtocol.OTHER_RELEASE.length()))
-        : RestoreReason.FAILED.with(last);
   }
 
   private static Stream<StepReason> refusal(ObjectNode status) {

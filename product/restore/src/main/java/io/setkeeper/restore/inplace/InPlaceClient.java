@@ -227,7 +227,7 @@ final class InPlaceClient {
         id(),
         RestoreState.Mode.IN_PLACE,
         namespace,
-        RestoreState.sourceOf(deployment),
+        deployment.ref(),
         namespace,
         state.target().point().second(),
         List.of(command.split(" ", -1)),

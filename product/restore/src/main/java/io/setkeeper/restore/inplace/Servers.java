@@ -110,7 +110,7 @@ final class Servers implements AutoCloseable {
     } else {
       return true;
     }
-    if (outcome instanceof Outcome.Refused(String why)) {
+    if (outcome instanceof Outcome.Refused(String why, _)) {
       warning = Optional.of(InPlaceReason.RESTART_CLIENTS.with(why));
     }
     return false;

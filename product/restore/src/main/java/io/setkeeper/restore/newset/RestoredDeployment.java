@@ -4,7 +4,6 @@ import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.engine.wording.Wording;
-import io.setkeeper.mongodb.connection.AccessFailure;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoDeployment;
@@ -117,7 +116,7 @@ public final class RestoredDeployment {
     if (!(reader.snapshot().mongod(first) instanceof Mongod.Unknown unknown)) {
       return true;
     }
-    if (AccessFailure.isIn(unknown.why())) {
+    if (unknown.access().isLasting()) {
       StepReason why = RestoreReason.ACCESS_DENIED.with(first, unknown.why());
       throw wording().refusal(new StepResult.Blocked(why, true, List.of()));
     }

@@ -8,7 +8,6 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.remote.ShellWord;
-import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.remote.cluster.RuntimeTarget;
@@ -86,11 +85,6 @@ public record RestoreState(
 
   public static String newId() {
     return UUID.randomUUID().toString().substring(0, 8);
-  }
-
-  /** The value of {@link #source} for a deployment. */
-  public static String sourceOf(MongoDeployment deployment) {
-    return deployment.select(set -> "statefulset/" + set.name(), all -> "cluster/" + all.name());
   }
 
   /** The name of the StatefulSet or the sharded cluster. */

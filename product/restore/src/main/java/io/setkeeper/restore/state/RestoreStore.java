@@ -1,12 +1,12 @@
 package io.setkeeper.restore.state;
 
-import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.core.keys.Labels;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.Ref;
 import java.util.List;
 import java.util.Map;
@@ -43,12 +43,14 @@ public record RestoreStore(Kube kube) {
   }
 
   /** The unfinished restores of which a deployment is the original or the result. */
-public List<RestoreState> of(MongoDeployment deployment) {
-String source = RestoreState.sourceOf(deployment);
-return in(deployment.namespace()).stream().filter(it -> it.source().equals(source)).toList();
-}
+  public List<RestoreState> of(MongoDeployment deployment) {
 
-/** The current state of a restore; empty if it is finished or aborted. */
+    return in(deployment.namespace()).stream()
+        .filter(it -> it.source().equals(deployment.ref()))
+        .toList();
+  }
+
+  /** The current state of a restore; empty if it is finished or aborted. */
   public Optional<RestoreState> reread(RestoreState state) {
     return kube.find(state.ref())
         .flatMap(RestoreState::of)

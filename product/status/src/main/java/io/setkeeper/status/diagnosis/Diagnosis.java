@@ -1,11 +1,11 @@
 package io.setkeeper.status.diagnosis;
 
 import io.setkeeper.core.diagnostic.Diagnostic;
+import io.setkeeper.core.state.AccessFailure;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.SecretEntry;
-import io.setkeeper.mongodb.connection.AccessFailure;
 import io.setkeeper.status.problem.StatusCode;
 import io.setkeeper.status.vitals.CertificateStatus;
 import java.time.Instant;
@@ -123,8 +123,8 @@ record Diagnosis(
     return server
         .failure()
         .flatMap(
-            why ->
-                AccessFailure.kindOf(why)
+            failure ->
+                AccessFailure.kindOf(failure)
                     .map(
                         kind ->
                             StatusCode.UNREADABLE
@@ -135,7 +135,7 @@ record Diagnosis(
                                     causes.isEmpty()
                                         ? settings(kind)
                                         : "Fix %s first".formatted(causes.getFirst().object()))
-                                .withLog(causes.isEmpty() ? List.of(why) : List.of())));
+                                .withLog(causes.isEmpty() ? List.of(failure.why()) : List.of())));
   }
 
   private static String settings(AccessFailure.Kind kind) {

@@ -1,11 +1,11 @@
 package io.setkeeper.status.diagnosis;
 
 import io.setkeeper.core.diagnostic.Diagnostic;
+import io.setkeeper.core.state.AccessFailure;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.template.ConfigMaps;
-import io.setkeeper.mongodb.connection.AccessFailure;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Ref;

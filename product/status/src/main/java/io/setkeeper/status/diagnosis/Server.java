@@ -1,5 +1,6 @@
 package io.setkeeper.status.diagnosis;
 
+import io.setkeeper.core.state.Mongod;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.tls.CertificateText;
 import java.util.List;
@@ -17,7 +18,7 @@ import java.util.Optional;
 record Server(
     String pod,
     PodTemplate spec,
-    Optional<String> failure,
+    Optional<Mongod.Unknown> failure,
     Optional<CertificateText> certificate,
     boolean rejectsPassword,
     boolean rejectsKeyFile) {

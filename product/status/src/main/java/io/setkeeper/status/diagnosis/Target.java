@@ -1,5 +1,6 @@
 package io.setkeeper.status.diagnosis;
 
+import io.setkeeper.core.state.AccessFailure;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.MemberKeys;
 import io.setkeeper.core.state.Mongod;
@@ -8,7 +9,6 @@ import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.manifests.model.ContainerVariables;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.Mongods;
-import io.setkeeper.mongodb.connection.AccessFailure;
 import io.setkeeper.mongodb.connection.Credentials;
 import io.setkeeper.mongodb.tls.CertificateText;
 import io.setkeeper.remote.cluster.SetCredentials;
@@ -23,7 +23,8 @@ import java.util.stream.Stream;
  *
  * @param failure why it has not answered the last probe; empty if it has
  */
-public record Target(Pod pod, Optional<String> failure, boolean isPrimary, Transport transport) {
+public record Target(
+    Pod pod, Optional<Mongod.Unknown> failure, boolean isPrimary, Transport transport) {
   /** The way to the server in a pod. */
   public interface Transport {
     /** Sends a request, which returns empty if there was no answer. */
@@ -45,7 +46,7 @@ public record Target(Pod pod, Optional<String> failure, boolean isPrimary, Trans
   private static Target of(Pod pod, Mongod answer, Transport transport) {
     return new Target(
         pod,
-        answer instanceof Mongod.Unknown unknown ? Optional.of(unknown.why()) : Optional.empty(),
+        answer instanceof Mongod.Unknown unknown ? Optional.of(unknown) : Optional.empty(),
         answer instanceof Mongod.InSet in && in.writable(),
         transport);
   }

@@ -84,7 +84,7 @@ final class StateText {
   /** The answer of a mongod. */
   static String of(Mongod mongod) {
     return switch (mongod) {
-      case Mongod.Unknown(String why, boolean _) -> "unknown: " + why;
+      case Mongod.Unknown(String why, boolean _, _) -> "unknown: " + why;
       case Mongod.Uninitiated(var contents, var _) ->
           switch (contents) {
             case NOTHING -> "no config yet, and empty";

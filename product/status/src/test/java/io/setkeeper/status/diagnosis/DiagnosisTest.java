@@ -3,6 +3,8 @@ package io.setkeeper.status.diagnosis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.keys.Annotations;
+import io.setkeeper.core.state.AccessFailure;
+import io.setkeeper.core.state.Mongod;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.ContainerVariables;
@@ -196,9 +198,10 @@ class DiagnosisTest {
 
   @Test
   void withIntactSecretsAFailurePointsToTheCallersSettings() {
-    assertThat(failing("its certificate is not accepted (no path)"))
+    assertThat(
+            failing("its certificate is not accepted (no path)", AccessFailure.WRONG_CERTIFICATE))
         .contains("the TLS handshake fails", "no path", "MONGO_TLS_CA");
-    assertThat(failing("it rejects the credentials"))
+    assertThat(failing("it rejects the credentials", AccessFailure.WRONG_CREDENTIALS))
         .contains("authentication fails", "MONGODB_PASSWORD");
   }
 
@@ -249,8 +252,16 @@ class DiagnosisTest {
             .collect(Collectors.joining("\n"));
   }
 
-  private String failing(String why) {
-    return text(List.of(new Server("db-0", POD, Optional.of(why), Optional.empty(), false, false)));
+  private String failing(String why, AccessFailure access) {
+    return text(
+        List.of(
+            new Server(
+                "db-0",
+                POD,
+                Optional.of(new Mongod.Unknown(why, false, access)),
+                Optional.empty(),
+                false,
+                false)));
   }
 
   private String running(Authority... issuers) {

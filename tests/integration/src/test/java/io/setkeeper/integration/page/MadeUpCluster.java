@@ -14,10 +14,12 @@ import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.core.sharding.ClusterSnapshot;
 import io.setkeeper.core.sharding.NameList;
 import io.setkeeper.core.sharding.Shard;
+import io.setkeeper.core.state.AccessFailure;
 import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.MongoVersion;
+import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.mongodb.backup.BackupReport;
@@ -64,7 +66,7 @@ final class MadeUpCluster {
   private final Map<String, ClusterRequests> orders = new HashMap<>();
   private final Map<String, Candidate> candidates = new HashMap<>();
   private int serving = 2;
-  private Optional<String> routerFailure = Optional.empty();
+  private Optional<Mongod.Unknown> routerFailure = Optional.empty();
   private List<Diagnostic> diagnosis = List.of();
 
   MadeUpCluster() {
@@ -129,7 +131,7 @@ final class MadeUpCluster {
 
   /** The second router is ready, but can't be queried. */
   MadeUpCluster withRouterFailure(String why, Diagnostic... found) {
-    routerFailure = Optional.of(why);
+    routerFailure = Optional.of(new Mongod.Unknown(why, false, AccessFailure.HANDSHAKE));
     diagnosis = List.of(found);
     return this;
   }

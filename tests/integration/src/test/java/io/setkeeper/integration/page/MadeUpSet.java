@@ -1,6 +1,7 @@
 package io.setkeeper.integration.page;
 
 import io.setkeeper.core.diagnostic.Diagnostic;
+import io.setkeeper.core.state.AccessFailure;
 import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.core.state.ConfigVersion;
 import io.setkeeper.core.state.HostPort;
@@ -74,7 +75,7 @@ final class MadeUpSet {
   private Optional<BackupReport> backups = Optional.of(MadeUpPast.VERIFIED);
   private Optional<Diagnostic> unreadable = Optional.empty();
 
-  private final Map<Integer, String> failures = new HashMap<>();
+  private final Map<Integer, Mongod.Unknown> failures = new HashMap<>();
 
   /** A healthy set whose second member is primary. */
   MadeUpSet(String namespace, String name, int size) {
@@ -111,8 +112,8 @@ final class MadeUpSet {
   }
 
   /** The member runs, but can't be queried. */
-  MadeUpSet withFailure(int member, String why) {
-    failures.put(member, why);
+  MadeUpSet withFailure(int member, String why, AccessFailure access) {
+    failures.put(member, new Mongod.Unknown(why, false, access));
     return this;
   }
 
@@ -292,7 +293,7 @@ final class MadeUpSet {
 
   private Mongod mongod(int id, ReplicaSetConfig config) {
     if (failures.containsKey(id)) {
-      return new Mongod.Unknown(failures.get(id), false);
+      return failures.get(id);
     }
     boolean isPrimary = states.get(id) == MemberState.PRIMARY;
     List<PeerView> peers =

@@ -4,6 +4,7 @@ import io.setkeeper.core.plan.OperationKind;
 import io.setkeeper.core.plan.RollOutReason;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.sharding.Candidate;
+import io.setkeeper.core.state.AccessFailure;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.engine.progress.OperationProgress;
 import io.setkeeper.engine.progress.ProgressReason;
@@ -94,7 +95,10 @@ record PageState(String name, String selector, String text, ObjectNode answer) {
             "member-password",
             ".member",
             "authentication fails",
-            set(orders(3).withFailure(2, "it rejects the credentials"))),
+            set(
+                orders(3)
+                    .withFailure(
+                        2, "it rejects the credentials", AccessFailure.WRONG_CREDENTIALS))),
         new PageState("empty-cluster", ".blank", "No replica set yet", sets(prod(0))),
         new PageState(
             "unreachable-context",

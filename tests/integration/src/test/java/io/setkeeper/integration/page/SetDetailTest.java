@@ -2,6 +2,7 @@ package io.setkeeper.integration.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.state.AccessFailure;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.mongodb.backup.BackupReport;
@@ -68,11 +69,12 @@ class SetDetailTest {
 
   @ParameterizedTest
   @CsvSource({
-    "TLS failed, the TLS handshake fails",
-    "it rejects the credentials, authentication fails"
+    "TLS failed, HANDSHAKE, the TLS handshake fails",
+    "it rejects the credentials, WRONG_CREDENTIALS, authentication fails"
   })
-  void aMemberThatCannotBeQueriedKeepsItsRoleAndNamesTheFailure(String why, String note) {
-    JsonNode member = PageState.orders(3).withFailure(2, why).detail().at("/members/2");
+  void aMemberThatCannotBeQueriedKeepsItsRoleAndNamesTheFailure(
+      String why, AccessFailure access, String note) {
+    JsonNode member = PageState.orders(3).withFailure(2, why, access).detail().at("/members/2");
 
     assertThat(member.path("role").asString()).isEqualTo("secondary");
     assertThat(member.path("notes")).map(JsonNode::asString).containsExactly(note);

@@ -56,7 +56,7 @@ final class Operator implements SidecarObserver {
   /** Keeps what a mongod has refused, beside the reasons of the sidecars. */
   @Override
   public void done(Snapshot snapshot, Action action, Outcome outcome) {
-    if (outcome instanceof Outcome.Refused(String why)) {
+    if (outcome instanceof Outcome.Refused(String why, _)) {
       reasons.put("the mongod of " + snapshot.self(), why);
     }
   }

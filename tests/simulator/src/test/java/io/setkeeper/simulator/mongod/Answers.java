@@ -109,7 +109,7 @@ final class Answers {
       return mongod.volume().config().map(Answers::marks).orElse("");
     }
     return switch (asked) {
-      case Mongod.Unknown(String why, boolean refused) -> why;
+      case Mongod.Unknown(String why, boolean refused, _) -> why;
       case Mongod.Uninitiated empty -> isHello(step) ? hello(false, false, "", 0) : "code 94";
       case Mongod.Removed removed ->
           switch (step.name()) {

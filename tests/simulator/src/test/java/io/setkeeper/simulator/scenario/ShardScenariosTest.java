@@ -29,6 +29,6 @@ class ShardScenariosTest {
   }
 
   private boolean isAsked(Outcome outcome) {
-    return outcome instanceof Outcome.Refused(String why) && why.contains("setDefaultRWConcern");
+    return outcome instanceof Outcome.Refused(String why, _) && why.contains("setDefaultRWConcern");
   }
 }

@@ -206,7 +206,7 @@ final class AuthProcedure implements SetProcedure {
         .createUser(now.set(), now.user().credentials().orElseThrow())
         .orElse(new Outcome.Unknown(""))) {
       case Outcome.Done _ -> new StepResult.Applied(AuthReason.USER_CREATED.with(name));
-      case Outcome.Refused(String why) ->
+      case Outcome.Refused(String why, _) ->
           StepResult.Blocked.refused(AuthReason.USER_REFUSED.with(name, why));
       case Outcome.Stale _, Outcome.Unknown _ ->
           new StepResult.Waiting(AuthReason.NO_ANSWER.with());

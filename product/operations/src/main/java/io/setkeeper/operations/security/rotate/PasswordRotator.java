@@ -148,7 +148,7 @@ final class PasswordRotator implements Rotator<PasswordEntry.Read, PasswordStep>
                 clock.instant().truncatedTo(ChronoUnit.SECONDS).toString()));
         yield new StepResult.Applied(RotationReason.USER_CHANGED.with(password.user(), secret()));
       }
-      case Outcome.Refused(String why) ->
+      case Outcome.Refused(String why, _) ->
           StepResult.Blocked.refused(
               RotationReason.USER_REFUSED.with(
                   password.user(), password.source(), why, password.nextKey(), secret()));

@@ -109,7 +109,7 @@ final class ConversionClient implements AutoCloseable {
     return switch (outcome.orElse(new Outcome.Unknown("no answer"))) {
       case Outcome.Done _ -> Optional.empty();
       case Outcome.Stale(String why) -> Optional.of(ConversionReason.COMMAND_FAILS.with(why));
-      case Outcome.Refused(String why) -> Optional.of(ConversionReason.COMMAND_FAILS.with(why));
+      case Outcome.Refused(String why, _) -> Optional.of(ConversionReason.COMMAND_FAILS.with(why));
       case Outcome.Unknown(String why) -> Optional.of(ConversionReason.COMMAND_FAILS.with(why));
     };
   }
