@@ -89,17 +89,18 @@ class ModuleRulesTest {
           "ContainerProblems",
           "OperationMarks",
           "Reason",
+          "RepositoryProcedure",
           "RestoreLogs",
           "RestoreWatch",
           "Staging",
           "StartedRecovery",
           "Verification",
           "VolumeServiceClient",
-          // The name of a command in a remedy
+          // They only change the advice or the start of a message
           "Checks",
+          "DirectRepositoryReader",
           // The texts of other programs, whose words also occur in our messages
           "CommandFailure",
-          "DirectRepositoryReader",
           "Failures",
           "MountProbe",
           "PvcProblems",

@@ -125,6 +125,22 @@ class WordingTest {
             "kubectl delete pod db-2 -n shop --force", "\n  The other members keep running");
   }
 
+  /**
+   * Maintenance reports its findings as Events, and {@code NO_ACCESS} has the text of any error.
+   */
+  @ParameterizedTest
+  @MethodSource("enumsOfCodes")
+  void everyObstacleWithARemedyHasADiagnosticCode(Class<?> type) {
+    assertThat(Stream.of(type.getEnumConstants()).map(StepReason.Code.class::cast))
+        .filteredOn(it -> Wording.code(new StepReason(it, Map.of())).isEmpty())
+        .filteredOn(
+            it ->
+                !type.getSimpleName().matches("(Maintenance|Run)Reason")
+                    && it != OperationReason.NO_ACCESS)
+        .as("Add NAME.code, with the label of an ObstacleCode")
+        .noneMatch(it -> Wording.sentences(it).containsKey(it.name() + ".remedy"));
+  }
+
   @Test
   void aRefusalHasTheCodeOfTheObstacleThatItQuotes() {
     StepReason why =
