@@ -7,6 +7,7 @@ import io.setkeeper.manifests.model.Item;
 import io.setkeeper.manifests.model.MaintenanceAnnotations;
 import io.setkeeper.manifests.model.ModernizeOptions;
 import io.setkeeper.manifests.model.Step;
+import io.setkeeper.manifests.template.PodPaths;
 import io.setkeeper.manifests.text.Edit;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -67,7 +68,7 @@ final class MaintenanceSchedule implements Rule.OfSet {
         : Stream.of(
             Step.of(
                 cronJob,
-                new Edit.Put(MaintenanceCronJob.JOB, entry, Optional.of("template")),
+                new Edit.Put(MaintenanceCronJob.JOB, entry, Optional.of(PodPaths.TEMPLATE_KEY)),
                 entry,
                 "a failed Job keeps alerts such as KubeJobFailed firing until it is deleted"));
   }
