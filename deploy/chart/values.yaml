@@ -201,6 +201,12 @@ backup:
   # The name of a Secret with restic's variables: RESTIC_REPOSITORY, RESTIC_PASSWORD, and the credentials of the storage, such
   # as AWS_ACCESS_KEY_ID. Its keys become variables of the backup process. Empty: no backups.
   secret: ""
+  # A Secret whose RESTIC_PASSWORD overrides that of `secret`. setkeeper rotate backup-password creates one.
+  passwordSecret: ""
+  # The same for a second repository, which receives a copy of the backups (docs/backup/repositories.md).
+  second:
+    secret: ""
+    passwordSecret: ""
   # The image of the backup process. Empty: derived from `keeper.image`, such as
   # registry.example.org/setkeeper/backup:1.0 for registry.example.org/setkeeper/keeper:1.0. Required if the name
   # of `keeper.image` does not end in /keeper.

@@ -512,6 +512,27 @@ groups:
         setkeeper status --context CONTEXT -n {{ $labels.namespace }} {{ $labels.statefulset }}
         (docs/operate/monitoring.md, SetkeeperBackupArchiveStopped)
 
+  # No oplog is copied while a large base backup is.
+  - alert: SetkeeperSecondRepositoryFailed
+    expr: |-
+      max by (cluster, namespace, statefulset) (
+        label_replace(
+          setkeeper_backup_second_failed == 1
+            or setkeeper_backup_restorable_to_timestamp_seconds - setkeeper_backup_second_restorable_to_timestamp_seconds > 6 * 3600,
+          "statefulset", "$1", "pod", "(.+)-[0-9]+"
+        )
+      )
+    for: 15m
+    labels:
+      severity: warning
+    annotations:
+      summary: >-
+        The second backup repository of {{ $labels.namespace }}/{{ $labels.statefulset }} has a problem
+      description: >-
+        It is damaged, can't be updated, or is six hours behind the first. This command says which:
+        setkeeper status --context CONTEXT -n {{ $labels.namespace }} {{ $labels.statefulset }}
+        (docs/operate/monitoring.md, SetkeeperSecondRepositoryFailed)
+
   - alert: SetkeeperBackupMaintenanceFailed
     expr: |-
       max by (cluster, namespace, statefulset) (

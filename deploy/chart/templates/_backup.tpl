@@ -55,6 +55,18 @@ read the data, and it connects to the mongods as the sidecar does.
   envFrom:
   - secretRef:
       name: {{ .Values.backup.secret | quote }}
+  {{- with .Values.backup.passwordSecret }}
+  - secretRef:
+      name: {{ . | quote }}
+  {{- end }}
+  {{- if (.Values.backup.second).secret }}
+  {{- range list .Values.backup.second.secret .Values.backup.second.passwordSecret | compact }}
+  - prefix: SECOND_
+    secretRef:
+      name: {{ . | quote }}
+      optional: true
+  {{- end }}
+  {{- end }}
   {{- with .Values.backup.resources }}
   resources:
     {{- toYaml . | nindent 4 }}
@@ -188,4 +200,36 @@ work volume has none, and without the cluster any set may be one.
     - key: ca.crt
       path: ca.crt
 {{- end }}
+{{- end }}
+
+{{/* The Secrets of the first repository, separated by commas. */}}
+{{- define "setkeeper.firstRepository" -}}
+{{- if (.Values.backup).secret }}{{ list .Values.backup.secret .Values.backup.passwordSecret | compact | join "," }}{{ end -}}
+{{- end }}
+
+{{/* The same, followed by those of the second repository. */}}
+{{- define "setkeeper.repositories" -}}
+{{- with include "setkeeper.firstRepository" . }}{{ . }};
+{{- with ($.Values.backup.second).secret }}{{ list . $.Values.backup.second.passwordSecret | compact | join "," }}{{ end -}}
+{{- end -}}
+{{- end }}
+
+{{/* After a move or a rotation, the former values name an abandoned repository, or a password that no longer works. */}}
+{{- define "setkeeper.checkRepositories" -}}
+{{- $first := list -}}
+{{- $second := list -}}
+{{- range .Live.set.spec.template.spec.containers }}{{ if eq .name "backup" }}{{ range .envFrom }}{{ if .secretRef -}}
+{{- if .prefix }}{{ $second = append $second .secretRef.name }}{{ else }}{{ $first = append $first .secretRef.name }}{{ end -}}
+{{- end }}{{ end }}{{ end }}{{ end -}}
+{{- $live := printf "%s;%s" (join "," $first) (join "," $second) -}}
+{{- $wanted := include "setkeeper.repositories" . -}}
+{{- $applied := .Live.applied.repositories | default (print (.Values.backup).secret ";") -}}
+{{- if and $first $wanted (ne $live $wanted) (ne $live $applied) -}}
+{{- $values := list -}}
+{{- range $section, $names := dict "backup" $first "backup.second" $second -}}
+{{- $padded := concat $names (list `""` `""`) -}}
+{{- $values = append $values (printf "%s.secret=%s, %s.passwordSecret=%s" $section (first $padded) $section (index $padded 1)) -}}
+{{- end -}}
+The backups use other Secrets than the values say.|{{ join ", " $values }}
+{{ end -}}
 {{- end }}

@@ -35,7 +35,7 @@ StatefulSets, so it works once, also with --reuse-values.
 {{- range . }}{{ $generation = add $generation (.Live.set.metadata.generation | default 1) }}{{ end -}}
 {{- $token := printf "%s/%v" ($first.Live.set.metadata.uid | default $name | trunc 8) $generation -}}
 {{- if $first.Part }}{{ $token = print $token "/" $first.Release.Revision }}{{ end -}}
-{{- $checks := list "Replicas" "Image" "Order" "Lockstep" "Drain" "Tls" "Issuer" "Login" "Users" "External" "MemberNames" -}}
+{{- $checks := list "Replicas" "Image" "Order" "Lockstep" "Drain" "Tls" "Issuer" "Login" "Users" "External" "MemberNames" "Repositories" -}}
 {{- if eq ($first.Values.confirm | default "") $token }}{{ $checks = list }}{{ end -}}
 {{- $lines := list -}}
 {{- $places := dict -}}

@@ -53,6 +53,7 @@ it, so that number counts as unchanged when it comes back.
 {{- if .Live.hasCluster -}}
 {{- $applied := dict "chart" .Chart.Name "image" (include "setkeeper.image" .) "tls" (include "setkeeper.wantedTls" . | fromJson) -}}
 {{- $_ := set $applied "replicas" (.Values.replicas | default .Live.applied.replicas | default (include "setkeeper.replicas" .) | int) -}}
+{{- with include "setkeeper.repositories" . }}{{ $_ := set $applied "repositories" . }}{{ end -}}
 {{- $_ := merge $applied (include "setkeeper.appliedAccess" . | fromJson) -}}
 {{- if eq (include "setkeeper.role" .) "config" }}{{ $_ := set $applied "shards" (include "setkeeper.shardNames" . | fromJsonArray) }}{{ end -}}
 {{- with include "setkeeper.before" (list . $applied) }}{{ $_ := set $applied "before" (fromJson .) }}{{ end -}}

@@ -63,5 +63,6 @@ spec:
 {{- $_ := merge $revision (include "setkeeper.appliedAccess" . | fromJson) }}
 {{- with include "setkeeper.role" . }}{{ $_ := set $revision "role" . }}{{ end }}
 {{- if has "--shardsvr" (.Values.mongod.args | default list) }}{{ $_ := set $revision "role" "shard" }}{{ end }}
+{{- with include "setkeeper.firstRepository" . }}{{ $_ := set $revision "repository" . }}{{ end }}
 {{- toJson $revision }}
 {{- end }}

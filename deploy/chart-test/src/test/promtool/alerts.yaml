@@ -319,6 +319,20 @@ tests:
     - {labels: 'ALERTS{alertname="SetkeeperBackupProofFailed", alertstate="firing", severity="warning", namespace="shop", statefulset="mongo"}', value: 1}
   - {expr: 'ALERTS{alertstate="firing"}', eval_time: 20m, exp_samples: []}
 
+- name: a second repository that keeps failing or is far behind is reported
+  interval: 1m
+  input_series:
+  - {series: 'setkeeper_backup_second_failed{namespace="shop", pod="failing-2"}', values: '1x20'}
+  - {series: 'setkeeper_backup_second_failed{namespace="shop", pod="briefly-2"}', values: '0x15 1x5'}
+  - {series: 'setkeeper_backup_restorable_to_timestamp_seconds{namespace="shop", pod="behind-2"}', values: '30000+60x20'}
+  - {series: 'setkeeper_backup_second_restorable_to_timestamp_seconds{namespace="shop", pod="behind-2"}', values: '0x20'}
+  promql_expr_test:
+  - expr: ALERTS{alertstate="firing"}
+    eval_time: 20m
+    exp_samples:
+    - {labels: 'ALERTS{alertname="SetkeeperSecondRepositoryFailed", alertstate="firing", severity="warning", namespace="shop", statefulset="behind"}', value: 1}
+    - {labels: 'ALERTS{alertname="SetkeeperSecondRepositoryFailed", alertstate="firing", severity="warning", namespace="shop", statefulset="failing"}', value: 1}
+
 - name: failed maintenance is reported until it succeeds
   interval: 1m
   input_series:

@@ -51,7 +51,7 @@ final class CommandHelp extends Help {
         group = entry.group();
         text.append("%n%s:%n".formatted(commandSpec().parent() == null ? group : "Commands"));
       }
-      text.append("  %-21s%s%n".formatted(entry.command(), entry.summary()));
+      text.append("  %-24s%s%n".formatted(entry.command(), entry.summary()));
     }
     return text.toString();
   }

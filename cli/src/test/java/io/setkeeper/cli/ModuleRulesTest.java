@@ -144,6 +144,7 @@ class ModuleRulesTest {
               Map.entry(
                   "repository",
                   List.of(
+                      "javax.crypto.",
                       "io.setkeeper.system.",
                       "io.setkeeper.core.",
                       "io.setkeeper.mongodb.",

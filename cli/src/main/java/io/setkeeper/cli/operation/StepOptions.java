@@ -1,9 +1,11 @@
 package io.setkeeper.cli.operation;
 
+import io.setkeeper.cli.option.KubernetesPermissions;
 import io.setkeeper.cli.option.SetOption;
 import io.setkeeper.engine.Operation;
 import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.manifests.drift.Aspect;
+import io.setkeeper.operations.backup.RepositoryProcedure;
 import io.setkeeper.remote.cluster.KubeSession;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -39,6 +41,14 @@ public final class StepOptions {
         ? run(aspect, permissions, of)
         : set.with(
             permissions, first, opened -> steps.run(opened, of, manifests.of(opened, aspect)));
+  }
+
+  /** Changes the backup repositories of the chosen deployment. */
+  public int run(RepositoryProcedure.Request request) throws InterruptedException {
+    return runOnDeployment(
+        Aspect.REPOSITORIES,
+        KubernetesPermissions.TO_CHANGE_REPOSITORY,
+        it -> RepositoryProcedure.of(it, request));
   }
 
   /** Runs an operation on the chosen replica set or sharded cluster. */

@@ -51,6 +51,8 @@ public final class KubernetesPermissions {
           + " certificates.cert-manager.io and issuers.cert-manager.io";
 
   public static final String TO_CHANGE_AUTH = "get and create on secrets, " + TO_UPGRADE;
+  public static final String TO_CHANGE_REPOSITORY =
+      "get on secrets, create on secrets for a random password, " + TO_UPGRADE;
   public static final String TO_ROTATE = "get and patch on secrets, " + TO_UPGRADE;
 
   public static final String TO_DRAIN = "patch on statefulsets.apps, " + TO_READ;

@@ -6,6 +6,8 @@ import io.setkeeper.engine.Operation;
 import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.manifests.drift.Aspect;
 import io.setkeeper.manifests.text.Encoding;
+import io.setkeeper.operations.backup.RepositoryChange;
+import io.setkeeper.operations.backup.RepositoryProcedure;
 import io.setkeeper.operations.security.certificate.CertificateOperation;
 import io.setkeeper.operations.security.rotate.Rotation;
 import io.setkeeper.operations.security.rotate.SecretInput;
@@ -33,7 +35,8 @@ import picocli.CommandLine.Option;
     subcommands = {
       RotateCommand.KeyFile.class,
       RotateCommand.Password.class,
-      RotateCommand.Certificates.class
+      RotateCommand.Certificates.class,
+      RotateCommand.BackupPassword.class
     })
 public final class RotateCommand {
 
@@ -183,6 +186,44 @@ public final class RotateCommand {
 
     private static Optional<SecretInput> read(Optional<Path> file) {
       return file.map(it -> readFile(it, it.toString(), "Specify a file in PEM format"));
+    }
+  }
+
+  @Command(
+      name = "backup-password",
+      description =
+          "Replaces the password of a backup repository. Its master key stays, so after a leak use backup move instead.")
+  static final class BackupPassword implements Callable<Integer> {
+    @Mixin private StepOptions steps = new StepOptions();
+
+    @Option(
+        names = "--secret",
+        paramLabel = "NAME",
+        description = "A Secret with the new RESTIC_PASSWORD. By default, one is created.")
+    private Optional<String> secret = Optional.empty();
+
+    @Option(
+        names = "--repository",
+        paramLabel = "first|second",
+        description = "The default is first.")
+    private String repository = "first";
+
+    @Option(
+        names = "--force",
+        description = "Removes the previous password even if other sets use the repository.")
+    private boolean force;
+
+    @Override
+    public Integer call() throws InterruptedException {
+      RepositoryChange.ChangeType type =
+          switch (repository) {
+            case "first" -> RepositoryChange.ChangeType.PASSWORD;
+            case "second" -> RepositoryChange.ChangeType.SECOND_PASSWORD;
+            default ->
+                throw new CommandException(
+                    "There is no --repository " + repository, "Use first or second");
+          };
+      return steps.run(new RepositoryProcedure.Request(type, secret, force));
     }
   }
 

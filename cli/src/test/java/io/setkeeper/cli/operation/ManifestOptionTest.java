@@ -472,6 +472,12 @@ class ManifestOptionTest {
               secret: shop-auth
               generate: false
               mode: required
+            backup:
+              secret: shop-backup
+              passwordSecret: shop-backup-password
+              second:
+                secret: ""
+                passwordSecret: ""
             """);
   }
 
@@ -553,5 +559,28 @@ class ManifestOptionTest {
 
     Files.delete(prod.resolve("kustomization.yaml"));
     assertThat(finish(Aspect.STORAGE, prod, prod)).startsWith("The files have only a patch");
+  }
+
+  @Test
+  void theFilesFollowANewBackupPasswordAndASecondRepository() throws IOException {
+    String before = shop.text(FILE);
+    EditedFiles files = files(Aspect.REPOSITORIES);
+    shop.replace(
+        "{\"secretRef\":{\"name\":\"shop-backup-password\"}}",
+        "{\"secretRef\":{\"name\":\"next\"}},{\"prefix\":\"SECOND_\",\"secretRef\":{\"name\":\"b\",\"optional\":true}}");
+    assertThat(shop.check().out()).contains("[apply-backup]");
+
+    var _ = files.finish();
+    shop.replace("\"next\"", "\"last\"");
+    var _ = files(Aspect.REPOSITORIES).finish();
+
+    assertThat(shop.text(FILE))
+        .isEqualTo(
+            before.replace(
+                "shop-backup-password\n",
+                "last\n"
+                    + "- prefix: SECOND_\n  secretRef:\n    name: b\n    optional: true"
+                        .indent(8)));
+    assertThat(shop.check().out()).contains("No faults found");
   }
 }

@@ -161,4 +161,20 @@ class UpgradeTest {
     assertStops(gone.with(pvc, "mongo-persistent-storage-mongo-3", "{}"), "Set replicas", SEVEN);
     assertStops(gone.with("ConfigMap", "mongo-resize", "{}"), "setkeeper resize is replacing");
   }
+
+  @Test
+  void valuesFromBeforeARotationOrASecondRepositoryStopTheUpgrade() {
+    String[] now = {"backup.secret=a", "backup.passwordSecret=b", "backup.second.secret=c"};
+    Release changed = Release.installed("backup.secret=a").changedTo(now);
+
+    assertStops(changed, "set " + String.join(", ", now), "backup.secret=a");
+    assertThat(
+            changed
+                .upgrade(now)
+                .upgrade("backup.secret=d", "backup.second.secret=e")
+                .statefulSet()
+                .findValue("envFrom"))
+        .map(it -> it.path("prefix").asString("") + it.at("/secretRef/name").asString())
+        .containsExactly("d", "SECOND_e");
+  }
 }

@@ -24,26 +24,27 @@ class OperationGuardTest {
    */
   private static final String PAIRS =
       """
-                                a b c d e f g h i j k l m n o p q r s
-      a UPGRADE                 . . . . . . . . . . . . H . F . F . H
-      b ROLLBACK                . . . . . . . . . . . . H . . . . . H
-      c TLS                     . . . . . . . . . . . . . . F . . . .
-      d AUTHENTICATION          . . . . . . . . . . . . . . F . . . .
-      e KEY_ROTATION            . . . . . . . . . . . . . . F . . . .
-      f PASSWORD_ROTATION       . . . . . . . . . . . . . . F . F . .
-      g USER_PASSWORD_ROTATION  . . . . . . . . . . . . . . F . . . .
-      h CERTIFICATE_ROTATION    . . . . . . . . . . . . . . . . . . .
-      i CA_ROTATION             . . . . . . . . . . . . . . F . . . .
-      j VOLUME_EXPANSION        . . . . . . . . . . . . . . . . . . .
-      k VOLUME_REPLACEMENT      . . . . . . . . . . . . . . S . . . .
-      l MEMBER_REPLACEMENT      . . . . . . . . . . . . . . S . . . .
-      m CONVERSION              F F F F F F . F F F F F . F F . F . .
-      n DRAIN                   H H . . . . . . . . . . H . . . F . H
-      o MIGRATION               . . . . . . . . . . . . . . . . . . .
-      p COLLECTION_RESTORE      . . . . . . . . . . . . . . S . . . .
-      q IN_PLACE_RESTORE        S S S S S S . S S . S S S . F . . . .
-      r MAINTENANCE             D D D D D D D D D . D D D D D D D . D
-      s EXTERNAL_CHANGE         . . . . . . . . . . . . . . . . . . .
+                                a b c d e f g h i j k l m n o p q r s t
+      a UPGRADE                 . . . . . . . . . . . . H . F . F . . H
+      b ROLLBACK                . . . . . . . . . . . . H . . . . . . H
+      c TLS                     . . . . . . . . . . . . . . F . . . . .
+      d AUTHENTICATION          . . . . . . . . . . . . . . F . . . . .
+      e KEY_ROTATION            . . . . . . . . . . . . . . F . . . . .
+      f PASSWORD_ROTATION       . . . . . . . . . . . . . . F . F . . .
+      g USER_PASSWORD_ROTATION  . . . . . . . . . . . . . . F . . . . .
+      h CERTIFICATE_ROTATION    . . . . . . . . . . . . . . . . . . . .
+      i CA_ROTATION             . . . . . . . . . . . . . . F . . . . .
+      j VOLUME_EXPANSION        . . . . . . . . . . . . . . . . . . . .
+      k VOLUME_REPLACEMENT      . . . . . . . . . . . . . . S . . . . .
+      l MEMBER_REPLACEMENT      . . . . . . . . . . . . . . S . . . . .
+      m CONVERSION              F F F F F F . F F F F F . F F . F F . .
+      n DRAIN                   H H . . . . . . . . . . H . . . F . . H
+      o MIGRATION               . . . . . . . . . . . . . . . . . . . .
+      p COLLECTION_RESTORE      . . . . . . . . . . . . . . S . . . . .
+      q IN_PLACE_RESTORE        S S S S S S . S S . S S S . F . . . . .
+      r REPOSITORY_CHANGE       . . . . . . . . . . . . . . . . . . . .
+      s MAINTENANCE             D D D D D D D D D . D D D D D D D D . D
+      t EXTERNAL_CHANGE         . . . . . . . . . . . . . . . . . . . .
       """;
 
   @AutoClose private final ProcedureFixture fixture = new ProcedureFixture();

@@ -8,7 +8,7 @@ import io.setkeeper.core.diagnostic.DiagnosticCode;
 public enum CheckCode implements DiagnosticCode {
   API_VERSION("The `apiVersion` has never existed for this kind"),
   APPLY_AUTHENTICATION("An apply would change the authentication mode or settings"),
-  APPLY_BACKUP("An apply would remove the backup container"),
+  APPLY_BACKUP("An apply would remove the backup container, or change its repositories"),
   APPLY_CREDENTIALS("An apply would undo the rotation of a key, password or certificate"),
   APPLY_IMMUTABLE("An apply would change an immutable field"),
   APPLY_JOIN("An apply would restore the annotations of a finished migration"),

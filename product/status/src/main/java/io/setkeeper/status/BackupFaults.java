@@ -9,6 +9,7 @@ import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.backup.Integrity;
 import io.setkeeper.mongodb.backup.RecoveryTime;
 import io.setkeeper.mongodb.backup.RestoreTestResult;
+import io.setkeeper.mongodb.backup.SecondReport;
 import io.setkeeper.repository.BackupSettings;
 import io.setkeeper.repository.report.ReportText;
 import io.setkeeper.status.problem.StatusCode;
@@ -77,6 +78,16 @@ public record BackupFaults(BackupReport report, List<Pod> pods, Instant now) {
         .recovery()
         .flatMap(it -> it.missedTarget().map(target -> tooSlow(it, target, backupNow)))
         .ifPresent(all::add);
+    report
+        .second()
+        .map(SecondReport::fault)
+        .filter(it -> !it.isEmpty())
+        .ifPresent(
+            it ->
+                all.add(
+                    StatusCode.SECOND_REPOSITORY_FAILED.warning(
+                        "the second repository has a problem: " + it,
+                        "Check its storage and its Secret, which the pods read when they start (docs/backup/repositories.md).")));
     for (String fault : report.maintenanceFaults()) {
       all.add(
           StatusCode.REPOSITORY_MAINTENANCE_FAILED.warning(

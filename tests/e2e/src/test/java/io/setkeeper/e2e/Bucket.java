@@ -25,6 +25,7 @@ final class Bucket implements AutoCloseable {
   private final int port = URI.create(server.endpoint()).getPort();
   private String password = UUID.randomUUID().toString();
   private final List<Background> relays;
+  private boolean isClosed;
 
   Bucket(Node node, Path directory) {
     relays = node.relay(port, NODE, directory.resolve("s3"));
@@ -72,6 +73,10 @@ final class Bucket implements AutoCloseable {
 
   @Override
   public void close() {
+    if (isClosed) {
+      return;
+    }
+    isClosed = true;
     try (server) {
       relays.forEach(Background::close);
     }

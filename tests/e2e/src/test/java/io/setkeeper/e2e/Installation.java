@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -51,11 +52,22 @@ sealed interface Installation {
 
     @Override
     public void install(Target target) throws IOException {
+      install(target, UnaryOperator.identity());
+    }
+
+    /** Does the same with an edit of each manifest. */
+    void install(Target target, UnaryOperator<String> edit) throws IOException {
       String create = "setkeeper create shop";
       assertThat(new Page("README.zh-CN.md").block("sh", create))
           .isEqualTo(README.block("sh", create));
       assertThat(write(terminal, README.command(create), target))
           .contains(ApplicationPod.documented().indent(2));
+      try (var manifests =
+          Files.newDirectoryStream(terminal.shell().directory().resolve(files()), "*.yaml")) {
+        for (Path file : manifests) {
+          Files.writeString(file, edit.apply(Files.readString(file)));
+        }
+      }
       terminal.type(README.command("kubectl create -f"));
       terminal.type(README.command("kubectl apply"));
     }

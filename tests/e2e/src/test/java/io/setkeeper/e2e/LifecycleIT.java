@@ -66,6 +66,7 @@ class LifecycleIT {
   private static final boolean IS_SHARDED = VARIANT.equals("sharded");
   private static final String STORAGE = "--storage-class " + DiskFault.STORAGE_CLASS;
   private static final String ROTATION = "security/rotation";
+  private static final String REPOSITORIES = "backup/repositories";
   private static final String UPGRADE = "operate/upgrade-mongodb";
   private static final Page RESTORE = new Page("docs/backup/restore.md");
   private static final String TRY_TO_WRITE =
@@ -84,6 +85,7 @@ class LifecycleIT {
 
   private Nodes nodes;
   private Bucket bucket;
+  private Bucket secondBucket;
   private ReferenceSet shop;
   private TestSet set;
   private Terminal terminal;
@@ -98,6 +100,8 @@ class LifecycleIT {
         target.releaseImages().reversed().stream().skip(1).findFirst().orElse(target.mongodImage());
     nodes = Nodes.up();
     bucket = new Bucket(target.node().orElseThrow(), directory);
+    secondBucket =
+        new Bucket(target.node().orElseThrow(), Files.createDirectory(directory.resolve("b")));
     shop =
         ReferenceSet.of(
             TestSet.in(target, "lifecycle-" + VARIANT, IS_SHARDED ? "shop-shard-0" : "shop"));
@@ -115,15 +119,28 @@ class LifecycleIT {
                   "-De2e.lifecycle takes create, chart, sharded, bitnami or machines");
         };
     restrictPods();
+    set.putSecret("shop-backup-second", secondBucket.forWriting());
     if (VARIANT.matches("bitnami|machines") && installation instanceof Installation.Created files) {
       new ApplicationPod(set).loadImage(directory);
       migrateTo(files);
     } else {
-      installation.install(target.withMongod(firstImage));
+      if (VARIANT.equals("create") && installation instanceof Installation.Created files) {
+        files.install(target.withMongod(firstImage), LifecycleIT::withSecondRepository);
+      } else {
+        installation.install(target.withMongod(firstImage));
+      }
       new ApplicationPod(set).loadImage(directory);
     }
     awaitHealthy();
     var _ = application.start();
+  }
+
+  /**
+   * This saves a rolling restart. In the other variants, {@code backup copy} adds the repository.
+   */
+  private static String withSecondRepository(String manifest) {
+    String source = new Page("docs/backup/repositories.md").block("yaml", "SECOND_");
+    return manifest.replaceFirst("(?m)^ {12}name: shop-backup-password\n", "$0" + source.indent(8));
   }
 
   private void migrateTo(Installation.Created files) throws Exception {
@@ -143,6 +160,7 @@ class LifecycleIT {
   void remove() {
     try (Nodes _ = nodes;
         Bucket _ = bucket;
+        Bucket _ = secondBucket;
         TestSet _ = set) {
       if (failedStep.isPresent()) {
         System.out.println(status().all());
@@ -557,30 +575,77 @@ class LifecycleIT {
 
   @Test
   @Order(14)
-  void theNamespaceIsLostAndTheSetReturnsFromItsRepository() throws Exception {
+  void theNamespaceAndItsBucketAreLostAndTheSetReturnsFromTheSecondRepository() throws Exception {
     restoringStep(
         "lost namespace",
         () -> {
+          assertThat(terminal.type(documented(REPOSITORIES, "setkeeper backup copy")))
+              .contains("copies its backups to " + secondBucket.addressInCluster());
           application.stop();
+          FlippedByte.isReported(terminal, set, bucket);
           set.deleteNamespace();
+          bucket.close();
 
           String said =
               terminal
-                  .with(bucket.forWriting())
+                  .with(secondBucket.forWriting())
                   .type(
                       Installation.DISASTER
                           .command("setkeeper restore --from .*--into shop")
                           .replaceFirst(
                               "--from \\S+",
                               "--from %s --repository-in-cluster %s"
-                                  .formatted(bucket.address(), bucket.addressInCluster())));
+                                  .formatted(
+                                      secondBucket.address(), secondBucket.addressInCluster())));
           assertThat(said).contains("Backups are enabled", "shop-app-connection is ready");
           restrictPods();
           var _ = application.start();
           application.awaitWrites();
-          installation.takeOver();
+          if (!VARIANT.equals("create")) {
+            installation.takeOver();
+            awaitHealthy();
+          }
+          assertThat(terminal.type(moveTo("shop-backup")))
+              .contains("backs up to " + secondBucket.addressInCluster())
+              .doesNotContain("Replacing the pods");
+          rotateTheBackupPassword();
         });
     awaitArchive("any step after the lost namespace", lastStepFinished);
+  }
+
+  private void rotateTheBackupPassword() {
+    String command = documented(REPOSITORIES, "rotate backup-password");
+    Cli rotate = terminal.command(command);
+    String created =
+        rotate.linesUntil(it -> it.startsWith("Created secret/"), TestSet.TIMEOUT).getLast();
+    assertThat(created).startsWith("Created secret/");
+    String secret = created.replaceFirst("Created secret/([-\\w]+).*", "$1");
+    rotate.killAt("accepts both passwords");
+    rotate.killAt("Replacing the pods");
+    if (VARIANT.equals("create")) {
+      // The files are applied in the middle of the rotation, so that both share a rolling restart.
+      installation.takeOver();
+    }
+    shop.awaitRollouts();
+    Terminal former = terminal.with(secondBucket.forWriting());
+    // The previous password still works. The lock of a killed restic would take 30 minutes to
+    // expire.
+    former.type("restic --no-cache -r %s unlock --remove-all".formatted(secondBucket.address()));
+    rotate.killAt("Removed the previous password");
+    assertThat(terminal.type(command + " --secret " + secret)).contains("have the new password");
+
+    String list = "setkeeper backup list --from " + secondBucket.address();
+    assertThat(former.run(list).err()).contains("is wrong");
+    assertThat(
+            former
+                .with(Map.of("RESTIC_PASSWORD", shop.secret(secret, "RESTIC_PASSWORD")))
+                .type(list))
+        .contains("Restorable");
+  }
+
+  private String moveTo(String secret) {
+    return documented(REPOSITORIES, "backup move (?!.*--force)")
+        .replaceFirst("--to \\S+", "--to " + secret);
   }
 
   @Test
@@ -616,6 +681,28 @@ class LifecycleIT {
 
           assertThat(shop.secret("shop-app-connection", "uri")).isEqualTo(uri);
           var _ = application.start();
+        });
+  }
+
+  @Test
+  @Tag("long")
+  @Order(16)
+  void theBackupsMoveToAnotherBucketWithTheirHistoryAlthoughTheCommandIsKilled() throws Exception {
+    restartingStep(
+        "move",
+        () -> {
+          Map<String, String> variables = secondBucket.forWriting();
+          variables.put("RESTIC_REPOSITORY", secondBucket.addressInCluster() + "-new");
+          set.putSecret("shop-backup-new", variables);
+          long earliest = set.backups().report().at("/windows/0/from").asLong();
+          Cli move = terminal.command(moveTo("shop-backup-new"));
+
+          move.killAt("Replacing the pods");
+          move.killAt("has caught up");
+          assertThat(move.ok()).contains("backs up to " + secondBucket.addressInCluster() + "-new");
+
+          shop.awaitArchive(Instant.now());
+          assertThat(set.backups().report().at("/windows/0/from").asLong()).isEqualTo(earliest);
         });
   }
 

@@ -122,6 +122,7 @@ public record Agent(BackupSettings settings, Path work) {
           new BaseBackupScheduler(
               settings, mongod, role, repository, catalog, archiver, methods, schedule, work);
       List<Thread> threads = new ArrayList<>();
+      RepositoryFollower follower = new RepositoryFollower(settings, mongod, catalog, work);
       List<Thread> archiving =
           List.of(start("role", () -> watch(mongods, role)), start("archive", archiver::run));
       try {
@@ -146,6 +147,13 @@ public record Agent(BackupSettings settings, Path work) {
                 repository, catalog, BackupCatalog.Maintenance.INTEGRITY, catalog::hasIntegrity);
         threads.add(
             start("integrity", () -> integrity.run(() -> archiver.active().isPresent(), mongod)));
+        threads.add(start("second", () -> follower.run(role::duty)));
+        follower
+            .integrityTask()
+            .ifPresent(
+                it ->
+                    threads.add(
+                        start("second-integrity", () -> it.run(follower::hasBackups, mongod))));
         threads.add(start("sweep", snapshots::sweep));
         new CountDownLatch(1).await();
       } finally {
@@ -160,6 +168,9 @@ public record Agent(BackupSettings settings, Path work) {
         }
         join(threads);
         join(archiving);
+        if (shutdown.isPresent()) {
+          follower.finish();
+        }
       }
     }
   }

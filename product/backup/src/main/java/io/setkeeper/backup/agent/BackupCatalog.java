@@ -4,6 +4,7 @@ import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.backup.BaseBackupProgress;
 import io.setkeeper.mongodb.backup.Integrity;
 import io.setkeeper.mongodb.backup.RecoveryTime;
+import io.setkeeper.mongodb.backup.SecondReport;
 import io.setkeeper.mongodb.backup.Topology;
 import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.repository.history.Backups;
@@ -34,6 +35,7 @@ final class BackupCatalog {
     RETENTION("old backups can't be deleted: "),
     PRUNE("the space of deleted backups can't be freed: "),
     INTEGRITY("the repository's integrity can't be checked: "),
+    SECOND_INTEGRITY("the second repository's integrity can't be checked: "),
     TOPOLOGY("the list of the cluster's shards is not up to date: ");
 
     private final String effect;
@@ -58,6 +60,7 @@ final class BackupCatalog {
   private RecoveryTarget target = new RecoveryTarget.Disabled();
   private int membersPerNode = 1;
   private long fulfilledRequests;
+  private Optional<SecondReport> second = Optional.empty();
   private boolean onDuty;
 
   /**
@@ -182,6 +185,13 @@ final class BackupCatalog {
     report();
   }
 
+  synchronized void hasSecond(Optional<SecondReport> now) {
+    if (!now.equals(second)) {
+      second = now;
+      report();
+    }
+  }
+
   synchronized void hasIntegrity(Integrity now) {
     integrity = Optional.of(now);
     report();
@@ -236,7 +246,7 @@ final class BackupCatalog {
     out.accept(onDuty ? Optional.of(state()) : Optional.empty());
   }
 
-  private BackupReport state() {
+  synchronized BackupReport state() {
     return new BackupReport(
         Instant.EPOCH,
         backups.windows(),
@@ -252,6 +262,7 @@ final class BackupCatalog {
         topology,
         List.copyOf(maintenanceFaults.values()),
         recovery(),
-        integrity);
+        integrity,
+        second);
   }
 }

@@ -3,10 +3,12 @@ package io.setkeeper.backup.log;
 import io.setkeeper.backup.task.Interruption;
 import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.repository.BackupSettings;
+import io.setkeeper.repository.log.KeyRequest;
 import io.setkeeper.repository.log.LogProtocol;
-import io.setkeeper.repository.log.LogQuery;
 import io.setkeeper.repository.log.OplogScan;
 import io.setkeeper.repository.restic.Repository;
+import io.setkeeper.repository.restic.RepositoryVariables;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -17,8 +19,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -29,16 +29,17 @@ import org.slf4j.LoggerFactory;
 /**
  * The server of {@link LogProtocol}. It searches the oplog in the pod, so that only the events
  * travel to the user's machine. One search runs at a time, because it shares the memory of the
- * backups.
+ * backups. It also carries out each {@link KeyRequest}.
  */
 public final class LogServer {
   private static final Logger LOG = LoggerFactory.getLogger(LogServer.class);
-  private static final int LONGEST_REQUEST = 512;
+  private static final int LONGEST_REQUEST = 16 * 1024;
   private static final int REQUEST_TIMEOUT_MILLIS = 10_000;
   private static final int MOST_CLIENTS = 8;
   private static final Duration AFTER_FAILURE = Duration.ofMinutes(10);
 
   private final BackupSettings settings;
+  private final Path cache;
   private final Repository repository;
   private final OplogScan.Recent recent;
   private final Semaphore clients = new Semaphore(MOST_CLIENTS);
@@ -50,11 +51,9 @@ public final class LogServer {
    * @param cache the directory of restic's cache
    */
   public LogServer(BackupSettings settings, Path cache, OplogScan.Recent recent) {
-    Map<String, String> variables = new HashMap<>(settings.environment());
-    // A lock would keep old backups from being deleted.
-    variables.put(Repository.READ_ONLY, "true");
     this.settings = settings;
-    this.repository = new Repository(variables, settings.of(), cache);
+    this.cache = cache;
+    this.repository = new Repository(settings.environment(), settings.of(), cache).withoutLocks();
     this.recent = recent;
   }
 
@@ -99,11 +98,11 @@ public final class LogServer {
       client.setSoTimeout(REQUEST_TIMEOUT_MILLIS);
       PrintWriter out = new PrintWriter(client.getOutputStream(), true, StandardCharsets.UTF_8);
       LogProtocol.Answer answer = new LogProtocol.Answer(out::println);
-      Optional<LogQuery> query = LogProtocol.query(line(client.getInputStream()), password());
-      if (query.isPresent()) {
+      Optional<Job> job = job(line(client.getInputStream()), answer);
+      if (job.isPresent()) {
         answer.heartbeat();
         Thread search =
-            Thread.ofPlatform().daemon().name("log").start(() -> search(query.get(), answer));
+            Thread.ofPlatform().daemon().name("log").start(() -> work(job.get(), answer));
         try {
           while (!out.checkError() && !search.join(LogProtocol.HEARTBEAT)) {
             answer.heartbeat();
@@ -112,10 +111,10 @@ public final class LogServer {
           search.interrupt();
         }
       } else {
-        answer.failed("the command does not have the pod's password for the repository");
+        answer.failed(LogProtocol.REFUSED);
       }
       // The client closes first, because a forwarded port may drop what it has not delivered yet.
-      client.setSoTimeout(query.isPresent() ? 6 * REQUEST_TIMEOUT_MILLIS : REQUEST_TIMEOUT_MILLIS);
+      client.setSoTimeout(job.isPresent() ? 6 * REQUEST_TIMEOUT_MILLIS : REQUEST_TIMEOUT_MILLIS);
       var _ = client.getInputStream().read();
     } catch (IOException e) {
       LOG.debug("A request of setkeeper backup log has failed", e);
@@ -126,12 +125,29 @@ public final class LogServer {
     }
   }
 
+  private interface Job {
+    void run() throws InterruptedException;
+  }
+
+  private Optional<Job> job(String request, LogProtocol.Answer answer) throws IOException {
+    String password = password();
+    return LogProtocol.query(request, password)
+        .<Job>map(
+            query -> () -> OplogScan.run(repository, repository.list(), recent, query, answer))
+        .or(
+            () ->
+                KeyRequest.parse(request, password)
+                    .<Job>map(
+                        key ->
+                            () -> key.run(new RepositoryVariables(settings.environment()), cache)));
+  }
+
   /** It has a platform thread, because it would keep the virtual threads of the backups waiting. */
-  private void search(LogQuery query, LogProtocol.Answer answer) {
+  private void work(Job job, LogProtocol.Answer answer) {
     try {
       turn.acquire();
       try {
-        OplogScan.run(repository, repository.list(), recent, query, answer);
+        job.run();
       } finally {
         turn.release();
       }
@@ -139,7 +155,7 @@ public final class LogServer {
     } catch (BackupFailure e) {
       answer.failed(String.valueOf(e.getMessage()));
     } catch (RuntimeException e) {
-      LOG.error("Unexpected error while searching the oplog", e);
+      LOG.error("Unexpected error in a request of the CLI", e);
       answer.failed("there was an unexpected error, which is in the log of the container backup");
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -147,13 +163,13 @@ public final class LogServer {
   }
 
   private static String line(InputStream in) throws IOException {
-    StringBuilder line = new StringBuilder();
+    ByteArrayOutputStream line = new ByteArrayOutputStream();
     for (int next = in.read();
-        next >= 0 && next != '\n' && line.length() < LONGEST_REQUEST;
+        next >= 0 && next != '\n' && line.size() < LONGEST_REQUEST;
         next = in.read()) {
-      line.append((char) next);
+      line.write(next);
     }
-    return line.toString();
+    return line.toString(StandardCharsets.UTF_8);
   }
 
   /** Empty if restic gets it from a command. No request is accepted then. */

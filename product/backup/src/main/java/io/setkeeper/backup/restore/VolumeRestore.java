@@ -24,7 +24,6 @@ import io.setkeeper.repository.history.BaseBackup;
 import io.setkeeper.repository.history.Limit;
 import io.setkeeper.repository.history.RecoveryPlan;
 import io.setkeeper.repository.report.ReportText;
-import io.setkeeper.repository.restic.Listener;
 import io.setkeeper.repository.restic.Repository;
 import io.setkeeper.repository.sharding.ClusterAddresses;
 import java.io.IOException;
@@ -53,12 +52,10 @@ record VolumeRestore(
    * @throws InitialSyncNeeded if a further member should not use restored files
    */
   void run() throws IOException, InterruptedException {
-    Repository repository =
-        new Repository(settings.environment(), settings.of(), work.resolve("restic"))
-            .telling(
-                new Listener(out, cause -> out.accept("Waiting for the repository: " + cause)));
+    RestoreRepository source = RestoreRepository.open(settings, work, out);
+    Repository repository = source.repository();
     ReportText text = new ReportText(Instant.now(), ZoneId.systemDefault());
-    Backups backups = repository.list();
+    Backups backups = source.backups();
     if (LatestTime.isWanted(settings, backups.windows())) {
       LatestTime.whichSet(settings, backups, text).ifPresent(out);
       new VolumeRestore(

@@ -181,6 +181,9 @@ public final class Annotations {
   /** The request for a base backup. */
   public static final String BACKUP_REQUEST = "backup.setkeeper.io/copy-after";
 
+  /** The unfinished change of the backup repositories or of their passwords. */
+  public static final String REPOSITORY_CHANGE = "backup.setkeeper.io/repository-change";
+
   /** The annotation of the StatefulSet while a member moves. Its ordinal follows. */
   public static final String HELD_MEMBER = "resize.setkeeper.io/former-member-";
 

@@ -25,7 +25,8 @@ public enum OperationKind {
   MIGRATION,
   COLLECTION_RESTORE,
   IN_PLACE_RESTORE,
-
+  /** A second backup repository, a move to another one, or a rotation of its password. */
+  REPOSITORY_CHANGE,
   /** What the CronJob does that takes a member down. */
   MAINTENANCE,
 
@@ -71,8 +72,9 @@ public enum OperationKind {
       // that they cause.
       case USER_PASSWORD_ROTATION, COLLECTION_RESTORE, MAINTENANCE, EXTERNAL_CHANGE ->
           Conflict.NONE;
-      // They stop no member, and a drain can take days, so they must not prevent a restore.
-      case VOLUME_EXPANSION, DRAIN -> this == CONVERSION ? Conflict.UNTIL_FINISHED : Conflict.NONE;
+      // They can wait for days with all members running, so they must not prevent a restore.
+      case VOLUME_EXPANSION, DRAIN, REPOSITORY_CHANGE ->
+          this == CONVERSION ? Conflict.UNTIL_FINISHED : Conflict.NONE;
       case UPGRADE,
           ROLLBACK,
           TLS,

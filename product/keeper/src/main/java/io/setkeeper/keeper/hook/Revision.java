@@ -25,6 +25,8 @@ import tools.jackson.databind.JsonNode;
  * @param role the role in a sharded cluster; empty for a plain replica set
  * @param drains whether it orders the drain of a shard
  * @param declared see {@link #declaredIn}
+ * @param repository the Secrets of the first backup repository, separated by commas; empty without
+ *     one
  */
 record Revision(
     String release,
@@ -37,7 +39,8 @@ record Revision(
     String issuer,
     String role,
     boolean drains,
-    Set<String> declared) {
+    Set<String> declared,
+    String repository) {
   /** Reads the JSON that the chart's hooks.yaml writes. */
   static Revision parse(String json) {
     JsonNode fields = Json.parse(json);
@@ -52,7 +55,8 @@ record Revision(
         Json.text(fields, "issuer", "name"),
         Json.text(fields, "role"),
         fields.has(Annotations.DRAIN),
-        declaredIn(fields));
+        declaredIn(fields),
+        Json.text(fields, "repository"));
   }
 
   /** Reads the same for a sharded cluster, by the names of its StatefulSets. */

@@ -5,6 +5,7 @@ import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.kubernetes.StatefulSetAndPods;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Quantity;
+import io.setkeeper.manifests.pod.BackupSecrets;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.ImageVersion;
 import io.setkeeper.manifests.template.MongodSpec;
@@ -67,12 +68,28 @@ record RollbackCheck(StatefulSetAndPods set, Revision revision) {
     if (isShard() && !revision.is(ClusterRole.SHARD)) {
       objections.add("It would restart a shard without --shardsvr.");
     }
+    if (changesRepository()) {
+      objections.add(
+          "It would return to an earlier backup repository or password, in %s."
+              .formatted(revision.repository()));
+    }
     removed().forEach(it -> objections.add("It would remove %s.".formatted(it)));
     set.statefulSet().claimTemplates().stream()
         .limit(1)
         .flatMap(pvc -> volumes(pvc).stream())
         .forEach(objections::add);
     return objections;
+  }
+
+  /** A move or a rotation is final once no pod has the revision's Secrets. */
+  private boolean changesRepository() {
+    List<String> wanted = List.of(revision.repository().split(",", -1));
+    List<String> present = BackupSecrets.of(set.statefulSet().tree()).first();
+    return !revision.repository().isEmpty()
+        && !present.isEmpty()
+        && !present.equals(wanted)
+        && set.pods().stream()
+            .noneMatch(it -> BackupSecrets.of(it.template(ConfigMaps.NONE)).first().equals(wanted));
   }
 
   private boolean isShard() {

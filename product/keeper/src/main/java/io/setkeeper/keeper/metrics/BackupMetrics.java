@@ -6,6 +6,7 @@ import io.micrometer.core.instrument.Tags;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.backup.Integrity;
 import io.setkeeper.mongodb.backup.RecoveryTime;
+import io.setkeeper.mongodb.backup.SecondReport;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -94,6 +95,18 @@ public final class BackupMetrics {
         "",
         "1 if the integrity check found damage",
         report -> report.integrity().map(it -> it.damage().isPresent() ? 1L : 0L));
+    add(
+        registry,
+        "second.restorable.to.timestamp",
+        SECONDS,
+        "End of the second repository's recovery window, as a Unix timestamp",
+        report -> report.second().flatMap(SecondReport::window).map(window -> window.to()));
+    add(
+        registry,
+        "second.failed",
+        "",
+        "1 if the second repository is damaged, or can't be updated",
+        report -> report.second().map(it -> it.fault().isEmpty() ? 0L : 1L));
     add(
         registry,
         "lock.timestamp",

@@ -137,4 +137,33 @@ class RollbackCheckTest {
         .put("chart.setkeeper.io/applied-values", applied);
     return check.objections();
   }
+
+  @Test
+  void aReturnToAnotherBackupRepositoryIsRefusedOnceNoPodUsesIt() {
+    String former =
+        POD.replace(
+            "}]}}",
+            """
+            }, {"name": "backup", "env": [{"name": "SETKEEPER_BACKUP_OF", "value": "shop/db"}],
+                "envFrom": [{"secretRef": {"name": "former"}}]}]}}
+            """);
+    String moved = former.replace("former", "moved");
+    String revision = REVISION.replace("}", ", \"repository\": \"former\"}");
+    RollbackCheck finished = check(revision, moved);
+    RollbackCheck stopped = check(revision, former, moved);
+    Stream.of(finished, stopped)
+        .forEach(
+            it ->
+                it.set()
+                    .statefulSet()
+                    .tree()
+                    .withObject("/spec")
+                    .set("template", Json.parse(moved)));
+
+    assertThat(finished.objections())
+        .singleElement()
+        .asString()
+        .contains("earlier backup repository");
+    assertThat(stopped.objections()).isEmpty();
+  }
 }

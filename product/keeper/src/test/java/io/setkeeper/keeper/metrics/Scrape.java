@@ -12,6 +12,7 @@ import io.setkeeper.kubernetes.exit.ExitReason;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.backup.BaseBackupProgress;
 import io.setkeeper.mongodb.backup.RestoreTestResult;
+import io.setkeeper.mongodb.backup.SecondReport;
 import io.setkeeper.mongodb.backup.Window;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,6 +30,7 @@ final class Scrape {
               Optional.of(NOW),
               Optional.of(new RestoreTestResult(NOW, Duration.ofSeconds(7), "")),
               "")
+          .withSecond(Optional.of(new SecondReport("s3:b", List.of(new Window(1, 2)), 0, "")))
           .withProgress(
               BaseBackupProgress.NONE.with(
                   new BaseBackupProgress.Lock("mongo-2", NOW, NOW, false, "")));

@@ -64,6 +64,12 @@ record ApplyEffects(PodTemplate declared, PodTemplate live, String fix) {
                   drift,
                   Severity.WARNING,
                   "add annotations that make a recreated set wait for a migration's source:"));
+      case REPOSITORIES ->
+          finding(
+              CheckCode.APPLY_BACKUP,
+              drift,
+              fields(
+                  drift, Severity.WARNING, "change the backup repositories or their passwords:"));
       case KEY_FILE, PASSWORD, CERTIFICATES, USER_PASSWORDS ->
           finding(
               CheckCode.APPLY_CREDENTIALS,

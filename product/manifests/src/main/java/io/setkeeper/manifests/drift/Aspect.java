@@ -9,6 +9,7 @@ public enum Aspect {
   AUTHENTICATION,
   SHARDING,
   JOIN,
+  REPOSITORIES,
   KEY_FILE,
   PASSWORD,
   CERTIFICATES,
@@ -18,7 +19,7 @@ public enum Aspect {
   public boolean isSecret() {
     return switch (this) {
       case KEY_FILE, PASSWORD, CERTIFICATES, USER_PASSWORDS -> true;
-      case REPLICAS, VERSION, STORAGE, TLS, AUTHENTICATION, SHARDING, JOIN -> false;
+      case REPLICAS, VERSION, STORAGE, TLS, AUTHENTICATION, SHARDING, JOIN, REPOSITORIES -> false;
     };
   }
 }

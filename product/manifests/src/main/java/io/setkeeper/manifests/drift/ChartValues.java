@@ -8,6 +8,8 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
+import io.setkeeper.manifests.pod.BackupContainer;
+import io.setkeeper.manifests.pod.BackupSecrets;
 import io.setkeeper.manifests.pod.TlsSecret;
 import io.setkeeper.manifests.rule.PvcStorageClasses;
 import io.setkeeper.manifests.sharding.ClusterParts;
@@ -33,7 +35,7 @@ public record ChartValues(Patch patch, JsonNode statefulSet, LiveNamespace live)
           """
           affinity auth backup clusterDomain commonAnnotations commonLabels confirm
           disruptionBudget enabled external fullnameOverride global imagePullSecrets ipFamilies join
-          keeper labels maintenance memberNames mongod monitoring nameOverride networkPolicy nodeSelector podAnnotations
+          keeper labels maintenance memberNames mongod monitoring nameOverride networkPolicy nodeSelector oplog podAnnotations
           podLabels podManagementPolicy podSecurityContext primaryService priorityClassName
           replicaSet replicas roles service serviceAccount sharding statefulSet storage
           terminationGracePeriodSeconds tls tolerations users withoutCluster zones
@@ -72,6 +74,9 @@ public record ChartValues(Patch patch, JsonNode statefulSet, LiveNamespace live)
       case AUTHENTICATION -> pod.server().ifPresent(it -> authentication(pod, it));
       case SHARDING -> role.ifPresent(_ -> set("/sharding/converted", true));
       case JOIN -> join();
+      case REPOSITORIES ->
+          BackupContainer.in(statefulSet)
+              .ifPresent(_ -> repositories(BackupSecrets.of(statefulSet)));
       case KEY_FILE, PASSWORD, CERTIFICATES, USER_PASSWORDS -> {}
     }
   }
@@ -126,6 +131,16 @@ public record ChartValues(Patch patch, JsonNode statefulSet, LiveNamespace live)
           !patch.result().at("/join/from").valueStream().allMatch(JoinObjects::selectsPods);
       patch.refresh("/join", key -> !(keepsPeers && key.equals("from")), Json.object());
     }
+  }
+
+  private void repositories(BackupSecrets secrets) {
+    repository("/backup", secrets.first());
+    repository("/backup/second", secrets.second());
+  }
+
+  private void repository(String section, List<String> secrets) {
+    set(section + "/secret", secrets.isEmpty() ? "" : secrets.getFirst());
+    set(section + "/passwordSecret", secrets.size() < 2 ? "" : secrets.getLast());
   }
 
   private void storage(String section, JsonNode pvc) {

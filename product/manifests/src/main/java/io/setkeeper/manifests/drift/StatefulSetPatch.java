@@ -9,6 +9,7 @@ import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.StatefulSetObject;
+import io.setkeeper.manifests.pod.BackupSecrets;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.PodPaths;
 import io.setkeeper.manifests.template.PodTemplate;
@@ -58,6 +59,7 @@ public final class StatefulSetPatch {
                   JoinObjects.annotationsOf(patch.original()).contains(key)
                       && JoinObjects.areGoneFrom(live),
               live);
+      case REPOSITORIES -> repositories();
       case KEY_FILE -> rotation("key-file");
       case PASSWORD -> rotation("password");
       case CERTIFICATES -> rotation("certificates");
@@ -72,6 +74,21 @@ public final class StatefulSetPatch {
 
   private void rotation(String subject) {
     patch.refresh(TEMPLATE + ANNOTATIONS, (Annotations.ROTATE_PREFIX + subject)::equals, live);
+  }
+
+  private void repositories() {
+    BackupSecrets secrets = BackupSecrets.of(live);
+    PodTemplate.of(patch.original())
+        .backup()
+        .filter(_ -> !secrets.first().isEmpty() || !secrets.second().isEmpty())
+        .ifPresent(
+            it -> {
+              JsonNode wanted =
+                  secrets.equals(BackupSecrets.of(patch.original()))
+                      ? it.tree()
+                      : secrets.container(patch.original());
+              patch.set(it.at().appendProperty("envFrom"), wanted.path("envFrom"));
+            });
   }
 
   private void version() {

@@ -60,6 +60,7 @@ final class BackupProcess implements Rule.OfSet {
             .flatMap(other -> BackupContainer.in(other.item().tree()).stream())
             .limit(1)
             .flatMap(it -> Fields.objects(it, "envFrom").stream())
+            .filter(source -> !source.has("prefix"))
             .flatMap(source -> Fields.optional(source, "secretRef", "name").stream())
             .toList();
     return shared.isEmpty()

@@ -38,6 +38,7 @@ import org.bson.json.JsonParseException;
  * @param maintenanceFaults why old backups can't be deleted, or the list of shards can't be saved
  * @param recovery empty without a restorable base backup of a known size
  * @param integrity empty for a shard, whose config servers check the shared repository
+ * @param second empty without a second repository
  */
 @RecordBuilder
 public record BackupReport(
@@ -53,7 +54,8 @@ public record BackupReport(
     Optional<Topology> topology,
     List<String> maintenanceFaults,
     Optional<RecoveryTime> recovery,
-    Optional<Integrity> integrity)
+    Optional<Integrity> integrity,
+    Optional<SecondReport> second)
     implements BackupReportBuilder.With {
   /** The most windows, and the most earlier sets, in a report: an annotation can't be large. */
   public static final int MOST = 50;
@@ -104,6 +106,7 @@ public record BackupReport(
         Optional.empty(),
         List.of(),
         Optional.empty(),
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -117,6 +120,17 @@ public record BackupReport(
    */
   public boolean decides(long second) {
     return !windows.isEmpty() && (windows.size() < MOST || second >= windows.getFirst().from());
+  }
+
+  /** The seconds that a restore finds in either repository. */
+  public List<Window> windowsOfBoth() {
+    return second.isEmpty()
+        ? windows
+        : last(
+            Window.merged(
+                Stream.concat(
+                        windows.stream(), second.stream().flatMap(it -> it.windows().stream()))
+                    .toList()));
   }
 
   /** The latest seconds that can be restored. */
@@ -181,7 +195,8 @@ public record BackupReport(
                   .map(it -> it.asString().getValue())
                   .toList(),
               part(json, "recovery").map(RecoveryTime::read),
-              part(json, "integrity").map(Integrity::read)));
+              part(json, "integrity").map(Integrity::read),
+              part(json, "second").map(SecondReport::read)));
     } catch (JsonParseException | BsonInvalidOperationException | DateTimeException none) {
       return Optional.empty();
     }
@@ -233,6 +248,7 @@ public record BackupReport(
           new BsonArray(maintenanceFaults.stream().map(BsonString::new).toList()));
     }
     recovery.ifPresent(it -> json.append("recovery", it.document()));
+    second.ifPresent(it -> json.append("second", it.document()));
     integrity.ifPresent(it -> json.append("integrity", it.document()));
     topology.ifPresent(it -> json.append("topology", it.document()));
     period.ifPresent(kept -> json.append("period", new BsonInt64(kept.toSeconds())));

@@ -15,6 +15,7 @@ import io.setkeeper.engine.progress.OperationProgress;
 import io.setkeeper.engine.progress.ProgressReason;
 import io.setkeeper.engine.wording.Wording;
 import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.operations.backup.RepositoryChange;
 import io.setkeeper.operations.security.rotate.ClusterRotationProgress;
 import io.setkeeper.operations.security.rotate.RotationProgress;
 import io.setkeeper.operations.sharding.ConversionProgress;
@@ -133,6 +134,7 @@ public final class OperationInventory {
         Stream.of(
                 ConversionProgress.of(set).stream(),
                 DrainProcedure.inProgress(set).stream(),
+                RepositoryChange.inProgress(set).stream(),
                 ReplaceProgress.of(set, pvcs, replaced).stream(),
                 ResizeProgress.of(set, pvcs).stream(),
                 UpgradeProgress.of(change).stream().filter(_ -> isAlone),

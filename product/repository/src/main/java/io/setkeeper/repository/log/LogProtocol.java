@@ -33,6 +33,10 @@ public final class LogProtocol {
   /** The time between two signs of life of the process. */
   public static final Duration HEARTBEAT = Duration.ofSeconds(5);
 
+  /** The failure for a request that the process does not know, or can't authenticate. */
+  public static final String REFUSED =
+      "the command does not have the pod's password for the repository";
+
   private static final String MESSAGE = "message";
 
   private LogProtocol() {}
@@ -154,6 +158,11 @@ public final class LogProtocol {
     } catch (JsonParseException | BSONException | IllegalArgumentException e) {
       throw new BackupFailure("its answer is incomplete, or is that of a newer version", e);
     }
+  }
+
+  /** Does the same for an answer that has only an outcome. */
+  public static boolean receive(String line) {
+    return receive(line, new Answer(_ -> {}));
   }
 
   private static BsonTimestamp timestamp(BsonDocument message, String field) {

@@ -6,6 +6,7 @@ import io.setkeeper.mongodb.backup.EarlierSet;
 import io.setkeeper.mongodb.backup.Integrity;
 import io.setkeeper.mongodb.backup.RecoveryTime;
 import io.setkeeper.mongodb.backup.RestoreTestResult;
+import io.setkeeper.mongodb.backup.SecondReport;
 import io.setkeeper.mongodb.backup.Window;
 import io.setkeeper.repository.history.Limit;
 import io.setkeeper.system.DurationText;
@@ -65,21 +66,43 @@ public record ReportText(Instant now, ZoneId zone) {
   }
 
   /**
-   * How long a restore would take, and how much of the repository is verified, if that is known.
+   * How long a restore would take, how much of the repository is verified, and what the second one
+   * has, if that is known.
    */
   public static List<String> assurances(BackupReport report) {
-    return Stream.concat(
-            report
-                .recovery()
-                .filter(_ -> report.window().isPresent())
-                .map(ReportText::recovery)
-                .stream(),
+    return Stream.of(
+            report.recovery().filter(_ -> report.window().isPresent()).map(ReportText::recovery),
             report
                 .integrity()
                 .filter(it -> it.checked().isPresent())
-                .map(it -> integrity("the repository", it, report.at()))
-                .stream())
+                .map(it -> integrity("the repository", it, report.at())),
+            report.second().filter(it -> !it.address().isEmpty()).map(it -> second(it, report)))
+        .flatMap(Optional::stream)
         .toList();
+  }
+
+  private static String second(SecondReport second, BackupReport report) {
+    String state =
+        second
+            .window()
+            .map(
+                own ->
+                    report
+                        .window()
+                        .map(first -> first.to() - own.to())
+                        .map(
+                            lag ->
+                                lag > 0
+                                    ? DurationText.exact(Duration.ofSeconds(lag))
+                                        + " behind the first"
+                                    : "as recent as the first")
+                        .orElse("restorable to " + Instant.ofEpochSecond(own.to())))
+            .orElse("nothing is restorable yet");
+    return "Second repository %s: %s%s."
+        .formatted(
+            second.address(),
+            state,
+            second.pending() > 0 ? "; snapshots left to copy: " + second.pending() : "");
   }
 
   private static String recovery(RecoveryTime time) {

@@ -29,11 +29,18 @@ final class Activity {
   private static final Pattern WRITTEN = Pattern.compile("wchar: (\\d+)");
   private static final Map<String, String> DOING =
       Map.of(
-          "backup", "Saving to the repository",
-          "restore", "Fetching from the repository",
-          "dump", "Fetching from the repository",
-          "forget", "Deleting old backups",
-          "prune", "Deleting unused data");
+          "backup",
+          "Saving to the repository",
+          "restore",
+          "Fetching from the repository",
+          "dump",
+          "Fetching from the repository",
+          "copy",
+          "Copying to the second repository",
+          "forget",
+          "Deleting old backups",
+          "prune",
+          "Deleting unused data");
 
   private final String command;
   private final ResticTimeouts patience;

@@ -3,6 +3,7 @@ package io.setkeeper.repository.restic;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.mongodb.backup.Topology;
 import io.setkeeper.repository.BackupFailure;
+import io.setkeeper.repository.history.CopyPlan;
 import io.setkeeper.repository.history.Description;
 import io.setkeeper.repository.history.Listing;
 import io.setkeeper.repository.history.StoredSet;
@@ -13,11 +14,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bson.BsonArray;
@@ -41,6 +44,25 @@ public record Inventory(Repository repository) {
   /** Lists all StatefulSets, by name. */
   public List<StoredSet> list() throws InterruptedException {
     return repository.read(List.of("snapshots", "--json"), Inventory::parse);
+  }
+
+  /** Lists some StatefulSets, for a comparison with another repository. */
+  public CopyPlan.Side side(List<String> statefulSets) throws InterruptedException {
+    List<String> arguments = new ArrayList<>(List.of("snapshots", "--json"));
+    statefulSets.forEach(of -> arguments.addAll(List.of("--tag", Snapshots.of(of))));
+    return repository.read(
+        arguments,
+        json -> {
+          Map<String, CopyPlan.Content> contents = new HashMap<>();
+          List<StoredSet> sets =
+              parse(json, it -> contents.put(it.getString("id").getValue(), content(it)));
+          return new CopyPlan.Side(sets, contents);
+        });
+  }
+
+  private static CopyPlan.Content content(BsonDocument snapshot) {
+    List<String> tags = Snapshots.tagsOf(snapshot);
+    return new CopyPlan.Content(String.join(",", tags), Snapshots.bytes(tags));
   }
 
   /** Reads the content of a description. */
@@ -107,6 +129,11 @@ public record Inventory(Repository repository) {
 
   /** Reads restic's list of snapshots. Those of other programs don't count. */
   static List<StoredSet> parse(InputStream json) throws IOException {
+    return parse(json, _ -> {});
+  }
+
+  private static List<StoredSet> parse(InputStream json, Consumer<BsonDocument> each)
+      throws IOException {
     Map<String, Found> found = new TreeMap<>();
     JsonObjects.read(
         json,
@@ -118,6 +145,7 @@ public record Inventory(Repository repository) {
                             of, _ -> new Found(new Listing(), new ArrayList<>(), new TreeMap<>())))
                 .ifPresent(
                     its -> {
+                      each.accept(snapshot);
                       Snapshots.add(snapshot, its.listing());
                       description(snapshot).ifPresent(its.descriptions()::add);
                       tag(snapshot, TOPOLOGY)

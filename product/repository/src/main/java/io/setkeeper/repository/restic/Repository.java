@@ -100,6 +100,26 @@ public final class Repository {
     return of;
   }
 
+  /** The same repository, whose reads take no lock, and so never delay a deletion. */
+  public Repository withoutLocks() {
+    Map<String, String> all = new HashMap<>(restic.environment());
+    all.put(READ_ONLY, "true");
+    return new Repository(
+        new Restic(
+            restic.program(),
+            all,
+            restic.seesAll(),
+            restic.listener(),
+            restic.patience(),
+            restic.hasStrictListings()),
+        of,
+        directory);
+  }
+
+  Restic restic() {
+    return restic;
+  }
+
   /** Creates the repository. */
   public void create() throws InterruptedException {
     var _ = run(directory, List.of("init"));

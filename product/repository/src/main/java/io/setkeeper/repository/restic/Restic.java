@@ -36,7 +36,7 @@ record Restic(
     Listener listener,
     Function<List<String>, ResticTimeouts> patience,
     boolean hasStrictListings) {
-  private static final String LOCKED = "already locked";
+  static final String LOCKED = "already locked";
   private static final Duration PAUSE = Duration.ofSeconds(5);
 
   /** The usual wait for the lock of another process. */
@@ -236,16 +236,25 @@ record Restic(
    * @throws BackupFailure if it can't be created
    */
   boolean createIfMissing(Path directory) throws InterruptedException {
+    return createIfMissing(directory, () -> once(directory, List.of("init")));
+  }
+
+  /** A run of {@code restic init}. */
+  interface Creation {
+    Result<String> run() throws InterruptedException;
+  }
+
+  boolean createIfMissing(Path directory, Creation creation) throws InterruptedException {
     Result<String> seen = once(directory, List.of("cat", "config"));
     if (seen.exitCode() != NO_REPOSITORY
         && !seen.errors().contains(NOT_OPENED)
         && !ResticErrors.lacksBucket(seen.errors())) {
       return seen.exitCode() == 0;
     }
-    Result<String> created = once(directory, List.of("init"));
+    Result<String> created = creation.run();
     if (IN_CREATION.matcher(created.errors()).find()) {
       Thread.sleep(StrayKeys.OTHER_CREATION);
-      created = once(directory, List.of("init"));
+      created = creation.run();
     }
     if (!EXISTS.matcher(created.errors()).find()) {
       var _ = output(directory, created);

@@ -23,7 +23,7 @@ import java.util.function.Predicate;
 final class ResticRun {
   private static final Duration CHECK = Duration.ofMillis(500);
 
-  /** The time in which restic can remove its lock after SIGTERM. */
+  /** The time in which restic can remove its lock after a signal. */
   private static final Duration GRACE = Duration.ofSeconds(3);
 
   private final Process process;
@@ -104,7 +104,7 @@ final class ResticRun {
   /** The handle leaves the pipes open: restic would die of a closed one before it has unlocked. */
   private void end() throws InterruptedException {
     try {
-      if (process.isAlive() && process.toHandle().destroy()) {
+      if (process.isAlive() && (interrupt() || process.toHandle().destroy())) {
         var _ = process.waitFor(GRACE);
       }
     } finally {
@@ -112,6 +112,18 @@ final class ResticRun {
         process.descendants().forEach(ProcessHandle::destroyForcibly);
         process.destroyForcibly();
       }
+    }
+  }
+
+  /**
+   * Sends SIGINT, which Java can't. After SIGTERM, restic 0.14 leaves its lock behind. The image of
+   * mongod has bash for its probe.
+   */
+  private boolean interrupt() throws InterruptedException {
+    try {
+      return new ProcessBuilder("bash", "-c", "kill -INT " + process.pid()).start().waitFor() == 0;
+    } catch (IOException noShell) {
+      return false;
     }
   }
 

@@ -23,7 +23,7 @@ record ResticTimeouts(Duration idle, Duration failing, Duration report) {
   private static final ResticTimeouts QUESTION =
       new ResticTimeouts(Duration.ofMinutes(2), Duration.ofSeconds(15), REPORT);
 
-  private static final Set<String> QUESTIONS = Set.of("snapshots", "cat", "list", "version");
+  private static final Set<String> QUESTIONS = Set.of("snapshots", "cat", "list", "key", "version");
 
   /** The limits of a command. */
   static ResticTimeouts with(List<String> arguments) {

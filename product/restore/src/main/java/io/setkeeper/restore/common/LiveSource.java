@@ -73,7 +73,8 @@ public record LiveSource(Kube kube, MongoSet set, Environment environment, Consu
           backups.windows(), true, !pods.isEmpty(), ReplicaSetLineage.of(backups.restorable()));
     }
     BackupReport report = SetBackups.report(pods.stream());
-    return new Archive(report.windows(), false, !pods.isEmpty(), ReplicaSetLineage.of(report));
+    return new Archive(
+        report.windowsOfBoth(), false, !pods.isEmpty(), ReplicaSetLineage.of(report));
   }
 
   private Backups backups(BackupDirectory directory) {

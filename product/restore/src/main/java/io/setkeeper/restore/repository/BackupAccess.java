@@ -105,12 +105,19 @@ record BackupAccess(
     new PodEditor.NamedList(intact, "envFrom")
         .removeIf(it -> PodEntries.required(it).anyMatch(lost::contains));
     Set<String> known = contents.variables(intact).keySet();
-    missing.keySet().removeIf(name -> known.contains(name) || known.contains(name + "_FILE"));
+
     List<Entry> secrets = lost.stream().filter(it -> it.kind() == Kind.SECRET).toList();
     Optional<Entry> password =
         secrets.stream().filter(it -> it.object().endsWith("-password")).findFirst();
     Optional<Entry> storage =
         secrets.stream().filter(it -> !password.equals(Optional.of(it))).findFirst();
+    // After a rotation, an intact Secret may still have the previous password.
+    missing
+        .keySet()
+        .removeIf(
+            name ->
+                known.contains(name + "_FILE")
+                    || (known.contains(name) && !(name.equals(PASSWORD) && password.isPresent())));
     if (password.isPresent() && missing.containsKey(PASSWORD)) {
       contents.offer(
           password.get().with(PASSWORD), Objects.requireNonNull(missing.remove(PASSWORD)));

@@ -70,7 +70,7 @@ public final class SetBackups {
     Map<String, ClusterBackups.Saved> sets = new HashMap<>();
     for (MongoSet set : cluster.sets()) {
       BackupReport report = report(pods.stream().filter(it -> set.owns(Json.name(it))));
-      sets.put(set.name(), new ClusterBackups.Saved(report.windows(), report.restoreTest()));
+      sets.put(set.name(), new ClusterBackups.Saved(report.windowsOfBoth(), report.restoreTest()));
     }
     return cluster
         .config()

@@ -61,6 +61,7 @@ public enum StatusCode implements DiagnosticCode {
   ROUTER_STUCK("A router's operations hang on an unavailable member"),
   ROUTER_UNAVAILABLE("A router has no pod, or does not answer"),
   ROUTERS_MISSING("The sharded cluster has no router"),
+  SECOND_REPOSITORY_FAILED("The second backup repository is damaged, or can't be updated"),
   SHARD_NOT_ADDED("A replica set has not been added as a shard yet"),
   SHARD_WITHOUT_STATEFULSET("The sharded cluster lists a shard whose StatefulSet is missing"),
   SHARDS_MISSING("The sharded cluster has no shard"),

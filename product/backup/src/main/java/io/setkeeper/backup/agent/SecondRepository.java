@@ -1,0 +1,305 @@
+package io.setkeeper.backup.agent;
+
+import io.setkeeper.backup.disk.DiskSpace;
+import io.setkeeper.backup.restore.SpaceWatch;
+import io.setkeeper.backup.task.AbortedException;
+import io.setkeeper.backup.task.FailureReason;
+import io.setkeeper.backup.task.Interruption;
+import io.setkeeper.mongodb.backup.SecondReport;
+import io.setkeeper.mongodb.backup.Window;
+import io.setkeeper.repository.BackupFailure;
+import io.setkeeper.repository.BackupSettings;
+import io.setkeeper.repository.history.CopyPlan;
+import io.setkeeper.repository.restic.Inventory;
+import io.setkeeper.repository.restic.Repository;
+import io.setkeeper.repository.restic.RepositoryKeys;
+import io.setkeeper.repository.restic.RepositoryVariables;
+import io.setkeeper.repository.restic.SnapshotTransfer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The second repository of a StatefulSet, which carries out a {@link CopyPlan} in rounds. Each
+ * round lists the first repository again, so any pod can continue the work of another, and new
+ * oplog does not wait for the whole history. Used by one thread at a time.
+ */
+final class SecondRepository {
+  private static final Logger LOG = LoggerFactory.getLogger(SecondRepository.class);
+  private static final int BATCH = 100;
+  private static final Duration HOUR = Duration.ofHours(1);
+  private static final String COPYING = "the copy to the second repository";
+
+  /**
+   * What the backup process knows of its set.
+   *
+   * @param set the {@code replicaSetId}
+   * @param formerShards the StatefulSets that have left the cluster of these config servers, and
+   *     have no process of their own
+   */
+  record Source(String set, boolean isSharded, List<String> formerShards) {}
+
+  /**
+   * A snapshot that could not be copied. It is retried alone, so that a damaged one blocks no
+   * other.
+   */
+  private record Failure(String why, Instant at, Duration pause) {}
+
+  private final BackupSettings settings;
+  private final String address;
+  private final Repository first;
+  private final Repository second;
+  private final SnapshotTransfer transfer;
+  private final Path directory;
+  private final BooleanSupplier isTakingBackup;
+  private final InstantSource clock;
+  private final Map<String, Failure> failures = new HashMap<>();
+  private Optional<CopyPlan.Side> listed = Optional.empty();
+  private List<Window> windows = List.of();
+  private List<String> missing = List.of();
+  private String fault = "";
+  private String retentionFault = "";
+  private Instant nextExpiry;
+  private boolean hasUnusedData;
+
+  /**
+   * A repository that has not been read.
+   *
+   * @param ofFirst settings that have a second repository
+   * @param isTakingBackup whether a base backup or its restore test is in progress
+   */
+  SecondRepository(
+      BackupSettings ofFirst, Path work, BooleanSupplier isTakingBackup, InstantSource clock) {
+    RepositoryVariables both = new RepositoryVariables(ofFirst.environment());
+    RepositoryVariables own = both.second().orElseThrow();
+    this.settings = new BackupSettings(own.all());
+    this.address = own.address();
+    this.first = new Repository(both.all(), ofFirst.of(), work.resolve("restic")).withoutLocks();
+    this.second =
+        new Repository(own.all(), ofFirst.of(), work.resolve("restic"))
+            .withStrictListings()
+            .withoutLocks();
+    this.directory = work.resolve("second");
+    this.transfer = new SnapshotTransfer(both.first(), own, directory);
+    this.isTakingBackup = isTakingBackup;
+    this.clock = clock;
+    this.nextExpiry = clock.instant().plus(Duration.ofMinutes(30));
+  }
+
+  Repository repository() {
+    return second;
+  }
+
+  SecondReport report() {
+    Stream<String> ofSnapshots =
+        missing.stream().flatMap(id -> Stream.ofNullable(failures.get(id))).map(Failure::why);
+    return new SecondReport(
+        address,
+        windows,
+        missing.size(),
+        Stream.concat(Stream.of(fault, retentionFault), ofSnapshots)
+            .filter(it -> !it.isEmpty())
+            .findFirst()
+            .orElse(""));
+  }
+
+  /** Forgets the listing, because another process may write to the repository. */
+  void release() {
+    listed = Optional.empty();
+  }
+
+  /**
+   * Copies at most one batch of small snapshots and one base backup, and applies the retention if
+   * that is due.
+   *
+   * @param out receives the state before a long copy, and at the end
+   * @return whether the next round should follow at once
+   */
+  boolean round(Source source, Consumer<SecondReport> out) throws InterruptedException {
+    boolean hasMore = false;
+    try {
+      CopyPlan.Side own = listed.isPresent() ? listed.get() : open(source);
+      CopyPlan plan = plan(source, listFirst(source), own);
+      fault = "";
+      for (List<String> batch : batches(plan.first())) {
+        if (plan.first().baseBackups().containsAll(batch)) {
+          out.accept(report());
+        }
+        String why = copy(batch, plan.first());
+        plan = plan(source, plan.first(), list(source));
+        batch.stream().filter(missing::contains).forEach(id -> failed(id, why));
+        hasMore |= !missing.containsAll(batch);
+      }
+      if (!nextExpiry.isAfter(clock.instant())) {
+        expire(plan);
+      }
+    } catch (BackupFailure e) {
+      Interruption.check();
+      release();
+      fault = FailureReason.of(e);
+    }
+    out.accept(report());
+    return hasMore && fault.isEmpty() && !missing.isEmpty();
+  }
+
+  private CopyPlan plan(Source source, CopyPlan.Side from, CopyPlan.Side to) {
+    CopyPlan plan =
+        new CopyPlan(
+            from,
+            to,
+            source.set(),
+            settings.keep(),
+            clock.instant().atZone(ZoneId.systemDefault()),
+            source.isSharded());
+    if (plan.isSameRepository()) {
+      windows = List.of();
+      throw new BackupFailure(
+          "it is the first repository, or a copy of its files. Use an empty bucket or directory");
+    }
+    missing = plan.missing();
+    failures.keySet().retainAll(missing);
+    return plan;
+  }
+
+  private List<List<String>> batches(CopyPlan.Side from) {
+    List<String> baseBackups = from.baseBackups();
+    List<String> due = new ArrayList<>(missing);
+    failures.forEach(
+        (id, it) -> {
+          if (it.at().plus(it.pause()).isAfter(clock.instant())) {
+            due.remove(id);
+          }
+        });
+    if (isTakingBackup.getAsBoolean()) {
+      // The restore test may still discard the newest one.
+      from.of(first.of()).backups().copies().reversed().stream()
+          .limit(1)
+          .forEach(it -> due.remove(it.id()));
+    }
+    Predicate<String> isAlone = id -> baseBackups.contains(id) || failures.containsKey(id);
+    List<String> small = new ArrayList<>();
+    long bytes = 0;
+    for (String id : due) {
+      if (!isAlone.test(id) && small.size() < BATCH && bytes < SetArchive.SEGMENT_SIZE) {
+        small.add(id);
+        bytes += from.bytes(id);
+      }
+    }
+    return Stream.of(small, due.stream().filter(isAlone).limit(1).toList())
+        .filter(it -> !it.isEmpty())
+        .toList();
+  }
+
+  /** Returns the reason for those of the snapshots that are still missing afterwards. */
+  private String copy(List<String> ids, CopyPlan.Side from) throws InterruptedException {
+    boolean isBaseBackup = from.baseBackups().containsAll(ids);
+    try {
+      if (transfer.isStaged()) {
+        long bytes = ids.stream().mapToLong(from::bytes).sum();
+        DiskSpace.ofProcess().check(directory, bytes, COPYING);
+        SpaceWatch.of(COPYING, directory)
+            .during(() -> transfer.copy(ids), () -> yieldDisk(isBaseBackup ? bytes : 0));
+      } else {
+        transfer.copy(ids);
+      }
+      if (isBaseBackup) {
+        LOG.info("Copied a base backup to the second repository");
+      }
+      return "restic has skipped it";
+    } catch (BackupFailure | AbortedException e) {
+      transfer.clear();
+      return String.valueOf(e.getMessage());
+    } finally {
+      if (isBaseBackup || DiskSpace.used(transfer.stagingDirectory()) > SetArchive.SEGMENT_SIZE) {
+        transfer.clear();
+      }
+    }
+  }
+
+  /** A new base backup is about as large as the staged one, and must not fail because of it. */
+  private void yieldDisk(long staged) {
+    if (isTakingBackup.getAsBoolean() && DiskSpace.ofProcess().room(directory) < 2 * staged) {
+      throw new AbortedException("a new base backup needs the disk space");
+    }
+  }
+
+  private void failed(String id, String why) {
+    Duration pause =
+        Optional.ofNullable(failures.get(id))
+            .map(it -> it.pause().multipliedBy(2))
+            .orElse(Duration.ofSeconds(30));
+    failures.put(
+        id,
+        new Failure(
+            "the snapshot %.8s can't be copied: %s".formatted(id, why),
+            clock.instant(),
+            Collections.min(List.of(pause, HOUR))));
+  }
+
+  private void expire(CopyPlan plan) throws InterruptedException {
+    nextExpiry = clock.instant().plus(HOUR);
+    List<String> ids = plan.expired(first.of());
+    release();
+    try {
+      hasUnusedData |= !Collections.disjoint(ids, plan.second().baseBackups());
+      second.delete(ids);
+      windows = plan.second().of(first.of()).backups().without(ids).windows();
+      hasUnusedData = hasUnusedData && second.prune();
+      nextExpiry = hasUnusedData ? clock.instant() : nextExpiry;
+      retentionFault = "";
+    } catch (BackupFailure e) {
+      String why = "old backups can't be deleted: " + FailureReason.of(e);
+      LOG.info("In the second repository, {}", why);
+      // Another set of the cluster may be copying a base backup.
+      retentionFault = why.contains(RepositoryKeys.LOCKED) ? retentionFault : why;
+    }
+  }
+
+  private CopyPlan.Side open(Source source) throws InterruptedException {
+    try {
+      return list(source);
+    } catch (BackupFailure e) {
+      // One that had backups a moment ago is unavailable, and must not be replaced.
+      if (windows.isEmpty() && transfer.createTarget()) {
+        return list(source);
+      }
+      throw e;
+    }
+  }
+
+  private CopyPlan.Side list(Source source) throws InterruptedException {
+    CopyPlan.Side side = new Inventory(second).side(statefulSets(source));
+    listed = Optional.of(side);
+    windows = side.of(first.of()).backups().windows();
+    return side;
+  }
+
+  private CopyPlan.Side listFirst(Source source) throws InterruptedException {
+    try {
+      return new Inventory(first).side(statefulSets(source));
+    } catch (BackupFailure e) {
+      throw new BackupFailure("the first repository can't be listed: " + e.getMessage(), e);
+    }
+  }
+
+  private List<String> statefulSets(Source source) {
+    String namespace = first.of().substring(0, first.of().indexOf('/') + 1);
+    return Stream.concat(
+            Stream.of(first.of()), source.formerShards().stream().map(namespace::concat))
+        .toList();
+  }
+}

@@ -1,0 +1,131 @@
+package io.setkeeper.repository.restic;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The environment in which restic opens a repository. The same names with the prefix {@link
+ * #SECOND} describe the second repository. Pure.
+ */
+public record RepositoryVariables(Map<String, String> all) {
+  public static final String SECOND = "SECOND_";
+  public static final String ADDRESS = "RESTIC_REPOSITORY";
+  public static final String PASSWORD = "RESTIC_PASSWORD";
+
+  /** The variables that restic takes separately for the source of a copy. */
+  private static final String OF_REPOSITORY = "RESTIC_(REPOSITORY|PASSWORD|KEY_HINT).*";
+
+  private static final String OF_TLS = "RESTIC_(CACERT|TLS_CLIENT_CERT)";
+  private static final String OF_STORAGE =
+      "(AWS|MINIO|AZURE|GOOGLE|B2|OS|ST|RCLONE|RESTIC_AWS|RESTIC_REST)_.*";
+
+  /** What a cloud's webhook adds to a pod. restic prefers keys to it. */
+  private static final String OF_IDENTITY =
+      "AWS_(ROLE_ARN|WEB_IDENTITY_TOKEN_FILE|CONTAINER_.*|STS_.*)|AZURE_(FEDERATED_TOKEN_FILE|AUTHORITY_HOST|CLIENT_ID|TENANT_ID)";
+
+  /** The end of the address of a set that was restored while its original still runs. */
+  private static final Pattern SEPARATE = Pattern.compile("/restored-\\d{8}-\\d{6}$");
+
+  public RepositoryVariables {
+    all = Map.copyOf(all);
+  }
+
+  /** The variables without those of the second repository. */
+  public RepositoryVariables first() {
+    return new RepositoryVariables(matching("(?!" + SECOND + ").*"));
+  }
+
+  /**
+   * The variables of the second repository; empty if it has no address. It inherits the settings
+   * and the pod's identity, but no credentials, which would go to another storage. A set that keeps
+   * out of its original's first repository keeps out of the second one, too.
+   */
+  public Optional<RepositoryVariables> second() {
+    Map<String, String> second = new HashMap<>(first().all);
+    second
+        .keySet()
+        .removeIf(
+            it ->
+                it.matches(String.join("|", OF_REPOSITORY, OF_TLS, OF_STORAGE))
+                    && !it.matches(OF_IDENTITY));
+    matching(SECOND + ".+")
+        .forEach((name, value) -> second.put(name.substring(SECOND.length()), value));
+    SEPARATE
+        .matcher(address())
+        .results()
+        .forEach(suffix -> second.computeIfPresent(ADDRESS, (_, it) -> it + suffix.group()));
+    return Optional.of(new RepositoryVariables(second)).filter(it -> !it.address().isBlank());
+  }
+
+  /** The address without a password. */
+  public String address() {
+    return all.getOrDefault(ADDRESS, "").replaceFirst("(://[^:/@]*):.*@", "$1:***@");
+  }
+
+  /** The password; empty if it comes from a file or a command. */
+  public Optional<String> password() {
+    return Optional.ofNullable(all.get(PASSWORD))
+        .filter(it -> !it.isBlank() && matching(PASSWORD + "_(FILE|COMMAND)").isEmpty());
+  }
+
+  public RepositoryVariables withPassword(String password) {
+    Map<String, String> other = matching("(?!RESTIC_(PASSWORD|KEY_HINT)).*");
+    other.put(PASSWORD, password);
+    return new RepositoryVariables(other);
+  }
+
+  /** The names of the variables that differ, in order. */
+  public List<String> differences(RepositoryVariables other) {
+    return Stream.concat(all.keySet().stream(), other.all.keySet().stream())
+        .filter(it -> !Objects.equals(all.get(it), other.all.get(it)))
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  /**
+   * Whether one process can open both. restic has only one set of credentials for each kind of
+   * storage, and one of CAs.
+   */
+  boolean canBeOpenedWith(RepositoryVariables other) {
+    boolean isSameKind =
+        kind().equals(other.kind()) || address().isEmpty() || other.address().isEmpty();
+    return differences(other).stream()
+        .noneMatch(
+            it ->
+                it.matches(OF_TLS)
+                    || (it.matches(OF_STORAGE)
+                        && (isSameKind || (all.containsKey(it) && other.all.containsKey(it)))));
+  }
+
+  /** The environment of a command that writes to this repository, and reads another. */
+  Map<String, String> copyingFrom(RepositoryVariables source) {
+    Map<String, String> both = source.matching("(?!" + OF_REPOSITORY + ").*");
+    both.putAll(all);
+    source
+        .matching(OF_REPOSITORY)
+        .forEach((name, value) -> both.put(name.replace("RESTIC_", "RESTIC_FROM_"), value));
+    return both;
+  }
+
+  private String kind() {
+    return address().substring(0, address().indexOf(':') + 1);
+  }
+
+  private Map<String, String> matching(String names) {
+    Map<String, String> found = new HashMap<>(all);
+    found.keySet().removeIf(Pattern.compile(names).asMatchPredicate().negate());
+    return found;
+  }
+
+  /** Only the names, because the values are secrets. */
+  @Override
+  public String toString() {
+    return "RepositoryVariables" + all.keySet();
+  }
+}
