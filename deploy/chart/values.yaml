@@ -214,6 +214,9 @@ backup:
   pullPolicy: ""
   # The interval between base backups, from 1m to 24h, counted from 03:00.
   every: 24h
+  # The longest time that a restore should take, such as 30m. Additional base backups keep it, at most one an hour.
+  # auto: one hour, or twice the time for the base backup alone if that is more. none: no target.
+  recoveryTime: auto
   # The point-in-time recovery window, and how many older base backups are kept, such as 7d,daily=30,weekly=8,monthly=12.
   # A shorter value deletes backups at once, and so does a version of Setkeeper without this setting: it keeps 14 days.
   keep: 14d

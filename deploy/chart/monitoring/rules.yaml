@@ -533,6 +533,38 @@ groups:
         setkeeper status --context CONTEXT -n {{ $labels.namespace }} {{ $labels.statefulset }}
         (docs/operate/monitoring.md, SetkeeperSecondRepositoryFailed)
 
+  - alert: SetkeeperBackupDamaged
+    expr: |-
+      max by (cluster, namespace, statefulset) (label_replace(
+        setkeeper_backup_damaged, "statefulset", "$1", "pod", "(.+)-[0-9]+"
+      )) == 1
+    for: 5m
+    labels:
+      severity: warning
+    annotations:
+      summary: >-
+        The backup repository of {{ $labels.namespace }}/{{ $labels.statefulset }} is damaged
+      description: >-
+        Some restores may fail. This command names the files and the affected times:
+        setkeeper status --context CONTEXT -n {{ $labels.namespace }} {{ $labels.statefulset }}
+        (docs/operate/monitoring.md, SetkeeperBackupDamaged)
+
+  - alert: SetkeeperRecoveryTimeExceeded
+    expr: |-
+      max by (cluster, namespace, statefulset) (label_replace(
+        setkeeper_backup_recovery_estimate_seconds > setkeeper_backup_recovery_target_seconds, "statefulset", "$1", "pod", "(.+)-[0-9]+"
+      ))
+    for: 15m
+    labels:
+      severity: warning
+    annotations:
+      summary: >-
+        A restore of {{ $labels.namespace }}/{{ $labels.statefulset }} would take {{ $value | humanizeDuration }}, which exceeds its target
+      description: >-
+        The data is too large, or base backups don't keep up with the writes. This command says which:
+        setkeeper status --context CONTEXT -n {{ $labels.namespace }} {{ $labels.statefulset }}
+        (docs/operate/monitoring.md, SetkeeperRecoveryTimeExceeded)
+
   - alert: SetkeeperBackupMaintenanceFailed
     expr: |-
       max by (cluster, namespace, statefulset) (
@@ -545,7 +577,7 @@ groups:
       summary: >-
         The maintenance of the backup repository of {{ $labels.namespace }}/{{ $labels.statefulset }} keeps failing
       description: >-
-        Old backups can't be deleted, or the list of shards can't be saved. This command says why:
+        Old backups can't be deleted or checked, or the list of shards can't be saved. This command says why:
         setkeeper status --context CONTEXT -n {{ $labels.namespace }} {{ $labels.statefulset }}
         (docs/operate/monitoring.md, SetkeeperBackupMaintenanceFailed)
 

@@ -30,6 +30,10 @@ read the data, and it connects to the mongods as the sidecar does.
   - name: GLIBC_TUNABLES
     value: {{ . | quote }}
   {{- end }}
+  {{- if ne (.Values.backup.recoveryTime | default "auto") "auto" }}
+  - name: SETKEEPER_BACKUP_RECOVERY_TIME
+    value: {{ .Values.backup.recoveryTime | quote }}
+  {{- end }}
   {{- if ne (.Values.backup.keep | default "14d") "14d" }}
   - name: SETKEEPER_BACKUP_KEEP
     value: {{ .Values.backup.keep | quote }}

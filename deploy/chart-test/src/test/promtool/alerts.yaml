@@ -333,6 +333,21 @@ tests:
     - {labels: 'ALERTS{alertname="SetkeeperSecondRepositoryFailed", alertstate="firing", severity="warning", namespace="shop", statefulset="behind"}', value: 1}
     - {labels: 'ALERTS{alertname="SetkeeperSecondRepositoryFailed", alertstate="firing", severity="warning", namespace="shop", statefulset="failing"}', value: 1}
 
+- name: damage and a missed recovery time are reported while they last
+  interval: 1m
+  input_series:
+  - {series: 'setkeeper_backup_damaged{namespace="shop", pod="mongo-2"}', values: '0x10 1x15 0x10'}
+  - {series: 'setkeeper_backup_recovery_estimate_seconds{namespace="shop", pod="mongo-2"}', values: '4000x25 600x10'}
+  - {series: 'setkeeper_backup_recovery_target_seconds{namespace="shop", pod="mongo-2"}', values: '3600x36'}
+  promql_expr_test:
+  - {expr: 'ALERTS{alertstate="firing"}', eval_time: 10m, exp_samples: []}
+  - expr: ALERTS{alertstate="firing"}
+    eval_time: 20m
+    exp_samples:
+    - {labels: 'ALERTS{alertname="SetkeeperBackupDamaged", alertstate="firing", severity="warning", namespace="shop", statefulset="mongo"}', value: 1}
+    - {labels: 'ALERTS{alertname="SetkeeperRecoveryTimeExceeded", alertstate="firing", severity="warning", namespace="shop", statefulset="mongo"}', value: 1}
+  - {expr: 'ALERTS{alertstate="firing"}', eval_time: 30m, exp_samples: []}
+
 - name: failed maintenance is reported until it succeeds
   interval: 1m
   input_series:

@@ -109,4 +109,11 @@ class BackupTest {
         .containsExactly("gp3");
     assertThat(Documents.pod(existing.objects()).findValuesAsString("storageClassName")).isEmpty();
   }
+
+  @Test
+  void onlyAChosenRecoveryTimeIsInThePod() {
+    assertThat(Documents.pod(render("backup.recoveryTime=30m")).toString())
+        .contains("SETKEEPER_BACKUP_RECOVERY_TIME\",\"value\":\"30m");
+    assertThat(Documents.pod(render()).toString()).doesNotContain("RECOVERY_TIME");
+  }
 }

@@ -1,6 +1,5 @@
 package io.setkeeper.backup.restore;
 
-import io.setkeeper.mongodb.backup.RestoreTestResult;
 import io.setkeeper.repository.report.ReportText;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,20 +15,19 @@ final class RestoreProgress implements AutoCloseable {
   /**
    * Begins to print.
    *
-   * @param restoreTest the last restore test, which has restored about the same data
+   * @param total the estimated duration
    */
-  RestoreProgress(Optional<RestoreTestResult> restoreTest, Consumer<String> out) {
+  RestoreProgress(Optional<Duration> total, Consumer<String> out) {
     Instant begun = Instant.now();
-    out.accept(ReportText.estimate(restoreTest, Duration.ZERO));
-    thread = Thread.ofVirtual().name("progress").start(() -> print(restoreTest, begun, out));
+    out.accept(ReportText.estimate(total, Duration.ZERO));
+    thread = Thread.ofVirtual().name("progress").start(() -> print(total, begun, out));
   }
 
-  private static void print(
-      Optional<RestoreTestResult> restoreTest, Instant begun, Consumer<String> out) {
+  private static void print(Optional<Duration> total, Instant begun, Consumer<String> out) {
     try {
       while (true) {
         Thread.sleep(EVERY);
-        out.accept(ReportText.estimate(restoreTest, Duration.between(begun, Instant.now())));
+        out.accept(ReportText.estimate(total, Duration.between(begun, Instant.now())));
       }
     } catch (InterruptedException closed) {
       Thread.currentThread().interrupt();

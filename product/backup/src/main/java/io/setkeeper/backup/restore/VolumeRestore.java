@@ -22,6 +22,7 @@ import io.setkeeper.repository.RestoreProtocol;
 import io.setkeeper.repository.history.Backups;
 import io.setkeeper.repository.history.BaseBackup;
 import io.setkeeper.repository.history.Limit;
+import io.setkeeper.repository.history.RecoveryEstimate;
 import io.setkeeper.repository.history.RecoveryPlan;
 import io.setkeeper.repository.report.ReportText;
 import io.setkeeper.repository.restic.Repository;
@@ -72,7 +73,7 @@ record VolumeRestore(
     }
     checkSize(repository, plans.getFirst().copy());
     Backups own = backups.only(plans.getFirst().copy().set());
-    try (RestoreProgress _ = new RestoreProgress(own.lastRestoreTest(), out)) {
+    try (RestoreProgress _ = new RestoreProgress(estimate(backups, plans.getFirst()), out)) {
       FetchedBackup fetched = fetch(repository, plans, text);
       RecoveryPlan plan = fetched.plan();
       try {
@@ -116,6 +117,11 @@ record VolumeRestore(
       watched(() -> fetched.fetchCopy(settings.data()));
       watched(() -> replay(fetched, ReplayMode.CONSERVATIVE, RestoreScope.ALL));
     }
+  }
+
+  /** The share of single collections in the replay and the validation is not known. */
+  private Optional<Duration> estimate(Backups backups, RecoveryPlan plan) {
+    return RecoveryEstimate.ofVolume(backups, plan).filter(_ -> scope.equals(RestoreScope.ALL));
   }
 
   private void watched(SpaceWatch.Work step) throws InterruptedException {

@@ -11,6 +11,8 @@ import io.setkeeper.keeper.Sets;
 import io.setkeeper.kubernetes.exit.ExitReason;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.backup.BaseBackupProgress;
+import io.setkeeper.mongodb.backup.Integrity;
+import io.setkeeper.mongodb.backup.RecoveryTime;
 import io.setkeeper.mongodb.backup.RestoreTestResult;
 import io.setkeeper.mongodb.backup.SecondReport;
 import io.setkeeper.mongodb.backup.Window;
@@ -31,6 +33,11 @@ final class Scrape {
               Optional.of(new RestoreTestResult(NOW, Duration.ofSeconds(7), "")),
               "")
           .withSecond(Optional.of(new SecondReport("s3:b", List.of(new Window(1, 2)), 0, "")))
+          .withRecovery(
+              Optional.of(
+                  new RecoveryTime(Duration.ZERO, Duration.ZERO, Optional.of(Duration.ZERO), true)))
+          .withIntegrity(
+              Optional.of(Integrity.NONE.after(List.of(0), NOW, List.of(), Optional.empty())))
           .withProgress(
               BaseBackupProgress.NONE.with(
                   new BaseBackupProgress.Lock("mongo-2", NOW, NOW, false, "")));

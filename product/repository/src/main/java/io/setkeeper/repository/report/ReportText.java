@@ -5,7 +5,6 @@ import io.setkeeper.mongodb.backup.BaseBackupProgress;
 import io.setkeeper.mongodb.backup.EarlierSet;
 import io.setkeeper.mongodb.backup.Integrity;
 import io.setkeeper.mongodb.backup.RecoveryTime;
-import io.setkeeper.mongodb.backup.RestoreTestResult;
 import io.setkeeper.mongodb.backup.SecondReport;
 import io.setkeeper.mongodb.backup.Window;
 import io.setkeeper.repository.history.Limit;
@@ -193,23 +192,21 @@ public record ReportText(Instant now, ZoneId zone) {
   }
 
   /**
-   * For how long a restore will still run, judged by the last restore test.
+   * For how long a restore will still run.
    *
    * @param passed the time since the restore began
    */
-  public static String estimate(Optional<RestoreTestResult> restoreTest, Duration passed) {
+  public static String estimate(Optional<Duration> total, Duration passed) {
     String soFar = passed.isZero() ? "" : DurationText.exact(passed) + " so far. ";
     return soFar
-        + restoreTest
-            .filter(it -> it.fault().isEmpty())
-            .map(it -> it.took().minus(passed))
+        + total
+            .map(it -> it.minus(passed))
             .map(
                 left ->
                     left.isPositive()
-                        ? "About %s left, based on the last restore test"
-                            .formatted(DurationText.exact(left))
-                        : "The restore is taking longer than the last restore test")
-            .orElse("The remaining time is unknown without a successful restore test");
+                        ? "About %s left".formatted(DurationText.rounded(left))
+                        : "The restore is taking longer than estimated")
+            .orElse("The remaining time is unknown");
   }
 
   /** The last of the earlier replica sets, the newest first. */

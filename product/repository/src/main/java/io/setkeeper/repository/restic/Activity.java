@@ -37,6 +37,8 @@ final class Activity {
           "Fetching from the repository",
           "copy",
           "Copying to the second repository",
+          "check",
+          "Checking the repository's integrity",
           "forget",
           "Deleting old backups",
           "prune",

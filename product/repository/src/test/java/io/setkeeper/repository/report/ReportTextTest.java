@@ -137,11 +137,11 @@ class ReportTextTest {
   }
 
   @Test
-  void aRestoreIsExpectedToTakeAsLongAsTheLastRestoreTest() {
-    assertThat(ReportText.estimate(VERIFIED.restoreTest(), Duration.ofSeconds(30)))
-        .isEqualTo("30 s so far. About 3 min 42 s left, based on the last restore test");
-    assertThat(ReportText.estimate(VERIFIED.restoreTest(), Duration.ofMinutes(5)))
-        .endsWith("longer than the last restore test");
+  void theProgressOfARestoreCountsDownFromItsEstimate() {
+    assertThat(ReportText.estimate(Optional.of(Duration.ofSeconds(252)), Duration.ofSeconds(30)))
+        .isEqualTo("30 s so far. About 4 min left");
+    assertThat(ReportText.estimate(Optional.of(Duration.ofSeconds(252)), Duration.ofMinutes(5)))
+        .endsWith("longer than estimated");
   }
 
   /** The text for a report that has passed through the sidecar. */
