@@ -95,6 +95,22 @@ class RecipeIT {
   }
 
   @Test
+  @Tag("cluster")
+  @ClusterNeeds({ClusterNeeds.Thing.PERMISSIONS, ClusterNeeds.Thing.KUBECTL})
+  void theDocumentedRoleOfAViewerIsEnoughForTheStatusAndTheHistory() throws IOException {
+    Cli viewer = Stranger.withRoles(set, "viewer");
+
+    TestSet.patiently("the viewer's status")
+        .untilAsserted(
+            () ->
+                assertThat(viewer.ok("status"))
+                    .contains(
+                        "rs0 is healthy: 3 members, 3 votes, primary " + set.primary(),
+                        "last reported"));
+    viewer.ok("history");
+  }
+
+  @Test
   void theWebUiListsTheSetAndKnowsTheSyncSourcesOfItsMembers() {
     try (Background ui = Background.start(set.clusterCli().builder("ui"))) {
       String api =
