@@ -160,7 +160,25 @@ public final class StatusReader implements DeploymentReader {
 
   @Override
   public StatusSnapshot diagnose() {
-    StatusSnapshot state = read();
+    return diagnosed(read());
+  }
+
+  /** Reads only what a list of many sets shows: the health, versions, problems and vital signs. */
+  public StatusSnapshot summarize() {
+    List<JsonNode> own = set.pods(kube);
+    List<PodInfo> pods = own.stream().map(PodInfo::of).sorted(PodInfo.BY_ORDINAL).toList();
+    Snapshot snapshot = reader.snapshot();
+    last = Optional.of(snapshot);
+    SetStatus status =
+        Assessment.of(set, reader.decide(snapshot, pods, clock.instant()), pods, runtime::rssMiB)
+            .withUsers(UserStatus.of(snapshot.users()))
+            .withMongodb(MongodVersion.of(set, own, pod -> versions.of(snapshot, pod)));
+    return diagnosed(
+        new StatusSnapshot(
+            set.replicas(), pods, Map.of(), withProblems(status, snapshot), Optional.empty()));
+  }
+
+  private StatusSnapshot diagnosed(StatusSnapshot state) {
     List<Diagnostic> found = diagnosis.read(List.of(set), targets(), clock.instant());
     return state
         .with(vitals(diagnosis.certificate()))

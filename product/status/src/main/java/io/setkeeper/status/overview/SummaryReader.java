@@ -84,7 +84,7 @@ final class SummaryReader implements Runnable {
     SetReports reports = all.reports(summary.set(), cached);
     return Optional.of(reports)
         .filter(it -> use == Overview.ReportUse.IF_HEALTHY && it.exist())
-        .map(it -> it.published().diagnose())
+        .map(it -> it.published().summarize())
         .filter(StatusSession::needsNoDiagnosis)
         .or(
             () ->
