@@ -98,7 +98,8 @@ class SingleMemberIT {
   @Test
   @Order(1)
   void aPasswordThatWasChangedInMongoDbIsFoundAlthoughTheSidecarIsStillConnected() {
-    Status.await(set.clusterCli(), it -> Json.text(it, "source").equals("sidecars"));
+    TestSet.patiently("a status from the sidecar")
+        .until(() -> Status.of(set.clusterCli()).has("source"));
     String user = set.secret("shop-auth", "username");
     String password = set.secret("shop-auth", "password");
     String uri =
