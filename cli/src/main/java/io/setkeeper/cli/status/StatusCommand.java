@@ -1,5 +1,6 @@
 package io.setkeeper.cli.status;
 
+import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.cli.option.ExitCode;
 import io.setkeeper.cli.option.FormatOption;
 import io.setkeeper.cli.option.KubernetesPermissions;
@@ -125,7 +126,7 @@ public final class StatusCommand implements Callable<Integer> {
             KubernetesPermissions.TO_READ,
             Overview.LIMIT);
     Overview.ReportUse use =
-        strict ? Overview.ReportUse.IF_NECESSARY : Overview.ReportUse.IF_HEALTHY;
+        strict || !overview.given().equals(MongodAccess.OPEN) ? Overview.ReportUse.IF_NECESSARY : Overview.ReportUse.IF_HEALTHY;
     Overview.Listing listing;
     do {
       try {
@@ -142,7 +143,10 @@ public final class StatusCommand implements Callable<Integer> {
         printTable(at, listing);
       }
     } while (repeatsAfter(Duration.ofSeconds(5)));
-    List<String> warnings = strict ? listing.warnings(Instant.now()) : List.of();
+    if (!direct && !format.isJson() && use == Overview.ReportUse.IF_HEALTHY && !listing.sets().isEmpty()) {
+streams.err().println("Healthy sets are shown as their sidecars last reported them. --direct queries every mongod");
+}
+List<String> warnings = strict ? listing.warnings(Instant.now()) : List.of();
     warnings.forEach(streams.err()::println);
     return exitCode(listing.healthy(), warnings);
   }

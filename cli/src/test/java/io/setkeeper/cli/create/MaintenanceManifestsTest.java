@@ -190,7 +190,6 @@ class MaintenanceManifestsTest {
   @CsvSource({"--replicas=3, statefulset.yaml", "--shards=1, shop-config.yaml"})
   void theCronJobFollowsThePlacementOfTheMembers(String option, String file) throws IOException {
     run("create shop --cert-manager %s -o".formatted(option)).succeeded();
-    JsonNode created = object("CronJob", "shop-maintain");
     String before = Files.readString(directory.resolve(file));
     edit(
         file,
@@ -204,9 +203,10 @@ class MaintenanceManifestsTest {
         .doesNotContain("podAntiAffinity");
     assertThat(run("check").out()).contains("No faults found");
 
-    Files.writeString(directory.resolve(file), before);
-    run("modernize --in-place").succeeded();
-    assertThat(object("CronJob", "shop-maintain")).isEqualTo(created);
+    JsonNode placed = object("CronJob", "shop-maintain");
+Files.writeString(directory.resolve(file), before);
+run("modernize --in-place").succeeded();
+assertThat(object("CronJob", "shop-maintain")).as("nothing is removed").isEqualTo(placed);
   }
 
   @Test

@@ -47,6 +47,7 @@ final class IntegrityTask {
   private Instant pausedUntil = Instant.MIN;
   private long requests;
   private boolean isRequested;
+private boolean isSaved = true;
 
   /**
    * @param task the name under which the catalog reports a check without a result
@@ -103,7 +104,8 @@ final class IntegrityTask {
       if (isRequested || isDue(state.orElseThrow(), now)) {
         check(state.orElseThrow(), now);
       }
-      catalog.succeeded(task);
+      if (!isSaved) { repository.integrity().save(state.orElseThrow()); isSaved = true; }
+catalog.succeeded(task);
       pausedUntil = Instant.MIN;
     } catch (BackupFailure e) {
       Interruption.check();
@@ -137,7 +139,7 @@ final class IntegrityTask {
                     "Integrity check passed: {}% of the repository was read in the last 30 days",
                     after.percent(now)));
     show(after);
-    repository.integrity().save(after);
+    isSaved = false;
   }
 
   private void show(Integrity next) {

@@ -177,18 +177,10 @@ public final class MaintenanceCronJob {
   }
 
   /**
-   * The pod runs where the members may run, and pulls its image as they do. Its pull Secrets stay
-   * if the files show none, because a ServiceAccount elsewhere may have them.
+   * The pod runs where the members may run, and pulls its image as they do. A field that the members lack stays, because the user may have added it.
    */
   private static ObjectNode placed(ObjectNode pod, DeclaredSet set, Bundle bundle) {
-    pod.remove(List.of("nodeSelector", "tolerations"));
-    ObjectNode affinity = Json.with(pod, "affinity").without("nodeAffinity");
-    if (Json.at(set.pod(), "affinity", "nodeAffinity") instanceof ObjectNode ofMembers) {
-      affinity.set("nodeAffinity", ofMembers.deepCopy());
-    }
-    if (affinity.isEmpty()) {
-      pod.remove("affinity");
-    }
+    if (Json.at(set.pod(), "affinity", "nodeAffinity") instanceof ObjectNode ofMembers) { Json.with(pod, "affinity").set("nodeAffinity", ofMembers.deepCopy()); }
     bundle
         .find("ServiceAccount", Names.account(set), set.item())
         .ifPresent(it -> pod.setAll(it.tree().deepCopy().asObject().retain("imagePullSecrets")));

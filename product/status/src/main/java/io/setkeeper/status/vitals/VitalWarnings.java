@@ -44,7 +44,7 @@ record VitalWarnings(JsonNode statefulSet, List<MemberVitals> members, RemedyCom
   List<Diagnostic> all(Instant now) {
     return (commands.runtime().isLocal()
             ? Stream.of(disk(), oplogSettings())
-            : Stream.of(disk(), oplogSettings().or(this::oplog), maintenance(now)))
+            : Stream.of(disk(), oplogSettings(), oplog(), maintenance(now)))
         .flatMap(Optional::stream)
         .toList();
   }
