@@ -149,7 +149,9 @@ public final class Recovery {
         "the end of the target second", () -> Instant.now().isAfter(target.plusSeconds(2)));
     data.dropCoupons();
     set.awaitArchived(target);
-    var _ = reference.awaitHealthy();
+    figures.note(
+        "recovery time in status (s)",
+        reference.awaitHealthy().at("/backup/recovery/seconds").asDouble(Double.NaN));
   }
 
   /** An attempt may be postponed, and an election moves the backups to another pod. */

@@ -1,11 +1,11 @@
 package io.setkeeper.cli.status;
 
-import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.cli.option.ExitCode;
 import io.setkeeper.cli.option.FormatOption;
 import io.setkeeper.cli.option.KubernetesPermissions;
 import io.setkeeper.cli.option.SetOption;
 import io.setkeeper.cli.option.Streams;
+import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.Access;
@@ -126,7 +126,9 @@ public final class StatusCommand implements Callable<Integer> {
             KubernetesPermissions.TO_READ,
             Overview.LIMIT);
     Overview.ReportUse use =
-        strict || !overview.given().equals(MongodAccess.OPEN) ? Overview.ReportUse.IF_NECESSARY : Overview.ReportUse.IF_HEALTHY;
+        strict || !overview.given().equals(MongodAccess.OPEN)
+            ? Overview.ReportUse.IF_NECESSARY
+            : Overview.ReportUse.IF_HEALTHY;
     Overview.Listing listing;
     do {
       try {
@@ -143,10 +145,16 @@ public final class StatusCommand implements Callable<Integer> {
         printTable(at, listing);
       }
     } while (repeatsAfter(Duration.ofSeconds(5)));
-    if (!direct && !format.isJson() && use == Overview.ReportUse.IF_HEALTHY && !listing.sets().isEmpty()) {
-streams.err().println("Healthy sets are shown as their sidecars last reported them. --direct queries every mongod");
-}
-List<String> warnings = strict ? listing.warnings(Instant.now()) : List.of();
+    if (!direct
+        && !format.isJson()
+        && use == Overview.ReportUse.IF_HEALTHY
+        && !listing.sets().isEmpty()) {
+      streams
+          .err()
+          .println(
+              "Healthy sets are shown as their sidecars last reported them. --direct queries every mongod");
+    }
+    List<String> warnings = strict ? listing.warnings(Instant.now()) : List.of();
     warnings.forEach(streams.err()::println);
     return exitCode(listing.healthy(), warnings);
   }

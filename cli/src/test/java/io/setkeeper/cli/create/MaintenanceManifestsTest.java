@@ -204,9 +204,9 @@ class MaintenanceManifestsTest {
     assertThat(run("check").out()).contains("No faults found");
 
     JsonNode placed = object("CronJob", "shop-maintain");
-Files.writeString(directory.resolve(file), before);
-run("modernize --in-place").succeeded();
-assertThat(object("CronJob", "shop-maintain")).as("nothing is removed").isEqualTo(placed);
+    Files.writeString(directory.resolve(file), before);
+    run("modernize --in-place").succeeded();
+    assertThat(object("CronJob", "shop-maintain")).as("nothing is removed").isEqualTo(placed);
   }
 
   @Test

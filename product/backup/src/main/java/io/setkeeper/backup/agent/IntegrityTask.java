@@ -47,7 +47,7 @@ final class IntegrityTask {
   private Instant pausedUntil = Instant.MIN;
   private long requests;
   private boolean isRequested;
-private boolean isSaved = true;
+  private boolean isSaved = true;
 
   /**
    * @param task the name under which the catalog reports a check without a result
@@ -104,8 +104,11 @@ private boolean isSaved = true;
       if (isRequested || isDue(state.orElseThrow(), now)) {
         check(state.orElseThrow(), now);
       }
-      if (!isSaved) { repository.integrity().save(state.orElseThrow()); isSaved = true; }
-catalog.succeeded(task);
+      if (!isSaved) {
+        repository.integrity().save(state.orElseThrow());
+        isSaved = true;
+      }
+      catalog.succeeded(task);
       pausedUntil = Instant.MIN;
     } catch (BackupFailure e) {
       Interruption.check();

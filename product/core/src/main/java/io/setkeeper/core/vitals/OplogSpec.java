@@ -31,7 +31,10 @@ public record OplogSpec(Optional<Long> mebibytes, Optional<Duration> minRetentio
         minRetention.filter(it -> !it.equals(oplog.minRetention())));
   }
 
-  /** Whether the oplog does not grow, or leaves a quarter of the free space even without compression. */
+  /**
+   * Whether the oplog does not grow, or leaves a quarter of the free space even without
+   * compression.
+   */
   public boolean fits(OplogWindow oplog, DiskUse disk) {
     return mebibytes.orElse(0L) << 20
         <= Math.max(oplog.maxBytes(), oplog.usedBytes() + disk.freeBytes() / 4 * 3);

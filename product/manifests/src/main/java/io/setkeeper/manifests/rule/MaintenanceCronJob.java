@@ -177,10 +177,13 @@ public final class MaintenanceCronJob {
   }
 
   /**
-   * The pod runs where the members may run, and pulls its image as they do. A field that the members lack stays, because the user may have added it.
+   * The pod runs where the members may run, and pulls its image as they do. A field that the
+   * members lack stays, because the user may have added it.
    */
   private static ObjectNode placed(ObjectNode pod, DeclaredSet set, Bundle bundle) {
-    if (Json.at(set.pod(), "affinity", "nodeAffinity") instanceof ObjectNode ofMembers) { Json.with(pod, "affinity").set("nodeAffinity", ofMembers.deepCopy()); }
+    if (Json.at(set.pod(), "affinity", "nodeAffinity") instanceof ObjectNode ofMembers) {
+      Json.with(pod, "affinity").set("nodeAffinity", ofMembers.deepCopy());
+    }
     bundle
         .find("ServiceAccount", Names.account(set), set.item())
         .ifPresent(it -> pod.setAll(it.tree().deepCopy().asObject().retain("imagePullSecrets")));
