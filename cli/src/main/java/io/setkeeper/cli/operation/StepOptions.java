@@ -48,7 +48,7 @@ public final class StepOptions {
     return runOnDeployment(
         Aspect.REPOSITORIES,
         KubernetesPermissions.TO_CHANGE_REPOSITORY,
-        it -> RepositoryProcedure.of(it, request));
+        it -> RepositoryProcedure.of(it, request, manifests.directory()));
   }
 
   /** Runs an operation on the chosen replica set or sharded cluster. */

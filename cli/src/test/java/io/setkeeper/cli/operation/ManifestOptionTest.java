@@ -3,6 +3,7 @@ package io.setkeeper.cli.operation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.setkeeper.authoring.create.ManifestDirectory;
 import io.setkeeper.cli.AppliedFiles;
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.keys.Labels;
@@ -568,7 +569,8 @@ class ManifestOptionTest {
     shop.replace(
         "{\"secretRef\":{\"name\":\"shop-backup-password\"}}",
         "{\"secretRef\":{\"name\":\"next\"}},{\"prefix\":\"SECOND_\",\"secretRef\":{\"name\":\"b\",\"optional\":true}}");
-    assertThat(shop.check().out()).contains("[apply-backup]");
+    assertThat(shop.check().out())
+        .contains("[apply-backup]", "ERROR", "change the backup repository");
 
     var _ = files.finish();
     shop.replace("\"next\"", "\"last\"");
@@ -582,5 +584,21 @@ class ManifestOptionTest {
                     + "- prefix: SECOND_\n  secretRef:\n    name: b\n    optional: true"
                         .indent(8)));
     assertThat(shop.check().out()).contains("No faults found");
+  }
+
+  @Test
+  void aNewBackupPasswordIsAddedOnceToThePrivateSecrets() throws IOException {
+    ManifestDirectory directory = new ManifestDirectory(shop.directory);
+    String before = shop.text(SECRETS);
+
+    assertThat(directory.addPassword("shop", "next", "new")).isTrue();
+    assertThat(directory.addPassword("shop", "next", "new")).isTrue();
+    assertThat(directory.addPassword("shop", "next", "other")).isFalse();
+
+    assertThat(shop.text(SECRETS)).startsWith(before).containsOnlyOnce("\"bmV3\"");
+    assertThat(Files.getPosixFilePermissions(directory.secrets())).hasSize(2);
+    assertThat(shop.check().out()).contains("No faults found");
+    Files.delete(shop.directory.resolve("private/.gitignore"));
+    assertThat(directory.addPassword("shop", "last", "newer")).isFalse();
   }
 }

@@ -125,7 +125,8 @@ class LifecycleIT {
       migrateTo(files);
     } else {
       if (VARIANT.equals("create") && installation instanceof Installation.Created files) {
-        files.install(target.withMongod(firstImage), LifecycleIT::withSecondRepository);
+        files.install(
+            target.withMongod(firstImage), it -> withParallelRestore(withSecondRepository(it)));
       } else {
         installation.install(target.withMongod(firstImage));
       }
@@ -141,6 +142,13 @@ class LifecycleIT {
   private static String withSecondRepository(String manifest) {
     String source = new Page("docs/backup/repositories.md").block("yaml", "SECOND_");
     return manifest.replaceFirst("(?m)^ {12}name: shop-backup-password\n", "$0" + source.indent(8));
+  }
+
+  /** All members restore the base backup, however small it is. */
+  private static String withParallelRestore(String manifest) {
+    return manifest.replaceFirst(
+        "(?m)^( +)- name: SETKEEPER_BACKUP_OF$",
+        "$1- name: SETKEEPER_RESTORE_ALL_MEMBERS_MB\n$1  value: \"0\"\n$0");
   }
 
   private void migrateTo(Installation.Created files) throws Exception {
@@ -582,7 +590,9 @@ class LifecycleIT {
           assertThat(terminal.type(documented(REPOSITORIES, "setkeeper backup copy")))
               .contains("copies its backups to " + secondBucket.addressInCluster());
           application.stop();
+          Instant stopped = Instant.now();
           FlippedByte.isReported(terminal, set, bucket);
+          shop.awaitSecondRepository(stopped);
           set.deleteNamespace();
           bucket.close();
 
@@ -598,6 +608,9 @@ class LifecycleIT {
                                   .formatted(
                                       secondBucket.address(), secondBucket.addressInCluster())));
           assertThat(said).contains("Backups are enabled", "shop-app-connection is ready");
+          if (VARIANT.equals("create")) {
+            assertRestoredInParallel(said);
+          }
           restrictPods();
           var _ = application.start();
           application.awaitWrites();
@@ -611,6 +624,19 @@ class LifecycleIT {
           rotateTheBackupPassword();
         });
     awaitArchive("any step after the lost namespace", lastStepFinished);
+  }
+
+  private void assertRestoredInParallel(String said) {
+    assertThat(said).contains("shop-2: Restored the data");
+    Instant ready =
+        set.pod("shop-0").getStatus().getConditions().stream()
+            .filter(it -> it.getType().equals("Ready") && it.getStatus().equals("True"))
+            .map(it -> Instant.parse(it.getLastTransitionTime()))
+            .findFirst()
+            .orElseThrow();
+    assertThat(Instant.parse(set.pod("shop-2").getMetadata().getCreationTimestamp()))
+        .as("the creation of shop-2")
+        .isBefore(ready);
   }
 
   private void rotateTheBackupPassword() {
@@ -631,7 +657,17 @@ class LifecycleIT {
     // The previous password still works. The lock of a killed restic would take 30 minutes to
     // expire.
     former.type("restic --no-cache -r %s unlock --remove-all".formatted(secondBucket.address()));
-    rotate.killAt("Removed the previous password");
+    if (installation instanceof Installation.Chart) {
+      Run unsaved = rotate.run();
+      assertThat(unsaved.err()).contains("kubectl get secret " + secret, "--secret " + secret);
+      assertThat(unsaved.exitCode()).isEqualTo(2);
+      terminal.command(command + " --secret " + secret).killAt("Removed the previous password");
+    } else {
+      rotate.killAt("Removed the previous password");
+      assertThat(terminal.shell().directory().resolve("shop/private/secrets.yaml"))
+          .content()
+          .contains(secret);
+    }
     assertThat(terminal.type(command + " --secret " + secret)).contains("have the new password");
 
     String list = "setkeeper backup list --from " + secondBucket.address();

@@ -176,21 +176,13 @@ record ReferenceSet(TestSet members) {
    * Waits until every replica set can be restored to any time from its first backup up to this one.
    */
   void awaitArchive(Instant time) {
-    statefulSets().stream()
-        .filter(set -> !set.getSpec().getVolumeClaimTemplates().isEmpty())
-        .map(set -> set.getMetadata().getName())
+    replicaSets()
         .forEach(
             name -> {
               JsonNode report =
                   TestSet.patiently("the oplog archive of " + name)
                       .until(
-                          () ->
-                              Backups.report(
-                                  pods().stream()
-                                      .filter(
-                                          pod ->
-                                              pod.getMetadata().getName().matches(name + "-\\d+"))
-                                      .toList()),
+                          () -> report(name),
                           it ->
                               it.path("windows")
                                   .valueStream()
@@ -202,5 +194,30 @@ record ReferenceSet(TestSet members) {
                   .hasSize(1 + report.path("earlier").size());
               assertThat(report.at("/proof/fault").asString("")).as("the restore test").isEmpty();
             });
+  }
+
+  /** Waits until the second repository of every replica set has all writes up to this time. */
+  void awaitSecondRepository(Instant time) {
+    for (String name : replicaSets()) {
+      TestSet.patiently("the second repository of " + name)
+          .until(
+              () -> report(name),
+              it ->
+                  it.at("/second/windows")
+                      .valueStream()
+                      .anyMatch(window -> window.path("to").asLong() > time.getEpochSecond()));
+    }
+  }
+
+  private List<String> replicaSets() {
+    return statefulSets().stream()
+        .filter(set -> !set.getSpec().getVolumeClaimTemplates().isEmpty())
+        .map(set -> set.getMetadata().getName())
+        .toList();
+  }
+
+  private JsonNode report(String set) {
+    return Backups.report(
+        pods().stream().filter(pod -> pod.getMetadata().getName().matches(set + "-\\d+")).toList());
   }
 }

@@ -39,15 +39,19 @@ class BackupRepositoriesIT {
   @Test
   @Order(1)
   void thePasswordIsRotatedAlthoughTheCommandIsKilledAtEachStep() {
-    for (String step :
-        List.of("Created secret/", "accepts both", "Replacing the pods", "Removed the previous")) {
+    for (String step : List.of("Created secret/", "accepts both", "Replacing the pods")) {
       set.cli().killAt(step, "rotate", "backup-password");
     }
+    String stop = set.refused("rotate", "backup-password").err();
     assertThat(set.cli().run("status").out()).contains("setkeeper rotate backup-password");
-    String secret =
-        set.cli()
-            .ok("rotate", "backup-password")
-            .replaceFirst("(?s).*(mongo-backup-[-\\d]+password).*", "$1");
+    String secret = stop.replaceFirst("(?s).*(mongo-backup-[-\\d]+password).*", "$1");
+    assertThat(stop).contains("kubectl get secret " + secret, "--secret " + secret);
+    assertThat(list(set.secret("mongo-backup-password", "RESTIC_PASSWORD")).all())
+        .doesNotContain("is wrong");
+
+    set.cli().killAt("Removed the previous", "rotate", "backup-password", "--secret=" + secret);
+    assertThat(set.cli().ok("rotate", "backup-password", "--secret=" + secret))
+        .contains("have the new password");
 
     assertThat(list(set.secret("mongo-backup-password", "RESTIC_PASSWORD")).all())
         .contains("is wrong");
@@ -77,6 +81,7 @@ class BackupRepositoriesIT {
 
     assertThat(set.cli().ok("restore", "--to=@" + time, "--replicas=1", "--into=past"))
         .contains("Reading the second repository");
+    assertThat(set.cli().run("backup", "log").succeeded().err()).doesNotContain("this machine");
 
     set.client().namespaces().withName("past").delete();
   }
@@ -87,7 +92,7 @@ class BackupRepositoriesIT {
     Instant written = orders.add("during the outage");
 
     assertThat(set.cli().ok("backup", "move", "--to=second", "--force"))
-        .contains("backs up to " + second, "secret/mongo-backup");
+        .contains("backs up to " + second, "secret/mongo-backup", "backup list --from ");
 
     set.backups().awaitArchived(written);
     assertThat(set.backups().report().path("windows")).hasSize(1);

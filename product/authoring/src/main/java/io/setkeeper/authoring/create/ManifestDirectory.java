@@ -3,6 +3,8 @@ package io.setkeeper.authoring.create;
 import io.setkeeper.authoring.files.SourceFile;
 import io.setkeeper.authoring.files.SourceReader;
 import io.setkeeper.authoring.files.SourceWriter;
+import io.setkeeper.manifests.UnusableManifest;
+import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.modernize.Note;
 import io.setkeeper.manifests.modernize.Source;
 import io.setkeeper.manifests.text.ObjectText;
@@ -11,6 +13,7 @@ import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.ShellWord;
 import java.io.File;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -19,10 +22,12 @@ import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The directory that {@code create} writes.
@@ -114,6 +119,50 @@ public record ManifestDirectory(Path path) {
       made.stream().map(Path::toFile).forEach(File::delete);
       throw new CommandException(
           "Can't write %s: %s".formatted(file, e), "Specify another directory: -o DIR");
+    }
+  }
+
+  /**
+   * Appends the Secret of a backup password to the file with the Secrets, unless that has it.
+   *
+   * @return false if the file is missing, unusable, encrypted or not ignored by Git, or if it has
+   *     another Secret of that name
+   */
+  public boolean addPassword(String namespace, String name, String password) {
+    if (!Files.isRegularFile(secrets())
+        || !Files.exists(privateDirectory().resolve(".gitignore"))) {
+      return false;
+    }
+    String encoded = Base64.getEncoder().encodeToString(password.getBytes(StandardCharsets.UTF_8));
+    try {
+      List<SourceFile> files = SourceReader.read(List.of(secrets().toString()));
+      Source before = files.getFirst().source();
+      List<JsonNode> objects = ParsedFile.of(before.name(), before.text()).trees();
+      for (JsonNode it : objects) {
+        if (it.has("sops") || Json.name(it).equals(name)) {
+          return Json.text(it, "data", "RESTIC_PASSWORD").equals(encoded);
+        }
+      }
+      boolean hasNamespaces =
+          objects.stream().anyMatch(it -> Json.has(it, "metadata", "namespace"));
+      String secret =
+          """
+        ---
+        apiVersion: v1
+        kind: Secret
+        metadata:
+          name: "%s"%s
+        immutable: true
+        data:
+          RESTIC_PASSWORD: "%s"
+        """
+              .formatted(
+                  name, hasNamespaces ? "\n  namespace: \"%s\"".formatted(namespace) : "", encoded);
+      String text = before.text() + (before.text().endsWith("\n") ? "" : "\n") + secret;
+      SourceWriter.replace(files, List.of(new Source(before.name(), text)));
+      return true;
+    } catch (CommandException | UnusableManifest unusable) {
+      return false;
     }
   }
 

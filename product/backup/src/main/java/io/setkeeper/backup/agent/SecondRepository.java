@@ -11,6 +11,7 @@ import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.repository.BackupSettings;
 import io.setkeeper.repository.history.CopyPlan;
 import io.setkeeper.repository.restic.Inventory;
+import io.setkeeper.repository.restic.Listener;
 import io.setkeeper.repository.restic.Repository;
 import io.setkeeper.repository.restic.RepositoryKeys;
 import io.setkeeper.repository.restic.RepositoryVariables;
@@ -73,6 +74,7 @@ final class SecondRepository {
   private List<String> missing = List.of();
   private String fault = "";
   private String retentionFault = "";
+  private String listingFault = "";
   private Instant nextExpiry;
   private boolean hasUnusedData;
 
@@ -111,7 +113,7 @@ final class SecondRepository {
         address,
         windows,
         missing.size(),
-        Stream.concat(Stream.of(fault, retentionFault), ofSnapshots)
+        Stream.concat(Stream.of(fault, listingFault, retentionFault), ofSnapshots)
             .filter(it -> !it.isEmpty())
             .findFirst()
             .orElse(""));
@@ -144,7 +146,7 @@ final class SecondRepository {
         batch.stream().filter(missing::contains).forEach(id -> failed(id, why));
         hasMore |= !missing.containsAll(batch);
       }
-      if (!nextExpiry.isAfter(clock.instant())) {
+      if (listingFault.isEmpty() && !nextExpiry.isAfter(clock.instant())) {
         expire(plan);
       }
     } catch (BackupFailure e) {
@@ -288,9 +290,20 @@ final class SecondRepository {
     return side;
   }
 
+  /** If restic skips a snapshot, the others are still copied, but the copy is not complete. */
   private CopyPlan.Side listFirst(Source source) throws InterruptedException {
+    listingFault = "";
+    Consumer<String> progress =
+        line -> {
+          if (line.startsWith(Repository.SKIPPED)) {
+            listingFault =
+                "a snapshot of the first repository can't be read: "
+                    + line.substring(Repository.SKIPPED.length());
+          }
+        };
     try {
-      return new Inventory(first).side(statefulSets(source));
+      return new Inventory(first.telling(new Listener(progress, Listener.LOGGING.delay())))
+          .side(statefulSets(source));
     } catch (BackupFailure e) {
       throw new BackupFailure("the first repository can't be listed: " + e.getMessage(), e);
     }

@@ -7,6 +7,7 @@ import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.manifests.CheckCode;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.StatefulSetObject;
+import io.setkeeper.manifests.pod.BackupSecrets;
 import io.setkeeper.manifests.rule.PvcStorageClasses;
 import io.setkeeper.manifests.template.ImageVersion;
 import io.setkeeper.manifests.template.MongodSpec;
@@ -68,8 +69,12 @@ record ApplyEffects(PodTemplate declared, PodTemplate live, String fix) {
           finding(
               CheckCode.APPLY_BACKUP,
               drift,
-              fields(
-                  drift, Severity.WARNING, "change the backup repositories or their passwords:"));
+              BackupSecrets.of(declared).first().equals(BackupSecrets.of(live).first())
+                  ? fields(
+                      drift,
+                      Severity.WARNING,
+                      "change the second backup repository or its password:")
+                  : fields(drift, Severity.ERROR, "change the backup repository or its password:"));
       case KEY_FILE, PASSWORD, CERTIFICATES, USER_PASSWORDS ->
           finding(
               CheckCode.APPLY_CREDENTIALS,

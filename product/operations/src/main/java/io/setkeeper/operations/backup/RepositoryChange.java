@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  *
  * <ul>
  *   <li>In a rotation, the repository accepts both passwords from before the first pod is replaced
- *       until after the last one.
+ *       until after the last one, and until the new one is saved outside the cluster.
  *   <li>In a move, the new repository is the second one until it has caught up for all sets. A
  *       replaced pod continues its archive from a member's oplog, and an old pod still copies to
  *       it, so it has no gap.
@@ -63,6 +63,7 @@ public record RepositoryChange(
     CREATE_SECRET,
     ADD_PASSWORD,
     CATCH_UP,
+    SAVE_PASSWORD,
     REMOVE_PASSWORD,
     FINISH
   }
@@ -126,7 +127,7 @@ public record RepositoryChange(
       }
       steps.addAll(last);
       if (!from.equals(to)) {
-        steps.add(Shared.REMOVE_PASSWORD);
+        steps.addAll(List.of(Shared.SAVE_PASSWORD, Shared.REMOVE_PASSWORD));
       }
     } else if (type == ChangeType.COPY) {
       // The pods need no command to continue.
@@ -151,8 +152,28 @@ public record RepositoryChange(
         .toList();
   }
 
-  /** The command that resumes it, without the deployment. */
+  /**
+   * Whether another command may take its place. A rotation may have added a key, of which only its
+   * record knows.
+   */
+  boolean mayBeReplacedBy(ChangeType other, List<BackupSecrets> sets) {
+    return !type.isRotation() && !other.isRotation() && !sets.contains(to);
+  }
+
+  /** Whether the Secret has the name that a rotation gives to a random password. */
+  boolean isGenerated() {
+    return type.isRotation() && secret.matches(".*-backup-\\d{8}-\\d{6}-password");
+  }
+
+  /**
+   * The command that resumes it, without the deployment. It does not confirm a generated password.
+   */
   String command() {
+    return isGenerated() ? type.command.replace(" --secret", "") : commandWithSecret();
+  }
+
+  /** The same with the Secret's name, by which the user confirms that its password is saved. */
+  String commandWithSecret() {
     return type.command + " " + secret;
   }
 

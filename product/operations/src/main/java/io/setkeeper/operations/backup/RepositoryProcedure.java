@@ -1,5 +1,6 @@
 package io.setkeeper.operations.backup;
 
+import io.setkeeper.authoring.create.ManifestDirectory;
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.OperationKind;
 import io.setkeeper.core.plan.SecretRotation;
@@ -23,6 +24,7 @@ import io.setkeeper.operations.backup.RepositoryChange.ChangeType;
 import io.setkeeper.operations.backup.RepositoryChange.RollOut;
 import io.setkeeper.operations.backup.RepositoryChange.Shared;
 import io.setkeeper.operations.backup.RepositoryChange.Step;
+import io.setkeeper.remote.ShellWord;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.repository.BackupFailure;
@@ -34,6 +36,7 @@ import io.setkeeper.status.backup.SetBackups;
 import io.setkeeper.status.backup.log.BackupPods;
 import io.setkeeper.status.problem.RemedyCommands;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -67,18 +70,22 @@ public final class RepositoryProcedure implements SetProcedure {
 
   private final OperationTarget target;
   private final Request request;
+  private final Optional<ManifestDirectory> directory;
   private final DeploymentClient client;
   private final Set<Step> done = new HashSet<>();
   private List<ObservedSet> sets = List.of();
   private Optional<RepositoryChange> chosen = Optional.empty();
 
-  private RepositoryProcedure(OperationTarget target, Request request) {
+  private RepositoryProcedure(OperationTarget target, Request request, Optional<Path> files) {
+    // A sandbox has credentials of its own.
+    this.directory = files.filter(_ -> !target.runtime().isLocal()).map(ManifestDirectory::new);
     this.target = target;
     this.request = request;
     this.client = DeploymentClient.asUser(target);
   }
 
-  public static Operation of(OperationTarget target, Request request) {
+  /** The operation, which saves a new password in the directory of the manifests. */
+  public static Operation of(OperationTarget target, Request request, Optional<Path> files) {
     return new Operation(
         () -> {
           target.admit(
@@ -86,7 +93,7 @@ public final class RepositoryProcedure implements SetProcedure {
               request.type().isRotation()
                   ? "rotate backup-password"
                   : "backup " + request.type().name().toLowerCase(Locale.ROOT));
-          return new RepositoryProcedure(target, request);
+          return new RepositoryProcedure(target, request, files);
         });
   }
 
@@ -104,7 +111,6 @@ public final class RepositoryProcedure implements SetProcedure {
     return DeploymentClient.focus(sets);
   }
 
-  /** Another command replaces an unfinished change, until a pod template has its result. */
   private RepositoryChange choose() {
     Optional<RepositoryChange> recorded = RepositoryChange.recordedOn(sets.getFirst());
     if (recorded.isPresent()) {
@@ -113,8 +119,7 @@ public final class RepositoryProcedure implements SetProcedure {
         done.add(Shared.RECORD);
         return it;
       }
-      if (templates().contains(it.to())
-          || (request.type().isRotation() && !it.type().isRotation())) {
+      if (!it.mayBeReplacedBy(request.type(), templates())) {
         throw new BlockedException(
             RepositoryReason.UNFINISHED.with(it.command(), Annotations.REPOSITORY_CHANGE));
       }
@@ -221,6 +226,8 @@ public final class RepositoryProcedure implements SetProcedure {
       case Shared.ADD_PASSWORD -> Stream.of(RepositoryReason.ADD_PASSWORD.with());
       case Shared.CATCH_UP -> Stream.of(RepositoryReason.CATCH_UP.with());
       case Shared.REMOVE_PASSWORD -> Stream.of(RepositoryReason.REMOVE_PASSWORD.with());
+      case Shared.SAVE_PASSWORD ->
+          Stream.of(RepositoryReason.KEEP_PASSWORD.with()).filter(_ -> mustSave());
       case Shared.RECORD, Shared.FINISH -> Stream.empty();
     };
   }
@@ -282,6 +289,7 @@ public final class RepositoryProcedure implements SetProcedure {
           case Shared.ADD_PASSWORD ->
               send(KeyRequest.Action.ADD, change().to(), RepositoryReason.PASSWORD_ADDED);
           case Shared.CATCH_UP -> catchUp();
+          case Shared.SAVE_PASSWORD -> writePassword();
           case Shared.REMOVE_PASSWORD ->
               send(KeyRequest.Action.REMOVE, change().from(), RepositoryReason.PASSWORD_REMOVED);
           case Shared.FINISH -> annotate(Optional.empty());
@@ -319,6 +327,24 @@ public final class RepositoryProcedure implements SetProcedure {
                 .encodeToString(RandomSecrets.password().getBytes(StandardCharsets.UTF_8)));
     target.kube().create(ref, secret);
     return new StepResult.Applied(RepositoryReason.SECRET_CREATED.with(ref.name(), savePassword()));
+  }
+
+  private boolean mustSave() {
+    return change().isGenerated() && request.secret().isEmpty();
+  }
+
+  private StepResult writePassword() {
+    String secret = change().secret();
+    String password = checks(sets.getFirst()).password(request.type(), change().to());
+    if (directory.isPresent()
+        && directory.get().addPassword(target.set().namespace(), secret, password)) {
+      return new StepResult.Applied(
+          RepositoryReason.PASSWORD_WRITTEN.with(secret, directory.get().secrets().toString()));
+    }
+    return mustSave()
+        ? StepResult.Blocked.refused(
+            RepositoryReason.NOT_SAVED.with(passwordCommand(), change().commandWithSecret()))
+        : new StepResult.Running(List.of(), Duration.ZERO);
   }
 
   private StepResult send(KeyRequest.Action action, BackupSecrets of, RepositoryReason success) {
@@ -391,15 +417,20 @@ public final class RepositoryProcedure implements SetProcedure {
       lines.add(RepositoryReason.UNUSED.with(unused));
     }
     if (change.type() == ChangeType.MOVE && change.copies()) {
-      lines.add(RepositoryReason.FORMER_STAYS.with());
+      String former = checks(sets.getFirst()).variables(change.from()).address();
+      lines.add(
+          RepositoryReason.FORMER_STAYS.with(former.isEmpty() ? "ADDRESS" : ShellWord.of(former)));
     }
     return lines;
   }
 
   private StepReason savePassword() {
-    return RepositoryReason.SAVE_PASSWORD.with(
-        new RemedyCommands(target.runtime(), target.set().namespace())
-            .secret(change().secret(), RepositoryVariables.PASSWORD));
+    return RepositoryReason.SAVE_PASSWORD.with(passwordCommand());
+  }
+
+  private String passwordCommand() {
+    return new RemedyCommands(target.runtime(), target.set().namespace())
+        .secret(change().secret(), RepositoryVariables.PASSWORD);
   }
 
   @Override

@@ -80,7 +80,27 @@ class RepositoryChangeTest {
         .containsSequence(Shared.ADD_PASSWORD, new RollOut(0, ROTATION.to()));
     assertThat(ROTATION.steps(List.of(ROTATION.to(), FROM)))
         .containsExactly(
-            Shared.RECORD, new RollOut(1, ROTATION.to()), Shared.REMOVE_PASSWORD, Shared.FINISH);
+            Shared.RECORD,
+            new RollOut(1, ROTATION.to()),
+            Shared.SAVE_PASSWORD,
+            Shared.REMOVE_PASSWORD,
+            Shared.FINISH);
+  }
+
+  @Test
+  void noOtherCommandReplacesAnUnfinishedRotation() {
+    assertThat(ChangeType.values()).noneMatch(it -> ROTATION.mayBeReplacedBy(it, List.of(FROM)));
+    assertThat(MOVE.mayBeReplacedBy(ChangeType.MOVE, List.of(FROM))).isTrue();
+    assertThat(MOVE.mayBeReplacedBy(ChangeType.MOVE, List.of(MOVE.to()))).isFalse();
+  }
+
+  @Test
+  void theCommandThatResumesARotationDoesNotConfirmAGeneratedPassword() {
+    String generated = "db-backup-20260102-030405-password";
+    assertThat(
+            RepositoryChange.rotation(ChangeType.PASSWORD, FROM, generated, _ -> false).command())
+        .isEqualTo("rotate backup-password");
+    assertThat(ROTATION.command()).isEqualTo("rotate backup-password --secret next");
   }
 
   @Test

@@ -112,6 +112,9 @@ record BackupAccess(
     Optional<Entry> storage =
         secrets.stream().filter(it -> !password.equals(Optional.of(it))).findFirst();
     // After a rotation, an intact Secret may still have the previous password.
+    if (password.isEmpty()) {
+      overridePassword(missing, contents.variables(intact), secrets);
+    }
     missing
         .keySet()
         .removeIf(
@@ -129,6 +132,19 @@ record BackupAccess(
     Entry secret = storage.orElseGet(() -> addSource("-backup"));
     missing.forEach((name, value) -> contents.offer(secret.with(name), value));
     return Optional.of(secret);
+  }
+
+  /** A rotation appends its Secret to the sources, under any name. */
+  private void overridePassword(
+      Map<String, String> working, Map<String, String> intact, List<Entry> lost) {
+    String password = working.get(PASSWORD);
+    if (password != null
+        && !password.equals(intact.getOrDefault(PASSWORD, password))
+        && sameAddress(configuredAddress(), working.getOrDefault(ADDRESS, ""))) {
+      lost.reversed().stream()
+          .findFirst()
+          .ifPresent(it -> contents.offer(it.with(PASSWORD), password));
+    }
   }
 
   /** The redirection replaces a variable with the address, which then moves to a Secret. */

@@ -114,6 +114,7 @@ class SetRebuilderTest {
   private Overrides differences = Overrides.NONE;
 
   private boolean ipv6;
+  private RestoreRequest.BackupMode backups = RestoreRequest.BackupMode.OFF;
 
   private static List<String> faults(Map<String, String> files, String certificate, String ca) {
     return MemberCertificate.faults(
@@ -148,7 +149,7 @@ class SetRebuilderTest {
             new Environment(caller),
             _ -> List.of("*.new"),
             Instant.now(),
-            RestoreRequest.BackupMode.OFF);
+            backups);
     return RepositorySource.of(List.of(), Optional.empty(), List.of(lost), wish).sets().getFirst();
   }
 
@@ -536,5 +537,17 @@ class SetRebuilderTest {
     return rebuild(false).original().around().stream()
         .mapToInt(it -> it.object().path("rules").size())
         .sum();
+  }
+
+  @Test
+  void theLostSecretOfARotationGetsTheWorkingPasswordWhateverItsName() {
+    backups = RestoreRequest.BackupMode.SEPARATE;
+    statefulSet =
+        STATEFUL_SET.replace("mongo-backup}}", "mongo-backup}}, {secretRef: {name: next}}");
+    files =
+        "{apiVersion: v1, kind: Secret, metadata: {name: mongo-backup}, stringData: {RESTIC_PASSWORD: old}}";
+
+    assertThat(values(rebuild(false), Kind.SECRET, "next"))
+        .containsEntry("RESTIC_PASSWORD", "sesame");
   }
 }
