@@ -569,7 +569,10 @@ class ModuleRulesTest {
     assertThat(callers(OperationInventory.class, "blocking")).contains("MaintainedSet");
     assertThat(callers(OperationMarks.class, "alerting")).contains("StateMapper");
     assertThat(callers(OperationProgress.class, "of"))
-        .allMatch(it -> it.matches(".*Progress|ClusterChange|OperationInventory|DrainProcedure"));
+        .allMatch(
+            it ->
+                it.matches(
+                    ".*Progress|(Cluster|Repository)Change|OperationInventory|DrainProcedure"));
   }
 
   private static List<String> callers(Class<?> type, String method) {

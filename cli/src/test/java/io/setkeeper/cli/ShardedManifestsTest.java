@@ -8,6 +8,7 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.operations.writeback.EditedFiles;
 import io.setkeeper.operations.writeback.PrintedChange;
 import io.setkeeper.operations.writeback.RemovedShard;
+import io.setkeeper.remote.Environment;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -32,7 +33,10 @@ class ShardedManifestsTest {
     shop.replace("mongo:8.0.23", "mongo:8.2.1");
     assertThat(shop.check().out().lines()).filteredOn(it -> it.contains("downgrade")).hasSize(4);
 
-    assertThat(new EditedFiles(shop.paths(), shop.live("shop", Aspect.VERSION)).finish())
+    assertThat(
+            new EditedFiles(
+                    shop.paths(), shop.live("shop", Aspect.VERSION), Environment.ofProcess())
+                .finish())
         .hasSize(4);
 
     assertThat(shop.text("shop-router.yaml")).doesNotContain("8.0.23");
@@ -49,7 +53,8 @@ class ShardedManifestsTest {
   @Test
   void aShardLeavesTheFilesOnlyWhenItIsDrained() {
     Path file = shop.directory.resolve("shop-shard-1.yaml");
-    RemovedShard removal = new RemovedShard(shop.paths(), shop.live("shop-shard-1"));
+    RemovedShard removal =
+        new RemovedShard(shop.paths(), shop.live("shop-shard-1"), Environment.ofProcess());
     shop.change(
         "StatefulSet shop-shard-1",
         it -> Json.with(it, "metadata", "annotations").put(Annotations.DRAIN, "true"));
@@ -59,7 +64,10 @@ class ShardedManifestsTest {
 
     assertThat(removal.finish()).containsExactly("Deleted " + file);
     assertThat(file).doesNotExist();
-    assertThat(new RemovedShard(shop.paths(), shop.live("shop-shard-1")).finish()).isEmpty();
+    assertThat(
+            new RemovedShard(shop.paths(), shop.live("shop-shard-1"), Environment.ofProcess())
+                .finish())
+        .isEmpty();
     assertThat(shop.check().out()).startsWith("No ");
   }
 
@@ -67,7 +75,10 @@ class ShardedManifestsTest {
   void aDrainedShardOfAReleaseIsOmitted() throws IOException {
     Path values = shop.asRelease("sharding: {shards: 3, omit: [2]}\n");
 
-    var _ = new RemovedShard(List.of(values.toString()), shop.live("shop-shard-1")).finish();
+    var _ =
+        new RemovedShard(
+                List.of(values.toString()), shop.live("shop-shard-1"), Environment.ofProcess())
+            .finish();
 
     assertThat(values).hasContent("sharding: {shards: 3, omit: [2, 1]}\n");
   }

@@ -6,6 +6,7 @@ import io.setkeeper.operations.writeback.EditedFiles;
 import io.setkeeper.operations.writeback.LiveSets;
 import io.setkeeper.operations.writeback.PrintedChange;
 import io.setkeeper.operations.writeback.RemovedShard;
+import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +34,9 @@ public final class ManifestOption {
 
   /** Edits the files, or prints the change if there are none. Call it before the first change. */
   public ManifestSync of(LiveSets live) {
-    return paths.isEmpty() ? new PrintedChange(live) : new EditedFiles(paths, live);
+    return paths.isEmpty()
+        ? new PrintedChange(live)
+        : new EditedFiles(paths, live, Environment.ofProcess());
   }
 
   public ManifestSync of(MongoDeployment opened, Aspect... aspects) {
@@ -42,7 +45,9 @@ public final class ManifestOption {
 
   /** Removes a shard from the files when it has been drained. */
   public ManifestSync removing(MongoDeployment.ReplicaSet shard) {
-    return paths.isEmpty() ? ManifestSync.NONE : new RemovedShard(paths, live(shard));
+    return paths.isEmpty()
+        ? ManifestSync.NONE
+        : new RemovedShard(paths, live(shard), Environment.ofProcess());
   }
 
   private static LiveSets live(MongoDeployment opened, Aspect... aspects) {

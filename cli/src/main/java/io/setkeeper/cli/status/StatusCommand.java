@@ -145,15 +145,7 @@ public final class StatusCommand implements Callable<Integer> {
         printTable(at, listing);
       }
     } while (repeatsAfter(Duration.ofSeconds(5)));
-    if (!direct
-        && !format.isJson()
-        && use == Overview.ReportUse.IF_HEALTHY
-        && !listing.sets().isEmpty()) {
-      streams
-          .err()
-          .println(
-              "Healthy sets are shown as their sidecars last reported them. --direct queries every mongod");
-    }
+
     List<String> warnings = strict ? listing.warnings(Instant.now()) : List.of();
     warnings.forEach(streams.err()::println);
     return exitCode(listing.healthy(), warnings);

@@ -50,7 +50,7 @@ class ManifestOptionTest {
   }
 
   private EditedFiles files(Aspect aspect) {
-    return new EditedFiles(shop.paths(), shop.live("shop", aspect));
+    return new EditedFiles(shop.paths(), shop.live("shop", aspect), Environment.ofProcess());
   }
 
   private Run scale(Path files) {
@@ -369,7 +369,8 @@ class ManifestOptionTest {
     var _ =
         new EditedFiles(
                 shop.paths(),
-                new LiveSets(live.kube(), sandbox, "shop", live.aspects(), live.reader()))
+                new LiveSets(live.kube(), sandbox, "shop", live.aspects(), live.reader()),
+                Environment.ofProcess())
             .finish();
 
     assertThat(shop.text(SECRETS)).isEqualTo(before);
@@ -416,7 +417,9 @@ class ManifestOptionTest {
   void aFinishedMigrationLeavesOnlyPeersInTheValuesThatMayBeClients() throws IOException {
     String peers = "  from:\n  - ipBlock: {cidr: 192.0.2.0/24}\n";
     Path values = shop.asRelease("replicas: 3\njoin:\n  seeds: [old]\n" + peers);
-    EditedFiles files = new EditedFiles(List.of(values.toString()), shop.live("shop", Aspect.JOIN));
+    EditedFiles files =
+        new EditedFiles(
+            List.of(values.toString()), shop.live("shop", Aspect.JOIN), Environment.ofProcess());
 
     files.changed();
     assertThat(values).hasContent("replicas: 3\njoin:\n" + peers);
@@ -442,7 +445,9 @@ class ManifestOptionTest {
 
     assertThat(
             new EditedFiles(
-                    List.of(String.valueOf(values.getParent())), shop.live("shop", Aspect.JOIN))
+                    List.of(String.valueOf(values.getParent())),
+                    shop.live("shop", Aspect.JOIN),
+                    Environment.ofProcess())
                 .finish())
         .containsExactlyInAnyOrder("Updated " + values, "Deleted " + policy);
   }
@@ -452,7 +457,9 @@ class ManifestOptionTest {
     Path values =
         shop.asRelease("# Ours\nreplicas:\nstorage:\nmongod:\n  args:\n  - --transitionToAuth\n");
 
-    new EditedFiles(List.of(values.toString()), shop.live("shop", Aspect.values())).changed();
+    new EditedFiles(
+            List.of(values.toString()), shop.live("shop", Aspect.values()), Environment.ofProcess())
+        .changed();
 
     assertThat(values)
         .hasContent(

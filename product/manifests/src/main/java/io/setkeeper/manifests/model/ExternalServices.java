@@ -23,7 +23,6 @@ import tools.jackson.databind.JsonNode;
  */
 public record ExternalServices(StatefulSetObject statefulSet) {
 
-  private static final String POD_INDEX = "apps.kubernetes.io/pod-index";
   private static final int MOST_MEMBERS = 50;
 
   /** The type of the Services. */
@@ -114,8 +113,8 @@ public record ExternalServices(StatefulSetObject statefulSet) {
     String pod =
         selector.getOrDefault(
             WellKnownKeys.POD_NAME,
-            statefulSet.name() + "-" + selector.getOrDefault(POD_INDEX, ""));
-    selector.keySet().removeAll(List.of(WellKnownKeys.POD_NAME, POD_INDEX));
+            statefulSet.name() + "-" + selector.getOrDefault(WellKnownKeys.POD_INDEX, ""));
+    selector.keySet().removeAll(List.of(WellKnownKeys.POD_NAME, WellKnownKeys.POD_INDEX));
     return Fields.matches(selector, statefulSet.podLabels())
         ? StatefulSetObject.ordinal(pod, statefulSet.name())
         : OptionalInt.empty();

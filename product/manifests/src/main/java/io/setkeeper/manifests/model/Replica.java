@@ -29,7 +29,7 @@ public record Replica(JsonNode statefulSet, int ordinal) {
       }
     }
     Json.with(metadata, "labels")
-        .put("apps.kubernetes.io/pod-index", Integer.toString(ordinal))
+        .put(WellKnownKeys.POD_INDEX, Integer.toString(ordinal))
         .put(PodObject.REVISION, revision)
         .put(WellKnownKeys.POD_NAME, podName());
     metadata.putArray("ownerReferences").add(Meta.reference(statefulSet, true));

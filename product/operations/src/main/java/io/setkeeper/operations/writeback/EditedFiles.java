@@ -41,11 +41,6 @@ public final class EditedFiles implements ManifestSync {
   private boolean hasMovedSecrets;
   private boolean hasAskedForEdit;
 
-  /** The files, whose kustomizations are rendered by a program on this process's PATH. */
-  public EditedFiles(List<String> paths, LiveSets live) {
-    this(paths, live, Environment.ofProcess());
-  }
-
   /**
    * Validates the files, and writes nothing.
    *

@@ -23,6 +23,7 @@ import tools.jackson.databind.node.ObjectNode;
 public final class RemovedShard implements ManifestSync {
   private final List<String> paths;
   private final LiveSets live;
+  private final Environment environment;
   private final List<ObjectNode> shards;
 
   /**
@@ -30,7 +31,8 @@ public final class RemovedShard implements ManifestSync {
    *
    * @throws CommandException if they do not declare the shard, or can't be edited
    */
-  public RemovedShard(List<String> paths, LiveSets live) {
+  public RemovedShard(List<String> paths, LiveSets live, Environment environment) {
+    this.environment = environment;
     this.paths = paths;
     this.live = live;
     this.shards = live.reader().get();
@@ -62,7 +64,7 @@ public final class RemovedShard implements ManifestSync {
   @Override
   public List<String> finish() {
     List<String> lines = new ArrayList<>(edited().write());
-    lines.addAll(new KustomizedResult(paths, live, Environment.ofProcess()).remainsOf(shards));
+    lines.addAll(new KustomizedResult(paths, live, environment).remainsOf(shards));
     return lines;
   }
 

@@ -1,5 +1,6 @@
 package io.setkeeper.operations.storage.replace;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.storage.ReplaceState;
 import io.setkeeper.core.plan.storage.ReplaceStep;
@@ -118,7 +119,7 @@ record ReplacePlan(
             (key, value) -> {
               if (!value.equals(Meta.labels(template).get(key))
                   && !member.set().view().selector().containsKey(key)
-                  && !key.contains("setkeeper.io/")) {
+                  && !key.contains(Annotations.PREFIX)) {
                 Json.with(patch, "metadata", "labels").put(key, value);
               }
             });
