@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * replay beside a bare mongod, {@code restore --collection}, the cost of archiving, the downtime of
  * {@code restore --in-place}, and {@code backup log} beside restic.
  *
- * <p>Run it like {@link Backups}, with mongorestore, restic and weed on the PATH: {@code
+ * <p>Run it like {@link Backups}, with mongod, mongorestore, restic and weed on the PATH: {@code
  * e2e/cluster enter java -cp 'cli/target/dist/lib/*' tests/benchmarks/Recovery.java [--megabytes
  * 10000,1000] [--phases PHASE,...] [--mongod-image IMAGE] [--mongod PROGRAM]}. It needs about five
  * times the largest size as disk space.
@@ -46,6 +46,7 @@ public final class Recovery {
   private final BackedUpSet set;
   private final RecoveryData data;
   private double mongorestore;
+  private Instant paused = Instant.EPOCH;
   private double replay = Double.NaN;
   private double wholeRestore = Double.NaN;
   private Instant target = Instant.EPOCH;
@@ -123,7 +124,12 @@ public final class Recovery {
               "in-place",
               this::inPlace);
       for (String phase : phases.split(",")) {
-        figures.part(phase, all.get(phase));
+        figures.part(
+            phase,
+            () -> {
+              renewPause();
+              all.get(phase).run();
+            });
       }
     }
   }
@@ -142,7 +148,7 @@ public final class Recovery {
         "an idle backup process", () -> set.copying().stream().allMatch(BackupProcess::isIdle));
     // The second base backup and its restore test would begin five minutes after the first.
     disks.pauseBaseBackups();
-    set.restartWith(Map.of());
+    renewPause();
     figures.note("the updates (s)", Harness.seconds(data::update));
     target = Instant.now().plusSeconds(1).truncatedTo(ChronoUnit.SECONDS);
     harness.await(
@@ -152,6 +158,14 @@ public final class Recovery {
     figures.note(
         "recovery time in status (s)",
         reference.awaitHealthy().at("/backup/recovery/seconds").asDouble(Double.NaN));
+  }
+
+  /** Base backups stay paused for an hour after the backup processes start. */
+  private void renewPause() throws Exception {
+    if (paused.plus(Duration.ofMinutes(20)).isBefore(Instant.now())) {
+      set.restartWith(Map.of());
+      paused = Instant.now();
+    }
   }
 
   /** An attempt may be postponed, and an election moves the backups to another pod. */

@@ -336,7 +336,8 @@ public final class RepositoryProcedure implements SetProcedure {
   private StepResult writePassword() {
     String secret = change().secret();
     String password = checks(sets.getFirst()).password(request.type(), change().to());
-    if (directory.isPresent()
+    if (change().isGenerated()
+        && directory.isPresent()
         && directory.get().addPassword(target.set().namespace(), secret, password)) {
       return new StepResult.Applied(
           RepositoryReason.PASSWORD_WRITTEN.with(secret, directory.get().secrets().toString()));
