@@ -4,7 +4,6 @@ import io.setkeeper.backup.agent.Agent;
 import io.setkeeper.backup.agent.SnapshotJob;
 import io.setkeeper.backup.collection.CollectionRestoreJob;
 import io.setkeeper.backup.restore.RestoreJob;
-import io.setkeeper.mongodb.tls.CipherSuites;
 import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.repository.BackupSettings;
 import io.setkeeper.repository.Installation;
@@ -33,7 +32,6 @@ public final class Main {
 
   /** All settings come from the environment. Files go to the working directory. */
   public static void main(String[] arguments) {
-    CipherSuites.preferChaCha20();
     try {
       run(List.of(arguments), new BackupSettings(System.getenv()), Path.of("").toAbsolutePath());
     } catch (BackupFailure e) {

@@ -6,9 +6,9 @@ import java.util.List;
 /**
  * The order in which a process offers cipher suites to mongod and to the API server.
  *
- * <p>Setkeeper's JVMs run without the optimizing compiler, and only that uses the processor's AES
- * instructions. Without them, AES-GCM is about five times slower than ChaCha20. A server that lacks
- * ChaCha20, such as one in FIPS mode, still gets Java's other default suites.
+ * <p>Most of Setkeeper's JVMs run without the optimizing compiler, and only that uses the
+ * processor's AES instructions. Without them, AES-GCM is about five times slower than ChaCha20. A
+ * server that lacks ChaCha20, such as one in FIPS mode, still gets Java's other default suites.
  */
 public final class CipherSuites {
   private static final String PROPERTY = "jdk.tls.client.cipherSuites";
