@@ -11,7 +11,6 @@ import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.repository.BackupSettings;
 import io.setkeeper.repository.history.CopyPlan;
 import io.setkeeper.repository.restic.Inventory;
-import io.setkeeper.repository.restic.Listener;
 import io.setkeeper.repository.restic.Repository;
 import io.setkeeper.repository.restic.RepositoryKeys;
 import io.setkeeper.repository.restic.RepositoryVariables;
@@ -293,17 +292,14 @@ final class SecondRepository {
   /** If restic skips a snapshot, the others are still copied, but the copy is not complete. */
   private CopyPlan.Side listFirst(Source source) throws InterruptedException {
     listingFault = "";
-    Consumer<String> progress =
-        line -> {
-          if (line.startsWith(Repository.SKIPPED)) {
-            listingFault =
-                "a snapshot of the first repository can't be read: "
-                    + line.substring(Repository.SKIPPED.length());
-          }
-        };
     try {
-      return new Inventory(first.telling(new Listener(progress, Listener.LOGGING.delay())))
-          .side(statefulSets(source));
+      return new Inventory(first.withStrictListings()).side(statefulSets(source));
+    } catch (BackupFailure mayBeIncomplete) {
+      listingFault =
+          "the first repository can't be listed completely: " + mayBeIncomplete.getMessage();
+    }
+    try {
+      return new Inventory(first).side(statefulSets(source));
     } catch (BackupFailure e) {
       throw new BackupFailure("the first repository can't be listed: " + e.getMessage(), e);
     }

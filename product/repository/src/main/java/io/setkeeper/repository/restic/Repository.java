@@ -29,9 +29,6 @@ import org.bson.BsonDocument;
  * each segment of the oplog, and the result of each restore test is a snapshot of restic's.
  */
 public final class Repository {
-  /** The start of the progress line about a snapshot that a listing lacks. The reason follows. */
-  public static final String SKIPPED = "Warning: restic skipped a snapshot: ";
-
   /** The words in a failure if the repository, or the directory that is restored into, is full. */
   public static final String FULL = "no space left on device";
 

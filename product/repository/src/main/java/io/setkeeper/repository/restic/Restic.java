@@ -140,7 +140,8 @@ record Restic(
       return new Result<>(
           1, Optional.empty(), "the list of snapshots is incomplete: " + skipped.get());
     }
-    skipped.ifPresent(why -> listener.progress().accept(Repository.SKIPPED + why));
+    skipped.ifPresent(
+        why -> listener.progress().accept("Warning: restic skipped a snapshot: " + why));
     return result;
   }
 
