@@ -28,7 +28,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class RolesIT {
   @RegisterExtension
   private static final TestSet set =
-      TestSet.inNamespace("roles").secured(Authority.named("roles")).replicas(1).backups().build();
+      TestSet.inNamespace("roles").secured(Authority.named("roles")).backups().build();
 
   @BeforeEach
   void isHealthy() {
@@ -42,7 +42,7 @@ class RolesIT {
     assertThat(viewer.ok("status", "--wait"))
         .contains("PRIMARY", "is healthy", "MongoDB ", "last reported");
     viewer.ok("history");
-    assertThat(viewer.run("scale", "statefulset/mongo", "--replicas=3").err())
+    assertThat(viewer.run("scale", "statefulset/mongo", "--replicas=5").err())
         .contains("Not allowed");
   }
 
@@ -52,7 +52,7 @@ class RolesIT {
 
     operator.ok("explain");
     operator.ok("logs", "mongo-0", "-c", "mongo");
-    operator.ok("scale", "statefulset/mongo", "--replicas=1");
+    operator.ok("scale", "statefulset/mongo", "--replicas=3");
     operator.ok("resize", "--storage=200Gi");
     operator.ok("backup", "now");
     assertThat(operator.ok("status", "--wait")).doesNotContain("last reported");
@@ -77,6 +77,6 @@ class RolesIT {
   }
 
   private static MongoCollection<Document> orders() {
-    return set.mongods().database(set.pod("mongo-0"), "shop").getCollection("orders");
+    return set.mongods().database(set.pod(set.primary()), "shop").getCollection("orders");
   }
 }
