@@ -91,6 +91,7 @@ sealed interface Installation {
               file,
               Files.readString(file)
                   .replaceAll("(?m)^ {6}containers:", SCHEDULING.indent(6) + "$0")
+                  .replaceAll("(?m)^ {10}containers:", SCHEDULING.indent(10) + "$0")
                   .replaceFirst(
                       "(?m)^( +- )\"?--replSet",
                       mongodOptions.stream()
