@@ -94,9 +94,9 @@ public final class FetchedBackup implements LaterEntries {
     return sizes().sum();
   }
 
-  /** The most that is in the directory at once. */
+  /** The size of the largest part, which the directory must hold. */
   public long partBytes() {
-    return Math.max(sizes().max().orElse(0), Math.min(oplogBytes(), SegmentParts.LARGEST));
+    return sizes().max().orElse(0);
   }
 
   private LongStream sizes() {
@@ -112,10 +112,14 @@ public final class FetchedBackup implements LaterEntries {
     }
   }
 
-  /** Fetches the base backup, and meanwhile as much of the oplog as the directory may hold. */
-  void fetchCopyAndFirstOplog(Path files) throws InterruptedException {
+  /**
+   * Fetches the base backup, and meanwhile the first parts of the oplog.
+   *
+   * @param spare the bytes that they may take
+   */
+  void fetchCopyAndFirstOplog(Path files, long spare) throws InterruptedException {
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      threads.execute(this::prefetch);
+      threads.execute(() -> prefetch(spare));
       try {
         fetchCopy(files);
       } catch (InterruptedException | RuntimeException e) {
@@ -125,8 +129,8 @@ public final class FetchedBackup implements LaterEntries {
     }
   }
 
-  private void prefetch() {
-    long room = partBytes();
+  private void prefetch(long spare) {
+    long room = Math.min(spare, SegmentParts.LARGEST);
     try {
       var _ = DataFiles.empty(directory);
       for (Parts parts : oplog) {

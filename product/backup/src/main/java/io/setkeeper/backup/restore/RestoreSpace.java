@@ -48,7 +48,7 @@ public final class RestoreSpace {
   public static void check(FetchedBackup parts, DiskSpace space, Path data, Path work)
       throws IOException, InterruptedException {
     long copy = parts.copyBytes();
-    long needed = copy + parts.oplogBytes() + FetchedBackup.JOURNAL;
+    long needed = needed(parts);
     long free = space.room(data);
     if (needed > free) {
       throw new AbortedException(
@@ -64,12 +64,27 @@ public final class RestoreSpace {
     try {
       space.check(work, parts.partBytes(), "the restore");
       if (isOneDisk(data, work)) {
-        new DiskSpace(space.work(), OptionalLong.empty(), space.isInContainer())
-            .check(work, needed + parts.partBytes(), "the restore");
+        withoutLimit(space).check(work, needed + parts.partBytes(), "the restore");
       }
     } catch (BackupFailure e) {
       throw new AbortedException(e.getMessage() + ". " + TRY_ANYWAY);
     }
+  }
+
+  private static long needed(FetchedBackup parts) throws InterruptedException {
+    return parts.copyBytes() + parts.oplogBytes() + FetchedBackup.JOURNAL;
+  }
+
+  /** The bytes of the work directory that the restored files will leave free. */
+  static long spare(FetchedBackup parts, DiskSpace space, Path data, Path work)
+      throws IOException, InterruptedException {
+    long onDisk = withoutLimit(space).room(work) - (isOneDisk(data, work) ? needed(parts) : 0);
+    return Math.min(space.room(work), onDisk) - SpaceWatch.MARGIN;
+  }
+
+  /** The member's volume does not count against the pod's limit. */
+  private static DiskSpace withoutLimit(DiskSpace space) {
+    return new DiskSpace(space.work(), OptionalLong.empty(), space.isInContainer());
   }
 
   /** In a pod, each directory has a mount point of its own, so only the device tells. */

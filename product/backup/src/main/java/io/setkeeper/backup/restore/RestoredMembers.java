@@ -95,7 +95,7 @@ record RestoredMembers(
   }
 
   /** Whether this is the first member of a new set, whose other pods may not exist yet. */
-  boolean invitesOthers() {
+  boolean isFirstOfNewSet() {
     return isFirst() && hosts.size() > 1 && mayRestore() && !isStaging();
   }
 

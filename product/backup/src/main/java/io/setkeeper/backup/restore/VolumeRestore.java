@@ -181,10 +181,11 @@ record VolumeRestore(
       if (!settings.isAnyway()) {
         RestoreSpace.check(fetched, DiskSpace.ofProcess(), data, work);
       }
-      if (members.invitesOthers() && members.allRestore(fetched.copyBytes())) {
+      if (members.isFirstOfNewSet() && members.allRestore(fetched.copyBytes())) {
         out.accept(RestoreProtocol.ALL_MEMBERS);
       }
-      watched(() -> fetched.fetchCopyAndFirstOplog(data));
+      long spare = RestoreSpace.spare(fetched, DiskSpace.ofProcess(), data, work);
+      watched(() -> fetched.fetchCopyAndFirstOplog(data, spare));
       return fetched;
     } catch (BackupFailure e) {
       if (plans.size() == 1 || !mayAnotherAttemptHelp(e)) {
