@@ -63,11 +63,13 @@ class RolesIT {
     Cli restorer = Stranger.withRoles(set, "viewer", "connect", "restore");
     set.backups().awaitArchived(Instant.now());
     orders().insertOne(new Document("item", "before"));
+    String index = orders().createIndex(new Document("item", 1));
     String time = "--to=" + Backups.thisSecond();
     orders().drop();
 
     restorer.ok("restore", time, "--collection=shop.orders");
     assertThat(orders().countDocuments()).isOne();
+    assertThat(orders().listIndexes()).map(it -> it.getString("name")).contains(index);
     restorer.ok("backup", "log");
 
     orders().drop();

@@ -5,6 +5,7 @@ import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoCollection;
 import com.mongodb.client.model.Filters;
 import com.mongodb.connection.ClusterType;
+import io.setkeeper.backup.mongod.DeferredIndexes;
 import io.setkeeper.repository.collection.CollectionName;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,8 +15,16 @@ import org.bson.BsonDocument;
 import org.bson.RawBsonDocument;
 import org.bson.conversions.Bson;
 
-/** The reader of the collections' definitions, from a primary or a router. */
-record CatalogReader(MongoClient client) {
+/**
+ * The reader of the collections' definitions, from a primary or a router.
+ *
+ * @param deferred those of each restored replica set
+ */
+record CatalogReader(MongoClient client, List<DeferredIndexes> deferred) {
+  CatalogReader(MongoClient client) {
+    this(client, List.of());
+  }
+
   List<String> names(String database) {
     return client.getDatabase(database).listCollectionNames().into(new ArrayList<>()).stream()
         .sorted()
@@ -38,6 +47,7 @@ record CatalogReader(MongoClient client) {
       documents(name).listIndexes(BsonDocument.class).into(indexes);
       indexes.removeIf(
           it -> it.containsKey("clustered") || it.getString("name").getValue().equals("_id_"));
+      addDeferred(entry, indexes);
     }
     Bson isSharded =
         Filters.and(
@@ -50,6 +60,17 @@ record CatalogReader(MongoClient client) {
         indexes,
         config("collections", isSharded),
         config("tags", Filters.eq("ns", name.toString())).isPresent());
+  }
+
+  /** Each shard of a collection has built the same index. */
+  private void addDeferred(BsonDocument entry, List<BsonDocument> indexes) {
+    for (DeferredIndexes set : deferred) {
+      for (BsonDocument index : set.of(entry.getDocument("info").getBinary("uuid"))) {
+        if (indexes.stream().noneMatch(it -> it.getString("name").equals(index.get("name")))) {
+          indexes.add(index);
+        }
+      }
+    }
   }
 
   private Optional<BsonDocument> config(String collection, Bson filter) {

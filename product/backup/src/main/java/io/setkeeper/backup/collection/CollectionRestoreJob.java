@@ -91,7 +91,7 @@ public record CollectionRestoreJob(BackupSettings settings, Path work, Consumer<
       }
       data.restore(selection, work.resolve("restore-" + id));
       try {
-        CatalogReader restored = new CatalogReader(data.open(servers));
+        CatalogReader restored = data.open(servers);
         return Optional.of(
             new CollectionCopier(restored, live, selection, temporary, data.checkpoint(), out)
                 .run());

@@ -2,6 +2,7 @@ package io.setkeeper.backup.collection;
 
 import com.mongodb.client.MongoClient;
 import io.setkeeper.backup.mongod.CloneMongod;
+import io.setkeeper.backup.mongod.DeferredIndexes;
 import io.setkeeper.backup.mongod.ReplayMode;
 import io.setkeeper.backup.mongod.Supervision;
 import io.setkeeper.backup.oplog.RestoreScope;
@@ -40,6 +41,7 @@ record RestoredData(
     BackupSettings settings, Path directory, Checkpoint checkpoint, Consumer<String> out) {
 
   private static final String SELECTION = "selection";
+  private static final String RESTORED = "restored";
 
   /**
    * One replica set.
@@ -63,7 +65,7 @@ record RestoredData(
       for (Part part : parts) {
         checkpoint.delete(part.of());
         if (Files.exists(part.files())) {
-          new Checkpoint(part.files()).delete(part.of());
+          List.of(RESTORED, part.of()).forEach(new Checkpoint(part.files())::delete);
         }
       }
       FileTree.delete(directory);
@@ -98,19 +100,23 @@ record RestoredData(
       String set = isSharded() ? part.set() : setName(part.files());
       new Checkpoint(part.files())
           .write(
-              part.of(),
+              RESTORED,
               new BsonDocument("set", new BsonString(set))
                   .append(SELECTION, new BsonString(selection.toJson())));
     }
   }
 
   /**
-   * The record that a part is restored. Format 2 keeps it among the part's files. An older image,
-   * which would take filtered data for complete, does not look there, and deletes it with the
-   * files. Format 1 has it in the worker's checkpoint.
+   * The record that a part is restored. Each format has it in another place, because an older image
+   * would take filtered data or missing indexes for complete. That image finds no record, and
+   * deletes it with the files.
    */
   private Optional<BsonDocument> confirmation(Part part) {
-    return new Checkpoint(part.files()).read(part.of()).or(() -> checkpoint.read(part.of()));
+    Checkpoint files = new Checkpoint(part.files());
+    return files
+        .read(RESTORED)
+        .or(() -> files.read(part.of()))
+        .or(() -> checkpoint.read(part.of()));
   }
 
   /** A checkpoint without a selection is that of a whole restore. */
@@ -133,20 +139,21 @@ record RestoredData(
     }
   }
 
-  /** Starts the servers, and returns a client of the primary or the router. */
-  MongoClient open(LoopbackServers servers) throws IOException, InterruptedException {
+  /** Starts the servers, and returns a reader of the primary or the router. */
+  CatalogReader open(LoopbackServers servers) throws IOException, InterruptedException {
     List<Part> parts = parts();
     Part first = parts.getFirst();
+    List<MongoClient> mongods = new ArrayList<>();
     MongoClient client;
     if (isSharded()) {
       for (Part part : parts) {
-        var _ =
+        mongods.add(
             servers.mongod(
                 settings.program(),
                 part.files(),
                 part.host(),
                 "--replSet=" + part.set(),
-                part.equals(first) ? "--configsvr" : "--shardsvr");
+                part.equals(first) ? "--configsvr" : "--shardsvr"));
       }
       servers.awaitPrimaries();
       servers.awaitTransactions();
@@ -154,9 +161,10 @@ record RestoredData(
     } else {
       String set = confirmation(first).orElseThrow().getString("set").getValue();
       client = servers.mongod(settings.program(), first.files(), first.host(), "--replSet=" + set);
+      mongods.add(client);
     }
     servers.awaitPrimaries();
-    return client;
+    return new CatalogReader(client, mongods.stream().map(DeferredIndexes::new).toList());
   }
 
   private boolean isSharded() {

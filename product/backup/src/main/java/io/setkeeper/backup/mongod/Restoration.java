@@ -91,7 +91,7 @@ public record Restoration(
         AtomicLong added = new AtomicLong();
         OpTime last =
             scope
-                .filter(withProgress(later))
+                .filter(withProgress(later), new DeferredIndexes(alone.client())::add)
                 .read(
                     copied,
                     entry -> {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.bson.BsonBinaryReader;
 import org.bson.BsonBinaryWriter;
@@ -23,7 +24,7 @@ import org.bson.io.ByteBufferBsonInput;
 
 /**
  * The archived oplog without the changes to documents, indexes and options of collections outside a
- * {@link RestoreScope}.
+ * {@link RestoreScope}, and without the {@link DeferredBuilds}.
  *
  * <p>Why an included collection gets the same data as in a whole restore:
  *
@@ -61,10 +62,16 @@ final class FilteredOplog implements LaterEntries {
 
   private final LaterEntries archive;
   private final RestoreScope scope;
+  private final BiConsumer<BsonValue, BsonDocument> deferredIndexes;
+  private final DeferredBuilds deferred = new DeferredBuilds();
   private final Set<BsonValue> keptUuids = new HashSet<>();
   private final Set<BsonValue> openBuilds = new HashSet<>();
 
-  FilteredOplog(LaterEntries archive, RestoreScope scope) {
+  FilteredOplog(
+      LaterEntries archive,
+      RestoreScope scope,
+      BiConsumer<BsonValue, BsonDocument> deferredIndexes) {
+    this.deferredIndexes = deferredIndexes;
     this.archive = archive;
     this.scope = scope;
   }
@@ -72,6 +79,7 @@ final class FilteredOplog implements LaterEntries {
   @Override
   public OpTime read(OpTime after, Consumer<RawBsonDocument> to) throws InterruptedException {
     var _ = archive.read(after, this::survey);
+    deferred.forEachIndex(deferredIndexes);
     AtomicReference<Optional<RawBsonDocument>> last = new AtomicReference<>(Optional.empty());
     var _ =
         archive.read(
@@ -95,8 +103,12 @@ final class FilteredOplog implements LaterEntries {
       case "commitIndexBuild", "abortIndexBuild" -> {
         if (!openBuilds.remove(command.getBinary(BUILD))) {
           keptUuids.add(operation.getBinary("ui"));
+        } else if (!RestoreScope.isInternal(
+            text(operation, "ns").replace(".$cmd", ""), text(command, command.getFirstKey()))) {
+          deferred.add(command.getBinary(BUILD), operation);
         }
       }
+      case "collMod", "dropIndexes", "deleteIndexes" -> deferred.removeNeededBy(operation);
       default -> {}
     }
   }
@@ -110,6 +122,9 @@ final class FilteredOplog implements LaterEntries {
   }
 
   private Optional<RawBsonDocument> filterCommand(RawBsonDocument entry, BsonDocument command) {
+    if (command.containsKey(BUILD) && deferred.contains(command.getBinary(BUILD))) {
+      return Optional.empty();
+    }
     String name = command.getFirstKey();
     if (COLLECTION_CHANGES.contains(name)) {
       return keepIfNeeded(entry, text(entry, "ns").replace("$cmd", text(command, name)));

@@ -3,6 +3,9 @@ package io.setkeeper.backup.oplog;
 import io.setkeeper.mongodb.Databases;
 import io.setkeeper.repository.collection.CollectionSelection;
 import java.util.Optional;
+import java.util.function.BiConsumer;
+import org.bson.BsonDocument;
+import org.bson.BsonValue;
 
 /**
  * The collections whose data a restore must get right. Pure.
@@ -20,14 +23,23 @@ public record RestoreScope(Optional<CollectionSelection> selection) {
       return includes(database, collection.substring(BUCKETS.length()));
     }
     return selection.isEmpty()
-        || !Databases.isOfUser(database)
-        || collection.startsWith("system.")
+        || isInternal(database, collection)
         || (selection.get().source().database().equals(database)
             && selection.get().selects(collection));
   }
 
-  /** Returns the entries that the included collections need. It may read the archive twice. */
-  public LaterEntries filter(LaterEntries archive) {
-    return selection.isEmpty() ? archive : new FilteredOplog(archive, this);
+  static boolean isInternal(String database, String collection) {
+    return !Databases.isOfUser(database) || collection.startsWith("system.");
+  }
+
+  /**
+   * Returns the entries that the included collections need. It may read the archive twice.
+   *
+   * @param deferredIndexes gets the collection's UUID and the definition of each index whose build
+   *     is left out
+   */
+  public LaterEntries filter(
+      LaterEntries archive, BiConsumer<BsonValue, BsonDocument> deferredIndexes) {
+    return selection.isEmpty() ? archive : new FilteredOplog(archive, this, deferredIndexes);
   }
 }

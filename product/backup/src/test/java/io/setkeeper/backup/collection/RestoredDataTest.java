@@ -18,16 +18,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class RestoredDataTest {
   @ParameterizedTest(name = "format {0}")
-  @CsvSource({"1, progress", "2, data/0"})
-  void aResumedWorkerKeepsTheDataThatItHasRestored(int format, String place, @TempDir Path volume)
-      throws Exception {
+  @CsvSource({"1, progress, shop/mongo", "2, data/0, shop/mongo", "3, data/0, restored"})
+  void aResumedWorkerKeepsTheDataThatItHasRestored(
+      int format, String place, String key, @TempDir Path volume) throws Exception {
     CollectionName orders = new CollectionName("shop", "orders");
     CollectionSelection selection = new CollectionSelection(orders, orders, false, List.of());
     BsonDocument record = new BsonDocument("set", new BsonString("rs0"));
-    if (format == 2) {
+    if (format > 1) {
       record.put("selection", new BsonString(selection.toJson()));
     }
-    new Checkpoint(volume.resolve(place)).write("shop/mongo", record);
+    new Checkpoint(volume.resolve(place)).write(key, record);
     Path file =
         Files.createFile(Files.createDirectories(volume.resolve("data/0")).resolve("WiredTiger"));
     List<String> log = new ArrayList<>();

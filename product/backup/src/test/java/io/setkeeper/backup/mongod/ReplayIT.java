@@ -28,6 +28,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.bson.BsonArray;
+import org.bson.BsonDocument;
+import org.bson.BsonString;
+import org.bson.BsonValue;
 import org.bson.Document;
 import org.bson.RawBsonDocument;
 import org.junit.jupiter.api.AutoClose;
@@ -44,6 +48,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(300)
 class ReplayIT {
   private final List<String> said = new ArrayList<>();
+  private final List<String> deferred = new ArrayList<>();
   @TempDir private Path directory = Path.of("");
   @AutoClose private BackedUpMongod set;
   private Path program = Need.MONGOD.program();
@@ -57,6 +62,8 @@ class ReplayIT {
   @Tag("releases")
   void afterRandomWritesOneCollectionIsRestoredAsInAWholeRestore() throws Exception {
     compareRestores(1, "shop.a");
+
+    assertThat(deferred).contains("late_text");
   }
 
   @ParameterizedTest
@@ -71,6 +78,7 @@ class ReplayIT {
     writes.run(20);
     OpTime base = set.copyTo(directory.resolve("base"));
     writes.run(120);
+    var _ = set.client().getDatabase("shop").getCollection("a").createIndex(Indexes.text("late"));
     var _ = set.insert("shop", "unselected", "{}");
     Fingerprint original = Fingerprint.of(set.client());
 
@@ -157,7 +165,24 @@ class ReplayIT {
         new Restoration(program, files, Supervision.telling(said::add), mode, scope);
     try (CloneMongod restored = restoration.recover(base, later)) {
       restoration.validate(restored);
+      Collections.stored(restored.client()).stream()
+          .filter(it -> scope.includes(it.database(), it.name()))
+          .forEach(it -> buildDeferredIndexes(restored, it));
       return Fingerprint.of(restored.client());
+    }
+  }
+
+  private void buildDeferredIndexes(CloneMongod mongod, Collections.Collection collection) {
+    BsonValue uuid = collection.info().getDocument("info").getBinary("uuid");
+    for (BsonDocument index : new DeferredIndexes(mongod.client()).of(uuid)) {
+      BsonDocument reply =
+          mongod.run(
+              collection.database(),
+              new BsonDocument("createIndexes", new BsonString(collection.name()))
+                  .append("indexes", new BsonArray(List.of(index))));
+      assertThat(reply.getInt32("numIndexesAfter"))
+          .isGreaterThan(reply.getInt32("numIndexesBefore"));
+      deferred.add(index.getString("name").getValue());
     }
   }
 

@@ -17,6 +17,7 @@ class FilteredOplogTest {
   private static final String OTHER = insert("shop.carts", 2);
 
   private final List<RawBsonDocument> kept = new ArrayList<>();
+  private final List<String> deferred = new ArrayList<>();
 
   @Test
   void onlyTheSelectedAndMongoDbsOwnCollectionsAreWritten() throws Exception {
@@ -59,6 +60,27 @@ class FilteredOplogTest {
   }
 
   @Test
+  void anIndexIsBuiltInTheReplayOnlyIfALaterCommandNamesItOrItsBuildHasNotEnded() throws Exception {
+    var _ =
+        filter(
+            build("start", 1),
+            build("commit", 1),
+            build("start", 2),
+            build("abort", 2),
+            build("start", 3),
+            build("commit", 3),
+            command(1, "dropIndexes: 'orders', index: 'i3'"),
+            build("start", 4),
+            build("commit", 4),
+            command(1, "collMod: 'orders', index: {name: 'i4', hidden: true}"),
+            build("start", 5),
+            command(2, "dropIndexes: 'carts', index: 'i1'"));
+
+    assertThat(seconds()).containsExactly(5L, 6L, 7L, 8L, 9L, 10L, 11L);
+    assertThat(deferred).containsExactly("i1");
+  }
+
+  @Test
   void aTransactionLosesItsOtherOperationsAndKeepsItsChain() throws Exception {
     String other = "applyOps: [{%s}]".formatted(OTHER);
     var _ =
@@ -96,7 +118,7 @@ class FilteredOplogTest {
           return new OpTime(0, entries.length, 1);
         };
     return new RestoreScope(Optional.of(selection("orders")))
-        .filter(archive)
+        .filter(archive, (_, index) -> deferred.add(index.getString("name").getValue()))
         .read(OpTime.NONE, kept::add);
   }
 
@@ -119,5 +141,12 @@ class FilteredOplogTest {
 
   private static String uuid(int number) {
     return "{$uuid: '%s'}".formatted(new UUID(0, number));
+  }
+
+  private static String build(String step, int index) {
+    return command(
+        1,
+        "%sIndexBuild: 'orders', indexBuildUUID: %s, indexes: [{name: 'i%d'}]"
+            .formatted(step, uuid(index), index));
   }
 }
