@@ -38,7 +38,8 @@ import java.util.stream.Stream;
  */
 public final class Recovery {
   private static final int MEMBERS = 3;
-  private static final String PHASES = "one-member,bare,restore,collection,archiving,log,in-place";
+  private static final String PHASES =
+      "estimate,one-member,bare,restore,collection,archiving,log,in-place";
 
   private final Harness harness;
   private final Figures figures;
@@ -109,6 +110,8 @@ public final class Recovery {
         && figures.part("backup", () -> backUp(bucket, disks))) {
       Map<String, Harness.Deed> all =
           Map.of(
+              "estimate",
+              this::estimate,
               "one-member",
               () -> restore(1),
               "bare",
@@ -155,6 +158,9 @@ public final class Recovery {
         "the end of the target second", () -> Instant.now().isAfter(target.plusSeconds(2)));
     data.dropCoupons();
     set.awaitArchived(target);
+  }
+
+  private void estimate() throws Exception {
     figures.note(
         "recovery time in status (s)",
         reference.awaitHealthy().at("/backup/recovery/seconds").asDouble(Double.NaN));
@@ -170,7 +176,7 @@ public final class Recovery {
 
   /** An attempt may be postponed, and an election moves the backups to another pod. */
   private boolean hasBaseBackup() {
-    return pods(_ -> true)
+    return members()
         .map(it -> set.cluster().kubernetes().pods().resource(it).inContainer("backup").getLog())
         .anyMatch(Pattern.compile(BackupLog.SAVED).asPredicate());
   }
@@ -196,7 +202,7 @@ public final class Recovery {
 
   /** Compares the containers of the pod whose backup process works most during a bulk load. */
   private void archiving() throws Exception {
-    List<Pod> members = pods(name -> name.matches("mongo-\\d")).toList();
+    List<Pod> members = members().toList();
     List<CpuTime> before = members.stream().map(CpuTime::of).toList();
     data.loadDrafts();
     set.awaitArchived(Instant.now());
@@ -283,7 +289,7 @@ public final class Recovery {
   }
 
   private void log(S3Bucket bucket) throws Exception {
-    double ours = timed(() -> pods(name -> name.matches("mongo-\\d")), "backup", "log");
+    double ours = timed(this::members, "backup", "log");
     Map<String, String> variables = new HashMap<>(bucket.credentials());
     variables.put("RESTIC_REPOSITORY", S3Bucket.REPOSITORY);
     variables.put("RESTIC_CACHE_DIR", reference.directory().resolve("cache").toString());
@@ -334,6 +340,10 @@ public final class Recovery {
     figures.note("the whole command (s)", seconds[0]);
     peak.noteMemory(figures);
     return seconds[0];
+  }
+
+  private Stream<Pod> members() {
+    return pods(name -> name.matches("mongo-\\d"));
   }
 
   private Stream<Pod> pods(Predicate<String> names) {
