@@ -25,11 +25,6 @@ import tools.jackson.databind.node.ObjectNode;
 class DiagnosisIT {
   @RegisterExtension private final TestSet set = TestSet.inSandbox().stopped().build();
 
-  @Test
-  void statusNamesEachDamagedSecretAndItsRemedyWorks() {
-    damageAndRepairASingleMember();
-  }
-
   private void damageAndRepairASingleMember() {
     shell().ok("setkeeper create shop --replicas 1");
     set.cli().up("-f", set.directory().resolve("shop").toString());
@@ -69,7 +64,7 @@ class DiagnosisIT {
 
   @Test
   @Tag("long")
-  void aRepairedSetGainsMembersAndAForeignCaIsNamed() {
+  void statusNamesEachDamagedSecretAndItsRemedyWorks() {
     damageAndRepairASingleMember();
     set.cli().ok("scale", "statefulset/shop", "--replicas=3");
     awaitNoProblem(3);

@@ -273,6 +273,7 @@ class RestoreVerifierIT {
   }
 
   @Test
+  @Tag("long")
   void aSegmentThatWasReplacedWhileTheBackupWasFetchedIsReadFromItsSuccessor() throws Exception {
     try (BackedUpMongod set = new BackedUpMongod(directory)) {
       BaseBackup copy = set.saveCopy();

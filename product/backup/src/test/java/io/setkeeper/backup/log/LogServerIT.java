@@ -78,6 +78,7 @@ class LogServerIT {
   }
 
   @Test
+  @Tag("long")
   void archivedAndRecentAccidentsAreFoundAndARestoreStopsDirectlyBeforeOne(@TempDir Path directory)
       throws Exception {
     try (BackedUpMongod set = new BackedUpMongod(directory);

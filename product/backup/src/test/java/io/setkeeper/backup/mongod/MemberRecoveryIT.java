@@ -48,6 +48,7 @@ class MemberRecoveryIT {
   }
 
   @Test
+  @Tag("long")
   void aFurtherMemberJoinsWithoutAnInitialSyncAlthoughTheOplogsWereTrimmed() throws Exception {
     try (BackedUpMongod set = new BackedUpMongod(directory)) {
       defineDefaultMode(set);
