@@ -207,6 +207,9 @@ backup:
   second:
     secret: ""
     passwordSecret: ""
+    # A Secret whose key ca.crt has that storage's private CA. To use it, give `secret` the key
+    # RESTIC_CACERT=/etc/setkeeper/backup-second-ca/ca.crt, which stays with the repository after a move.
+    caSecret: ""
   # The image of the backup process. Empty: derived from `keeper.image`, such as
   # registry.example.org/setkeeper/backup:1.0 for registry.example.org/setkeeper/keeper:1.0. Required if the name
   # of `keeper.image` does not end in /keeper.

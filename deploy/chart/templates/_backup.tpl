@@ -97,6 +97,11 @@ read the data, and it connects to the mongods as the sidecar does.
     mountPath: /etc/setkeeper/backup-ca
     readOnly: true
   {{- end }}
+  {{- if (.Values.backup.second).caSecret }}
+  - name: backup-second-ca
+    mountPath: /etc/setkeeper/backup-second-ca
+    readOnly: true
+  {{- end }}
 {{- end }}
 
 {{/* The container whose limit of ephemeral-storage is the pod's, if the backup container has none. */}}
@@ -196,6 +201,15 @@ work volume has none, and without the cluster any set may be one.
   emptyDir: {}
   {{- end }}
   {{- end }}
+{{- with (.Values.backup.second).caSecret }}
+- name: backup-second-ca
+  secret:
+    secretName: {{ . | quote }}
+    optional: true
+    items:
+    - key: ca.crt
+      path: ca.crt
+{{- end }}
 {{- with .Values.backup.caSecret }}
 - name: backup-ca
   secret:

@@ -70,6 +70,19 @@ class BackupTest {
   }
 
   @Test
+  void theCaOfTheSecondRepositoryIsOptionalAndDoesNotApplyToTheFirst() {
+    JsonNode pod =
+        Documents.pod(render("backup.second.secret=second", "backup.second.caSecret=other-ca"));
+
+    JsonNode backup = named(pod.path("containers"), "backup");
+    assertThat(named(backup.path("volumeMounts"), "backup-second-ca").path("mountPath").asString())
+        .isEqualTo("/etc/setkeeper/backup-second-ca");
+    assertThat(named(pod.path("volumes"), "backup-second-ca").toString())
+        .contains("other-ca", "\"optional\":true");
+    assertThat(backup.toString()).doesNotContain("RESTIC_CACERT");
+  }
+
+  @Test
   void aPrivateCaIsMountedWhereResticLooksForIt() {
     JsonNode pod = Documents.pod(render("backup.caSecret=storage-ca", "backup.keep=30d"));
 

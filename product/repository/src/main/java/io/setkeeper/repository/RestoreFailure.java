@@ -23,7 +23,9 @@ public record RestoreFailure(Code code, List<String> facts) {
     /** Its facts are the problem and the user's choices. */
     AMBIGUOUS_LATEST(2),
     /** Its fact is the MongoDB version that can open the base backup. */
-    OTHER_VERSION(1);
+    OTHER_VERSION(1),
+    /** Its facts are the cause and the latest time of the second repository. */
+    SECOND_BEHIND(2);
 
     private final int facts;
 

@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
  */
 sealed interface Installation {
   Page DISASTER = new Page("docs/backup/disaster-recovery.md");
+  long OPLOG_MEBIBYTES = 1100;
   String SCHEDULING =
       """
       nodeSelector: {e2e.setkeeper/worker: "true"}
@@ -139,7 +140,10 @@ sealed interface Installation {
               .replace("database: app", "database: shop");
       Files.writeString(
           terminal.shell().directory().resolve(files()),
-          values + SCHEDULING + "storage: {className: %s}\n".formatted(DiskFault.STORAGE_CLASS));
+          values
+              + SCHEDULING
+              + "storage: {className: %s}\noplog: {size: %dMi}\n"
+                  .formatted(DiskFault.STORAGE_CLASS, OPLOG_MEBIBYTES));
       createSecrets();
       terminal.type(HELM.command("helm install shop"));
     }

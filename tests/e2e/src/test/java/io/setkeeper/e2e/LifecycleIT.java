@@ -6,6 +6,7 @@ import com.mongodb.client.MongoCollection;
 import com.mongodb.client.model.Filters;
 import io.setkeeper.e2e.MigrationSteps.Fault;
 import io.setkeeper.fixture.Backups;
+import io.setkeeper.fixture.Mongods;
 import io.setkeeper.fixture.Seen;
 import io.setkeeper.fixture.Target;
 import io.setkeeper.fixture.TestSet;
@@ -64,7 +65,9 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 class LifecycleIT {
   private static final String VARIANT = System.getProperty("e2e.lifecycle", "create");
   private static final boolean IS_SHARDED = VARIANT.equals("sharded");
-  private static final String STORAGE = "--storage-class " + DiskFault.STORAGE_CLASS;
+  private static final String OPTIONS =
+      "--storage-class %s --oplog-size %dMi"
+          .formatted(DiskFault.STORAGE_CLASS, Installation.OPLOG_MEBIBYTES);
   private static final String ROTATION = "security/rotation";
   private static final String REPOSITORIES = "backup/repositories";
   private static final String UPGRADE = "operate/upgrade-mongodb";
@@ -111,8 +114,8 @@ class LifecycleIT {
     installation =
         switch (VARIANT) {
           case "create", "bitnami", "machines" ->
-              new Installation.Created(terminal, bucket, STORAGE);
-          case "sharded" -> new Installation.Created(terminal, bucket, STORAGE + " --shards 1");
+              new Installation.Created(terminal, bucket, OPTIONS);
+          case "sharded" -> new Installation.Created(terminal, bucket, OPTIONS + " --shards 1");
           case "chart" -> new Installation.Chart(terminal, bucket);
           default ->
               throw new IllegalArgumentException(
@@ -307,6 +310,7 @@ class LifecycleIT {
           application.awaitWrites();
           terminal.type(failure.advice("setkeeper replace pod/" + failure.pod()));
           assertThat(failure.isSurvived()).contains(NodeFailure.INITIAL_SYNC);
+          awaitTheDeclaredOplogSize();
         });
   }
 
@@ -611,6 +615,7 @@ class LifecycleIT {
           if (VARIANT.equals("create")) {
             assertRestoredInParallel(said);
           }
+          awaitTheDeclaredOplogSize();
           restrictPods();
           var _ = application.start();
           application.awaitWrites();
@@ -654,16 +659,15 @@ class LifecycleIT {
     }
     shop.awaitRollouts();
     Terminal former = terminal.with(secondBucket.forWriting());
-    // The previous password still works. The lock of a killed restic would take 30 minutes to
-    // expire.
-    former.type("restic --no-cache -r %s unlock --remove-all".formatted(secondBucket.address()));
+    // The previous password still works.
+    former.type("restic --no-cache --no-lock -r %s cat config".formatted(secondBucket.address()));
     if (installation instanceof Installation.Chart) {
       Run unsaved = rotate.run();
       assertThat(unsaved.err()).contains("kubectl get secret " + secret, "--secret " + secret);
       assertThat(unsaved.exitCode()).isEqualTo(2);
-      terminal.command(command + " --secret " + secret).killAt("Removed the previous password");
+      killAfterTheRemoval(terminal.command(command + " --secret " + secret), former);
     } else {
-      rotate.killAt("Removed the previous password");
+      killAfterTheRemoval(rotate, former);
       assertThat(terminal.shell().directory().resolve("shop/private/secrets.yaml"))
           .content()
           .contains(secret);
@@ -677,6 +681,23 @@ class LifecycleIT {
                 .with(Map.of("RESTIC_PASSWORD", shop.secret(secret, "RESTIC_PASSWORD")))
                 .type(list))
         .contains("Restorable");
+  }
+
+  /** If a restic was killed with its pod, the printed command removes its lock. */
+  private void killAfterTheRemoval(Cli rotate, Terminal withCredentials) {
+    String removed = "Removed the previous password";
+    String last =
+        rotate
+            .linesUntil(
+                it -> it.contains(removed) || it.contains("restic -r"), Duration.ofMinutes(10))
+            .getLast();
+    if (!last.contains(removed)) {
+      withCredentials.type(
+          Printed.command(last, "restic -r", "unlock")
+                  .replace(secondBucket.addressInCluster(), secondBucket.address())
+              + " --no-cache");
+      rotate.killAt(removed);
+    }
   }
 
   private String moveTo(String secret) {
@@ -716,6 +737,7 @@ class LifecycleIT {
           terminal.type(Printed.command(restore.ok(), "setkeeper restore", "--finish"));
 
           assertThat(shop.secret("shop-app-connection", "uri")).isEqualTo(uri);
+          awaitTheDeclaredOplogSize();
           var _ = application.start();
         });
   }
@@ -804,6 +826,30 @@ class LifecycleIT {
     List<String> declared = shop.declared();
     installation.applyAgain();
     assertThat(shop.declared()).as("replicas and pod templates after an apply").isEqualTo(declared);
+  }
+
+  /** Restored files can have the size already, so the declaration is checked too. */
+  private void awaitTheDeclaredOplogSize() {
+    assertThat(
+            set.client()
+                .apps()
+                .statefulSets()
+                .inNamespace(set.namespace())
+                .withName(set.name())
+                .require()
+                .getMetadata()
+                .getAnnotations())
+        .containsEntry("oplog.setkeeper.io/size", Installation.OPLOG_MEBIBYTES + "Mi");
+    Document stats = new Document("collStats", "oplog.rs");
+    TestSet.patiently("the declared oplog size on every member")
+        .ignoreExceptions()
+        .untilAsserted(
+            () ->
+                assertThat(set.pods())
+                    .map(it -> set.mongods().database(it, "local").runCommand(stats))
+                    .map(it -> Mongods.number(it, "maxSize") >> 20)
+                    .hasSize(3)
+                    .containsOnly(Installation.OPLOG_MEBIBYTES));
   }
 
   private void awaitHealthy() {

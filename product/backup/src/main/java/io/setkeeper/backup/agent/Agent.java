@@ -140,7 +140,8 @@ public record Agent(BackupSettings settings, Path work) {
         RecentOplog recent = new RecentOplog(mongod, role::set, archiver::hurry);
         threads.add(start("log", new LogServer(settings, work.resolve("restic"), recent)::run));
         TopologyWriter topology =
-            new TopologyWriter(settings, mongod, repository, catalog, work.resolve("topology"));
+            new TopologyWriter(
+                settings, mongod, repository, catalog, follower::cluster, work.resolve("topology"));
         threads.add(start("topology", () -> topology.run(archiver::active)));
         IntegrityTask integrity =
             new IntegrityTask(

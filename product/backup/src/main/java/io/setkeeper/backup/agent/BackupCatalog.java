@@ -181,8 +181,10 @@ final class BackupCatalog {
 
   /** Notes the shards of the cluster whose config servers these are. */
   synchronized void hasTopology(Topology now) {
-    topology = Optional.of(now);
-    report();
+    if (!topology.equals(Optional.of(now))) {
+      topology = Optional.of(now);
+      report();
+    }
   }
 
   synchronized void hasSecond(Optional<SecondReport> now) {

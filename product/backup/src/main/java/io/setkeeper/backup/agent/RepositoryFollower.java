@@ -10,6 +10,7 @@ import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.repository.BackupSettings;
 import io.setkeeper.repository.history.Backups;
 import io.setkeeper.repository.restic.RepositoryVariables;
+import io.setkeeper.repository.sharding.ClusterBackups;
 import io.setkeeper.system.Poll;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -121,6 +122,11 @@ final class RepositoryFollower {
                 catalog,
                 BackupCatalog.Maintenance.SECOND_INTEGRITY,
                 state -> damage = state.damage()));
+  }
+
+  /** What the second repository of config servers had of their cluster when it was last read. */
+  Optional<ClusterBackups> cluster() {
+    return second.flatMap(SecondRepository::cluster);
   }
 
   /** Whether this process follows a second repository that has backups. */

@@ -6,15 +6,19 @@ import io.setkeeper.backup.task.AbortedException;
 import io.setkeeper.backup.task.FailureReason;
 import io.setkeeper.backup.task.Interruption;
 import io.setkeeper.mongodb.backup.SecondReport;
+import io.setkeeper.mongodb.backup.Topology;
 import io.setkeeper.mongodb.backup.Window;
 import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.repository.BackupSettings;
 import io.setkeeper.repository.history.CopyPlan;
+import io.setkeeper.repository.history.StoredSet;
 import io.setkeeper.repository.restic.Inventory;
 import io.setkeeper.repository.restic.Repository;
 import io.setkeeper.repository.restic.RepositoryKeys;
 import io.setkeeper.repository.restic.RepositoryVariables;
 import io.setkeeper.repository.restic.SnapshotTransfer;
+import io.setkeeper.repository.sharding.ClusterBackups;
+import io.setkeeper.repository.sharding.TopologyUpdate;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -76,6 +80,8 @@ final class SecondRepository {
   private String listingFault = "";
   private Instant nextExpiry;
   private boolean hasUnusedData;
+  private List<String> topologiesRead = List.of();
+  private volatile Optional<ClusterBackups> cluster = Optional.empty();
 
   /**
    * A repository that has not been read.
@@ -103,6 +109,11 @@ final class SecondRepository {
 
   Repository repository() {
     return second;
+  }
+
+  /** Any thread may call this. */
+  Optional<ClusterBackups> cluster() {
+    return cluster;
   }
 
   SecondReport report() {
@@ -136,7 +147,7 @@ final class SecondRepository {
       CopyPlan.Side own = listed.isPresent() ? listed.get() : open(source);
       CopyPlan plan = plan(source, listFirst(source), own);
       fault = "";
-      for (List<String> batch : batches(plan.first())) {
+      for (List<String> batch : batches(plan.first(), heldBack(plan))) {
         if (plan.first().baseBackups().containsAll(batch)) {
           out.accept(report());
         }
@@ -176,9 +187,37 @@ final class SecondRepository {
     return plan;
   }
 
-  private List<List<String>> batches(CopyPlan.Side from) {
+  /**
+   * The topologies that must not be copied. A first repository that was created again begins
+   * without the history of the shards, until the {@link TopologyWriter} has taken that from {@link
+   * #cluster()}.
+   */
+  private List<String> heldBack(CopyPlan plan) throws InterruptedException {
+    StoredSet source = plan.first().of(first.of());
+    StoredSet own = plan.second().of(first.of());
+    try {
+      Optional<Topology> kept =
+          own.topologies().equals(topologiesRead)
+              ? cluster.map(ClusterBackups::topology)
+              : new Inventory(second).topology(own);
+      topologiesRead = own.topologies();
+      cluster = kept.map(it -> ClusterBackups.of(own, it, plan.second().sets()));
+      if (kept.isEmpty()
+          || Collections.disjoint(missing, source.topologies())
+          || new TopologyUpdate(new Inventory(first).topology(source).orElseThrow())
+              .includes(kept.get())) {
+        return List.of();
+      }
+    } catch (BackupFailure e) {
+      listingFault = "the list of shards can't be read: " + e.getMessage();
+    }
+    return source.topologies();
+  }
+
+  private List<List<String>> batches(CopyPlan.Side from, List<String> heldBack) {
     List<String> baseBackups = from.baseBackups();
     List<String> due = new ArrayList<>(missing);
+    due.removeAll(heldBack);
     failures.forEach(
         (id, it) -> {
           if (it.at().plus(it.pause()).isAfter(clock.instant())) {

@@ -51,6 +51,7 @@ final class TopologyWriter {
   private final MongoClient mongod;
   private final Inventory inventory;
   private final BackupCatalog catalog;
+  private final Supplier<Optional<ClusterBackups>> second;
   private final Path directory;
   private Optional<Topology> known = Optional.empty();
   private Optional<Topology> saved = Optional.empty();
@@ -63,7 +64,9 @@ final class TopologyWriter {
       MongoClient mongod,
       Repository repository,
       BackupCatalog catalog,
+      Supplier<Optional<ClusterBackups>> second,
       Path directory) {
+    this.second = second;
     this.settings = settings;
     this.mongod = mongod;
     this.inventory = new Inventory(repository.withStrictListings());
@@ -110,9 +113,14 @@ final class TopologyWriter {
     Topology before = known.isPresent() ? known.get() : load();
     ClusterMetadata cluster = new ClusterMetadata(mongod, ReadConcern.MAJORITY);
     long now = OplogTail.newest(mongod).map(OpTime::seconds).orElse(Instant.now().getEpochSecond());
-    Topology next =
+    Topology seen =
         new TopologyUpdate(before)
             .seen(cluster.shards(), cluster.change(), new Window(now - PAUSE.toSeconds() - 1, now));
+    Topology next =
+        second
+            .get()
+            .map(it -> new TopologyUpdate(seen).continuing(it.topology(), now))
+            .orElse(seen);
     note(next);
     if (!next.equals(before) || due.isBefore(Instant.now())) {
       save(set, next);
@@ -120,11 +128,11 @@ final class TopologyWriter {
     }
   }
 
+  /** Only the report has the seconds of both repositories. A saved topology describes its own. */
   private void note(Topology topology) {
-    if (!known.equals(Optional.of(topology))) {
-      known = Optional.of(topology);
-      catalog.hasTopology(topology);
-    }
+    known = Optional.of(topology);
+    catalog.hasTopology(
+        second.get().map(it -> new TopologyUpdate(topology).alsoSaved(it.sets())).orElse(topology));
   }
 
   private Topology load() throws IOException, InterruptedException {

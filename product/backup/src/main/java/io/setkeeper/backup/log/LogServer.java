@@ -3,10 +3,8 @@ package io.setkeeper.backup.log;
 import io.setkeeper.backup.task.Interruption;
 import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.repository.BackupSettings;
-import io.setkeeper.repository.history.Backups;
 import io.setkeeper.repository.log.KeyRequest;
 import io.setkeeper.repository.log.LogProtocol;
-import io.setkeeper.repository.log.LogQuery;
 import io.setkeeper.repository.log.OplogScan;
 import io.setkeeper.repository.restic.Repository;
 import io.setkeeper.repository.restic.RepositoryVariables;
@@ -134,34 +132,13 @@ public final class LogServer {
   private Optional<Job> job(String request, LogProtocol.Answer answer) throws IOException {
     String password = password();
     return LogProtocol.query(request, password)
-        .<Job>map(query -> () -> search(query, answer))
+        .<Job>map(query -> () -> OplogScan.runOnBoth(repository, recent, query, answer))
         .or(
             () ->
                 KeyRequest.parse(request, password)
                     .<Job>map(
                         key ->
                             () -> key.run(new RepositoryVariables(settings.environment()), cache)));
-  }
-
-  /** Reads the second repository if the first can't be listed. */
-  private void search(LogQuery query, LogProtocol.Answer answer) throws InterruptedException {
-    Repository source = repository;
-    Backups backups;
-    try {
-      backups = source.list();
-    } catch (BackupFailure e) {
-      Interruption.check();
-      RepositoryVariables second =
-          new RepositoryVariables(settings.environment()).second().orElseThrow(() -> e);
-      source = new Repository(second.all(), settings.of(), cache).withoutLocks();
-      try {
-        backups = source.list();
-      } catch (BackupFailure also) {
-        e.addSuppressed(also);
-        throw e;
-      }
-    }
-    OplogScan.run(source, backups, recent, query, answer);
   }
 
   /** It has a platform thread, because it would keep the virtual threads of the backups waiting. */

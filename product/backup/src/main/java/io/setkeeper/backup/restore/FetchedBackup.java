@@ -258,6 +258,7 @@ public final class FetchedBackup implements LaterEntries {
   }
 
   private static BackupFailure failure(String what, String id, BackupFailure e) {
-    return new BackupFailure("%s, snapshot %s: %s".formatted(what, id, e.getMessage()), e);
+    return new BackupFailure(
+        "%s, snapshot %s: %s".formatted(what, id, e.getMessage()), new ReadFailure(e));
   }
 }

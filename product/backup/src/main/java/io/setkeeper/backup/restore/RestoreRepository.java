@@ -1,13 +1,14 @@
 package io.setkeeper.backup.restore;
 
+import io.setkeeper.mongodb.backup.Window;
 import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.repository.BackupSettings;
+import io.setkeeper.repository.RestoreFailure;
 import io.setkeeper.repository.history.Backups;
 import io.setkeeper.repository.history.Limit;
 import io.setkeeper.repository.report.ReportText;
 import io.setkeeper.repository.restic.Listener;
 import io.setkeeper.repository.restic.Repository;
-import io.setkeeper.repository.restic.RepositoryVariables;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -16,7 +17,7 @@ import java.util.function.Consumer;
 
 /**
  * The repository that a restore reads, with its backups. It is the second one if only that has the
- * target time. Both have the same data for it.
+ * target time, or if the first is damaged. Both have the same data for it.
  *
  * <p>For the latest time, the target is the end of the archive as the CLI knew it. So an outage of
  * the first repository never leads to an earlier state than the user was told.
@@ -24,49 +25,68 @@ import java.util.function.Consumer;
 record RestoreRepository(Repository repository, Backups backups) {
   static RestoreRepository open(BackupSettings settings, Path work, Consumer<String> out)
       throws InterruptedException {
-    RestoreRepository first;
-    try {
-      first = list(settings, work, out);
-    } catch (BackupFailure e) {
-      return second(settings, work, out, "the first has failed: " + e.getMessage())
-          .orElseThrow(() -> e);
-    }
-    return LatestTime.isWanted(settings, first.backups.windows()) || first.has(settings.restoreTo())
-        ? first
-        : second(settings, work, out, "the first lacks the target time").orElse(first);
-  }
-
-  private static Optional<RestoreRepository> second(
-      BackupSettings settings, Path work, Consumer<String> out, String why)
-      throws InterruptedException {
-    Optional<RepositoryVariables> variables =
-        new RepositoryVariables(settings.environment()).second();
-    if (variables.isEmpty()) {
-      return Optional.empty();
-    }
-    try {
-      RestoreRepository second = list(new BackupSettings(variables.get().all()), work, out);
-      if (second.has(settings.restoreTo())) {
-        out.accept("Reading the second repository, because " + why);
-        return Optional.of(second);
-      }
-      out.accept(
-          "The second repository lacks the target time. "
-              + new ReportText(Instant.now(), ZoneId.systemDefault())
-                  .instead(second.backups.windows()));
-    } catch (BackupFailure e) {
-      out.accept("The second repository has failed: " + e.getMessage());
-    }
-    return Optional.empty();
-  }
-
-  private static RestoreRepository list(BackupSettings settings, Path work, Consumer<String> out)
-      throws InterruptedException {
     Repository repository =
         new Repository(settings.environment(), settings.of(), work.resolve("restic"))
             .telling(
                 new Listener(out, cause -> out.accept("Waiting for the repository: " + cause)));
-    return new RestoreRepository(repository, repository.list());
+    RestoreRepository first;
+    try {
+      first = new RestoreRepository(repository, repository.list());
+    } catch (BackupFailure e) {
+      return new RestoreRepository(repository, Backups.NONE)
+          .second(settings.restoreTo(), "has failed: " + e.getMessage(), out)
+          .orElseThrow(() -> e);
+    }
+    return LatestTime.isWanted(settings, first.backups.windows()) || first.has(settings.restoreTo())
+        ? first
+        : first.second(settings.restoreTo(), "lacks the target time", out).orElse(first);
+  }
+
+  /**
+   * The repository to read instead of this one; empty if there is none with the target time.
+   *
+   * @param problem what is wrong with this one
+   * @throws BackupFailure if the user's best choice is the end of the second repository
+   */
+  Optional<RestoreRepository> second(Limit target, String problem, Consumer<String> out)
+      throws InterruptedException {
+    Optional<Repository> other = repository.second();
+    if (other.isEmpty()) {
+      return Optional.empty();
+    }
+    Backups all;
+    try {
+      all = other.get().list();
+    } catch (BackupFailure e) {
+      out.accept("The second repository has failed: " + e.getMessage());
+      return Optional.empty();
+    }
+    // Another replica set can have other data for the same time.
+    RestoreRepository second =
+        new RestoreRepository(
+            other.get(),
+            has(target) ? all.only(backups.plans(target).getFirst().copy().set()) : all);
+    if (second.has(target)) {
+      out.accept("Reading the second repository, because the first " + problem);
+      return Optional.of(second);
+    }
+    if (second.end() < target.second() && second.end() > (has(target) ? 0 : end())) {
+      String cause = "the second repository ends before the target time, and the first " + problem;
+      String time = Instant.ofEpochSecond(second.end()).toString();
+      throw RestoreFailure.Code.SECOND_BEHIND.failure(
+          "%s. To restore without the later writes, specify: --to %s".formatted(cause, time),
+          cause,
+          time);
+    }
+    out.accept(
+        "The second repository lacks the target time. "
+            + new ReportText(Instant.now(), ZoneId.systemDefault())
+                .instead(second.backups.windows()));
+    return Optional.empty();
+  }
+
+  private long end() {
+    return backups.windows().stream().mapToLong(Window::to).max().orElse(0);
   }
 
   private boolean has(Limit target) {

@@ -12,6 +12,7 @@ import io.setkeeper.backup.mongod.Supervision;
 import io.setkeeper.backup.mongod.Versions;
 import io.setkeeper.backup.oplog.RestoreScope;
 import io.setkeeper.backup.oplog.SegmentParts;
+import io.setkeeper.backup.task.AbortedException;
 import io.setkeeper.backup.task.FailureReason;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.core.state.OpTime;
@@ -38,7 +39,7 @@ import java.util.function.Consumer;
 
 /**
  * The restore of one member's files from the repository. If a base backup is damaged, it uses an
- * older one.
+ * older one. If that does not help, or the oplog is damaged, it uses the second repository.
  */
 record VolumeRestore(
     BackupSettings settings,
@@ -54,7 +55,6 @@ record VolumeRestore(
    */
   void run() throws IOException, InterruptedException {
     RestoreRepository source = RestoreRepository.open(settings, work, out);
-    Repository repository = source.repository();
     ReportText text = new ReportText(Instant.now(), ZoneId.systemDefault());
     Backups backups = source.backups();
     if (LatestTime.isWanted(settings, backups.windows())) {
@@ -64,6 +64,25 @@ record VolumeRestore(
           .run();
       return;
     }
+    try {
+      restore(source, text);
+    } catch (BackupFailure | AbortedException e) {
+      if (!ReadFailure.isIn(e) || !mayAnotherAttemptHelp(e)) {
+        throw e;
+      }
+      RestoreRepository second =
+          source
+              .second(settings.restoreTo(), "has failed: " + e.getMessage(), out)
+              .orElseThrow(() -> e);
+      new RestoredVolume(settings).clear();
+      restore(second, text);
+    }
+  }
+
+  private void restore(RestoreRepository source, ReportText text)
+      throws IOException, InterruptedException {
+    Repository repository = source.repository();
+    Backups backups = source.backups();
     Limit target = settings.restoreTo();
     List<RecoveryPlan> plans = backups.plans(target);
     if (plans.isEmpty()) {
@@ -156,11 +175,11 @@ record VolumeRestore(
     }
   }
 
-  private static boolean mayAnotherAttemptHelp(BackupFailure e) {
+  private static boolean mayAnotherAttemptHelp(RuntimeException e) {
     return !FailureReason.of(e).contains(Repository.FULL) && !isSharded(e);
   }
 
-  private static boolean isSharded(BackupFailure e) {
+  private static boolean isSharded(RuntimeException e) {
     return RestoreFailure.of(e)
         .filter(it -> it.code() == RestoreFailure.Code.SHARDED_DATA)
         .isPresent();

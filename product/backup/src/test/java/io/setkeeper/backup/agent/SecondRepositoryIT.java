@@ -5,11 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.mongodb.backup.SecondReport;
+import io.setkeeper.mongodb.backup.Topology;
+import io.setkeeper.mongodb.backup.Window;
 import io.setkeeper.repository.BackupSettings;
 import io.setkeeper.repository.history.BaseBackup;
 import io.setkeeper.repository.log.KeyRequest;
+import io.setkeeper.repository.restic.Inventory;
 import io.setkeeper.repository.restic.Repository;
 import io.setkeeper.repository.restic.RepositoryVariables;
+import io.setkeeper.repository.sharding.TopologyUpdate;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
 import io.setkeeper.testkit.S3Server;
@@ -162,5 +166,40 @@ class SecondRepositoryIT {
 
     assertThatThrownBy(first::list).hasMessageContaining("wrong password");
     assertThat(open(next.all()).list().segments()).hasSize(1);
+  }
+
+  @Test
+  void theShardsOfARecreatedFirstRepositoryAreCopiedOnlyWithTheirHistory() throws Exception {
+    Topology history =
+        new Topology(
+            "shop",
+            List.of(
+                new Topology.Shard("a", "a", new Window(100, 400), List.of()),
+                new Topology.Shard("b", "b", 200)),
+            List.of());
+    Topology fresh =
+        new Topology(
+            "shop",
+            List.of(new Topology.Shard("b", "b", 400), new Topology.Shard("c", "c", 500)),
+            List.of());
+    Inventory first = new Inventory(open(environment));
+    Inventory copy = new Inventory(first.repository().second().orElseThrow());
+    first.repository().create();
+    copy.repository().create();
+    first.saveTopology(files(""), "rs", fresh);
+    copy.saveTopology(files(""), "rs", history);
+    SecondRepository second = second();
+
+    var _ = round(second);
+    assertThat(copy.list().getFirst().topologies()).hasSize(1);
+
+    first.saveTopology(
+        files(""),
+        "rs",
+        new TopologyUpdate(fresh).continuing(second.cluster().orElseThrow().topology(), 600));
+    var _ = round(second);
+    assertThat(copy.topology(copy.list().getFirst()).orElseThrow().shards())
+        .map(Topology.Shard::set)
+        .containsExactly("a", "b", "c");
   }
 }

@@ -21,7 +21,9 @@ import io.setkeeper.repository.log.LogQuery;
 import io.setkeeper.repository.log.LogReceiver;
 import io.setkeeper.repository.log.OplogEvent;
 import io.setkeeper.repository.log.OplogEvent.Origin;
+import io.setkeeper.repository.log.OplogScan;
 import io.setkeeper.repository.log.Restorable;
+import io.setkeeper.repository.restic.Repository;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
 import java.io.BufferedReader;
@@ -32,9 +34,11 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -148,6 +152,42 @@ class LogServerIT {
           .hasSize(21)
           .contains("just before");
     }
+  }
+
+  @Test
+  @Tag("long")
+  void aFirstRepositoryThatWasCreatedAgainIsSearchedTogetherWithTheSecond(@TempDir Path directory)
+      throws Exception {
+    try (BackedUpMongod set = new BackedUpMongod(directory)) {
+      OpTime start = set.insert("shop", "ticks", "{}");
+      filled(set.client().getDatabase("shop"), "before").drop();
+      OpTime loss = set.insert("shop", "ticks", "{}");
+      set.archive(start, loss);
+      Path second = Files.move(directory.resolve("repository"), directory.resolve("second"));
+      set.repository().create();
+      filled(set.client().getDatabase("shop"), "after").drop();
+      set.archive(loss, set.insert("shop", "ticks", "{}"));
+      Map<String, String> variables = new HashMap<>(set.settings(directory).environment());
+      variables.put("SECOND_RESTIC_REPOSITORY", second.toString());
+
+      variables.put("SECOND_RESTIC_PASSWORD", "secret");
+      assertThat(dropped(variables, directory)).containsExactly("before", "after");
+
+      variables.put("SECOND_RESTIC_PASSWORD", "wrong");
+      assertThat(dropped(variables, directory)).containsExactly("after");
+    }
+  }
+
+  private static List<String> dropped(Map<String, String> variables, Path directory)
+      throws InterruptedException {
+    Found found = new Found();
+    OplogScan.runOnBoth(
+        new Repository(variables, new BackupSettings(variables).of(), directory),
+        OplogScan.Recent.NONE,
+        new LogQuery(Instant.EPOCH, 10),
+        found);
+    assertThat(found.periods).containsExactly("searched");
+    return found.events.stream().map(OplogEvent::collection).toList();
   }
 
   /** Returns the events to expect. */

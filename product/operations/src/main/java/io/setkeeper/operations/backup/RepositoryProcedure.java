@@ -375,9 +375,19 @@ public final class RepositoryProcedure implements SetProcedure {
             RepositoryReason.SHARED.with(why.substring(why.indexOf(KeyRequest.SHARED))));
       }
       return why.contains(RepositoryKeys.LOCKED)
-          ? new StepResult.Waiting(RepositoryReason.LOCKED.with(), true)
+          ? new StepResult.Waiting(RepositoryReason.LOCKED.with(rotatedAddress()), true)
           : StepResult.Blocked.unhealthy(RepositoryReason.KEY_FAILED.with(why));
     }
+  }
+
+  private String rotatedAddress() {
+    RepositoryVariables both = checks(sets.getFirst()).variables(change().to());
+    return argument(
+        request.type() == ChangeType.SECOND_PASSWORD ? both.second().orElseThrow() : both);
+  }
+
+  private static String argument(RepositoryVariables repository) {
+    return repository.address().isEmpty() ? "ADDRESS" : ShellWord.of(repository.address());
   }
 
   private StepResult catchUp() {
@@ -418,9 +428,9 @@ public final class RepositoryProcedure implements SetProcedure {
       lines.add(RepositoryReason.UNUSED.with(unused));
     }
     if (change.type() == ChangeType.MOVE && change.copies()) {
-      String former = checks(sets.getFirst()).variables(change.from()).address();
       lines.add(
-          RepositoryReason.FORMER_STAYS.with(former.isEmpty() ? "ADDRESS" : ShellWord.of(former)));
+          RepositoryReason.FORMER_STAYS.with(
+              argument(checks(sets.getFirst()).variables(change.from()))));
     }
     return lines;
   }

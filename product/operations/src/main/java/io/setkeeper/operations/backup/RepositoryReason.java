@@ -25,7 +25,7 @@ public enum RepositoryReason implements StepReason.Code {
   REPLACING("purpose"),
   PASSWORD_WRITTEN("secret file"),
   PASSWORD_REMOVED(""),
-  LOCKED(""),
+  LOCKED("address"),
   NO_ANSWER("why"),
   NOT_REPORTED(""),
   COPYING("count"),

@@ -1,6 +1,7 @@
 package io.setkeeper.repository.log;
 
 import io.setkeeper.core.state.OpTime;
+import io.setkeeper.mongodb.backup.Window;
 import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.repository.history.Backups;
 import io.setkeeper.repository.history.BaseBackup;
@@ -20,6 +21,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.bson.BsonTimestamp;
 import org.bson.RawBsonDocument;
 
@@ -50,7 +52,7 @@ public final class OplogScan {
 
   private static final BsonTimestamp OPEN_END = new BsonTimestamp(-1L);
 
-  private final Repository repository;
+  private final Function<OplogSegment, Repository> repositories;
   private final LogQuery query;
   private final LogReceiver out;
   private final BsonTimestamp start;
@@ -67,8 +69,12 @@ public final class OplogScan {
    */
   private boolean isConnected;
 
-  private OplogScan(Repository repository, LogQuery query, Set<String> capped, LogReceiver out) {
-    this.repository = repository;
+  private OplogScan(
+      Function<OplogSegment, Repository> repositories,
+      LogQuery query,
+      Set<String> capped,
+      LogReceiver out) {
+    this.repositories = repositories;
     this.query = query;
     this.out = out;
     this.start = new BsonTimestamp((int) query.firstSecond(), 0);
@@ -80,6 +86,50 @@ public final class OplogScan {
   public static void run(
       Repository repository, Backups backups, Recent recent, LogQuery query, LogReceiver out)
       throws InterruptedException {
+    scanSets(_ -> repository, backups, recent, query, out);
+  }
+
+  /**
+   * The same for a repository and its second one. That is read only for what the first lacks,
+   * because it has failed, was created again, or has a shorter retention.
+   */
+  public static void runOnBoth(Repository first, Recent recent, LogQuery query, LogReceiver out)
+      throws InterruptedException {
+    Backups own;
+    try {
+      own = first.list();
+    } catch (BackupFailure e) {
+      Backups copied = listSecond(first).orElseThrow(() -> e);
+      run(first.second().orElseThrow(), copied, recent, query, out);
+      return;
+    }
+    List<Window> windows = own.windows();
+    boolean isEnough = !windows.isEmpty() && windows.getLast().from() <= query.firstSecond();
+    Set<String> ids = Set.copyOf(own.ids());
+    scanSets(
+        it -> ids.contains(it.id()) ? first : first.second().orElseThrow(),
+        isEnough ? own : listSecond(first).map(own::union).orElse(own),
+        recent,
+        query,
+        out);
+  }
+
+  private static Optional<Backups> listSecond(Repository first) throws InterruptedException {
+    Optional<Repository> second = first.second();
+    try {
+      return second.isEmpty() ? Optional.empty() : Optional.of(second.get().list());
+    } catch (BackupFailure shownByStatus) {
+      return Optional.empty();
+    }
+  }
+
+  private static void scanSets(
+      Function<OplogSegment, Repository> repositories,
+      Backups backups,
+      Recent recent,
+      LogQuery query,
+      LogReceiver out)
+      throws InterruptedException {
     List<String> sets =
         backups.segments().stream()
             .map(OplogSegment::set)
@@ -87,7 +137,7 @@ public final class OplogScan {
             .sorted(Comparator.comparingLong(it -> backups.archived(it).orElseThrow().seconds()))
             .toList();
     for (String set : sets) {
-      new OplogScan(repository, query, recent.capped(set), out)
+      new OplogScan(repositories, query, recent.capped(set), out)
           .scan(backups.only(set), set, recent, set.equals(sets.getLast()));
     }
   }
@@ -130,7 +180,7 @@ public final class OplogScan {
       try {
         Queue<Dump> started = new ArrayDeque<>();
         for (OplogSegment segment : segments) {
-          started.add(start(segment, threads));
+          started.add(start(repositories.apply(segment), segment, threads));
           if (started.size() > 1) {
             readOrReport(started.remove(), threads);
           }
@@ -144,7 +194,7 @@ public final class OplogScan {
     }
   }
 
-  private Dump start(OplogSegment segment, ExecutorService threads) {
+  private Dump start(Repository repository, OplogSegment segment, ExecutorService threads) {
     CountDownLatch turn = new CountDownLatch(1);
     Contents.TarReader reader =
         tar -> {
@@ -170,13 +220,14 @@ public final class OplogScan {
     try {
       read(dump);
     } catch (BackupFailure mayBeReplaced) {
+      Repository repository = repositories.apply(segment);
       OplogSegment current =
           repository.list().segments(segment.set()).stream()
               .filter(segment::isWithin)
               .findFirst()
               .orElse(segment);
       try {
-        read(start(current, threads));
+        read(start(repository, current, threads));
       } catch (BackupFailure e) {
         unreadable(
             "The oplog from %s to %s (snapshot %s) can't be read: %s"

@@ -104,6 +104,15 @@ public final class Repository {
   public Repository withoutLocks() {
     Map<String, String> all = new HashMap<>(restic.environment());
     all.put(READ_ONLY, "true");
+    return with(all);
+  }
+
+  /** The second repository, which is read in the same way; empty if there is none. */
+  public Optional<Repository> second() {
+    return new RepositoryVariables(restic.environment()).second().map(it -> with(it.all()));
+  }
+
+  private Repository with(Map<String, String> all) {
     return new Repository(
         new Restic(
             restic.program(),

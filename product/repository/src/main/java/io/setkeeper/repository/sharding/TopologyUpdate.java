@@ -5,9 +5,11 @@ import io.setkeeper.mongodb.backup.Topology.Change;
 import io.setkeeper.mongodb.backup.Topology.Shard;
 import io.setkeeper.mongodb.backup.Window;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The ways in which a topology follows its cluster. Pure. */
@@ -100,8 +102,74 @@ public record TopologyUpdate(Topology before) {
     return new Change(new Window(second, second + MARGIN), ClusterMetadata.MEMBERSHIP);
   }
 
+  /** Whether it has the history of the shards in an earlier topology, and so may replace that. */
+  public boolean includes(Topology earlier) {
+    return earlier.shards().stream()
+        .allMatch(
+            old ->
+                before.shards().stream()
+                    .anyMatch(
+                        it ->
+                            overlap(it, old)
+                                && it.member().from() <= old.member().from()
+                                && (it.hasLeft() || !old.hasLeft())));
+  }
+
+  /**
+   * The topology with the history of an earlier one, which a repository that was created again
+   * lacks. The config servers know neither the removed shards, nor since when the others have been
+   * there.
+   */
+  public Topology continuing(Topology earlier, long now) {
+    List<Change> changes =
+        Stream.concat(
+                earlier.changes().stream().filter(it -> !isOpen(it)), before.changes().stream())
+            .distinct()
+            .sorted(Comparator.comparingLong(it -> it.seconds().from()))
+            .toList();
+    if (includes(earlier)) {
+      return new Topology(before.cluster(), before.shards(), changes);
+    }
+    long removal = new TopologyUpdate(earlier).newest(before.shards().stream()).orElse(now);
+    List<Shard> shards = new ArrayList<>(earlier.shards());
+    shards.replaceAll(it -> it.hasLeft() ? it : withPresentEnd(it, removal));
+    shards.addAll(
+        before.shards().stream()
+            .filter(it -> shards.stream().noneMatch(old -> overlap(it, old)))
+            .toList());
+    return new Topology(before.cluster(), shards, changes);
+  }
+
+  private Shard withPresentEnd(Shard old, long removal) {
+    long end =
+        before.shards().stream()
+            .filter(it -> overlap(it, old))
+            .mapToLong(it -> it.member().to())
+            .min()
+            .orElse(removal);
+    return new Shard(old.set(), old.statefulSet(), new Window(old.member().from(), end), List.of());
+  }
+
+  private static boolean overlap(Shard one, Shard other) {
+    return one.set().equals(other.set())
+        && (one.member().has(other.member().from()) || other.member().has(one.member().from()));
+  }
+
   /** The topology with what the repository has of the shards that have left, by StatefulSet. */
   public Topology saved(Map<String, ClusterBackups.Saved> sets) {
+    return withSaved(it -> windows(sets, it));
+  }
+
+  /** The same for a further repository, whose seconds are added. */
+  public Topology alsoSaved(Map<String, ClusterBackups.Saved> sets) {
+    return withSaved(it -> Stream.concat(it.saved().stream(), windows(sets, it).stream()).toList());
+  }
+
+  private static List<Window> windows(Map<String, ClusterBackups.Saved> sets, Shard shard) {
+    return sets.getOrDefault(shard.statefulSet(), ClusterBackups.Saved.NOTHING).windows();
+  }
+
+  private Topology withSaved(Function<Shard, List<Window>> windows) {
     List<Shard> shards = new ArrayList<>(before.shards());
     shards.replaceAll(
         it ->
@@ -111,7 +179,7 @@ public record TopologyUpdate(Topology before) {
                     it.statefulSet(),
                     it.member(),
                     Window.without(
-                        sets.getOrDefault(it.statefulSet(), ClusterBackups.Saved.NOTHING).windows(),
+                        windows.apply(it),
                         List.of(new Window(it.member().to() + 1, Topology.OPEN))))
                 : it);
     return new Topology(before.cluster(), shards, before.changes());

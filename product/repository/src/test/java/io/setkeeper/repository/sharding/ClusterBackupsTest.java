@@ -63,6 +63,40 @@ class ClusterBackupsTest {
   }
 
   @Test
+  void aRemovedShardOffersTheSecondsOfBothRepositories() {
+    List<Window> before = backups().windows();
+    topology = new TopologyUpdate(topology).saved(Map.of("a", saved(350, 390, "")));
+    topology = new TopologyUpdate(topology).alsoSaved(Map.of("a", saved(0, 360, "")));
+    sets.remove("a");
+
+    assertThat(backups().windows()).isEqualTo(before);
+  }
+
+  @Test
+  void aHistoryThatBeganAgainContinuesTheEarlierOne() {
+    Topology earlier = topology;
+    look(602, "", shard("b", 400), shard("c", 600));
+    Topology uninterrupted = topology;
+    topology = new Topology("shop", List.of(), List.of());
+    look(700, "", shard("b", 400), shard("c", 600));
+
+    assertThat(new TopologyUpdate(topology).includes(earlier)).isFalse();
+    assertThat(new TopologyUpdate(topology).continuing(earlier, 700)).isEqualTo(uninterrupted);
+    assertThat(new TopologyUpdate(uninterrupted).continuing(earlier, 703)).isEqualTo(uninterrupted);
+    assertThat(new TopologyUpdate(uninterrupted).continuing(topology, 703))
+        .isEqualTo(uninterrupted);
+  }
+
+  @Test
+  void aShardThatLeftBetweenTwoHistoriesEndsAtItsRemoval() {
+    Topology earlier = new Topology("shop", List.of(shard("a", 100), shard("b", 200)), List.of());
+    Topology later = new Topology("shop", List.of(shard("b", 400)), List.of());
+
+    assertThat(new TopologyUpdate(later).continuing(earlier, 700).shards())
+        .isEqualTo(topology.shards());
+  }
+
+  @Test
   void aRestoreThatBringsARemovedShardBackKeepsAllEarlierSeconds() {
     List<Window> before = backups().windows();
     look(2000, "", shard("a", 100), shard("b", 200));

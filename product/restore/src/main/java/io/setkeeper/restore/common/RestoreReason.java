@@ -13,6 +13,7 @@ public enum RestoreReason implements StepReason.Code {
   SHARDED_DATA(""),
   OUTSIDE_CLUSTER("problem windows"),
   UNSAFE_SECOND("cause"),
+  SECOND_BEHIND("problem time"),
   LATEST_UNKNOWN("sets"),
   CONFIG_SHARD(""),
   NO_ROLE("name"),

@@ -199,6 +199,7 @@ public record RestoringPod(JsonNode pod) {
       case SHARDED_DATA -> RestoreReason.SHARDED_DATA.with();
       case UNSAFE_TIME -> RestoreReason.UNSAFE_SECOND.with(facts.getFirst());
       case AMBIGUOUS_LATEST -> RestoreReason.YOUNG_SET.with(facts.getFirst(), facts.getLast());
+      case SECOND_BEHIND -> RestoreReason.SECOND_BEHIND.with(facts.getFirst(), facts.getLast());
       case OTHER_VERSION -> RestoreReason.OTHER_RELEASE.with(message, facts.getFirst());
     };
   }

@@ -1,10 +1,13 @@
 package io.setkeeper.restore.repository;
 
+import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.pod.PodEditor;
 import io.setkeeper.manifests.template.Container;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.repository.restic.Repository;
+import io.setkeeper.repository.restic.RepositoryVariables;
 import io.setkeeper.restore.common.RestoreRequest;
 import io.setkeeper.restore.common.SeparateRepository;
 import io.setkeeper.status.backup.BackupDirectory;
@@ -16,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -55,10 +59,60 @@ record BackupAccess(
     Optional<Entry> storage = restoreSources(missing, lost);
     // Only the repository that the command has read is known to be free of a running original.
     boolean isUnchecked = !sameAddress(configuredAddress(), parent);
+    if (options.backups() != RestoreRequest.BackupMode.SEPARATE) {
+      checkGivenSecrets(isUnchecked, options.repository().variables());
+    }
     if (isUnchecked || options.backups() == RestoreRequest.BackupMode.SEPARATE) {
       separate(options.now());
     }
     return storage.map(Entry::object);
+  }
+
+  /**
+   * The user's Secrets are never changed, and those of a lost repository would stop the backups.
+   */
+  private void checkGivenSecrets(boolean hasOtherAddress, Map<String, String> working) {
+    String password = working.getOrDefault(PASSWORD, "").strip();
+    String omit =
+        "Keep a copy, and remove %s from the files of -f and from the namespace. The restore recreates what is missing. ";
+    if (hasOtherAddress) {
+      if (Fields.objects(container, "envFrom").stream()
+          .anyMatch(it -> Json.text(it, "prefix").equals(RepositoryVariables.SECOND))) {
+        throw new CommandException(
+            "The backups would go to the repository in %s, which is not the one that you restore from"
+                .formatted(givenWith(ADDRESS)),
+            omit.formatted(givenWith(ADDRESS, PASSWORD))
+                + "If that repository still works, you can add --backups separate instead");
+      }
+    } else if (!password.isEmpty()
+        && !givenWith(PASSWORD).isEmpty()
+        && !contents
+            .variables(container)
+            .getOrDefault(PASSWORD, password)
+            .strip()
+            .equals(password)) {
+      throw new CommandException(
+          "The backups would use the password in %s, which is not the one that has opened the repository"
+              .formatted(givenWith(PASSWORD)),
+          omit.formatted(givenWith(PASSWORD))
+              + "If that password works too, set RESTIC_PASSWORD to it instead");
+    }
+  }
+
+  /** The names of the user's objects from which the container takes any of these variables. */
+  private String givenWith(String... names) {
+    return Stream.of(names)
+        .flatMap(
+            name ->
+                Stream.concat(
+                    PodEntries.sources(container).stream().map(it -> it.with(name)),
+                    Container.of(container).env().stream()
+                        .filter(it -> Json.text(it, "name").equals(name))
+                        .flatMap(it -> PodEntries.ofVariable(it).stream())))
+        .filter(it -> contents.isGiven(it) && contents.has(it))
+        .map(it -> it.whole().toString())
+        .distinct()
+        .collect(Collectors.joining(" and "));
   }
 
   private void restoreReferences(Map<String, String> variables, Map<String, String> files) {

@@ -1,6 +1,7 @@
 package io.setkeeper.restore.newset;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.setkeeper.authoring.create.ExampleSet;
 import io.setkeeper.authoring.create.SetFiles;
@@ -82,6 +83,7 @@ class CompleteSetTest {
   private List<ObjectNode> given = List.of();
   private boolean hasRelated = true;
   private String address = ADDRESS;
+  private String password = backupVariables(CREATED).getOrDefault("RESTIC_PASSWORD", "");
 
   @Test
   void aLostSetGetsEveryObjectOfCreate() {
@@ -187,6 +189,7 @@ class CompleteSetTest {
 
   @Test
   void theBackupsOfALostSetContinueWithTheCommandsCredentials() {
+    password = "sesame";
     assertThat(backupVariables(lost(BackupMode.ON)))
         .containsEntry("RESTIC_REPOSITORY", ADDRESS)
         .containsEntry("RESTIC_PASSWORD", "sesame")
@@ -225,6 +228,33 @@ class CompleteSetTest {
 
     assertThat(backupVariables(lost(BackupMode.ON)).get("RESTIC_REPOSITORY"))
         .startsWith(ADDRESS + "/restored-");
+  }
+
+  @Test
+  void aRecoveryFromTheSecondRepositoryRefusesTheSavedSecretsOfTheFirstByName() {
+    original = CREATED.stream().map(ObjectNode::deepCopy).toList();
+    Json.list(BackupContainer.in(find(original, "StatefulSet/shop")).orElseThrow(), "envFrom")
+        .addObject()
+        .put("prefix", "SECOND_")
+        .putObject("secretRef")
+        .put("name", "second")
+        .put("optional", true);
+    address = "rest:http://127.0.0.1/second";
+    password = "of the second";
+
+    given = CREATED.stream().filter(it -> id(it).startsWith("Secret/")).toList();
+    assertThatThrownBy(() -> lost(BackupMode.ON))
+        .hasMessageContaining("remove secret/shop-backup and secret/shop-backup-password from");
+    assertThat(lost(BackupMode.SEPARATE)).containsAll(given);
+
+    given = given.stream().filter(it -> !Json.name(it).equals("shop-backup")).toList();
+    assertThatThrownBy(() -> lost(BackupMode.ON))
+        .hasMessageContaining("remove secret/shop-backup-password from");
+
+    given = given.stream().filter(it -> !Json.name(it).equals("shop-backup-password")).toList();
+    assertThat(backupVariables(lost(BackupMode.ON)))
+        .containsEntry("RESTIC_REPOSITORY", address)
+        .containsEntry("RESTIC_PASSWORD", password);
   }
 
   @Test
@@ -355,7 +385,7 @@ class CompleteSetTest {
                 "RESTIC_REPOSITORY",
                 address,
                 "RESTIC_PASSWORD",
-                "sesame",
+                password,
                 "RESTIC_REST_PASSWORD",
                 "mine",
                 Repository.READ_ONLY,
@@ -398,7 +428,11 @@ class CompleteSetTest {
   private static Map<String, String> backupVariables(List<ObjectNode> objects) {
     return BackupVariables.of(
             BackupContainer.in(find(objects, "StatefulSet/shop")).orElseThrow(),
-            (kind, name) -> Optional.of(find(objects, kind.kind() + "/" + name)))
+            (kind, name) ->
+                objects.stream()
+                    .filter(it -> id(it).equals(kind.kind() + "/" + name))
+                    .findFirst()
+                    .map(it -> it))
         .values();
   }
 
