@@ -14,6 +14,10 @@ import org.bson.Document;
 
 /** The baseline for a replay: the startup recovery of the same updates by a mongod on its own. */
 record BareReplay(Harness harness, String mongod, Path directory, SmallOrders data) {
+  private static final String KEEP_DIRTY_PAGES =
+      "--wiredTigerEngineConfigString=eviction_dirty_target=70,eviction_dirty_trigger=85,"
+          + "eviction_updates_target=40,eviction_updates_trigger=50";
+
   /** The seconds from the start of mongod, with a cache of this size, until it is primary. */
   double seconds(String cacheGigabytes) throws Exception {
     int port;
@@ -31,7 +35,8 @@ record BareReplay(Harness harness, String mongod, Path directory, SmallOrders da
       process.destroy();
       process.waitFor();
 
-      process = start(port, "--replSet=bare", "--setParameter=enableTestCommands=1");
+      process =
+          start(port, "--replSet=bare", "--setParameter=enableTestCommands=1", KEEP_DIRTY_PAGES);
       await(admin, "isreplicaset");
       admin.runCommand(new Document("replSetInitiate", new Document()));
       await(admin, "isWritablePrimary");
@@ -50,6 +55,7 @@ record BareReplay(Harness harness, String mongod, Path directory, SmallOrders da
               port,
               "--replSet=bare",
               "--wiredTigerCacheSizeGB=" + cacheGigabytes,
+              KEEP_DIRTY_PAGES,
               "--setParameter=startupRecoveryForRestore=true");
       double seconds = Harness.seconds(() -> await(admin, "isWritablePrimary"));
       data.check(orders);

@@ -14,8 +14,9 @@ import org.bson.BsonInt32;
 
 /**
  * The start at which mongod applies the oplog in the files. If a write is too large for the cache,
- * it begins again with a larger one. That is safe: a replay that was killed continues from its last
- * checkpoint, with the same result (measured).
+ * it begins again with a larger one. An ordinary replay that was killed continues from its last
+ * checkpoint, with the same result. One that discards the history does not (both measured), so it
+ * needs new files.
  *
  * @param original the config in the base backup
  * @param port the port of its only member
@@ -42,6 +43,15 @@ record Replay(
    */
   private static final String DISCARD_HISTORY = "--setParameter=startupRecoveryForRestore=true";
 
+  /**
+   * By default, WiredTiger writes pages out when 5% of the cache is dirty, so scattered updates
+   * rewrite a page for nearly every key. That keeps checkpoints short for clients, and a replay has
+   * none.
+   */
+  private static final String KEEP_DIRTY_PAGES =
+      "--wiredTigerEngineConfigString=eviction_dirty_target=70,eviction_dirty_trigger=85,"
+          + "eviction_updates_target=40,eviction_updates_trigger=50";
+
   /** The name of the replica set. */
   String set() {
     return original.getString("_id").getValue();
@@ -62,11 +72,22 @@ record Replay(
       }
       String tooSmall = cache.tooSmall(memory.limit());
       cache = cache.larger(memory.limit()).orElseThrow(() -> new AbortedException(tooSmall));
+      if (discardsHistory()) {
+        throw retryable(new BackupFailure("a write in the oplog is too large for mongod's cache"));
+      }
       of.supervision()
           .tell(
               "A write in the oplog is too large for mongod's cache. Starting again with %d MB"
                   .formatted(cache.megabytes()));
     }
+  }
+
+  private boolean discardsHistory() {
+    return of.mode() != ReplayMode.CONSERVATIVE && entries > 0;
+  }
+
+  private static BackupFailure retryable(BackupFailure e) {
+    return new BackupFailure(String.valueOf(e.getMessage()), new ReplayFailure(e));
   }
 
   /** The mongod; empty if the cache is too small. */
@@ -75,8 +96,8 @@ record Replay(
     if (role == Role.SECONDARY) {
       options.add(KEEP_UNCOMMITTED);
     }
-    if (of.mode() != ReplayMode.CONSERVATIVE && entries > 0) {
-      options.add(DISCARD_HISTORY);
+    if (discardsHistory()) {
+      options.addAll(List.of(DISCARD_HISTORY, KEEP_DIRTY_PAGES));
     }
     CloneMongod member =
         CloneMongod.launch(of.program(), of.files(), port, options, cache, of.supervision());
@@ -101,7 +122,7 @@ record Replay(
       succeeded = true;
       return Optional.of(member);
     } catch (BackupFailure e) {
-      throw new BackupFailure(String.valueOf(e.getMessage()), new ReplayFailure(e));
+      throw retryable(e);
     } finally {
       if (!succeeded) {
         member.close();

@@ -1,6 +1,7 @@
 package io.setkeeper.backup.mongod;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.mongodb.client.MongoCollection;
 import com.mongodb.client.model.Filters;
@@ -126,9 +127,17 @@ class ReplayIT {
     orders().insertMany(IntStream.range(0, 12_000).mapToObj(it -> new Document("a", it)).toList());
     orders().insertOne(new Document("a", IntStream.range(0, 250_000).boxed().toList()));
 
-    assertThat(restore(base, ReplayMode.SMALL_CACHE, RestoreScope.ALL))
+    assertThat(restore(base, ReplayMode.CONSERVATIVE, RestoreScope.ALL))
         .isEqualTo(Fingerprint.of(set.client()));
     assertThat(said).anyMatch(line -> line.endsWith("Starting again with 1024 MB"));
+
+    // With the default eviction it is too large for the faster replay, which must not continue.
+    program =
+        withScript(
+            "for it; do shift; case $it in *eviction_dirty*) ;; *) set -- \"$@\" \"$it\" ;; esac; done");
+    assertThatThrownBy(() -> restore(base, ReplayMode.SMALL_CACHE, RestoreScope.ALL))
+        .hasMessageContaining("too large")
+        .hasCauseInstanceOf(ReplayFailure.class);
   }
 
   @Test

@@ -19,7 +19,7 @@ public record RestoreRates(long bytesPerSecond, long workPerSecond) {
 
   /**
    * A restore test replays with the smallest cache. A restore is as fast if that was enough, and
-   * was 1.9 times as fast for scattered updates (measured). This is within 1.5 of both.
+   * was 2.15 times as fast for scattered updates (measured). This is within 1.5 of both.
    */
   private static final double LARGER_CACHE = 1.45;
 
