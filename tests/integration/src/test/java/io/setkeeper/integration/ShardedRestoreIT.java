@@ -71,10 +71,6 @@ class ShardedRestoreIT {
       bank.moveHalfTo(SECOND);
       assertThat(setkeeper.ok("backup", "now"))
           .contains("The cluster shop can be restored to any point in time");
-      client
-          .getDatabase(Bank.DATABASE)
-          .getCollection("accounts")
-          .createIndex(new Document("balance", 1));
       chooseASecondOfTransfers(bank);
     }
     set.kubectl().ok("annotate", "statefulset/" + SECOND, "setkeeper.io/drain=true");
@@ -183,9 +179,6 @@ class ShardedRestoreIT {
               .find()
               .map(it -> it.getLong("balance"))
               .into(new ArrayList<>());
-      assertThat(client.getDatabase(Bank.DATABASE).getCollection("past").listIndexes())
-          .map(it -> it.getString("name"))
-          .containsExactly("_id_", "balance_1");
       assertThat(balances).hasSize(100);
       assertThat(balances.stream().mapToLong(it -> it).sum()).isEqualTo(Bank.SUM);
       assertThat(

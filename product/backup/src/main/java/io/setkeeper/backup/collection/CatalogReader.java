@@ -18,11 +18,11 @@ import org.bson.conversions.Bson;
 /**
  * The reader of the collections' definitions, from a primary or a router.
  *
- * @param deferred those of each restored replica set
+ * @param deferred present for a restored replica set
  */
-record CatalogReader(MongoClient client, List<DeferredIndexes> deferred) {
+record CatalogReader(MongoClient client, Optional<DeferredIndexes> deferred) {
   CatalogReader(MongoClient client) {
-    this(client, List.of());
+    this(client, Optional.empty());
   }
 
   List<String> names(String database) {
@@ -47,7 +47,7 @@ record CatalogReader(MongoClient client, List<DeferredIndexes> deferred) {
       documents(name).listIndexes(BsonDocument.class).into(indexes);
       indexes.removeIf(
           it -> it.containsKey("clustered") || it.getString("name").getValue().equals("_id_"));
-      addDeferred(entry, indexes);
+      deferred.ifPresent(it -> indexes.addAll(it.of(entry.getDocument("info").getBinary("uuid"))));
     }
     Bson isSharded =
         Filters.and(
@@ -60,17 +60,6 @@ record CatalogReader(MongoClient client, List<DeferredIndexes> deferred) {
         indexes,
         config("collections", isSharded),
         config("tags", Filters.eq("ns", name.toString())).isPresent());
-  }
-
-  /** Each shard of a collection has built the same index. */
-  private void addDeferred(BsonDocument entry, List<BsonDocument> indexes) {
-    for (DeferredIndexes set : deferred) {
-      for (BsonDocument index : set.of(entry.getDocument("info").getBinary("uuid"))) {
-        if (indexes.stream().noneMatch(it -> it.getString("name").equals(index.get("name")))) {
-          indexes.add(index);
-        }
-      }
-    }
   }
 
   private Optional<BsonDocument> config(String collection, Bson filter) {

@@ -96,7 +96,7 @@ record RestoredData(
         Files.createDirectories(stale);
       }
       new RestoreJob(new BackupSettings(variables), work, out)
-          .restoreAs(part.host(), mode, new RestoreScope(Optional.of(selection)));
+          .restoreAs(part.host(), mode, new RestoreScope(Optional.of(selection), !isSharded()));
       String set = isSharded() ? part.set() : setName(part.files());
       new Checkpoint(part.files())
           .write(
@@ -143,17 +143,16 @@ record RestoredData(
   CatalogReader open(LoopbackServers servers) throws IOException, InterruptedException {
     List<Part> parts = parts();
     Part first = parts.getFirst();
-    List<MongoClient> mongods = new ArrayList<>();
     MongoClient client;
     if (isSharded()) {
       for (Part part : parts) {
-        mongods.add(
+        var _ =
             servers.mongod(
                 settings.program(),
                 part.files(),
                 part.host(),
                 "--replSet=" + part.set(),
-                part.equals(first) ? "--configsvr" : "--shardsvr"));
+                part.equals(first) ? "--configsvr" : "--shardsvr");
       }
       servers.awaitPrimaries();
       servers.awaitTransactions();
@@ -161,10 +160,10 @@ record RestoredData(
     } else {
       String set = confirmation(first).orElseThrow().getString("set").getValue();
       client = servers.mongod(settings.program(), first.files(), first.host(), "--replSet=" + set);
-      mongods.add(client);
     }
     servers.awaitPrimaries();
-    return new CatalogReader(client, mongods.stream().map(DeferredIndexes::new).toList());
+    return new CatalogReader(
+        client, isSharded() ? Optional.empty() : Optional.of(new DeferredIndexes(client)));
   }
 
   private boolean isSharded() {

@@ -103,8 +103,9 @@ final class FilteredOplog implements LaterEntries {
       case "commitIndexBuild", "abortIndexBuild" -> {
         if (!openBuilds.remove(command.getBinary(BUILD))) {
           keptUuids.add(operation.getBinary("ui"));
-        } else if (!RestoreScope.isInternal(
-            text(operation, "ns").replace(".$cmd", ""), text(command, command.getFirstKey()))) {
+        } else if (scope.defersIndexes()
+            && !RestoreScope.isInternal(
+                text(operation, "ns").replace(".$cmd", ""), text(command, command.getFirstKey()))) {
           deferred.add(command.getBinary(BUILD), operation);
         }
       }

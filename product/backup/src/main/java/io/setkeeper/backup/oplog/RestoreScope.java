@@ -11,9 +11,11 @@ import org.bson.BsonValue;
  * The collections whose data a restore must get right. Pure.
  *
  * @param selection empty if that is all of them
+ * @param defersIndexes false in a sharded cluster, where one shard's oplog does not tell whether
+ *     the collection has an index
  */
-public record RestoreScope(Optional<CollectionSelection> selection) {
-  public static final RestoreScope ALL = new RestoreScope(Optional.empty());
+public record RestoreScope(Optional<CollectionSelection> selection, boolean defersIndexes) {
+  public static final RestoreScope ALL = new RestoreScope(Optional.empty(), false);
 
   private static final String BUCKETS = "system.buckets.";
 

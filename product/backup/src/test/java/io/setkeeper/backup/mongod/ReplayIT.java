@@ -207,7 +207,8 @@ class ReplayIT {
 
   private static RestoreScope only(String collection) {
     CollectionName name = CollectionName.parse(collection).orElseThrow();
-    return new RestoreScope(Optional.of(new CollectionSelection(name, name, false, List.of())));
+    return new RestoreScope(
+        Optional.of(new CollectionSelection(name, name, false, List.of())), true);
   }
 
   private MongoCollection<Document> orders() {

@@ -117,7 +117,7 @@ class FilteredOplogTest {
           }
           return new OpTime(0, entries.length, 1);
         };
-    return new RestoreScope(Optional.of(selection("orders")))
+    return new RestoreScope(Optional.of(selection("orders")), true)
         .filter(archive, (_, index) -> deferred.add(index.getString("name").getValue()))
         .read(OpTime.NONE, kept::add);
   }
