@@ -196,11 +196,7 @@ final class SecondRepository {
     StoredSet source = plan.first().of(first.of());
     StoredSet own = plan.second().of(first.of());
     try {
-      Optional<Topology> kept =
-          own.topologies().equals(topologiesRead)
-              ? cluster.map(ClusterBackups::topology)
-              : new Inventory(second).topology(own);
-      topologiesRead = own.topologies();
+      Optional<Topology> kept = keptTopology(own);
       cluster = kept.map(it -> ClusterBackups.of(own, it, plan.second().sets()));
       if (kept.isEmpty()
           || Collections.disjoint(missing, source.topologies())
@@ -212,6 +208,22 @@ final class SecondRepository {
       listingFault = "the list of shards can't be read: " + e.getMessage();
     }
     return source.topologies();
+  }
+
+  /**
+   * A damaged topology must not hold back its replacement, so the last one that was read counts.
+   */
+  private Optional<Topology> keptTopology(StoredSet own) throws InterruptedException {
+    if (!own.topologies().equals(topologiesRead)) {
+      try {
+        Optional<Topology> read = new Inventory(second).topology(own);
+        topologiesRead = own.topologies();
+        return read;
+      } catch (BackupFailure damaged) {
+        Interruption.check();
+      }
+    }
+    return cluster.map(ClusterBackups::topology);
   }
 
   private List<List<String>> batches(CopyPlan.Side from, List<String> heldBack) {

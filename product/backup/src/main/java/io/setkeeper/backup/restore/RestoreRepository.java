@@ -71,7 +71,12 @@ record RestoreRepository(Repository repository, Backups backups) {
       return Optional.of(second);
     }
     if (second.end() < target.second() && second.end() > (has(target) ? 0 : end())) {
-      String cause = "the second repository ends before the target time, and the first " + problem;
+      String cause =
+          "the second repository ends before the target time, and the first "
+              + problem
+              + (has(target)
+                  ? ". The first can still restore a time before the damaged snapshot"
+                  : "");
       String time = Instant.ofEpochSecond(second.end()).toString();
       throw RestoreFailure.Code.SECOND_BEHIND.failure(
           "%s. To restore without the later writes, specify: --to %s".formatted(cause, time),

@@ -21,7 +21,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
-import java.util.function.Function;
+import java.util.function.Predicate;
 import org.bson.BsonTimestamp;
 import org.bson.RawBsonDocument;
 
@@ -52,7 +52,14 @@ public final class OplogScan {
 
   private static final BsonTimestamp OPEN_END = new BsonTimestamp(-1L);
 
-  private final Function<OplogSegment, Repository> repositories;
+  /** The repository to search, and the segments that only its second one has. */
+  private record Sources(Repository first, Predicate<OplogSegment> isInSecond) {
+    Repository of(OplogSegment segment) {
+      return isInSecond.test(segment) ? first.second().orElseThrow() : first;
+    }
+  }
+
+  private final Sources sources;
   private final LogQuery query;
   private final LogReceiver out;
   private final BsonTimestamp start;
@@ -69,12 +76,8 @@ public final class OplogScan {
    */
   private boolean isConnected;
 
-  private OplogScan(
-      Function<OplogSegment, Repository> repositories,
-      LogQuery query,
-      Set<String> capped,
-      LogReceiver out) {
-    this.repositories = repositories;
+  private OplogScan(Sources sources, LogQuery query, Set<String> capped, LogReceiver out) {
+    this.sources = sources;
     this.query = query;
     this.out = out;
     this.start = new BsonTimestamp((int) query.firstSecond(), 0);
@@ -86,7 +89,7 @@ public final class OplogScan {
   public static void run(
       Repository repository, Backups backups, Recent recent, LogQuery query, LogReceiver out)
       throws InterruptedException {
-    scanSets(_ -> repository, backups, recent, query, out);
+    scanSets(new Sources(repository, _ -> false), backups, recent, query, out);
   }
 
   /**
@@ -107,7 +110,7 @@ public final class OplogScan {
     boolean isEnough = !windows.isEmpty() && windows.getLast().from() <= query.firstSecond();
     Set<String> ids = Set.copyOf(own.ids());
     scanSets(
-        it -> ids.contains(it.id()) ? first : first.second().orElseThrow(),
+        new Sources(first, it -> !ids.contains(it.id())),
         isEnough ? own : listSecond(first).map(own::union).orElse(own),
         recent,
         query,
@@ -124,11 +127,7 @@ public final class OplogScan {
   }
 
   private static void scanSets(
-      Function<OplogSegment, Repository> repositories,
-      Backups backups,
-      Recent recent,
-      LogQuery query,
-      LogReceiver out)
+      Sources sources, Backups backups, Recent recent, LogQuery query, LogReceiver out)
       throws InterruptedException {
     List<String> sets =
         backups.segments().stream()
@@ -137,7 +136,7 @@ public final class OplogScan {
             .sorted(Comparator.comparingLong(it -> backups.archived(it).orElseThrow().seconds()))
             .toList();
     for (String set : sets) {
-      new OplogScan(repositories, query, recent.capped(set), out)
+      new OplogScan(sources, query, recent.capped(set), out)
           .scan(backups.only(set), set, recent, set.equals(sets.getLast()));
     }
   }
@@ -180,7 +179,7 @@ public final class OplogScan {
       try {
         Queue<Dump> started = new ArrayDeque<>();
         for (OplogSegment segment : segments) {
-          started.add(start(repositories.apply(segment), segment, threads));
+          started.add(start(sources.of(segment), segment, threads));
           if (started.size() > 1) {
             readOrReport(started.remove(), threads);
           }
@@ -213,16 +212,21 @@ public final class OplogScan {
 
   /**
    * The archiver replaces its newest segment with a longer one, and deletes the replaced ones. So
-   * after a failure the repository is listed again, which ends the scan if it is unavailable.
+   * after a failure the repository is listed again, which ends the scan if the first is
+   * unavailable.
    */
   private void readOrReport(Dump dump, ExecutorService threads) throws InterruptedException {
     OplogSegment segment = dump.segment();
     try {
       read(dump);
     } catch (BackupFailure mayBeReplaced) {
-      Repository repository = repositories.apply(segment);
+      Repository repository = sources.of(segment);
+      Backups listed =
+          sources.isInSecond().test(segment)
+              ? listSecond(sources.first()).orElse(Backups.NONE)
+              : repository.list();
       OplogSegment current =
-          repository.list().segments(segment.set()).stream()
+          listed.segments(segment.set()).stream()
               .filter(segment::isWithin)
               .findFirst()
               .orElse(segment);

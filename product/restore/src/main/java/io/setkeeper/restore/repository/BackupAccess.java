@@ -59,13 +59,18 @@ record BackupAccess(
     Optional<Entry> storage = restoreSources(missing, lost);
     // Only the repository that the command has read is known to be free of a running original.
     boolean isUnchecked = !sameAddress(configuredAddress(), parent);
-    if (options.backups() != RestoreRequest.BackupMode.SEPARATE) {
+    if (options.backups() != RestoreRequest.BackupMode.SEPARATE && hasSecondRepository()) {
       checkGivenSecrets(isUnchecked, options.repository().variables());
     }
     if (isUnchecked || options.backups() == RestoreRequest.BackupMode.SEPARATE) {
       separate(options.now());
     }
     return storage.map(Entry::object);
+  }
+
+  private boolean hasSecondRepository() {
+    return Fields.objects(container, "envFrom").stream()
+        .anyMatch(it -> Json.text(it, "prefix").equals(RepositoryVariables.SECOND));
   }
 
   /**
@@ -76,14 +81,12 @@ record BackupAccess(
     String omit =
         "Keep a copy, and remove %s from the files of -f and from the namespace. The restore recreates what is missing. ";
     if (hasOtherAddress) {
-      if (Fields.objects(container, "envFrom").stream()
-          .anyMatch(it -> Json.text(it, "prefix").equals(RepositoryVariables.SECOND))) {
-        throw new CommandException(
-            "The backups would go to the repository in %s, which is not the one that you restore from"
-                .formatted(givenWith(ADDRESS)),
-            omit.formatted(givenWith(ADDRESS, PASSWORD))
-                + "If that repository still works, you can add --backups separate instead");
-      }
+
+      throw new CommandException(
+          "The backups would go to the repository in %s, which is not the one that you restore from"
+              .formatted(givenWith(ADDRESS)),
+          omit.formatted(givenWith(ADDRESS, PASSWORD))
+              + "If that repository still works, add --backups separate instead. If it is the same one, name it with --repository-in-cluster");
     } else if (!password.isEmpty()
         && !givenWith(PASSWORD).isEmpty()
         && !contents

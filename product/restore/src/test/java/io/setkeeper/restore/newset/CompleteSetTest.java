@@ -83,7 +83,7 @@ class CompleteSetTest {
   private List<ObjectNode> given = List.of();
   private boolean hasRelated = true;
   private String address = ADDRESS;
-  private String password = backupVariables(CREATED).getOrDefault("RESTIC_PASSWORD", "");
+  private String password = "sesame";
 
   @Test
   void aLostSetGetsEveryObjectOfCreate() {
@@ -189,7 +189,7 @@ class CompleteSetTest {
 
   @Test
   void theBackupsOfALostSetContinueWithTheCommandsCredentials() {
-    password = "sesame";
+
     assertThat(backupVariables(lost(BackupMode.ON)))
         .containsEntry("RESTIC_REPOSITORY", ADDRESS)
         .containsEntry("RESTIC_PASSWORD", "sesame")
