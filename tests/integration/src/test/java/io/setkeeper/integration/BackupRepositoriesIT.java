@@ -42,7 +42,7 @@ class BackupRepositoriesIT {
     for (String step : List.of("Created secret/", "accepts both", "Replacing the pods")) {
       set.cli().killAt(step, "rotate", "backup-password");
     }
-    String stop = set.refused("rotate", "backup-password").err();
+    String stop = set.refused("rotate", "backup-password").all();
     assertThat(set.cli().run("status").out()).contains("setkeeper rotate backup-password");
     String secret = stop.replaceFirst("(?s).*(mongo-backup-[-\\d]+password).*", "$1");
     assertThat(stop).contains("kubectl get secret " + secret, "--secret " + secret);
@@ -81,7 +81,7 @@ class BackupRepositoriesIT {
 
     assertThat(set.cli().ok("restore", "--to=@" + time, "--replicas=1", "--into=past"))
         .contains("Reading the second repository");
-    assertThat(set.cli().run("backup", "log").succeeded().err()).doesNotContain("this machine");
+    assertThat(set.cli().run("backup", "log").succeeded().all()).doesNotContain("this machine");
 
     set.client().namespaces().withName("past").delete();
   }
