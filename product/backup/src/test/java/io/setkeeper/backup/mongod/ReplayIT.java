@@ -130,11 +130,16 @@ class ReplayIT {
     assertThat(restore(base, ReplayMode.CONSERVATIVE, RestoreScope.ALL))
         .isEqualTo(Fingerprint.of(set.client()));
     assertThat(said).anyMatch(line -> line.endsWith("Starting again with 1024 MB"));
+  }
 
-    // With the default eviction it is too large for the faster replay, which must not continue.
-    program =
-        withScript(
-            "for it; do shift; case $it in *eviction_dirty*) ;; *) set -- \"$@\" \"$it\" ;; esac; done");
+  @Test
+  @Tag("long")
+  void aFastReplayDoesNotContinueAfterAWriteThatIsTooLargeForItsCache() throws Exception {
+    var _ = orders().createIndex(Indexes.ascending("a"));
+    OpTime base = set.copyTo(directory.resolve("base"));
+    set.run("{setParameter: 1, wiredTigerEngineRuntimeConfig: 'cache_size=4G'}");
+    orders().insertOne(new Document("a", IntStream.range(0, 1_200_000).boxed().toList()));
+
     assertThatThrownBy(() -> restore(base, ReplayMode.SMALL_CACHE, RestoreScope.ALL))
         .hasMessageContaining("too large")
         .hasCauseInstanceOf(ReplayFailure.class);
