@@ -12,6 +12,7 @@ import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.MemberSpec;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.core.state.RecoveryRequest;
+import io.setkeeper.core.state.SiteRequest;
 import io.setkeeper.manifests.model.RoutableNames;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import java.time.Duration;
@@ -216,7 +217,12 @@ public final class AnnotationReader {
         matching(Annotations.JOIN_RETRY, "[0-9]{1,9}", "the number that the sidecar's log prints")
             .stream()
             .mapToInt(Integer::parseInt)
-            .findFirst());
+            .findFirst(),
+        matching(Annotations.JOIN_STANDBY, "true|false", "true or false")
+            .map(Boolean::valueOf)
+            .orElse(false),
+        matching(Annotations.SITE_REQUEST, SiteRequest.PATTERN, "switch@VERSION or remove@VERSION")
+            .map(SiteRequest::parse));
   }
 
   private Optional<String> matching(String annotation, String pattern, String expected) {

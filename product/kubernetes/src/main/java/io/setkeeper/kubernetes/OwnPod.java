@@ -109,11 +109,12 @@ public final class OwnPod {
                     status.condition().map(MemberCondition::text).orElse(null))
                 .put(
                     Annotations.CAPABILITIES,
-                    SidecarContract.DRAINS_WRITES
-                        + ","
-                        + SidecarContract.COORDINATES_SHARDS
-                        + ","
-                        + SidecarContract.HOLDS_REMOVAL)));
+                    String.join(
+                        ",",
+                        SidecarContract.DRAINS_WRITES,
+                        SidecarContract.COORDINATES_SHARDS,
+                        SidecarContract.HOLDS_REMOVAL,
+                        SidecarContract.STANDBY))));
   }
 
   /** Writes the report for {@code status} on the pod. */

@@ -66,6 +66,7 @@ public final class StateConfigMaps {
   private static final String ARBITER = "arbiter";
   private static final String JOIN_ADDED = "joinAdded";
   private static final String JOIN_REMOVALS = "joinRemovals";
+  private static final String JOIN_STANDBY = "joinStandby";
 
   private StateConfigMaps() {}
 
@@ -125,7 +126,8 @@ public final class StateConfigMaps {
         list(configMap, JOIN_SEEDS).stream().map(HostPort::parse).toList(),
         list(configMap, JOIN_VOTERS).stream().map(StateConfigMaps::voter).toList(),
         list(configMap, JOIN_ADDED).stream().map(Integer::valueOf).collect(Collectors.toSet()),
-        list(configMap, JOIN_REMOVALS).stream().mapToInt(Integer::parseInt).sum());
+        list(configMap, JOIN_REMOVALS).stream().mapToInt(Integer::parseInt).sum(),
+        Boolean.parseBoolean(data(configMap, JOIN_STANDBY)));
   }
 
   private static Join.Voter voter(String text) {
@@ -251,6 +253,7 @@ public final class StateConfigMaps {
               data.put(SET_APART_FOR, "%d/%d".formatted(ids.base().term(), ids.base().version()));
             });
     record.join().map(StateConfigMaps::joinData).ifPresent(data::putAll);
+    record.join().filter(Join::standby).ifPresent(_ -> data.put(JOIN_STANDBY, "true"));
     return data;
   }
 

@@ -196,7 +196,8 @@ class StateConfigMapsTest {
                         new Join.Voter(host, 0.5, false),
                         new Join.Voter(HostPort.parse("c"), 0, true)),
                     Set.of(0, 2),
-                    1));
+                    1,
+                    true));
     assertThat(readBack(record)).isEqualTo(record);
     for (String key : List.of("join", "joinVoters", "joinAdded")) {
       ObjectNode damaged = StateConfigMaps.write(SCOPE, record, Optional.empty());

@@ -39,8 +39,14 @@ public sealed interface Action {
    * Sends {@code replSetReconfig} with {@code force} to this sidecar's mongod, only if its config
    * is still {@code from}. It can lose writes that a majority has acknowledged, so only a person's
    * order leads to it.
+   *
+   * @param term the election term that the mongod must adopt first; 0 to keep its own
    */
-  record ForceReconfig(ReplicaSetConfig from, ReplicaSetConfig to) implements Action {}
+  record ForceReconfig(ReplicaSetConfig from, ReplicaSetConfig to, long term) implements Action {
+    public ForceReconfig(ReplicaSetConfig from, ReplicaSetConfig to) {
+      this(from, to, 0);
+    }
+  }
 
   /**
    * Sends {@code replSetStepUp} to this sidecar's mongod, which runs for election at once.

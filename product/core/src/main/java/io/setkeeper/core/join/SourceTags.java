@@ -2,6 +2,7 @@ package io.setkeeper.core.join;
 
 import io.setkeeper.core.state.AnnotatedSettings;
 import io.setkeeper.core.state.Member;
+import io.setkeeper.core.state.SiteRole;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -11,7 +12,13 @@ import java.util.TreeMap;
 public final class SourceTags {
   /** Setkeeper's bookkeeping, and the tags with which Percona's operator identifies a pod. */
   private static final Set<String> INTERNAL =
-      Set.of(AnnotatedSettings.TAG, "podName", "serviceName", "nodeName");
+      Set.of(
+          AnnotatedSettings.TAG,
+          SiteRole.TAG,
+          SiteRole.HIGHEST_ID_TAG,
+          "podName",
+          "serviceName",
+          "nodeName");
 
   private SourceTags() {}
 

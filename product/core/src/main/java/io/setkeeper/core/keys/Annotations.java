@@ -99,6 +99,12 @@ public final class Annotations {
    */
   public static final String JOIN_RETRY = "join.setkeeper.io/retry";
 
+  /** With {@code true}, the pods join as a standby. Later, the config says which site is active. */
+  public static final String JOIN_STANDBY = "join.setkeeper.io/standby";
+
+  /** A {@code SiteRequest}. */
+  public static final String SITE_REQUEST = "join.setkeeper.io/site-request";
+
   // Users and roles, on the StatefulSet
 
   /** The names of the Secrets that declare users. */

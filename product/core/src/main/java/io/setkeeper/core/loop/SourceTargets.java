@@ -43,8 +43,10 @@ public final class SourceTargets {
                 .flatMap(it -> SourceMembers.primarySeenBy(snapshot, it).stream())
                 .map(Member::host));
     List<HostPort> seeds = set.annotations().join().seeds();
+    // A standby records the other site's members, which change over the years.
+    List<HostPort> recorded = seeds.isEmpty() || join.standby() ? join.seeds() : List.of();
     return named.isEmpty()
-        ? unasked(snapshot, (seeds.isEmpty() ? join.seeds() : seeds).stream())
+        ? unasked(snapshot, Stream.concat(seeds.stream(), recorded.stream()))
         : named;
   }
 

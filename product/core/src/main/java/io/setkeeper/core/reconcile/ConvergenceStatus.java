@@ -13,6 +13,7 @@ import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.PeerView;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.StatefulSetView;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -62,7 +63,7 @@ final class ConvergenceStatus {
       }
     }
     return view.config().members().stream()
-        .filter(m -> !isHealthy(view, m))
+        .filter(m -> !isHealthy(view, m) && !view.isOfOtherSite(m))
         .findFirst()
         .map(m -> waitsFor(view.name(m), describe(view, m)))
         .or(() -> pendingVote(view));
@@ -115,18 +116,17 @@ final class ConvergenceStatus {
   }
 
   static Decision whole(PrimaryView view) {
+    int members = view.config().without(view::isOfOtherSite).members().size();
+    List<Member> kept = view.otherMembers().stream().filter(m -> !view.isOfOtherSite(m)).toList();
     String healthy =
-        view.config().members().size() == 1
+        members == 1
             ? "the only member is healthy: " + view.quorum()
-            : "all %d members are healthy: %s"
-                .formatted(view.config().members().size(), view.quorum());
+            : "all %d members are healthy: %s".formatted(members, view.quorum());
     String others =
-        view.otherMembers().isEmpty()
+        kept.isEmpty()
             ? ""
             : "; members that are not pods of this StatefulSet are kept: "
-                + view.otherMembers().stream()
-                    .map(m -> m.host().toString())
-                    .collect(Collectors.joining(", "));
+                + kept.stream().map(m -> m.host().toString()).collect(Collectors.joining(", "));
     String two =
         view.config().voters().size() == 2
             ? "; with two voters, the loss of either one stops all writes, but three voters"

@@ -4,10 +4,12 @@ import io.setkeeper.core.decision.Action;
 import io.setkeeper.core.decision.Decision;
 import io.setkeeper.core.decision.KubectlCommands;
 import io.setkeeper.core.decision.Reason;
+import io.setkeeper.core.join.Sites;
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Plural;
+import io.setkeeper.core.state.SiteRole;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -27,12 +29,16 @@ record JoinRecording(PrimaryView view, PersistedState.Initiated record, Join joi
 
   static Optional<JoinRecording> of(PrimaryView view) {
     return view.snapshot().record() instanceof PersistedState.Initiated record
-        ? view.snapshot().join().map(join -> new JoinRecording(view, record, join))
+        ? view.snapshot()
+            .join()
+            .or(() -> view.sites().map(SiteRules::following))
+            .map(join -> new JoinRecording(view, record, join))
         : Optional.empty();
   }
 
-  Optional<Decision> decide() {
-    if (view.snapshot().selfPod().isEmpty()) {
+  static Optional<Decision> decide(PrimaryView view) {
+    if (view.snapshot().selfPod().isEmpty()
+        && (view.snapshot().join().isPresent() || SiteRole.isUsedIn(view.config()))) {
       return Optional.of(
           new Decision.Wait(
               Reason.of(
@@ -40,15 +46,25 @@ record JoinRecording(PrimaryView view, PersistedState.Initiated record, Join joi
                   "Waiting for the API server to show this pod",
                   "its name distinguishes the pods from the source's members")));
     }
-    Join next = next();
-    return next.equals(join)
+    return of(view).flatMap(JoinRecording::update);
+  }
+
+  private Optional<Decision> update() {
+    Optional<Join> next =
+        view.sites().filter(Sites::isIndependent).isPresent()
+            ? Optional.empty()
+            : Optional.of(next());
+    return next.equals(view.snapshot().join())
         ? Optional.empty()
         : Optional.of(
             view.afterFreshRead(
                 new Decision.Act(
                     new Action.WriteRecord(
-                        record, withoutUsedReservation().with(next).havingCommitted(view.config())),
-                    reason(next))));
+                        record,
+                        withoutUsedReservation().withJoin(next).havingCommitted(view.config())),
+                    view.sites()
+                        .map(it -> reason(it, next))
+                        .orElseGet(() -> reason(next.orElseThrow())))));
   }
 
   /** The refusal to add pods to a source whose automation removes them. */
@@ -69,7 +85,7 @@ record JoinRecording(PrimaryView view, PersistedState.Initiated record, Join joi
   }
 
   private Join next() {
-    Join.Phase phase = phase();
+    Join.Phase phase = view.sites().map(this::phaseOf).orElseGet(this::phase);
     if (phase == Join.Phase.FINISHED) {
       return new Join(phase, List.of(), List.of(), Set.of());
     }
@@ -78,12 +94,31 @@ record JoinRecording(PrimaryView view, PersistedState.Initiated record, Join joi
             .filter(it -> phase == Join.Phase.LEAVE || !(it.arbiterOnly() || view.isScaledDown(it)))
             .map(it -> view.ordinal(it).orElseThrow())
             .collect(Collectors.toSet());
-    return new Join(
-        phase,
-        request().seeds().isEmpty() ? join.seeds() : request().seeds(),
-        voters(phase),
-        added,
-        removals(added));
+    return view.sites()
+        .map(SiteRules::following)
+        .orElseGet(
+            () ->
+                join.withSeeds(request().seeds().isEmpty() ? join.seeds() : request().seeds())
+                    .withVoters(voters(phase)))
+        .with()
+        .phase(phase)
+        .added(added)
+        .removals(removals(added))
+        .build();
+  }
+
+  /** A site's phase follows the config. A standby that was removed does not join again. */
+  private Join.Phase phaseOf(Sites sites) {
+    if (sites.role() == SiteRole.ACTIVE) {
+      return Join.Phase.TAKE_OVER;
+    }
+    if (join.phase() == Join.Phase.LEAVE
+        || (!join.added().isEmpty()
+            && sites.own().isEmpty()
+            && !SiteRole.isUsedIn(view.config()))) {
+      return Join.Phase.LEAVE;
+    }
+    return request().phase().filter(it -> it == Join.Phase.ANNOUNCE).orElse(Join.Phase.FOLLOW);
   }
 
   private Join.Phase phase() {
@@ -150,6 +185,15 @@ record JoinRecording(PrimaryView view, PersistedState.Initiated record, Join joi
 
   private Join.Request request() {
     return view.wanted().annotations().join();
+  }
+
+  private static Reason reason(Sites sites, Optional<Join> next) {
+    return Reason.of(
+        SiteRules.RULE,
+        next.filter(it -> it.phase() == Join.Phase.LEAVE).isPresent()
+            ? "Recording that the standby was removed"
+            : "Recording this site as " + sites.role().text(),
+        "the config has " + Plural.of(sites.own().size(), "pod"));
   }
 
   private Reason reason(Join next) {

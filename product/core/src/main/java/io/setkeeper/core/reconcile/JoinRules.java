@@ -2,6 +2,7 @@ package io.setkeeper.core.reconcile;
 
 import io.setkeeper.core.decision.Decision;
 import io.setkeeper.core.decision.Reason;
+import io.setkeeper.core.join.Sites;
 import io.setkeeper.core.state.AnnotatedSettings;
 import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.Member;
@@ -41,6 +42,11 @@ final class JoinRules {
           ? List.of(JoinRules::add, JoinRules::takeOver)
           : withOwnVotes(it -> finish(it, join));
     }
+    if (join.standby()) {
+      return join.phase() == Join.Phase.LEAVE
+          ? List.of()
+          : List.of(JoinRules::add, _ -> standBy(view, join));
+    }
     VoteTransfer back = VoteTransfer.toSource(view, join);
     if (!back.hasCandidate() && !view.sourceVotes()) {
       return withOwnVotes(_ -> back.decide());
@@ -59,8 +65,28 @@ final class JoinRules {
     return List.of(MemberAddition::decide, Promotion::decide, MemberAttributes::decide, last);
   }
 
+  /** A standby leaves its votes for the active site to take. */
+  private static Optional<Decision> standBy(PrimaryView view, Join join) {
+    if (view.sites().filter(Sites::isSwitching).isPresent()) {
+      return Optional.of(
+          new Decision.Wait(
+              Reason.of(
+                  SiteRules.RULE,
+                  "Waiting for the other site to take the votes",
+                  "it has begun a switch; to reverse that, run setkeeper standby switch on this site")));
+    }
+    return join.phase() == Join.Phase.ANNOUNCE ? announce(view) : hide(view);
+  }
+
   /** The decision when the phase is complete. */
   static Decision atRest(PrimaryView view, Join join) {
+    if (join.standby() && join.isPassive()) {
+      return new Decision.Converged(
+          Reason.of(
+              SiteRules.RULE,
+              "Nothing to do",
+              "this site is the standby, and replicates without votes"));
+    }
     return new Decision.Converged(
         Reason.of(
             Joining.RULE,
@@ -77,11 +103,22 @@ final class JoinRules {
 
   private static Optional<Decision> add(PrimaryView view) {
     return MemberAddition.hidden(view)
-        .map(it -> JoinRecording.of(view).flatMap(JoinRecording::refusalToAdd).orElse(it));
+        .map(
+            it ->
+                JoinRecording.of(view)
+                    .flatMap(JoinRecording::refusalToAdd)
+                    .or(() -> SiteRules.refusalToAdd(view))
+                    .orElse(it));
   }
 
   /** The take-over starts only if it can be completed. Clients discover the pods first. */
   private static Optional<Decision> takeOver(PrimaryView view) {
+    return view.wanted().definesMembers()
+        ? obstacleToTakeOver(view).or(() -> announce(view)).or(VoteTransfer.toPods(view)::decide)
+        : Optional.empty();
+  }
+
+  static Optional<Decision> obstacleToTakeOver(PrimaryView view) {
     VoteTransfer transfer = VoteTransfer.toPods(view);
     List<Member> managed = VoteAssignment.managed(view);
     Reason reason = Reason.of(transfer.rule(), "Taking over from the source", "it was requested");
@@ -93,9 +130,7 @@ final class JoinRules {
                     managed.stream()
                         .noneMatch(it -> view.ordinal(it).equals(OptionalInt.of(ordinal))))
             .findFirst();
-    if (!view.wanted().definesMembers()) {
-      return Optional.empty();
-    }
+
     if (missing.isPresent() && managed.stream().noneMatch(Member::voting)) {
       return Optional.of(
           transfer.waits(
@@ -105,9 +140,7 @@ final class JoinRules {
 
     return ImplicitWriteConcern.refusal(
             view, view.config(), view.config().without(Member::arbiterOnly), reason)
-        .or(transfer::obstacle)
-        .or(() -> announce(view))
-        .or(transfer::decide);
+        .or(transfer::obstacle);
   }
 
   private static Optional<Decision> announce(PrimaryView view) {
@@ -162,7 +195,7 @@ final class JoinRules {
         why);
   }
 
-  private static Optional<Decision> change(
+  static Optional<Decision> change(
       PrimaryView view, ReplicaSetConfig next, String rule, String what, String why) {
     return next.equals(view.config())
         ? Optional.empty()

@@ -17,6 +17,7 @@ import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Pod;
+import io.setkeeper.core.state.SiteRole;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import java.time.Instant;
@@ -76,7 +77,8 @@ final class Joining {
   private static Decision record(Snapshot snapshot, StatefulSetView.Known wanted, Join join) {
     AnnotationSpec annotations = wanted.annotations();
     if (!annotations.isUnderstood(Annotations.JOIN_SEEDS)
-        || !annotations.isUnderstood(Annotations.JOIN_ID)) {
+        || !annotations.isUnderstood(Annotations.JOIN_ID)
+        || !annotations.isUnderstood(Annotations.JOIN_STANDBY)) {
       return ConvergenceStatus.faulty(annotations);
     }
     List<String> ids =
@@ -165,6 +167,7 @@ final class Joining {
                     ? in.config().members().stream()
                     : Stream.empty())
         .filter(it -> !(it.hidden() && it.tags().containsKey(AnnotatedSettings.TAG)))
+        .filter(it -> !SiteRole.STANDBY.includes(it))
         .map(Member::host)
         .filter(it -> MemberNames.ordinal(snapshot, wanted, it).isPresent())
         .findFirst();

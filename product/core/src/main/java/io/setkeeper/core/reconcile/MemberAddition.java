@@ -3,6 +3,7 @@ package io.setkeeper.core.reconcile;
 import io.setkeeper.core.decision.Decision;
 import io.setkeeper.core.decision.Policy;
 import io.setkeeper.core.decision.Reason;
+import io.setkeeper.core.join.StandbyPromotion;
 import io.setkeeper.core.state.AnnotatedSettings;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.Mongod;
@@ -52,10 +53,31 @@ final class MemberAddition {
    * Adds pods to a migration's source: hidden from its clients, and without arbiters, which vote.
    */
   static Optional<Decision> hidden(PrimaryView view) {
+    List<Pod> missing = missing(view).stream().filter(pod -> !isArbiter(view, pod)).toList();
+    List<Pod> diverged =
+        missing.stream()
+            .filter(
+                pod ->
+                    view.sites().isPresent()
+                        && StandbyPromotion.mayHaveDiverged(
+                            view.snapshot().mongod(pod.name()), view.own().term()))
+            .toList();
     return decide(
-        view,
-        missing(view).stream().filter(pod -> !isArbiter(view, pod)).toList(),
-        AnnotatedSettings::hide);
+            view,
+            missing.stream().filter(pod -> !diverged.contains(pod)).toList(),
+            AnnotatedSettings::hide)
+        .or(
+            () ->
+                diverged.stream()
+                    .findFirst()
+                    .map(
+                        pod ->
+                            new Decision.Refuse(
+                                Reason.of(
+                                    SiteRules.FENCED,
+                                    "Not adding %s: the other site was promoted"
+                                        .formatted(pod.name()),
+                                    "its volume may have writes that the active site lacks; setkeeper standby rejoin saves them, and makes this site the standby"))));
   }
 
   static Optional<Decision> decide(PrimaryView view) {

@@ -50,6 +50,7 @@ final class PrimaryReconciler {
           WipedVoters::decide,
           MemberRemoval::decide,
           MemberRenaming::decide,
+          SiteRules::decide,
           Horizons::decide,
           MemberAddition::decide,
           Promotion::decide,
@@ -76,7 +77,7 @@ final class PrimaryReconciler {
   static Decision apply(PrimaryView view, Instant now) {
     return PersistedStateMaintenance.decide(view)
         .or(() -> ConfigCommitment.decide(view))
-        .or(() -> JoinRecording.of(view).flatMap(JoinRecording::decide))
+        .or(() -> JoinRecording.decide(view))
         .orElseGet(
             () ->
                 DeclaredUsers.decide(
@@ -97,7 +98,11 @@ final class PrimaryReconciler {
       PrimaryView view, Join join) {
     List<Function<PrimaryView, Optional<Decision>>> rules =
         new ArrayList<>(
-            List.of(WipedVoters::decide, MemberRemoval::decide, MemberRenaming::decide));
+            List.of(
+                WipedVoters::decide,
+                MemberRemoval::decide,
+                MemberRenaming::decide,
+                SiteRules::decide));
     rules.addAll(JoinRules.of(view, join));
     rules.add(PersistedStateMaintenance::noteConfig);
     if (join.phase() != Join.Phase.LEAVE) {

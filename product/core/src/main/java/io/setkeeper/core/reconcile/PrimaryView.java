@@ -4,6 +4,7 @@ import io.setkeeper.core.decision.Action;
 import io.setkeeper.core.decision.Decision;
 import io.setkeeper.core.decision.Policy;
 import io.setkeeper.core.decision.Reason;
+import io.setkeeper.core.join.Sites;
 import io.setkeeper.core.join.SourceMembers;
 import io.setkeeper.core.quorum.MemberNames;
 import io.setkeeper.core.quorum.MemberPods;
@@ -36,6 +37,7 @@ final class PrimaryView {
   private final Policy policy;
   private final Map<HostPort, OptionalInt> ordinals = new HashMap<>();
   private final List<Member> podMembers;
+  private final Optional<Sites> sites;
 
   /**
    * @param own the writable primary
@@ -53,6 +55,17 @@ final class PrimaryView {
     }
     members.sort(Comparator.comparingInt(m -> ordinal(m).orElseThrow()));
     this.podMembers = List.copyOf(members);
+    this.sites = Sites.of(snapshot, own.config());
+  }
+
+  /** The two sites; empty unless the set has a standby. */
+  Optional<Sites> sites() {
+    return sites;
+  }
+
+  /** Whether the sidecars of the other site manage this member. */
+  boolean isOfOtherSite(Member member) {
+    return sites.filter(it -> it.other().contains(member)).isPresent();
   }
 
   Snapshot snapshot() {
@@ -91,7 +104,9 @@ final class PrimaryView {
   /** The decision to install a config. Its reason has the quorum before and after. */
   Decision reconfig(ReplicaSetConfig next, String rule, String what, String why) {
     Reason reason = Reason.of(rule, what, why).with(quorum(), quorumOf(next));
-    return new Decision.Act(new Action.Reconfig(config(), next), reason);
+    return new Decision.Act(
+        new Action.Reconfig(config(), sites.map(it -> it.tagged(config(), next)).orElse(next)),
+        reason);
   }
 
   /** Whether the member counts as healthy in a quorum. */
@@ -135,7 +150,9 @@ final class PrimaryView {
 
   /** The members of the source; empty unless a migration is in progress. */
   List<Member> sourceMembers() {
-    return snapshot.join().isPresent() ? SourceMembers.of(snapshot, config()) : List.of();
+    return snapshot.join().isPresent()
+        ? sites.map(Sites::other).orElseGet(() -> SourceMembers.of(snapshot, config()))
+        : List.of();
   }
 
   /** Whether a member of a migration's source has a vote. */
@@ -284,7 +301,7 @@ final class PrimaryView {
   /** The highest {@code _id} that may have been used, as far as record and config show. */
   int highestId() {
     return snapshot.record() instanceof PersistedState.Initiated record
-        ? Math.max(record.highestIdBefore(reservationBase()), config().highestId())
+        ? Math.max(record.highestIdBefore(reservationBase()), Sites.highestId(config()))
         : config().highestId();
   }
 }

@@ -86,6 +86,10 @@ public final class Reconciler {
 
   private static Decision withoutOrder(
       Snapshot snapshot, StatefulSetView.Known wanted, Policy policy, Instant now) {
+    Optional<Decision> demotion = SiteRules.recordDemotion(snapshot);
+    if (demotion.isPresent()) {
+      return demotion.get();
+    }
     Optional<Join> join =
         snapshot
             .join()

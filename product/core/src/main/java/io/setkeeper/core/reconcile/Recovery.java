@@ -5,6 +5,8 @@ import io.setkeeper.core.decision.ConfigDiff;
 import io.setkeeper.core.decision.Decision;
 import io.setkeeper.core.decision.KubectlCommands;
 import io.setkeeper.core.decision.Reason;
+import io.setkeeper.core.join.Sites;
+import io.setkeeper.core.join.StandbyPromotion;
 import io.setkeeper.core.quorum.MemberNames;
 import io.setkeeper.core.quorum.MemberPods;
 import io.setkeeper.core.state.HostPort;
@@ -17,6 +19,7 @@ import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.Pvc;
 import io.setkeeper.core.state.RecoveryRequest;
 import io.setkeeper.core.state.ReplicaSetConfig;
+import io.setkeeper.core.state.SiteRole;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StartedRecovery;
 import io.setkeeper.core.state.StatefulSetView;
@@ -48,7 +51,8 @@ import java.util.Optional;
  *       in between finds it there, and the version of the config shows whether it was carried out.
  * </ul>
  *
- * <p>All of this is read from the API server itself, right before.
+ * <p>All of this is read from the API server itself, right before. On a standby, a recovery is a
+ * {@link StandbyPromotion}.
  */
 public final class Recovery {
   static final String RULE = "recover-by-order";
@@ -191,8 +195,20 @@ public final class Recovery {
         next = next.change(member.id(), m -> m.with(0, 0));
       }
     }
+    long term = 0;
+    Optional<Sites> sites = Sites.of(snapshot, survivor.config());
+    if (sites.isPresent()) {
+      next = sites.get().tagged(survivor.config(), next);
+      if (!sites.get().isIndependent()) {
+        next = next.changeAll(SiteRole.ACTIVE::assign);
+        term =
+            snapshot.ownMongod() instanceof Mongod.InSet own
+                ? StandbyPromotion.termAfter(snapshot.latestTerm(own))
+                : 0;
+      }
+    }
     return new Decision.Act(
-        new Action.ForceReconfig(survivor.config(), next),
+        new Action.ForceReconfig(survivor.config(), next, term),
         Reason.of(
             RULE,
             "Forcing the config, as requested: " + ConfigDiff.between(survivor.config(), next),

@@ -1,6 +1,8 @@
 package io.setkeeper.core.reconcile;
 
 import io.setkeeper.core.decision.KubectlCommands;
+import io.setkeeper.core.join.Sites;
+import io.setkeeper.core.join.StandbyPromotion;
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.quorum.MemberNames;
 import io.setkeeper.core.quorum.MemberPods;
@@ -32,6 +34,7 @@ record RecoveryPreconditions(
         .or(this::wrongNames)
         .or(this::newestConfigMayBeLeft)
         .or(this::anotherIsPrimary)
+        .or(this::otherSiteAnswers)
         .or(this::majorityAnswers)
         .or(this::givenUpRuns)
         .or(this::otherIsSilent)
@@ -143,6 +146,24 @@ record RecoveryPreconditions(
         : Optional.empty();
   }
 
+  private Optional<String> otherSiteAnswers() {
+    return Sites.of(snapshot, survivor.config())
+        .filter(it -> !it.isIndependent())
+        .flatMap(it -> StandbyPromotion.answering(snapshot, survivor.config(), it))
+        .map(it -> it.host() + " of the other site answers: repair that site, or stop it first");
+  }
+
+  /** Whether the member is in this site's standby, and can follow the survivor. */
+  private boolean isFollowingStandby(Member member) {
+    return Sites.of(snapshot, survivor.config())
+            .filter(it -> it.isIndependent() && it.other().contains(member))
+            .isPresent()
+        && snapshot.ownMongod() instanceof Mongod.InSet own
+        && own.peer(member.id())
+            .filter(it -> it.healthy() && it.applied().compareTo(survivor.applied()) <= 0)
+            .isPresent();
+  }
+
   private Optional<String> givenUpRuns() {
     for (Member member : givenUp) {
       // A mongod that answers that it is empty has no writes to come back with.
@@ -167,7 +188,7 @@ record RecoveryPreconditions(
   private Optional<String> otherIsSilent() {
     return survivor.config().members().stream()
         .filter(m -> !isSelf(m) && !givenUp.contains(m))
-        .filter(m -> answer(m).isEmpty() && !isRunningArbiter(m))
+        .filter(m -> answer(m).isEmpty() && !isRunningArbiter(m) && !isFollowingStandby(m))
         .findFirst()
         .map(m -> MemberNames.of(snapshot, m))
         .or(this::podIsSilent)

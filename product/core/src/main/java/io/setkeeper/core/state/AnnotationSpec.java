@@ -81,6 +81,7 @@ public record AnnotationSpec(
   public boolean joins() {
     return !join.seeds().isEmpty()
         || join.replicaSetId().isPresent()
+        || join.standby()
         || !isUnderstood(Annotations.JOIN_SEEDS);
   }
 

@@ -1,6 +1,7 @@
 package io.setkeeper.core.state;
 
 import io.setkeeper.core.keys.Annotations;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -16,9 +17,17 @@ import java.util.stream.Stream;
  * @param voters the source's voters before the take-over; empty while there is nothing to restore
  * @param added the ordinals of the pods that were last seen in a committed config
  * @param removals how often somebody else has removed such pods from the config
+ * @param standby whether the source is the other site of a set with a standby ({@link SiteRole})
  */
+@RecordBuilder
 public record Join(
-    Phase phase, List<HostPort> seeds, List<Voter> voters, Set<Integer> added, int removals) {
+    Phase phase,
+    List<HostPort> seeds,
+    List<Voter> voters,
+    Set<Integer> added,
+    int removals,
+    boolean standby)
+    implements JoinBuilder.With {
 
   public Join {
     seeds = List.copyOf(seeds);
@@ -28,7 +37,7 @@ public record Join(
 
   /** A migration whose members nobody else has removed. */
   public Join(Phase phase, List<HostPort> seeds, List<Voter> voters, Set<Integer> added) {
-    this(phase, seeds, voters, added, 0);
+    this(phase, seeds, voters, added, 0, false);
   }
 
   /** Whether the pods only replicate, so that the source does not depend on them. */
@@ -78,17 +87,30 @@ public record Join(
   public record Voter(HostPort host, double priority, boolean arbiter) {}
 
   /** The values of {@link Annotations#JOIN_SEEDS} and its related annotations. */
+  @RecordBuilder
   public record Request(
       List<HostPort> seeds,
       Optional<String> replicaSetId,
       Optional<Phase> phase,
-      OptionalInt retry) {
+      OptionalInt retry,
+      boolean standby,
+      Optional<SiteRequest> site)
+      implements JoinRequestBuilder.With {
 
     public static final Request NONE =
         new Request(List.of(), Optional.empty(), Optional.empty(), OptionalInt.empty());
 
     public Request {
       seeds = List.copyOf(seeds);
+    }
+
+    /** The request of a migration. */
+    public Request(
+        List<HostPort> seeds,
+        Optional<String> replicaSetId,
+        Optional<Phase> phase,
+        OptionalInt retry) {
+      this(seeds, replicaSetId, phase, retry, false, Optional.empty());
     }
   }
 }

@@ -1,6 +1,7 @@
 package io.setkeeper.core.state;
 
 import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.HashMap;
 import java.util.Map;
 
 /**
@@ -71,5 +72,12 @@ public record Member(
   /** This member with other votes and priority. */
   public Member with(int newVotes, double newPriority) {
     return with().votes(newVotes).priority(newPriority).build();
+  }
+
+  /** This member with one more tag. */
+  public Member withTag(String name, String value) {
+    Map<String, String> all = new HashMap<>(tags);
+    all.put(name, value);
+    return withTags(all);
   }
 }

@@ -123,7 +123,12 @@ public record ReplicaSetConfig(
 
   /** This config with one member changed. */
   public ReplicaSetConfig change(int id, UnaryOperator<Member> to) {
-    return withMembers(members.stream().map(m -> m.id() == id ? to.apply(m) : m).toList());
+    return changeAll(m -> m.id() == id ? to.apply(m) : m);
+  }
+
+  /** This config with every member changed. */
+  public ReplicaSetConfig changeAll(UnaryOperator<Member> to) {
+    return withMembers(members.stream().map(to).toList());
   }
 
   /** This config with another version and the same term. */

@@ -108,7 +108,8 @@ public record Snapshot(
             && statefulSet instanceof StatefulSetView.Known set
             && set.annotations().joins()
         ? Optional.of(
-            new Join(Join.Phase.FOLLOW, set.annotations().join().seeds(), List.of(), Set.of()))
+            new Join(Join.Phase.FOLLOW, set.annotations().join().seeds(), List.of(), Set.of())
+                .withStandby(set.annotations().join().standby()))
         : Optional.empty();
   }
 

@@ -147,7 +147,7 @@ public final class SidecarClusterAccess implements ClusterAccess {
       case Action.Reconfig(var from, var to) ->
           unlessOutdated(() -> reconfig(self.mongod(), from, to));
       case Action.OnSource(var primary, var sent) -> unlessOutdated(() -> performOn(primary, sent));
-      case Action.ForceReconfig(var from, var to) -> mongods.forceReconfig(self.mongod(), from, to);
+      case Action.ForceReconfig forced -> force(forced);
       case Action.ChangeUser(var change) -> unlessOutdated(() -> users.perform(change));
       case Action.StepUp stepUp -> mongods.stepUp(self.mongod());
       case Action.StepDown stepDown -> switchover.stepDown(last.orElseThrow());
@@ -156,6 +156,14 @@ public final class SidecarClusterAccess implements ClusterAccess {
       case Action.Freeze(var period, var until) -> mongods.freeze(self.mongod(), period);
       case Action.RaiseCompatibility(var to) -> mongods.raiseCompatibility(self.mongod(), to);
     };
+  }
+
+  private Outcome force(Action.ForceReconfig action) {
+    Outcome raised =
+        action.term() == 0 ? new Outcome.Done() : mongods.raiseTerm(self.mongod(), action.term());
+    return raised instanceof Outcome.Done
+        ? mongods.forceReconfig(self.mongod(), action.from(), action.to())
+        : raised;
   }
 
   private Outcome performOn(HostPort source, Action action) {

@@ -15,6 +15,9 @@ public final class SidecarContract {
   /** The capability to keep a drained shard until the user allows its removal. */
   public static final String HOLDS_REMOVAL = "hold-removal";
 
+  /** The capability to share a replica set with a standby. */
+  public static final String STANDBY = "standby";
+
   /** The capability to add and drain shards, beside a config server. */
   public static final String COORDINATES_SHARDS = "shards";
 

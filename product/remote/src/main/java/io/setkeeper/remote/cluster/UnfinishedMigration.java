@@ -52,6 +52,9 @@ public final class UnfinishedMigration {
         .map(it -> AnnotationReader.read(Fields.strings(it, "metadata", "annotations")))
         .filter(counts)
         .map(AnnotationSpec::join)
-        .map(it -> new Join(it.phase().orElse(Join.Phase.FOLLOW), it.seeds(), List.of(), Set.of()));
+        .map(
+            it ->
+                new Join(it.phase().orElse(Join.Phase.FOLLOW), it.seeds(), List.of(), Set.of())
+                    .withStandby(it.standby()));
   }
 }

@@ -57,7 +57,7 @@ record ActionExecutor(
       case Action.Initiate initiate -> initiate(initiate, then);
       case Action.Reconfig(var from, var to) ->
           afterReading((m, answer) -> m.reconfig(from, to, answer), then);
-      case Action.ForceReconfig(var from, var to) ->
+      case Action.ForceReconfig(var from, var to, _) ->
           afterReading((m, answer) -> m.forceReconfig(from, to, answer), then);
       case Action.ChangeUser(var change) ->
           command(

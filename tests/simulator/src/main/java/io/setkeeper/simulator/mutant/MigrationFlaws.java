@@ -41,14 +41,10 @@ final class MigrationFlaws {
     return recorded(
         s,
         it ->
-            new Join(
-                it.phase(),
-                it.seeds(),
+            it.withVoters(
                 it.voters().stream()
                     .map(voter -> new Join.Voter(voter.host(), 1, voter.arbiter()))
-                    .toList(),
-                it.added(),
-                it.removals()));
+                    .toList()));
   }
 
   static Snapshot alreadyLeft(Snapshot s) {

@@ -1,0 +1,181 @@
+package io.setkeeper.core.reconcile;
+
+import io.setkeeper.core.decision.Action;
+import io.setkeeper.core.decision.Decision;
+import io.setkeeper.core.decision.Reason;
+import io.setkeeper.core.join.Sites;
+import io.setkeeper.core.state.Join;
+import io.setkeeper.core.state.Member;
+import io.setkeeper.core.state.Mongod;
+import io.setkeeper.core.state.PersistedState;
+import io.setkeeper.core.state.ReplicaSetConfig;
+import io.setkeeper.core.state.SiteRequest;
+import io.setkeeper.core.state.SiteRole;
+import io.setkeeper.core.state.Snapshot;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The rules for a replica set with a standby. The active site is an ordinary set. The standby is a
+ * migration that stays in its first phase, and changes only its own members. A switch is one
+ * reconfig that exchanges the {@link SiteRole}s, followed by a {@link VoteTransfer}:
+ *
+ * <pre>
+ *   {a* b c | 0 1 2} → the same, where 0, 1 and 2 are active → … → {0* 1 2 | a b c}
+ * </pre>
+ *
+ * <p>Why the sites can't undo each other's changes: only the site that a committed config calls
+ * active gives votes, and its reconfig names that config's version. The state ConfigMaps only
+ * follow the config ({@link JoinRecording}). So the other site can reverse a switch after any step,
+ * with the same request.
+ */
+public final class SiteRules {
+  /** The rule that keeps the members of a former active site out of the replica set. */
+  public static final String FENCED = "fence-after-promotion";
+
+  static final String RULE = "standby";
+  private static final String SWITCH = "switch-sites";
+
+  private SiteRules() {}
+
+  /** Carries out a request, or confirms to a new standby that this site follows these rules. */
+  static Optional<Decision> decide(PrimaryView view) {
+    return view.sites()
+        .flatMap(
+            sites ->
+                view.wanted()
+                    .annotations()
+                    .join()
+                    .site()
+                    .filter(
+                        it ->
+                            it.version() == view.config().version().version()
+                                && SiteRole.isUsedIn(view.config()))
+                    .flatMap(
+                        it ->
+                            it.kind() == SiteRequest.Kind.SWITCH
+                                ? switchOver(view, sites)
+                                : remove(view, sites))
+                    .map(view::afterFreshRead)
+                    .or(() -> confirm(view, sites)));
+  }
+
+  private static Optional<Decision> confirm(PrimaryView view, Sites sites) {
+    return JoinRules.change(
+        view,
+        view.config().changeAll(it -> sites.own().contains(it) ? sites.role().assign(it) : it),
+        RULE,
+        "Tagging this site's members as " + sites.role().text(),
+        "the replica set has a standby");
+  }
+
+  private static Optional<Decision> switchOver(PrimaryView view, Sites sites) {
+    if (sites.role() == SiteRole.ACTIVE || !view.wanted().definesMembers()) {
+      return Optional.empty();
+    }
+    if (sites.other().stream().noneMatch(SiteRole.ACTIVE::includes)) {
+      return refuses(
+          SWITCH,
+          "Not switching",
+          "the active site has not confirmed its standby; upgrade its Setkeeper, and check that it is not paused");
+    }
+    return JoinRules.obstacleToTakeOver(view)
+        .or(
+            () ->
+                JoinRules.change(
+                    view,
+                    view.config()
+                        .changeAll(
+                            it ->
+                                (sites.own().contains(it) ? SiteRole.ACTIVE : SiteRole.STANDBY)
+                                    .assign(it)),
+                    SWITCH,
+                    "Making this site active",
+                    "a switch was requested, and its members are caught up"));
+  }
+
+  private static Optional<Decision> remove(PrimaryView view, Sites sites) {
+    return sites.isSwitching()
+        ? refuses(RULE, "Not removing the standby", "it still has votes; finish the switch first")
+        : JoinRules.change(
+            view,
+            view.config().without(sites.standby()::contains).changeAll(SiteRole::clear),
+            RULE,
+            "Removing the standby",
+            "it was requested");
+  }
+
+  /** The refusal to become a second standby, which would take the first one for the active site. */
+  static Optional<Decision> refusalToAdd(PrimaryView view) {
+    return view.sites()
+        .filter(it -> it.role() == SiteRole.STANDBY)
+        .flatMap(it -> it.other().stream().filter(SiteRole.STANDBY::includes).findFirst())
+        .flatMap(
+            it ->
+                refuses(
+                    RULE,
+                    "Not joining as a second standby",
+                    "%s belongs to another standby; run setkeeper standby remove on the active site first"
+                        .formatted(it.host())));
+  }
+
+  /**
+   * Records that this site has lost its role, for a sidecar without a primary in its own site. From
+   * then on it asks the other site's members, and {@link Fencing} freezes those of its own that
+   * have an older config. The config may be uncommitted, but its predecessor is not.
+   */
+  static Optional<Decision> recordDemotion(Snapshot snapshot) {
+    if (!(snapshot.record() instanceof PersistedState.Initiated record)) {
+      return Optional.empty();
+    }
+    Optional<ReplicaSetConfig> stored =
+        switch (snapshot.ownMongod()) {
+          case Mongod.InSet own -> Optional.of(own.config());
+          case Mongod.Removed own -> own.config();
+          case Mongod.Uninitiated _, Mongod.Unknown _ -> Optional.empty();
+        };
+    return stored
+        .filter(it -> SiteRole.isUsedIn(it) && record.isOf(it) && !record.hasReplaced(it))
+        .flatMap(
+            config ->
+                Sites.of(snapshot, config)
+                    .filter(it -> isDemoted(snapshot, it))
+                    .map(
+                        sites ->
+                            record
+                                .with(snapshot.join().orElseGet(() -> following(sites)))
+                                .withOldestVersion(
+                                    Math.max(
+                                        record.oldestVersion(), config.version().version() - 1))))
+        .filter(it -> !it.equals(record))
+        .map(
+            it ->
+                new Decision.Act(
+                    new Action.WriteRecord(record, it),
+                    Reason.of(
+                        RULE,
+                        "Recording that the other site has taken over",
+                        "this member's config shows it")));
+  }
+
+  private static boolean isDemoted(Snapshot snapshot, Sites sites) {
+    return snapshot.ownMongod() instanceof Mongod.InSet own
+        ? snapshot.join().isEmpty() && own.primary().filter(sites.other()::contains).isPresent()
+        : sites.own().isEmpty();
+  }
+
+  /** The state of a site that has just become the standby. */
+  static Join following(Sites sites) {
+    return new Join(
+            Join.Phase.FOLLOW,
+            sites.other().stream().map(Member::host).toList(),
+            List.of(),
+            Set.of())
+        .withStandby(true);
+  }
+
+  private static Optional<Decision> refuses(String rule, String what, String why) {
+    return Optional.of(new Decision.Refuse(Reason.of(rule, what, why)));
+  }
+}
