@@ -16,6 +16,7 @@ import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.core.state.PeerView;
 import io.setkeeper.core.state.ReplicaSetConfig;
+import io.setkeeper.core.state.SiteRole;
 import io.setkeeper.core.vitals.DiskUse;
 import io.setkeeper.core.vitals.OplogWindow;
 import io.setkeeper.manifests.json.Fields;
@@ -155,6 +156,7 @@ public final class MemberReportJson {
     json.put("votes", member.voting() ? member.votes() : 0).put("priority", member.priority());
     json.put("hidden", member.hidden()).put("arbiter", member.arbiterOnly());
     json.put("delaySeconds", member.delaySecs());
+    Optional.ofNullable(member.tags().get(SiteRole.TAG)).ifPresent(it -> json.put("site", it));
     member.horizons().forEach((name, at) -> Json.with(json, "horizons").put(name, at.toString()));
   }
 
@@ -170,7 +172,7 @@ public final class MemberReportJson {
         number(json, "delaySeconds"),
         Fields.flag(json, "arbiter"),
         false,
-        Map.of(),
+        Fields.optional(json, "site").map(it -> Map.of(SiteRole.TAG, it)).orElse(Map.of()),
         horizons);
   }
 

@@ -2,6 +2,7 @@ package io.setkeeper.status;
 
 import io.setkeeper.core.decision.Decision;
 import io.setkeeper.core.decision.Policy;
+import io.setkeeper.core.join.Sites;
 import io.setkeeper.core.join.SourcePrimary;
 import io.setkeeper.core.loop.DryRun;
 import io.setkeeper.core.stall.MemberCondition;
@@ -56,7 +57,11 @@ public final class Assessment {
         decision instanceof Decision.Converged,
         Stream.concat(
                 conditions(snapshot),
-                seen.stream().flatMap(in -> issues(in.config(), members, pods, policy).stream()))
+                seen.stream()
+                    .flatMap(
+                        in ->
+                            issues(in.config(), needed(snapshot, in, members), pods, policy)
+                                .stream()))
             .toList(),
         primary,
         seen.map(in -> in.config().version()),
@@ -70,6 +75,21 @@ public final class Assessment {
         MongodVersion.UNKNOWN,
         List.of(),
         Optional.empty());
+  }
+
+  /**
+   * The members that count for this site's health. Those of the other site count only in a switch.
+   */
+  private static List<SetStatus.MemberStatus> needed(
+      Snapshot snapshot, Mongod.InSet seen, List<SetStatus.MemberStatus> members) {
+    List<Member> other =
+        Sites.of(snapshot, seen.config())
+            .filter(it -> !it.isSwitching())
+            .map(Sites::other)
+            .orElse(List.of());
+    return members.stream()
+        .filter(member -> other.stream().noneMatch(it -> it.id() == member.id()))
+        .toList();
   }
 
   private static List<SetStatus.MemberStatus> members(Snapshot snapshot, Mongod.InSet seen) {

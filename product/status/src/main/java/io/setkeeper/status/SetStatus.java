@@ -8,6 +8,7 @@ import io.setkeeper.kubernetes.exit.ExitReason;
 import io.setkeeper.status.migration.MigrationStatus;
 import io.setkeeper.status.problem.StatusCode;
 import io.setkeeper.status.risk.Risks;
+import io.setkeeper.status.standby.StandbyStatus;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Optional;
@@ -31,6 +32,7 @@ import java.util.OptionalLong;
  * @param users its declared users and roles
  * @param cluster the sharded cluster whose label it has
  * @param migration empty if the set is not being migrated, and never was
+ * @param standby empty if the set has no standby, and is none
  */
 @RecordBuilder
 public record SetStatus(
@@ -49,7 +51,8 @@ public record SetStatus(
     List<Diagnostic> open,
     List<UserStatus> users,
     Optional<String> cluster,
-    Optional<MigrationStatus> migration)
+    Optional<MigrationStatus> migration,
+    Optional<StandbyStatus> standby)
     implements SetStatusBuilder.With {
 
   public SetStatus {
@@ -90,6 +93,7 @@ public record SetStatus(
         List.of(),
         List.of(),
         Optional.empty(),
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -114,9 +118,21 @@ public record SetStatus(
     return memberIssues.stream().map(Issue::text).toList();
   }
 
-  /** The pod of the primary, or its host if it belongs to the source of a migration. */
+  /**
+   * The pod of the primary, or its host if it belongs to the source of a migration or to the other
+   * site.
+   */
   public Optional<String> primaryName() {
-    return primary.or(() -> migration.flatMap(MigrationStatus::sourcePrimary));
+    return primary
+        .or(() -> migration.flatMap(MigrationStatus::sourcePrimary))
+        .or(() -> standby.flatMap(StandbyStatus::otherPrimary));
+  }
+
+  /** The members without those of the other site. */
+  public List<MemberStatus> siteMembers() {
+    return members.stream()
+        .filter(member -> standby.filter(it -> it.isOfOtherSite(member.host())).isEmpty())
+        .toList();
   }
 
   /** Whether a member belongs to the source of a migration. */

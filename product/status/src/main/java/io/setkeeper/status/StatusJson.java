@@ -47,6 +47,7 @@ public final class StatusJson {
       json.set("users", UserOutput.json(status.users()));
     }
     status.migration().ifPresent(it -> json.set("migration", it.json()));
+    status.standby().ifPresent(it -> json.set("standby", it.json()));
     status.backup().ifPresent(backup -> put(json.putObject("backup"), backup));
     return json;
   }

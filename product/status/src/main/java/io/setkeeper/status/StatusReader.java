@@ -40,6 +40,7 @@ import io.setkeeper.status.problem.RemedyCommands;
 import io.setkeeper.status.risk.MissingSafeguards;
 import io.setkeeper.status.risk.NodeZones;
 import io.setkeeper.status.risk.Risks;
+import io.setkeeper.status.standby.StandbyStatus;
 import io.setkeeper.status.vitals.CertificateStatus;
 import io.setkeeper.status.vitals.SetVitals;
 import io.setkeeper.status.vitals.VitalsReader;
@@ -133,7 +134,7 @@ public final class StatusReader implements DeploymentReader {
     Snapshot snapshot = reader.snapshot();
     last = Optional.of(snapshot);
     SetStatus status =
-        Assessment.of(set, reader.decide(snapshot, pods, clock.instant()), pods, runtime::rssMiB)
+        assess(snapshot, pods)
             .withOpen(statefulSet.map(it -> missingSafeguards(it, own, snapshot)).orElse(List.of()))
             .withUsers(UserStatus.of(snapshot.users()))
             .withCluster(statefulSet.flatMap(it -> new StatefulSetObject(it).cluster()))
@@ -170,12 +171,20 @@ public final class StatusReader implements DeploymentReader {
     Snapshot snapshot = reader.snapshot();
     last = Optional.of(snapshot);
     SetStatus status =
-        Assessment.of(set, reader.decide(snapshot, pods, clock.instant()), pods, runtime::rssMiB)
+        assess(snapshot, pods)
             .withUsers(UserStatus.of(snapshot.users()))
             .withMongodb(MongodVersion.of(set, own, pod -> versions.of(snapshot, pod)));
     return diagnosed(
         new StatusSnapshot(
             set.replicas(), pods, Map.of(), withProblems(status, snapshot), Optional.empty()));
+  }
+
+  private SetStatus assess(Snapshot snapshot, List<PodInfo> pods) {
+    DryRun run = reader.decide(snapshot, pods, clock.instant());
+    return Assessment.of(set, run, pods, runtime::rssMiB)
+        .withStandby(
+            StandbyStatus.of(
+                run.snapshot(), run.decision(), new RemedyCommands(runtime, set.namespace())));
   }
 
   private StatusSnapshot diagnosed(StatusSnapshot state) {

@@ -4,7 +4,9 @@ import io.setkeeper.core.quorum.Quorum;
 import io.setkeeper.core.state.AccessFailure;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.Mongod;
+import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.ReplicaSetConfig;
+import io.setkeeper.core.state.SiteRole;
 import io.setkeeper.core.state.Snapshot;
 import java.util.Optional;
 
@@ -57,6 +59,28 @@ public final class StandbyPromotion {
       case Mongod.InSet in -> epoch(in.applied().term()) != epoch(term);
       case Mongod.Uninitiated _, Mongod.Unknown _ -> false;
     };
+  }
+
+  /**
+   * Whether a pod has learned that the other site was promoted, and has data from before. This
+   * needs no answer from that site, and serves only messages. A forced config has no term.
+   */
+  public static boolean isFenced(Snapshot snapshot) {
+    for (Pod pod : snapshot.pods()) {
+      if (snapshot.mongod(pod.name()) instanceof Mongod.Removed removed
+          && !removed.written().isNone()
+          && removed
+              .config()
+              .filter(SiteRole::isUsedIn)
+              .filter(
+                  it -> it.version().term() < 0 || mayHaveDiverged(removed, it.version().term()))
+              .flatMap(it -> Sites.of(snapshot, it))
+              .filter(it -> it.role() == SiteRole.STANDBY)
+              .isPresent()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** A member of the other site that shows any sign of life to this one. */

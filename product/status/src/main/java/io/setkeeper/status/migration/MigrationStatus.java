@@ -56,7 +56,8 @@ public record MigrationStatus(
    */
   public static Optional<MigrationStatus> of(
       Snapshot snapshot, List<String> versions, RemedyCommands commands) {
-    if (!(snapshot.statefulSet() instanceof StatefulSetView.Known set)) {
+    if (!(snapshot.statefulSet() instanceof StatefulSetView.Known set)
+        || snapshot.join().filter(Join::standby).isPresent()) {
       return Optional.empty();
     }
     return JoinProgress.of(snapshot)
