@@ -5,6 +5,7 @@ import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.core.state.ConfigVersion;
 import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.mongodb.connection.Commands;
+import io.setkeeper.mongodb.connection.Connection;
 import io.setkeeper.mongodb.connection.ErrorCodes;
 import io.setkeeper.mongodb.connection.Failures;
 import io.setkeeper.mongodb.connection.Replies;
@@ -101,7 +102,7 @@ final class ReplSetCommands {
    * Requests a dry-run vote that no member grants. The mongod adopts its term anyway (measured),
    * which is as safe as any lost election.
    */
-  static Outcome raiseTerm(Commands mongod, long term) {
+  static Outcome raiseTerm(Connection mongod, long term) {
     BsonDocument never = BsonDocument.parse("{ts: Timestamp(0, 0), t: NumberLong(-1)}");
     BsonDocument command =
         BsonDocument.parse(
@@ -110,10 +111,15 @@ final class ReplSetCommands {
             .append("lastAppliedOpTime", never)
             .append("lastWrittenOpTime", never);
     try {
-      return mongod.attempt(
-          command.append("setName", config(mongod).getString("_id")), Failures::outcome);
+      command.append("setName", config(mongod).getString("_id"));
     } catch (MongoException e) {
       return unreadable(e);
+    }
+    try {
+      var _ = mongod.executeAsMember(command);
+      return new Outcome.Done();
+    } catch (MongoException e) {
+      return Failures.outcome(e);
     }
   }
 

@@ -134,6 +134,19 @@ public final class Connection implements Commands, AutoCloseable {
     return run(to -> to.getDatabase(database).runCommand(command, BsonDocument.class));
   }
 
+  /**
+   * Sends a command with the key file if the user may not: even root lacks the internal commands.
+   */
+  public BsonDocument executeAsMember(BsonDocument command) {
+    try {
+      return execute("admin", command);
+    } catch (MongoCommandException e) {
+      return key.filter(_ -> e.getErrorCode() == ErrorCodes.UNAUTHORIZED)
+          .orElseThrow(() -> e)
+          .run(to -> to.getDatabase("admin").runCommand(command, BsonDocument.class));
+    }
+  }
+
   /** A time-out of zero is none, also for finding the server. So a short command comes first. */
   @Override
   public BsonDocument await(BsonDocument command) {
