@@ -4,6 +4,7 @@ import io.setkeeper.core.quorum.MemberNames;
 import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.Mongod;
+import io.setkeeper.core.state.OpTime;
 import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.core.state.SiteRole;
 import io.setkeeper.core.state.Snapshot;
@@ -93,8 +94,13 @@ public record Sites(SiteRole role, List<Member> own, List<Member> other) {
    * {@code _id}s of removed ones, which its state ConfigMap may never have seen.
    */
   public ReplicaSetConfig tagged(ReplicaSetConfig from, ReplicaSetConfig to) {
+    OpTime promotedAt = StandbyPromotion.promotedAt(from);
     boolean losesId = SiteRole.isUsedIn(to) && highestId(to) < highestId(from);
-    return to.changeAll(it -> from.member(it.id()).isEmpty() ? role.assign(it) : it)
+    return to.changeAll(
+            it ->
+                from.member(it.id()).isEmpty()
+                    ? StandbyPromotion.withPromotedAt(role.assign(it), promotedAt)
+                    : it)
         .changeAll(
             it ->
                 losesId && !it.arbiterOnly()

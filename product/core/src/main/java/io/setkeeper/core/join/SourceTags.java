@@ -16,6 +16,7 @@ public final class SourceTags {
           AnnotatedSettings.TAG,
           SiteRole.TAG,
           SiteRole.HIGHEST_ID_TAG,
+          SiteRole.PROMOTED_AT_TAG,
           "podName",
           "serviceName",
           "nodeName");

@@ -4,11 +4,13 @@ import io.setkeeper.core.quorum.Quorum;
 import io.setkeeper.core.state.AccessFailure;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.Mongod;
+import io.setkeeper.core.state.OpTime;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.core.state.SiteRole;
 import io.setkeeper.core.state.Snapshot;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The promotion of a standby: a forced recovery that gives up all members of the other site.
@@ -50,6 +52,26 @@ public final class StandbyPromotion {
   /** The term with which a promoted member continues. */
   public static long termAfter(long term) {
     return (epoch(term) + 1) * EPOCH;
+  }
+
+  /** The last entry that the promoted member had of the old site; none without a promotion. */
+  public static OpTime promotedAt(ReplicaSetConfig config) {
+    for (Member member : config.members()) {
+      String tag = member.tags().get(SiteRole.PROMOTED_AT_TAG);
+      if (tag != null && tag.matches("[0-9]{1,18}(/[0-9]{1,10}){2}")) {
+        long[] parts = Stream.of(tag.split("/", 3)).mapToLong(Long::parseLong).toArray();
+        return new OpTime(parts[0], parts[1], parts[2]);
+      }
+    }
+    return OpTime.NONE;
+  }
+
+  /** The member with that entry, which the old site gets with the config that removes it. */
+  public static Member withPromotedAt(Member member, OpTime at) {
+    String tag = at.term() + "/" + at.seconds() + "/" + at.increment();
+    return at.isNone() || member.arbiterOnly()
+        ? member
+        : member.withTag(SiteRole.PROMOTED_AT_TAG, tag);
   }
 
   /** Whether a mongod that is no member may have writes that the primary of this term lacks. */

@@ -105,6 +105,9 @@ public final class Annotations {
   /** A {@code SiteRequest}. */
   public static final String SITE_REQUEST = "join.setkeeper.io/site-request";
 
+  /** The UIDs of the PVCs that {@code standby rejoin} replaces. */
+  public static final String REJOIN = "rejoin.setkeeper.io/old-uids";
+
   // Users and roles, on the StatefulSet
 
   /** The names of the Secrets that declare users. */

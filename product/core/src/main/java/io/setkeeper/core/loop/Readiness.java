@@ -109,7 +109,11 @@ public record Readiness(
     if (isSpareArbiter(snapshot, set)) {
       return with(Optional.empty());
     }
-    if (isJoining(snapshot, set)) {
+    // A fenced site needs all its pods, because any of them may have the last writes.
+    boolean isFenced =
+        snapshot.ownMongod() instanceof Mongod.Removed
+            && snapshot.join().filter(Join::standby).isPresent();
+    if (isJoining(snapshot, set) && (!isFenced || isNeeded(snapshot, set))) {
       return with(objectionOfMember(snapshot, allowedLag));
     }
     if (!isNeeded(snapshot, set)) {

@@ -201,6 +201,7 @@ public final class Recovery {
       next = sites.get().tagged(survivor.config(), next);
       if (!sites.get().isIndependent()) {
         next = next.changeAll(SiteRole.ACTIVE::assign);
+        next = next.changeAll(it -> StandbyPromotion.withPromotedAt(it, survivor.applied()));
         term =
             snapshot.ownMongod() instanceof Mongod.InSet own
                 ? StandbyPromotion.termAfter(snapshot.latestTerm(own))

@@ -20,6 +20,13 @@ public enum SiteRole {
   /** The tag with the highest {@code _id} that a removed member of either site had. */
   public static final String HIGHEST_ID_TAG = "setkeeper-highest-id";
 
+  /**
+   * The tag with the last oplog entry before the latest promotion: {@code term/seconds/increment}.
+   */
+  public static final String PROMOTED_AT_TAG = "setkeeper-promoted-at";
+
+  public static final Set<String> TAGS = Set.of(TAG, HIGHEST_ID_TAG, PROMOTED_AT_TAG);
+
   private final String text = name().toLowerCase(Locale.ROOT);
 
   /** The value of the tag. */
@@ -39,7 +46,7 @@ public enum SiteRole {
   /** The member without the tags of a site. */
   public static Member clear(Member member) {
     Map<String, String> tags = new HashMap<>(member.tags());
-    tags.keySet().removeAll(Set.of(TAG, HIGHEST_ID_TAG));
+    tags.keySet().removeAll(TAGS);
     return member.withTags(tags);
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.reconcile.Asked;
 import io.setkeeper.core.reconcile.Scene;
+import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
@@ -11,8 +12,10 @@ import io.setkeeper.core.state.OpTime;
 import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.StatefulSetView;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -160,5 +163,18 @@ class ReadinessTest {
     isReady(replaced().replicas(2).empty(2));
     isReady(replaced().deleting().empty(2));
     isReady(replaced().statefulSet(new StatefulSetView.Absent()).empty(2));
+  }
+
+  @Test
+  void aFencedMemberIsReadyOnlyUntilTheLaterPodsExist() {
+    Join standby = new Join(Join.Phase.FOLLOW, List.of(), List.of(), Set.of()).withStandby(true);
+    Scene fenced =
+        Scene.wholeSetOf(3)
+            .self(0)
+            .mongod(0, Scene.removedFrom(Scene.SET_ID))
+            .record(new PersistedState.Initiated("1", Scene.SET_ID, 2).with(standby));
+
+    isNotReady(fenced, "not a member");
+    isReady(fenced.withoutPod(2));
   }
 }
