@@ -174,7 +174,7 @@ final class Archiver {
         new OplogReader(
             source,
             spool,
-            catalog.backups().archived(set),
+            catalog.backups().resumePoint(set, role.applied().term()),
             () -> role.duty().equals(Optional.of(set)),
             () -> DiskSpace.ofProcess().room(directory),
             trouble);

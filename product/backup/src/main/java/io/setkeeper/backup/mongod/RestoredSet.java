@@ -3,7 +3,9 @@ package io.setkeeper.backup.mongod;
 import io.setkeeper.core.state.ConfigVersion;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.OpTime;
+import io.setkeeper.core.state.SiteRole;
 import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.IntStream;
@@ -90,16 +92,23 @@ public record RestoredSet(
         .append("_id", new BsonInt32(index))
         .append("votes", new BsonInt32(votes))
         .append("priority", new BsonDouble(votes))
-        .append("tags", tags(podOf(hosts.get(index)), old));
+        .append("tags", tags(hosts.get(index), old));
   }
 
-  private static BsonDocument tags(String pod, BsonDocument old) {
-    return old.getArray("members").stream()
-        .map(BsonValue::asDocument)
-        .filter(it -> podOf(HostPort.parse(it.getString("host").getValue())).equals(pod))
-        .map(it -> it.getDocument("tags", new BsonDocument()))
-        .findFirst()
-        .orElseGet(BsonDocument::new);
+  /**
+   * A restored set has no standby. If both sites have a pod of this name, the voter's tags count.
+   */
+  private static BsonDocument tags(HostPort host, BsonDocument old) {
+    BsonDocument tags =
+        old.getArray("members").stream()
+            .map(BsonValue::asDocument)
+            .filter(
+                it -> podOf(HostPort.parse(it.getString("host").getValue())).equals(podOf(host)))
+            .max(Comparator.comparingInt(it -> it.getNumber("votes", new BsonInt32(1)).intValue()))
+            .map(it -> it.getDocument("tags", new BsonDocument()).clone())
+            .orElseGet(BsonDocument::new);
+    tags.keySet().removeAll(SiteRole.TAGS);
+    return tags;
   }
 
   /** The name of a member's pod. */

@@ -60,4 +60,20 @@ class RestoredSetTest {
     assertThat(BsonArray.parse("['zones', 'fast', 2]"))
         .noneMatch(new WriteConcernCheck(old, config, 1)::canSatisfy);
   }
+
+  @Test
+  void aSetWithAStandbyIsRestoredWithTheActiveSitesTagsButWithoutItsRole() {
+    old.remove("term"); // as in a forced config
+    old.put(
+        "members",
+        BsonArray.parse(
+            """
+   [{_id: 0, host: 'm-0.dr:1', votes: 0, hidden: true, tags: {'setkeeper-site': 'standby'}},
+    {_id: 4, host: 'm-0.prod:1', votes: 1, tags: {zone: 'a', 'setkeeper-site': 'active',
+      'setkeeper-highest-id': '7', 'setkeeper-promoted-at': '3/900/1'}}]"""));
+
+    assertThat(set("a", 1, true).config(old, LAST).getArray("members"))
+        .map(it -> it.asDocument().getDocument("tags"))
+        .containsExactly(BsonDocument.parse("{zone: 'a'}"));
+  }
 }

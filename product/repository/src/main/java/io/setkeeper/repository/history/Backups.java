@@ -1,6 +1,7 @@
 package io.setkeeper.repository.history;
 
 import io.setkeeper.core.backup.Retention;
+import io.setkeeper.core.join.StandbyPromotion;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.mongodb.backup.EarlierSet;
 import io.setkeeper.mongodb.backup.RestoreTestResult;
@@ -234,6 +235,23 @@ public record Backups(
   /** The newest archived entry of a set. */
   public Optional<OpTime> archived(String set) {
     return of(set).map(OplogSegment::to).max(Comparator.naturalOrder());
+  }
+
+  /**
+   * The entry from which a member in this term continues the archive; empty if there is none.
+   *
+   * <p>After a standby's promotion, the old site's backups can end with writes that the set has
+   * lost. The member lacks the last of them, so the archive gets a gap, which separates the two
+   * histories and calls for a base backup. If only a base backup has such writes, its entry must be
+   * the one that is looked for. Otherwise a segment of the new history would seem to continue it.
+   */
+  public Optional<OpTime> resumePoint(String set, long term) {
+    Optional<OpTime> beforePromotion =
+        newest(set)
+            .map(BaseBackup::at)
+            .filter(it -> StandbyPromotion.epoch(it.term()) < StandbyPromotion.epoch(term));
+    return Stream.concat(archived(set).stream(), beforePromotion.stream())
+        .max(Comparator.naturalOrder());
   }
 
   /** The oplog segments of a set that are within no other, the oldest first. */

@@ -448,4 +448,20 @@ class CompleteSetTest {
   private static String id(JsonNode object) {
     return Meta.kind(object) + "/" + Json.name(object);
   }
+
+  @Test
+  void aRestoredStandbyIsASetOfItsOwn() {
+    original = CREATED.stream().map(ObjectNode::deepCopy).toList();
+    given = original;
+    Json.with(find(original, "StatefulSet/shop"), "metadata", "annotations")
+        .put(Annotations.JOIN_SEEDS, "shop-0.prod.example:27017")
+        .put(Annotations.JOIN_STANDBY, "true")
+        .put(Annotations.SITE_REQUEST, "switch@7")
+        .put(Annotations.REJOIN, "uid");
+
+    for (List<ObjectNode> restored : List.of(live(BackupMode.AUTO), lost(BackupMode.ON))) {
+      assertThat(find(restored, "StatefulSet/shop").toString())
+          .doesNotContain(Annotations.JOIN_PREFIX);
+    }
+  }
 }
