@@ -25,6 +25,8 @@ replicaSet: rs0
 join:
   # Its members, as HOST:PORT.
   seeds: []
+  # Whether the members join as its standby: `create --standby-of SOURCE --chart-values`. Keep these values, whichever site is active.
+  standby: false
   # Its settings.replicaSetId. With it, the members refuse any other set at these addresses.
   replicaSetId: ""
   # Its workload, such as old/statefulset/mongodb. `setkeeper migrate --finish` prints how to remove it.

@@ -6,6 +6,7 @@ import io.setkeeper.authoring.create.Monitoring;
 import io.setkeeper.authoring.create.NewSet;
 import io.setkeeper.authoring.create.NextSteps;
 import io.setkeeper.authoring.create.SetFiles;
+import io.setkeeper.authoring.join.JoinAddress;
 import io.setkeeper.authoring.join.JoinRequest;
 import io.setkeeper.authoring.join.JoiningSet;
 import io.setkeeper.cli.option.CertificateOptions;
@@ -106,13 +107,17 @@ public final class CreateCommand implements Callable<Integer> {
 
   @Option(
       names = "--chart-values",
-      description = "With --join, writes values for the Helm chart instead of manifests.")
+      description = "With --join or --standby-of, writes Helm values instead of manifests.")
   private boolean writesValues;
 
   @Override
   public Integer call() {
     NewSet asked = request();
-    Optional<JoinRequest> source = join.request(asked.namespace(), sourceContext);
+    Optional<JoinRequest> source =
+        join.request(
+            asked.namespace(),
+            sourceContext,
+            it -> JoinAddress.parseActiveSite(it, asked.namespace()));
     if (writesValues) {
       join.given().forEach(JoinValues::requireSupported);
     }

@@ -7,6 +7,7 @@ import io.setkeeper.remote.Environment;
 import java.io.Console;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
@@ -20,6 +21,13 @@ public final class JoinOptions {
       description =
           "Joins a running replica set, to migrate it: a connection string, [NAMESPACE/]statefulset/NAME or [NAMESPACE/]deployment/NAME. The source decides the version, volume size, authentication and TLS.")
   private Optional<String> source = Optional.empty();
+
+  @Option(
+      names = "--standby-of",
+      paramLabel = "SOURCE",
+      description =
+          "Makes the new members the standby of a Setkeeper set: [NAMESPACE/]statefulset/NAME, or for up, another sandbox's directory. The --join-* options apply.")
+  private Optional<String> active = Optional.empty();
 
   @Option(
       names = "--join-key-from",
@@ -65,6 +73,10 @@ public final class JoinOptions {
   @Spec(Spec.Target.MIXEE)
   private CommandSpec command = CommandSpec.create();
 
+  public Optional<String> standbyOf() {
+    return active;
+  }
+
   /** The names of all options on the command line. */
   List<String> given() {
     return command.commandLine().getParseResult().matchedOptions().stream()
@@ -72,30 +84,38 @@ public final class JoinOptions {
         .toList();
   }
 
-  /** What the options ask for, for a new set in this namespace; empty without {@code --join}. */
-  public Optional<JoinRequest> request(String namespace, Optional<String> context) {
+  /** What the options ask for, for a new set in this namespace; empty without a source. */
+  public Optional<JoinRequest> request(
+      String namespace, Optional<String> context, Function<String, JoinAddress> activeSite) {
+    if (source.isPresent() && active.isPresent()) {
+      throw new CommandException("--join and --standby-of can't be combined", "Use only one");
+    }
     for (String option : given()) {
-      if (source.isEmpty() && option.matches("--join-.*|--chart-values")) {
+      if (source.isEmpty() && active.isEmpty() && option.matches("--join-.*|--chart-values")) {
         throw new CommandException(
-            option + " needs --join", "Name the running MongoDB: --join SOURCE");
+            option + " needs --join or --standby-of", "Name the running MongoDB: --join SOURCE");
       }
     }
-    return source.map(
-        it ->
-            new JoinRequest(
-                JoinAddress.parse(it, namespace),
-                context,
-                user,
-                password,
-                key,
-                authorities,
-                certificate,
-                networks,
-                acceptsRisks,
-                given().contains("--mongodb-image"),
-                given().contains("--storage"),
-                Environment.ofProcess(),
-                JoinOptions::prompt));
+    return source
+        .map(it -> JoinAddress.parse(it, namespace))
+        .or(() -> active.map(activeSite))
+        .map(
+            it ->
+                new JoinRequest(
+                    it,
+                    active.isPresent(),
+                    context,
+                    user,
+                    password,
+                    key,
+                    authorities,
+                    certificate,
+                    networks,
+                    acceptsRisks,
+                    given().contains("--mongodb-image"),
+                    given().contains("--storage"),
+                    Environment.ofProcess(),
+                    JoinOptions::prompt));
   }
 
   private static Optional<String> prompt(String user) {

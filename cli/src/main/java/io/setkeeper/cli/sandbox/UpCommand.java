@@ -17,6 +17,7 @@ import io.setkeeper.server.Images;
 import io.setkeeper.server.ServerProcess.Lifetime;
 import io.setkeeper.server.manifest.Manifests;
 import io.setkeeper.server.manifest.SandboxSecrets;
+import io.setkeeper.server.up.ActiveSandbox;
 import io.setkeeper.server.up.ApplicationSetup;
 import io.setkeeper.server.up.CommandRun;
 import io.setkeeper.server.up.SandboxJoin;
@@ -130,16 +131,22 @@ public final class UpCommand implements Callable<Integer>, CommandAfterDashes.Re
     setup.check(!command.isEmpty());
     deployment.size().check();
     Dist dist = training.map(Dist.ofProcess()::trainingTo).orElseGet(Dist::ofProcess);
-    Optional<JoinRequest> source = join.request(Manifests.DEFAULT_NAMESPACE, Optional.empty());
+    Optional<ActiveSandbox> active =
+        join.standbyOf().map(it -> ActiveSandbox.find(it, state.directory()));
+    Optional<JoinRequest> source =
+        join.request(
+            Manifests.DEFAULT_NAMESPACE,
+            active.map(it -> it.context().name()),
+            _ -> active.orElseThrow().address());
     boolean hasFiles = !files.isEmpty() || kustomization.isPresent();
     if (source.isPresent() && hasFiles) {
       throw new CommandException(
-          "--join can't be combined with -f or -k",
-          "Omit --join for files from setkeeper create --join");
+          "--standby-of and --join can't be combined with -f or -k",
+          "Omit the option for files from setkeeper create");
     }
     List<SourceFile> sources =
         source.isPresent()
-            ? SandboxJoin.files(source.get(), dist, setup.database(), out()::println)
+            ? SandboxJoin.files(source.get(), active, dist, setup.database(), out()::println)
             : sources(dist);
     sources.forEach(file -> file.warning().ifPresent(streams.err()::println));
     UpObjects objects =

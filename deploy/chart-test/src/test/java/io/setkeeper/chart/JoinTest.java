@@ -59,4 +59,31 @@ class JoinTest {
     assertThatThrownBy(() -> Chart.render("shop", "1.34.0", "join.source=old/statefulset/old"))
         .hasMessageContaining("join has no seeds");
   }
+
+  @Test
+  void aStandbyHasItsAnnotation() {
+    assertThat(
+            Chart.render(
+                    "shop",
+                    "1.34.0",
+                    "join.seeds[0]=old:27017",
+                    "join.standby=true",
+                    "mongod.image=mongo:8.0")
+                .toString())
+        .containsPattern("join.setkeeper.io/standby\\W+true");
+  }
+
+  @Test
+  void aShardedStandbyIsRefused() {
+    assertThatThrownBy(
+            () ->
+                Chart.render(
+                    "shop",
+                    "1.34.0",
+                    "join.seeds[0]=old:27017",
+                    "join.standby=true",
+                    "sharding.shards=2",
+                    "mongod.image=mongo:8.0"))
+        .hasMessageContaining("Sharded standbys are not supported");
+  }
 }

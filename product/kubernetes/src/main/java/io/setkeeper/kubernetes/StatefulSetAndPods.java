@@ -1,7 +1,9 @@
 package io.setkeeper.kubernetes;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.manifests.model.ApiException;
+import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.model.StatefulSetObject;
@@ -28,6 +30,24 @@ public record StatefulSetAndPods(StatefulSetObject statefulSet, List<PodObject> 
       Selection pods = Selection.pods(name, set.get().selector());
       return Optional.of(
           new StatefulSetAndPods(set.get(), api.list(pods).stream().map(PodObject::new).toList()));
+    } catch (ApiException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+  }
+
+  /** Whether the state ConfigMap says that the StatefulSet is a standby, which has no primary. */
+  public static boolean isStandby(KubernetesClient client, String namespace, String name)
+      throws IOException {
+    try {
+      return new NamespacedApi(client, namespace)
+          .get(Kind.CONFIG_MAP, DeclaredSet.recordName(name))
+          .flatMap(
+              it ->
+                  StateConfigMaps.read(it) instanceof PersistedState.Initiated state
+                      ? state.join()
+                      : Optional.empty())
+          .filter(it -> it.standby() && it.isPassive())
+          .isPresent();
     } catch (ApiException e) {
       throw new IOException(e.getMessage(), e);
     }

@@ -64,7 +64,7 @@ record JoinedSets(Map<String, Join> joins) {
   void requireNoVotes(boolean isRunning) {
     joins.forEach(
         (set, join) -> {
-          if (join.needsPods()) {
+          if (join.needsPods() && !join.standby()) {
             throw new CommandException(
                 "The sandbox has the votes of the replica set at %s, which has no primary without them"
                     .formatted(join.seeds().getFirst()),
@@ -80,8 +80,10 @@ record JoinedSets(Map<String, Join> joins) {
         .filter(it -> !it.added().isEmpty() && !it.needsPods())
         .map(
             it ->
-                "\nWarning: the replica set at %s still lists the sandbox's members, without votes. Remove them there with rs.remove()"
-                    .formatted(it.seeds().getFirst()))
+                "\nWarning: the replica set at %s still lists the sandbox's members, without votes. Remove them there with %s"
+                    .formatted(
+                        it.seeds().getFirst(),
+                        it.standby() ? "setkeeper standby remove" : "rs.remove()"))
         .collect(Collectors.joining());
   }
 }

@@ -46,8 +46,6 @@ public record JoinSettings(
     Map<Principal.Kind, List<ObjectNode>> declarations,
     List<String> inheritanceNotes,
     List<String> notes) {
-  /** The file with the objects that are needed only during the migration. */
-  public static final String FILE = "join.yaml";
 
   /**
    * The credentials of the new pods.
@@ -73,6 +71,15 @@ public record JoinSettings(
     return !seeds.isEmpty() && seeds.stream().allMatch(HostPort::isLoopback);
   }
 
+  /** The name of the file with the NetworkPolicies between the source and the new members. */
+  public static String fileName(boolean isStandby) {
+    return isStandby ? "standby.yaml" : "join.yaml";
+  }
+
+  boolean isStandby() {
+    return annotations.containsKey(Annotations.JOIN_STANDBY);
+  }
+
   /** The Secrets of all {@link #declarations}. */
   List<ObjectNode> declaredSecrets() {
     return declarations.values().stream().flatMap(List::stream).distinct().toList();
@@ -90,7 +97,7 @@ public record JoinSettings(
     return all;
   }
 
-  /** The {@link #FILE} with all NetworkPolicies; empty if none is needed. */
+  /** The file with all NetworkPolicies; empty if none is needed. */
   Optional<Source> file(NewSet set) {
     // A rule without peers would admit everybody.
     return file(
@@ -99,13 +106,17 @@ public record JoinSettings(
             .toList());
   }
 
-  static Optional<Source> file(List<ObjectNode> policies) {
+  Optional<Source> file(List<ObjectNode> policies) {
     String text =
-        "# Lets the old and the new members reach each other. Delete these objects after setkeeper migrate --finish.\n"
+        (isStandby()
+                ? "# Lets the mongods and sidecars of both sites reach each other, whichever site is active.\n"
+                : "# Lets the old and the new members reach each other. Delete these objects after setkeeper migrate --finish.\n")
             + policies.stream()
                 .map(it -> Yaml.block(it) + "\n")
                 .collect(Collectors.joining("---\n"));
-    return policies.isEmpty() ? Optional.empty() : Optional.of(new Source(FILE, text));
+    return policies.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new Source(fileName(isStandby()), text));
   }
 
   private ObjectNode policy(NewSet set) {
@@ -114,7 +125,7 @@ public record JoinSettings(
             Kind.NETWORK_POLICY.apiVersion(),
             "NetworkPolicy",
             set.namespace(),
-            set.name() + "-join");
+            set.name() + (isStandby() ? "-standby" : "-join"));
     ObjectNode spec = policy.putObject("spec");
     set.podLabels().forEach(Json.with(spec, "podSelector", "matchLabels")::put);
     spec.putArray("policyTypes").add("Ingress");

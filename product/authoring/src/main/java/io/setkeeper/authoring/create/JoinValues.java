@@ -31,6 +31,7 @@ public record JoinValues(NewSet set, JoinSettings join) {
   private static final Set<String> OPTIONS =
       Set.of(
           "--chart-values",
+          "--standby-of",
           "--output-dir",
           "--namespace",
           "--context",
@@ -87,8 +88,7 @@ public record JoinValues(NewSet set, JoinSettings join) {
     Source values =
         new Source(FILE, "# Values for Setkeeper's chart.\n" + Yaml.block(values()) + "\n");
     return new SetFiles(
-        Stream.concat(JoinSettings.file(join.sourcePolicies()).stream(), Stream.of(values))
-            .toList(),
+        Stream.concat(join.file(join.sourcePolicies()).stream(), Stream.of(values)).toList(),
         SetFiles.ofObjects(Map.of(set.name(), secrets)).secrets(),
         List.of());
   }
@@ -180,6 +180,7 @@ public record JoinValues(NewSet set, JoinSettings join) {
               switch (key) {
                 case Annotations.JOIN_SEEDS ->
                     Stream.of(value.split(",", -1)).forEach(values.putArray("seeds")::add);
+                case Annotations.JOIN_STANDBY -> values.put("standby", true);
                 case Annotations.JOIN_ID -> values.put("replicaSetId", value);
                 case Annotations.JOIN_SOURCE -> values.put("source", value);
                 default -> Json.with(root, "statefulSet", "annotations").put(key, value);
@@ -232,7 +233,8 @@ public record JoinValues(NewSet set, JoinSettings join) {
         ? List.of(helm)
         : List.of(
             "kubectl apply -f "
-                + ShellWord.of(directory.resolve(JoinSettings.FILE).toString())
+                + ShellWord.of(
+                    directory.resolve(JoinSettings.fileName(join.isStandby())).toString())
                 + cluster,
             helm);
   }

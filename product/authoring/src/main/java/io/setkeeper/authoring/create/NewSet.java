@@ -96,6 +96,10 @@ public record NewSet(
         Map.of(WellKnownKeys.APP_NAME, "mongodb", WellKnownKeys.APP_INSTANCE, name));
   }
 
+  boolean isStandby() {
+    return join.filter(JoinSettings::isStandby).isPresent();
+  }
+
   AuthMode authMode() {
     return join.map(
             it -> it.authentication().map(JoinSettings.Authentication::mode).orElse(AuthMode.OFF))

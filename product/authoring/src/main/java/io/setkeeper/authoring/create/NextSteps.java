@@ -58,12 +58,11 @@ public record NextSteps(NewSet set, ManifestDirectory directory, String cluster)
             .formatted(set.name(), set.namespace(), cluster));
     commands.add(onCluster("status"));
     return """
-    Wrote %s for the namespace %s: %s of %s with %s each, to join the replica set %s.
+    Wrote %s for the namespace %s: %s of %s with %s each, %s the replica set %s.
     %s
     Start the new members. They sync hidden and without votes, so the source does not depend on them:
     %s
-    When they have synced, move the primary to them:
-      %s
+    %s
     """
             .formatted(
                 set.name(),
@@ -71,11 +70,20 @@ public record NextSteps(NewSet set, ManifestDirectory directory, String cluster)
                 pods(),
                 set.members().image(),
                 set.members().storage(),
+                join.isStandby() ? "as the standby of" : "to join",
                 join.setName(),
                 paths(files) + (cluster.isEmpty() ? "\n" + takenNames() : ""),
                 String.join("\n", commands).indent(2),
-                onCluster("migrate") + " -f " + ShellWord.of(directory.path().toString()))
+                afterSync())
         + listed(Stream.concat(join.notes().stream(), notes.stream()));
+  }
+
+  private String afterSync() {
+    return set.isStandby()
+        ? "Failover is never automatic. To exchange the roles of the two sites:\n  %s\nIf the active site is lost:\n  %s"
+            .formatted(onCluster("standby switch"), onCluster("promote"))
+        : "When they have synced, move the primary to them:\n  %s -f %s"
+            .formatted(onCluster("migrate"), ShellWord.of(directory.path().toString()));
   }
 
   private static String listed(Stream<String> notes) {

@@ -119,7 +119,12 @@ public record SetFiles(List<Source> manifests, String secrets, List<Diagnostic> 
         .map(JoinSettings::declaredSecrets)
         .orElseGet(List::of)
         .forEach(
-            it -> credentials.add("# A user or role of the source.\n" + Yaml.block(it) + "\n"));
+            it ->
+                credentials.add(
+                    "# A user or role of %s.\n"
+                            .formatted(set.isStandby() ? "both sites" : "the source")
+                        + Yaml.block(it)
+                        + "\n"));
     Source secretsFile = new Source("secrets.yaml", String.join(DIVIDER, credentials));
     ModernizeOptions options = set.options();
     Result result =
@@ -150,7 +155,8 @@ public record SetFiles(List<Source> manifests, String secrets, List<Diagnostic> 
       String purpose =
           Json.name(object).equals(set.names().secret())
               ? "The members' certificate."
-              : "The set's own CA. No pod mounts its private key.";
+              : (set.isStandby() ? "The CA of both sites." : "The set's own CA.")
+                  + " No pod mounts its private key.";
       add.accept(object, "# %s\n%s\n".formatted(purpose, Yaml.block(object)));
     }
     set.join().flatMap(it -> it.file(set)).ifPresent(it -> texts.put(it.name(), it.text()));

@@ -9,6 +9,7 @@ import io.setkeeper.core.vitals.OplogSpec;
 import io.setkeeper.core.vitals.OplogWindow;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Quantity;
+import io.setkeeper.manifests.model.OplogAnnotations;
 import io.setkeeper.mongodb.survey.ServerSurvey;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -67,10 +68,18 @@ record InheritedSettings(JoinRequest request, JoinSource source, NewSet asked) {
   /** What the user has asked for, or else what the source has. */
   OplogSpec oplog() {
     OplogSpec given = asked.options().oplog().spec();
+    OplogSpec declared =
+        source
+            .workload()
+            .filter(_ -> request.standby())
+            .map(it -> OplogAnnotations.of(it.object()))
+            .orElse(OplogAnnotations.NONE)
+            .spec();
     return new OplogSpec(
-        given.mebibytes().or(this::oplogSize),
+        given.mebibytes().or(declared::mebibytes).or(this::oplogSize),
         given
             .minRetention()
+            .or(declared::minRetention)
             .or(
                 () ->
                     sourceOplog()
@@ -157,8 +166,10 @@ record InheritedSettings(JoinRequest request, JoinSource source, NewSet asked) {
                 notes.add(
                     "The source has a larger oplog, of %s: see --storage and --oplog-size."
                         .formatted(SizeText.of(it.maxBytes()))));
-    notes.add(
-        "A new member's oplog begins at its initial sync. Before you migrate, change stream consumers need a later resume token.");
+    if (!request.standby()) {
+      notes.add(
+          "A new member's oplog begins at its initial sync. Before you migrate, change stream consumers need a later resume token.");
+    }
     return notes;
   }
 

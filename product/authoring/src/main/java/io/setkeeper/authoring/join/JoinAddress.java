@@ -141,4 +141,15 @@ public sealed interface JoinAddress {
           .collect(Collectors.joining(","));
     }
   }
+
+  /** Parses the argument of {@code --standby-of}. */
+  static JoinAddress parseActiveSite(String text, String namespace) {
+    return Workload.parse(text.strip(), namespace)
+        .filter(it -> it.kind().equals("statefulset"))
+        .orElseThrow(
+            () ->
+                new CommandException(
+                    "--standby-of needs a StatefulSet with Setkeeper's sidecar",
+                    StandbyChecks.NOT_SETKEEPER.remedy()));
+  }
 }

@@ -65,6 +65,10 @@ final class JoinChecks {
    */
   static List<Diagnostic> obstacles(
       JoinRequest request, JoinSource source, NewSet set, String cluster, Instant now) {
+    Optional<Diagnostic> exclusion = StandbyChecks.exclusion(request, source, set, cluster);
+    if (exclusion.isPresent()) {
+      return List.of(exclusion.get());
+    }
     JoinChecks checks = new JoinChecks(request, source, set, cluster);
     checks.found.addAll(source.obstacles());
     source.workload().ifPresent(checks::workload);
@@ -89,7 +93,8 @@ final class JoinChecks {
   private void workload(SourceWorkload workload) {
     if (SourceKinds.ofWorkload(workload).isEmpty()) {
       found.addAll(SourceKinds.automation(workload, cluster));
-      SetkeeperSource.of(workload).ifPresent(it -> found.addAll(it.obstacles(set, cluster)));
+      SetkeeperSource.of(workload)
+          .ifPresent(it -> found.addAll(it.obstacles(set, cluster, request.standby())));
     }
     if (request.context().isPresent() || !workload.address().namespace().equals(set.namespace())) {
       return;
@@ -134,10 +139,14 @@ final class JoinChecks {
       case STANDALONE -> found.add(restart.obstacle());
       case NO_CONFIG ->
           found.add(
-              JoinCode.STANDALONE.error(
-                  "It runs with --replSet, but is in no replica set",
-                  "Name a current member. If it was a standalone until now, initiate it:\n  "
-                      + restart.initiation()));
+              request.standby()
+                  ? JoinCode.UNAVAILABLE.error(
+                      "It is in no replica set",
+                      "For the cause, see:\n  " + activeSite().command("status"))
+                  : JoinCode.STANDALONE.error(
+                      "It runs with --replSet, but is in no replica set",
+                      "Name a current member. If it was a standalone until now, initiate it:\n  "
+                          + restart.initiation()));
       case NO_DATA, ROUTER ->
           found.add(
               JoinCode.UNAVAILABLE.error(
@@ -149,7 +158,10 @@ final class JoinChecks {
         health(replication);
         writeConcerns(replication);
         config(replication.config());
-        found.addAll(NameChecks.obstacles(request, source, set, replication.config()));
+        found.addAll(NameChecks.obstacles(request, source, set, replication.config(), cluster));
+        if (request.standby() && request.context().isPresent()) {
+          remotePolicies(replication.config());
+        }
         capacity(survey, replication);
         if (source.workload().isEmpty()) {
           SourceKinds.automation(survey.users()).ifPresent(found::add);
@@ -162,6 +174,23 @@ final class JoinChecks {
         }
       }
     }
+  }
+
+  private StandbyChecks activeSite() {
+    return new StandbyChecks(source.workload().orElseThrow(), cluster);
+  }
+
+  /** The standby's files can't hold a policy for another Kubernetes cluster. */
+  private void remotePolicies(ReplicaSetConfig config) {
+    new JoinNetwork(set, source.workload(), config)
+        .remotePolicy()
+        .ifPresent(
+            it ->
+                found.add(
+                    JoinCode.NETWORK_POLICY.warning(
+                        "Its NetworkPolicies may block connections to or from another Kubernetes cluster",
+                        "Allow them, and add the policy to its manifests. It opens mongod's ports for any address, so limit it with an ipBlock if you can:\n  echo %s | kubectl apply -f -%s"
+                            .formatted(ShellWord.of(it.toString()), cluster))));
   }
 
   private void version(ServerSurvey survey) {
@@ -179,7 +208,7 @@ final class JoinChecks {
           JoinCode.VERSION.error(
               "It runs MongoDB %s, but --mongodb-image has %s"
                   .formatted(version.get(), chosen.get()),
-              "Use the same version, and run setkeeper upgrade after the migration."));
+              request.remedy("Use the same version", "run setkeeper upgrade")));
     }
   }
 
@@ -207,7 +236,7 @@ final class JoinChecks {
         found.add(
             JoinCode.TLS.error(
                 "It has no TLS, so the new members can't use it yet",
-                "Omit the option for the certificate, and run setkeeper tls on after the migration."));
+                request.remedy("Omit the option for the certificate", "run setkeeper tls on")));
       }
       return;
     }
@@ -292,8 +321,10 @@ final class JoinChecks {
                 found.add(
                     JoinCode.UNAVAILABLE.warning(
                         "Its member %s is unreachable".formatted(it.host()),
-                        "Start it, or run on the primary: rs.remove(%s)"
-                            .formatted(StringNode.valueOf(it.host().toString())))));
+                        request.standby()
+                            ? "For the cause, see:\n  " + activeSite().command("status")
+                            : "Start it, or run on the primary: rs.remove(%s)"
+                                .formatted(StringNode.valueOf(it.host().toString())))));
     replication
         .targetFeatures()
         .ifPresent(
@@ -310,7 +341,9 @@ final class JoinChecks {
       found.add(
           JoinCode.WRITE_CONCERN.error(
               "Because of its arbiter, its implicit default write concern is 1, and mongod refuses votes that would change it",
-              "Set the default explicitly on the primary. After the migration, raise it to \"majority\":\n  db.adminCommand({setDefaultRWConcern: 1, defaultWriteConcern: {w: 1}})"));
+              "Set the default explicitly on the primary"
+                  + (request.standby() ? "" : ". After the migration, raise it to \"majority\"")
+                  + ":\n  db.adminCommand({setDefaultRWConcern: 1, defaultWriteConcern: {w: 1}})"));
     }
     if (replication.defaultAcknowledgments() > set.members().replicas()) {
       found.add(
@@ -325,7 +358,8 @@ final class JoinChecks {
           JoinCode.WRITE_CONCERN.warning(
               "Its custom write concerns (%s) need member tags, so mongod refuses to remove the old members until the new ones have them"
                   .formatted(String.join(", ", replication.writeModes())),
-              "Remove settings.getLastErrorModes, or check before migrate --finish that the tags in setkeeper.io/member-N satisfy them. Tags of locations are not copied: docs/deploy/migrate.md#what-is-carried-over"));
+              "Remove settings.getLastErrorModes, or check before %s that the tags in setkeeper.io/member-N satisfy them. Tags of locations are not copied: docs/deploy/migrate.md#what-is-carried-over"
+                  .formatted(request.standby() ? "a switch" : "migrate --finish")));
     }
   }
 
@@ -334,7 +368,7 @@ final class JoinChecks {
       found.add(
           JoinCode.MEMBER_LIMIT.error(
               "With the new members, it would have more than %d".formatted(MOST_MEMBERS),
-              "Use fewer --replicas, and scale up after the migration."));
+              request.remedy("Use fewer --replicas", "scale up")));
     }
     if (!config.horizons().isEmpty()) {
       found.add(
@@ -349,7 +383,7 @@ final class JoinChecks {
       found.add(
           JoinCode.HORIZONS.error(
               "--external needs horizons on all members, including the old ones",
-              "Omit it, and run setkeeper modernize --external after the migration."));
+              request.remedy("Omit it", "run setkeeper modernize --external")));
     }
   }
 

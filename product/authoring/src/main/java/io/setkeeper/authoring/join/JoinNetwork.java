@@ -10,6 +10,7 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.json.PodSelector;
 import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.model.RoutableNames;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import java.net.InetAddress;
 import java.util.List;
@@ -19,8 +20,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -161,18 +164,17 @@ record JoinNetwork(NewSet set, Optional<SourceWorkload> workload, ReplicaSetConf
                         policy ->
                             memberLabels(source)
                                 .anyMatch(it -> PodSelector.policyAppliesTo(policy, it)))
-                    .flatMap(policy -> addition(policy, source).stream()))
+                    .flatMap(
+                        policy ->
+                            addition(policy, source, set.name() + "-join-" + Json.name(policy))
+                                .stream()))
         .toList();
   }
 
-  private Optional<ObjectNode> addition(JsonNode policy, SourceWorkload source) {
+  private Optional<ObjectNode> addition(JsonNode policy, SourceWorkload source, String name) {
     String namespace = source.address().namespace();
     ObjectNode added =
-        Meta.create(
-            Kind.NETWORK_POLICY.apiVersion(),
-            "NetworkPolicy",
-            namespace,
-            set.name() + "-join-" + Json.name(policy));
+        Meta.create(Kind.NETWORK_POLICY.apiVersion(), "NetworkPolicy", namespace, name);
     ObjectNode spec = added.putObject("spec");
     spec.set(
         "podSelector",
@@ -197,9 +199,7 @@ record JoinNetwork(NewSet set, Optional<SourceWorkload> workload, ReplicaSetConf
 
   /** Whether a rule certainly admits the new pods. */
   private boolean admits(JsonNode rule, String peers, int port, String namespace) {
-    return (rule.path("ports").isEmpty()
-            || Fields.objects(rule, "ports").stream()
-                .anyMatch(it -> Json.text(it, "port").equals(Integer.toString(port))))
+    return hasPort(rule, port)
         && (rule.path(peers).isEmpty()
             || Fields.objects(rule, peers).stream().anyMatch(it -> selectsNewPods(it, namespace)));
   }
@@ -213,5 +213,90 @@ record JoinNetwork(NewSet set, Optional<SourceWorkload> workload, ReplicaSetConf
                 peer.path("namespaceSelector"),
                 Map.of(WellKnownKeys.NAMESPACE_NAME, set.namespace()))
             : namespace.equals(set.namespace()));
+  }
+
+  /** The policy that the active site needs for a standby in another namespace; empty if none. */
+  List<ObjectNode> standbyPolicies() {
+    return workload.flatMap(it -> addition(mergedPolicy(it), it, standbyPolicyName())).stream()
+        .toList();
+  }
+
+  /**
+   * The same for another Kubernetes cluster. Routable names come with their own ingress rule, so
+   * that is not demanded before the source has them.
+   */
+  Optional<ObjectNode> remotePolicy() {
+    SourceWorkload source = workload.orElseThrow();
+    JsonNode present = mergedPolicy(source).path("spec");
+    ObjectNode added =
+        Meta.create(
+            Kind.NETWORK_POLICY.apiVersion(),
+            "NetworkPolicy",
+            source.address().namespace(),
+            standbyPolicyName());
+    ObjectNode spec = added.putObject("spec").set("podSelector", present.path("podSelector"));
+    for (String type : Fields.texts(present, "policyTypes")) {
+      boolean isIngress = type.equals("Ingress");
+      String rules = type.toLowerCase(Locale.ROOT);
+      List<Integer> ports = isIngress ? List.of(source.port()) : routablePorts();
+      List<ObjectNode> outside =
+          Fields.objects(present, rules).stream()
+              .filter(
+                  it ->
+                      it.path(isIngress ? "from" : "to").isEmpty()
+                          || !it.findValues("ipBlock").isEmpty())
+              .filter(it -> !isForProbes(it))
+              .toList();
+      if (hosts().allMatch(it -> isExternal(it, source))
+          && !ports.stream().allMatch(port -> outside.stream().anyMatch(it -> hasPort(it, port)))) {
+        Json.list(spec, "policyTypes").add(type);
+        ArrayNode allowed = spec.putArray(rules).addObject().putArray("ports");
+        ports.forEach(it -> allowed.addObject().put("port", it));
+      }
+    }
+    return spec.has("policyTypes") ? Optional.of(added) : Optional.empty();
+  }
+
+  /** Istio's ambient mode sends the kubelet's probes from a link-local address. */
+  private static boolean isForProbes(JsonNode rule) {
+    return rule.findValues("cidr").stream().anyMatch(it -> it.asString("").startsWith("169.254."));
+  }
+
+  private List<Integer> routablePorts() {
+    return set.options().network().memberNames().flatMap(RoutableNames::inUse).stream()
+        .flatMap(it -> IntStream.range(0, set.members().replicas()).mapToObj(it::address))
+        .flatMap(Optional::stream)
+        .map(HostPort::port)
+        .distinct()
+        .toList();
+  }
+
+  private String standbyPolicyName() {
+    return set.name() + "-standby-" + set.namespace();
+  }
+
+  /** One policy with the directions and rules of all that apply to the source's pods. */
+  private static ObjectNode mergedPolicy(SourceWorkload source) {
+    ObjectNode spec = Json.object();
+    source.selector().forEach(Json.with(spec, "podSelector", "matchLabels")::put);
+    for (String type : List.of("Ingress", "Egress")) {
+      String rules = type.toLowerCase(Locale.ROOT);
+      source.all(Kind.NETWORK_POLICY).stream()
+          .filter(
+              it ->
+                  PodSelector.policyAppliesTo(it, source.podLabels())
+                      && Fields.texts(it, "spec", "policyTypes").contains(type))
+          .forEach(it -> Json.list(spec, rules).addAll(Fields.objects(it, "spec", rules)));
+      if (spec.has(rules)) {
+        Json.list(spec, "policyTypes").add(type);
+      }
+    }
+    return Json.object().set("spec", spec);
+  }
+
+  private static boolean hasPort(JsonNode rule, int port) {
+    return rule.path("ports").isEmpty()
+        || Fields.objects(rule, "ports").stream()
+            .anyMatch(it -> Json.text(it, "port").equals(Integer.toString(port)));
   }
 }

@@ -127,9 +127,9 @@ final class JoinSourceReader {
             kube.orElseThrow(
                 () ->
                     new CommandException(
-                        "--join names a workload, but no Kubernetes cluster is named",
+                        request.option() + " names a workload, but no Kubernetes cluster is named",
                         "Add --context CONTEXT"));
-        SourceWorkload workload = workload(api, address);
+        SourceWorkload workload = workload(api, address, request.option());
         try (Forwards forwards = new Forwards(api, address.namespace())) {
           Map<HostPort, String> pods = new LinkedHashMap<>();
           workload.runningPods().stream()
@@ -153,7 +153,7 @@ final class JoinSourceReader {
     };
   }
 
-  private static SourceWorkload workload(Kube kube, JoinAddress.Workload address) {
+  private static SourceWorkload workload(Kube kube, JoinAddress.Workload address, String option) {
     String namespace = address.namespace();
     ObjectNode object =
         kube.findAt(address.path())
@@ -162,8 +162,8 @@ final class JoinSourceReader {
                     new CommandException(
                         "There is no %s %s in namespace %s"
                             .formatted(address.kind(), address.name(), namespace),
-                        "Name its namespace, as in --join NAMESPACE/%s/%s. To find it: kubectl get statefulsets,deployments -A"
-                            .formatted(address.kind(), address.name())));
+                        "Name its namespace, as in %s NAMESPACE/%s/%s. For another Kubernetes cluster, add --join-context. To find it: kubectl get statefulsets,deployments -A"
+                            .formatted(option, address.kind(), address.name())));
     boolean isUnmanaged =
         SourceKinds.percona(object)
             .flatMap(

@@ -13,6 +13,7 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.OplogAnnotations;
+import io.setkeeper.manifests.model.RoutableNames;
 import io.setkeeper.manifests.template.KnownImages;
 import io.setkeeper.mongodb.connection.Credentials;
 import io.setkeeper.mongodb.survey.ServerSurvey;
@@ -59,6 +60,9 @@ public final class JoiningSet {
    */
   public static NewSet read(
       JoinRequest request, NewSet set, Optional<KubeContext> context, String cluster, Instant now) {
+    if (set.sharding().isPresent() && request.standby()) {
+      throw new CommandException(StandbyChecks.SHARDED, false);
+    }
     if (set.sharding().isPresent()) {
       throw new CommandException(
           "--join can't be combined with --shards",
@@ -90,7 +94,7 @@ public final class JoiningSet {
     List<Diagnostic> blocking =
         obstacles.stream().filter(it -> it.isError() || !request.acceptsRisks()).toList();
     if (!blocking.isEmpty()) {
-      throw refusal(request.address(), blocking);
+      throw refusal(request, blocking);
     }
     return new JoiningSet(request, source, set).fitted(obstacles, cluster);
   }
@@ -99,13 +103,16 @@ public final class JoiningSet {
     JoinNetwork network = new JoinNetwork(set, source.inSameCluster(request), config);
     List<String> notes = new ArrayList<>();
     risks.forEach(it -> notes.add("You accepted a risk of the source: " + it.cause() + "."));
-    notes.addAll(networkNotes(network, cluster));
-    notes.addAll(securityNotes());
+    List<ObjectNode> policies =
+        request.standby() ? network.standbyPolicies() : network.sourcePolicies();
+    notes.addAll(networkNotes(policies, cluster));
+    notes.addAll(request.standby() ? standbyNotes(cluster) : securityNotes());
     notes.addAll(inherited.notes());
     memoryNote().ifPresent(notes::add);
     source
         .workload()
         .flatMap(SetkeeperSource::of)
+        .filter(_ -> !request.standby())
         .ifPresent(it -> notes.addAll(it.notes(request.context().isPresent())));
     JoinSettings join =
         new JoinSettings(
@@ -120,7 +127,7 @@ public final class JoiningSet {
             survey.options().tlsMode(),
             !survey.options().requiresClientCertificates(),
             network.peers(request.networks()),
-            network.sourcePolicies(),
+            policies,
             declarations(),
             inherited.notes(),
             notes);
@@ -145,9 +152,14 @@ public final class JoiningSet {
             .map(it -> it.host().toString())
             .collect(Collectors.joining(",")));
     config.replicaSetId().ifPresent(it -> annotations.put(Annotations.JOIN_ID, it));
-    source
-        .inSameCluster(request)
-        .ifPresent(it -> annotations.put(Annotations.JOIN_SOURCE, it.address().toString()));
+    if (request.standby()) {
+      annotations.put(Annotations.JOIN_STANDBY, "true");
+      annotations.putAll(activeSite().timeouts());
+    } else {
+      source
+          .inSameCluster(request)
+          .ifPresent(it -> annotations.put(Annotations.JOIN_SOURCE, it.address().toString()));
+    }
     return annotations;
   }
 
@@ -208,9 +220,10 @@ public final class JoiningSet {
         .orElseGet(() -> Credentials.of(free, RandomSecrets.password()));
   }
 
-  /** A connection Secret has no client certificate. */
+  /** A connection Secret has no client certificate. A standby adds no user to the active site. */
   private boolean declaresUser() {
-    return !declarations().containsKey(Principal.Kind.USER)
+    return !request.standby()
+        && !declarations().containsKey(Principal.Kind.USER)
         && !hasApplicationUser()
         && !survey.options().requiresClientCertificates();
   }
@@ -219,26 +232,76 @@ public final class JoiningSet {
     return survey.users().contains(set.user().name() + "@" + set.user().database());
   }
 
-  private List<String> networkNotes(JoinNetwork network, String cluster) {
+  private List<String> networkNotes(List<ObjectNode> policies, String cluster) {
     List<String> notes = new ArrayList<>();
     if (config.members().stream().anyMatch(it -> JoinNetwork.isLoopback(it.host().host()))) {
       notes.add(
           "The source's members have loopback addresses, so only a sandbox can join them: use setkeeper up -f instead of kubectl.");
     }
-    if (!network.sourcePolicies().isEmpty()) {
+    if (!policies.isEmpty()) {
       notes.add(
           "The source's NetworkPolicies may block the new members, so %s adds policies for its pods."
-              .formatted(JoinSettings.FILE));
+              .formatted(JoinSettings.fileName(request.standby())));
     }
     notes.add(
         "Clients must reach the new members. Allow each other namespace that has clients:\n  kubectl label namespace %s setkeeper.io/client=true%s"
             .formatted(
-                source
-                    .workload()
+                (request.standby() ? source.inSameCluster(request) : source.workload())
                     .map(it -> it.address().namespace())
                     .filter(it -> !it.equals(set.namespace()))
                     .orElse("NAMESPACE"),
                 cluster));
+    return notes;
+  }
+
+  private SetkeeperSource activeSite() {
+    return new SetkeeperSource(source.workload().orElseThrow());
+  }
+
+  private List<String> standbyNotes(String cluster) {
+    List<String> notes = new ArrayList<>();
+    if (request.context().isEmpty()) {
+      notes.add(
+          "Clients in the standby's namespace must reach the active site too:\n  kubectl label namespace %s setkeeper.io/client=true%s"
+              .formatted(set.namespace(), cluster));
+    }
+    String own =
+        set.options()
+            .network()
+            .memberNames()
+            .flatMap(RoutableNames::inUse)
+            .map(Object::toString)
+            .orElse(
+                "%1$s-{ordinal}.%1$s.%2$s.svc.%3$s:27017"
+                    .formatted(set.name(), set.namespace(), set.domain()));
+    notes.add(
+        "The pods and clients of both sites must resolve and reach all these names, because the roles can change:\n  active site: %s\n  standby: %s"
+            .formatted(
+                config.members().stream()
+                    .map(it -> it.host().toString())
+                    .collect(Collectors.joining(", ")),
+                own));
+    List<String> copied = new ArrayList<>();
+    server
+        .keys()
+        .ifPresent(_ -> copied.add(set.authSecret() + ": the key file and the sidecar's user"));
+    if (certificates() instanceof CertificateSource.ExistingCa) {
+      copied.add(
+          "%s: the CA with its private key, which issues the standby's own certificate in %s"
+              .formatted(set.names().caSecret(), set.names().secret()));
+    } else if (certificates() instanceof CertificateSource.Issuer(String kind, String name)) {
+      notes.add("The %s %s must sign with the active site's CA.".formatted(kind, name));
+    }
+    declarations()
+        .forEach(
+            (kind, secrets) ->
+                secrets.forEach(it -> copied.add(Json.name(it) + ": a declared " + kind.word())));
+    if (!copied.isEmpty()) {
+      notes.add(
+          "These Secrets were copied from the active site. Make later changes on both sites:\n  "
+              + String.join("\n  ", copied));
+    }
+    activeSite().maintenanceNote(set).ifPresent(notes::add);
     return notes;
   }
 
@@ -293,11 +356,12 @@ public final class JoiningSet {
   }
 
   /** One error that lists all obstacles. */
-  private static CommandException refusal(JoinAddress source, List<Diagnostic> obstacles) {
+  private static CommandException refusal(JoinRequest request, List<Diagnostic> obstacles) {
     String all = obstacles.stream().map(JoiningSet::text).collect(Collectors.joining("\n"));
     return new CommandException(
-        "Can't join %s. Nothing was written or changed.\n\n%s".formatted(source, all),
-        "See docs/deploy/migrate.md");
+        "Can't %s %s. Nothing was written or changed.\n\n%s"
+            .formatted(request.standby() ? "create a standby of" : "join", request.address(), all),
+        "See " + (request.standby() ? StandbyChecks.DOCS : "docs/deploy/migrate.md"));
   }
 
   private static String text(Diagnostic obstacle) {

@@ -24,12 +24,17 @@ final class NameChecks {
   }
 
   static List<Diagnostic> obstacles(
-      JoinRequest request, JoinSource source, NewSet set, ReplicaSetConfig config) {
+      JoinRequest request, JoinSource source, NewSet set, ReplicaSetConfig config, String cluster) {
+    if (request.standby() && config.members().stream().allMatch(it -> it.host().isLoopback())) {
+      // A sandbox, whose standby gets its names when it starts.
+      return List.of();
+    }
     NameChecks checks = new NameChecks(request, source, set);
     checks.names(config);
     source
         .inSameCluster(request)
-        .ifPresentOrElse(it -> checks.routesInCluster(config, it), () -> checks.routes(config));
+        .ifPresentOrElse(
+            it -> checks.routesInCluster(config, it), () -> checks.routes(config, cluster));
     return checks.found;
   }
 
@@ -93,7 +98,7 @@ final class NameChecks {
   }
 
   /** Across the border of a Kubernetes cluster, both sides need routable names. */
-  private void routes(ReplicaSetConfig config) {
+  private void routes(ReplicaSetConfig config, String cluster) {
     List<String> hosts =
         config.members().stream()
             .map(Member::host)
@@ -107,7 +112,13 @@ final class NameChecks {
       found.add(
           JoinCode.NAME_RESOLUTION.error(
               "Its members have names that resolve only in its own Kubernetes cluster",
-              "Give them routable names first. For a Setkeeper set, see " + RoutableNames.DOCS));
+              request.standby()
+                  ? new StandbyChecks(source.workload().orElseThrow(), cluster)
+                      .renaming(
+                          request.context().orElseThrow(),
+                          source.server().flatMap(JoinSource.Server::tls).isPresent())
+                  : "Give them routable names first. For a Setkeeper set, see "
+                      + RoutableNames.DOCS));
     }
     if (!hasRoutableNames()
         && (isRemote || hosts.stream().anyMatch(it -> JoinNetwork.namespaceOf(it).isEmpty()))) {

@@ -10,6 +10,7 @@ import io.setkeeper.kubernetes.AnnotationReader;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.model.MaintenanceAnnotations;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.status.backup.BackupVariables;
@@ -19,15 +20,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A source that Setkeeper manages, which moves to another namespace or Kubernetes cluster. Pure.
+ * A source that Setkeeper manages, which gets a standby or moves to another namespace or Kubernetes
+ * cluster. Pure.
  *
- * <p>It must be paused. Its sidecars would otherwise give their pods the votes back, and they know
- * nothing of the member IDs and pod terminations that the new sidecars record.
+ * <p>To move, it must be paused. Its sidecars would otherwise give their pods the votes back, and
+ * they know nothing of the member IDs and pod terminations that the new sidecars record.
  */
 record SetkeeperSource(SourceWorkload workload) {
 
@@ -42,7 +46,7 @@ record SetkeeperSource(SourceWorkload workload) {
    *
    * @param cluster the options that name the source's Kubernetes cluster
    */
-  List<Diagnostic> obstacles(NewSet set, String cluster) {
+  List<Diagnostic> obstacles(NewSet set, String cluster, boolean getsStandby) {
     List<Diagnostic> found = new ArrayList<>();
     String keyFile =
         new StatefulSetObject(workload.object()).podAnnotation(Annotations.KEY_FILE_MARK);
@@ -51,11 +55,19 @@ record SetkeeperSource(SourceWorkload workload) {
       found.add(
           JoinCode.UNFINISHED_OPERATION.error(
               "It has an unfinished operation: " + String.join(", ", new TreeSet<>(unfinished)),
-              "Finish that before you pause it. For the command, see:\n  setkeeper status "
+              (getsStandby ? "Finish that first." : "Finish that before you pause it.")
+                  + " For the command, see:\n  setkeeper status "
                   + workload.address().arguments()
                   + cluster));
     }
-    if (!AnnotationReader.read(annotations()).paused()) {
+    boolean isPaused = AnnotationReader.read(annotations()).paused();
+    if (getsStandby) {
+      StandbyChecks checks = new StandbyChecks(workload, cluster);
+      checks.outdatedSidecar(set.options().image()).ifPresent(found::add);
+      if (isPaused) {
+        found.add(checks.paused());
+      }
+    } else if (!isPaused) {
       found.add(
           JoinCode.AUTOMATION.error(
               "Its own sidecars manage the config, and would undo the migration",
@@ -66,7 +78,7 @@ record SetkeeperSource(SourceWorkload workload) {
         && repository().equals(set.options().backup().map(it -> withoutSlash(it.repository())))) {
       found.add(
           JoinCode.BACKUP_REPOSITORY.error(
-              "It uses the repository of --backup, and both sets take backups during the migration",
+              "It uses the repository of --backup, and both sets take backups",
               "Name another path or bucket."));
     }
     for (String name : declared().declarations()) {
@@ -126,17 +138,32 @@ record SetkeeperSource(SourceWorkload workload) {
       notes.add(
           "The source's backups stay in its repository. Keep that password, to restore earlier times with setkeeper restore --from.");
     }
-    List<String> settings =
-        annotations().keySet().stream()
-            .filter(Set.of(Annotations.ELECTION_TIMEOUT, Annotations.STALL_TIMEOUT)::contains)
-            .sorted()
-            .toList();
+    Set<String> settings = timeouts().keySet();
     if (!settings.isEmpty()) {
       notes.add(
           "These annotations of the source were not copied: %s."
               .formatted(String.join(", ", settings)));
     }
     return notes;
+  }
+
+  /** The annotations of the election and stall timeouts. */
+  Map<String, String> timeouts() {
+    Map<String, String> timeouts = new TreeMap<>(annotations());
+    timeouts.keySet().retainAll(Set.of(Annotations.ELECTION_TIMEOUT, Annotations.STALL_TIMEOUT));
+    return timeouts;
+  }
+
+  /** The maintenance settings that a new set lacks. They depend on each site's storage. */
+  Optional<String> maintenanceNote(NewSet set) {
+    return Stream.of(MaintenanceAnnotations.MAX_STORAGE, MaintenanceAnnotations.REBUILD)
+        .filter(
+            it ->
+                annotations().containsKey(it)
+                    && !set.options().maintenance().annotations().containsKey(it))
+        .map(it -> it + "=" + annotations().get(it))
+        .reduce((first, second) -> first + " and " + second)
+        .map("Each site has its own maintenance policy. Only the active site has %s."::formatted);
   }
 
   private Optional<String> repository() {

@@ -19,6 +19,7 @@ import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.BackupOptions;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.ModernizeOptions;
+import io.setkeeper.manifests.model.NetworkSettings;
 import io.setkeeper.manifests.text.ParsedFile;
 import io.setkeeper.mongodb.survey.ServerSurvey;
 import io.setkeeper.mongodb.survey.StartupOptions;
@@ -93,6 +94,9 @@ final class ExampleSource {
   boolean acceptsRisks;
   boolean hasImageAndStorage;
   boolean isUnmanaged;
+  boolean standby;
+  String capabilities = "standby";
+  NetworkSettings network = NetworkSettings.NONE;
 
   static ObjectNode yaml(String text) {
     return ParsedFile.of("test", text).trees().getFirst().deepCopy().asObject();
@@ -139,8 +143,8 @@ final class ExampleSource {
   }
 
   private JsonNode runningPod(String name, String component) {
-    return yaml("{metadata: {name: %s, labels: {app: old, component: %s}}, status: {phase: Running}}"
-            .formatted(name, component))
+    return yaml("{metadata: {name: %s, labels: {app: old, component: %s}, annotations: {setkeeper.io/capabilities: %s}}, status: {phase: Running}}"
+            .formatted(name, component, capabilities))
         .set("spec", pod());
   }
 
@@ -175,6 +179,7 @@ final class ExampleSource {
     return JoiningSet.fit(
         new JoinRequest(
             workload.address(),
+            standby,
             context,
             Optional.empty(),
             Optional.empty(),
@@ -201,7 +206,8 @@ final class ExampleSource {
             List.of(),
             new ModernizeOptions(
                     "setkeeper/keeper:1", true, Optional.empty(), Optional.empty(), namespace)
-                .withBackup(backup),
+                .withBackup(backup)
+                .withNetwork(network),
             Optional.empty()),
         "",
         now);

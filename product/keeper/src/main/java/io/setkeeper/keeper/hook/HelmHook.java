@@ -100,12 +100,14 @@ public final class HelmHook {
     long end = System.nanoTime() + PATIENCE.toNanos();
     List<String> printed = List.of();
     while (System.nanoTime() - end < 0) {
-      List<String> faults = faults(domain);
+      boolean isStandby = !isCluster && StatefulSetAndPods.isStandby(client, namespace, name);
+      List<String> faults = faults(domain, isStandby);
       if (faults.isEmpty()) {
         System.out.println(
             isCluster
                 ? "All pods are ready and can be reached, and all shards have joined."
-                : "All members are ready and can be reached, and one is the primary.");
+                : "All members are ready and can be reached, and "
+                    + (isStandby ? "this site is the standby." : "one is the primary."));
         return 0;
       }
       if (!faults.equals(printed)) {
@@ -120,13 +122,14 @@ public final class HelmHook {
     return FAILED;
   }
 
-  private List<String> faults(String domain) throws IOException {
+  private List<String> faults(String domain, boolean isStandby) throws IOException {
     if (isCluster) {
       return new PartCheck(ClusterObjects.read(client, namespace, name), domain, HelmHook::answers)
           .faults();
     }
     return StatefulSetAndPods.read(client, namespace, name)
-        .map(set -> new MemberCheck(set, domain, HelmHook::answers).faults())
+        .map(set -> new MemberCheck(set, domain, HelmHook::answers))
+        .map(check -> isStandby ? check.podFaults() : check.faults())
         .orElse(List.of("The StatefulSet does not exist."));
   }
 

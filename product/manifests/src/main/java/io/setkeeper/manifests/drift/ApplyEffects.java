@@ -64,7 +64,7 @@ record ApplyEffects(PodTemplate declared, PodTemplate live, String fix) {
               fields(
                   drift,
                   Severity.WARNING,
-                  "add annotations that make a recreated set wait for a migration's source:"));
+                  "add annotations that make a recreated set wait for the set that it once joined:"));
       case REPOSITORIES ->
           finding(
               CheckCode.APPLY_BACKUP,

@@ -169,7 +169,7 @@ public final class Manifests {
     }
     if (annotations.containsKey(Annotations.JOIN_SEEDS) && !JoinSettings.isLocal(annotations)) {
       Json.with(object, "metadata", "annotations")
-          .remove(List.of(Annotations.JOIN_SEEDS, Annotations.JOIN_ID));
+          .remove(List.of(Annotations.JOIN_SEEDS, Annotations.JOIN_ID, Annotations.JOIN_STANDBY));
       out.accept(
           "%s starts empty, because a sandbox joins only a source on 127.0.0.1".formatted(item));
     }

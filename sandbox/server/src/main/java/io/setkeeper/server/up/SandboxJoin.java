@@ -23,6 +23,7 @@ import io.setkeeper.manifests.template.KnownImages;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Manifest;
+import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.server.Dist;
 import io.setkeeper.server.RecordedMongod;
 import io.setkeeper.server.StateDirectory;
@@ -35,10 +36,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Lets a sandbox join a replica set on this machine, to rehearse a migration. The source can't
- * resolve the pods' names, so the members are named by their proxies, on fixed ports.
+ * Lets a sandbox join a replica set on this machine, to rehearse a migration or a standby. The
+ * source can't resolve the pods' names, so the members are named by their proxies, on fixed ports.
  */
 public final class SandboxJoin {
   private static final String NAME = "mongo";
@@ -51,17 +53,30 @@ public final class SandboxJoin {
    * @throws CommandException with all obstacles
    */
   public static List<SourceFile> files(
-      JoinRequest request, Dist dist, Optional<String> database, Consumer<String> notes) {
-    if (!(request.address() instanceof JoinAddress.Uri uri)
+      JoinRequest request,
+      Optional<ActiveSandbox> active,
+      Dist dist,
+      Optional<String> database,
+      Consumer<String> notes)
+      throws InterruptedException {
+    if (active.isPresent()) {
+      active.get().nameMembers(notes);
+    } else if (!(request.address() instanceof JoinAddress.Uri uri)
         || !uri.hosts().stream().allMatch(HostPort::isLoopback)) {
       throw notLocal(request.address() + " is not a loopback address");
     }
     Quantity size = Quantity.parse("2Gi").orElseThrow();
     NewSet asked =
         new NewSet(
-            NAME,
+            active.map(it -> it.set().name()).orElse(NAME),
             NewSet.DEFAULT_DOMAIN,
-            new NewSet.Members(3, KnownImages.DEFAULT_MONGOD, size, "500m", size, Platform.DEFAULT),
+            new NewSet.Members(
+                active.map(it -> it.set().replicas()).orElse(3),
+                KnownImages.DEFAULT_MONGOD,
+                size,
+                "500m",
+                size,
+                Platform.DEFAULT),
             new NewSet.User(NAME + "-app", database.orElse(NAME), "readWrite"),
             new CertificateSource.OwnCa(),
             List.of(),
@@ -72,9 +87,15 @@ public final class SandboxJoin {
                 Optional.empty(),
                 Manifests.DEFAULT_NAMESPACE),
             Optional.empty());
-    NewSet set = JoiningSet.read(request, asked, Optional.empty(), "", Instant.now());
+    NewSet set =
+        JoiningSet.read(
+            request,
+            asked,
+            active.map(ActiveSandbox::context),
+            active.map(it -> it.context().options()).orElse(""),
+            Instant.now());
     if (!JoinSettings.isLocal(set.join().orElseThrow().annotations())) {
-      throw notLocal("The members of %s have no loopback addresses".formatted(uri));
+      throw notLocal("The members of %s have no loopback addresses".formatted(request.address()));
     }
     set.join().orElseThrow().inheritanceNotes().forEach(notes);
     SetFiles files = SetFiles.of(set, Instant.now());
@@ -96,6 +117,12 @@ public final class SandboxJoin {
     return SetManifest.in(manifests).stream().anyMatch(SandboxJoin::joins);
   }
 
+  /** Whether a set in the files joins as a standby. */
+  static boolean isStandby(List<Manifest> manifests) {
+    return manifests.stream()
+        .anyMatch(it -> Meta.annotation(it.object(), Annotations.JOIN_STANDBY).equals("true"));
+  }
+
   private static boolean joins(SetManifest set) {
     return JoinSettings.isLocal(Fields.strings(set.manifest().object(), "metadata", "annotations"));
   }
@@ -112,18 +139,22 @@ public final class SandboxJoin {
           && set.existing(kube)
               .filter(it -> Meta.annotation(it, Annotations.MEMBER_NAMES).isEmpty())
               .isPresent()) {
-        throw set.existsWithout("--join");
+        throw set.existsWithout(isStandby(manifests) ? "--standby-of" : "--join");
       }
       if (joins(set) && set.existing(kube).isEmpty()) {
         requireSameVersion(set, RecordedMongod.running(state));
-        int first = ports.firstOrFree();
-        Json.with(set.manifest().object(), "metadata", "annotations")
-            .put(FixedPorts.ANNOTATION, Integer.toString(first))
-            .put(
-                Annotations.MEMBER_NAMES,
-                "127.0.0.1:{%d+ordinal}".formatted(first - set.set().firstOrdinal()));
+        nameByPorts(set.manifest().object(), set.set(), ports.firstOrFree());
       }
     }
+  }
+
+  /** Adds the annotations that fix the ports of a set's proxies, and name its members by them. */
+  static void nameByPorts(ObjectNode statefulSet, MongoSet set, int first) {
+    Json.with(statefulSet, "metadata", "annotations")
+        .put(FixedPorts.ANNOTATION, Integer.toString(first))
+        .put(
+            Annotations.MEMBER_NAMES,
+            "127.0.0.1:{%d+ordinal}".formatted(first - set.firstOrdinal()));
   }
 
   private static void requireSameVersion(SetManifest set, MongodProgram program) {

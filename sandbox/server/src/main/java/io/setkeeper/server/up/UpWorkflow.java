@@ -59,7 +59,8 @@ public record UpWorkflow(
       untilHealthy().ifPresent(_ -> mentionWebUi(hints));
       if (objects.joinSource()) {
         hints.println(
-            "The sandbox keeps running. To move the primary to it: setkeeper migrate"
+            "The sandbox keeps running. To move the primary to it: setkeeper "
+                + (SandboxJoin.isStandby(objects.files()) ? "standby switch" : "migrate")
                 + runtime().options(UpObjects.statefulSets(objects.files()).getLast().namespace()));
       }
     }

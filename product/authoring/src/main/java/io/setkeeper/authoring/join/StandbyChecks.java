@@ -1,0 +1,245 @@
+package io.setkeeper.authoring.join;
+
+import io.setkeeper.authoring.create.NewSet;
+import io.setkeeper.core.diagnostic.Diagnostic;
+import io.setkeeper.core.keys.Annotations;
+import io.setkeeper.core.state.HostPort;
+import io.setkeeper.core.state.Join;
+import io.setkeeper.core.state.Member;
+import io.setkeeper.core.state.PersistedState;
+import io.setkeeper.core.state.ReplicaSetConfig;
+import io.setkeeper.core.state.SiteRole;
+import io.setkeeper.kubernetes.StateConfigMaps;
+import io.setkeeper.manifests.drift.ChartValues;
+import io.setkeeper.manifests.model.DeclaredSet;
+import io.setkeeper.manifests.model.ExternalServices;
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.model.PodObject;
+import io.setkeeper.manifests.model.RoutableNames;
+import io.setkeeper.manifests.model.StatefulSetObject;
+import io.setkeeper.manifests.template.SidecarContract;
+import io.setkeeper.mongodb.survey.ServerSurvey.Replication;
+import io.setkeeper.remote.ShellWord;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Finds what a Setkeeper set needs before it can get a standby, and the commands for that. Pure.
+ *
+ * @param cluster the options that name the source's Kubernetes cluster, with a space before each
+ */
+record StandbyChecks(SourceWorkload workload, String cluster) {
+  static final String DOCS = "docs/operate/standby.md";
+
+  static final Diagnostic SHARDED =
+      JoinCode.UNSUPPORTED.error(
+          "Sharded standbys are not supported: only a replica set can have a standby",
+          "To survive the loss of a Kubernetes cluster, keep backups outside it, for setkeeper restore --from.");
+
+  static final Diagnostic NOT_SETKEEPER =
+      JoinCode.STANDBY.error(
+          "It is not a StatefulSet with Setkeeper's sidecar, which both sites need",
+          "Name one as NAMESPACE/statefulset/NAME. Move any other MongoDB to Setkeeper first, with create --join or modernize.");
+
+  /** The obstacle beside which all others would mislead, if a standby is requested or exists. */
+  static Optional<Diagnostic> exclusion(
+      JoinRequest request, JoinSource source, NewSet set, String cluster) {
+    Optional<Replication> replication = source.server().flatMap(it -> it.survey().replication());
+    Optional<StandbyChecks> checks =
+        source
+            .workload()
+            .filter(it -> SetkeeperSource.of(it).isPresent())
+            .map(it -> new StandbyChecks(it, cluster));
+    if (!request.standby()) {
+      boolean hasSites =
+          replication.filter(it -> SiteRole.isUsedIn(it.config())).isPresent()
+              || checks.flatMap(StandbyChecks::recordedJoin).filter(Join::standby).isPresent();
+      return Optional.of(
+              JoinCode.STANDBY.error(
+                  "Its replica set has a standby, so it can't be migrated",
+                  "To move it, switch to a standby instead. Or remove the standby first:\n  "
+                      + checks
+                          .map(it -> it.command("standby remove"))
+                          .orElse("setkeeper standby remove")))
+          .filter(_ -> hasSites);
+    }
+    if (source.obstacles().contains(SourceKinds.SHARDED)) {
+      return Optional.of(SHARDED);
+    }
+    if (checks.isEmpty()) {
+      return Optional.of(NOT_SETKEEPER);
+    }
+    if (source
+        .inSameCluster(request)
+        .filter(it -> it.address().namespace().equals(set.namespace()))
+        .isPresent()) {
+      return Optional.of(
+          JoinCode.NAME_CONFLICT.error(
+              "A standby needs another namespace or Kubernetes cluster, because its Secrets have the same names",
+              "Name the standby's with -n and --context, and the source's Kubernetes cluster with --join-context."));
+    }
+    return checks
+        .get()
+        .role(replication)
+        .or(() -> replication.flatMap(it -> checks.get().members(it.config())));
+  }
+
+  private Optional<Diagnostic> role(Optional<Replication> replication) {
+    Optional<Join> join = recordedJoin();
+    if (join.filter(Join::standby).isPresent()
+        || replication
+            .flatMap(it -> it.config().member(it.self()))
+            .filter(SiteRole.STANDBY::includes)
+            .isPresent()) {
+      return Optional.of(
+          JoinCode.STANDBY.error(
+              "It is itself a standby",
+              "Name the active site. If that is lost, promote this one first:\n  "
+                  + command("promote")));
+    }
+    return join.map(
+        _ ->
+            JoinCode.UNFINISHED_OPERATION.error(
+                "It has an unfinished migration",
+                "Finish that first. For the command, see:\n  " + command("status")));
+  }
+
+  private Optional<Diagnostic> members(ReplicaSetConfig config) {
+    List<Member> standby = config.members().stream().filter(SiteRole.STANDBY::includes).toList();
+    if (!standby.isEmpty()) {
+      return Optional.of(
+          JoinCode.STANDBY.error(
+              "It already has a standby, at %s, and a second standby is not supported"
+                  .formatted(standby.getFirst().host()),
+              "If that one is lost, or to replace it, remove it first:\n  "
+                  + command("standby remove")));
+    }
+    return config.members().stream()
+        .map(Member::host)
+        .filter(it -> !isPod(it))
+        .map(HostPort::toString)
+        .reduce((first, second) -> first + "," + second)
+        .map(
+            hosts ->
+                JoinCode.STANDBY.error(
+                    "It has members outside its StatefulSet. Votes spread over Kubernetes clusters and automatic failover between them are not supported",
+                    "All members must belong to one of the two sites. To remove the others:\n  kubectl annotate %s %s=%s --overwrite%s"
+                        .formatted(
+                            workload.address().arguments(),
+                            Annotations.REMOVE_MEMBERS,
+                            hosts,
+                            cluster)));
+  }
+
+  private boolean isPod(HostPort member) {
+    String namespace = workload.address().namespace();
+    return names()
+            .pattern()
+            .filter(it -> it.ordinalOf(member, statefulSet().firstOrdinal()).isPresent())
+            .isPresent()
+        || workload.runningPods().stream()
+            .flatMap(it -> new PodObject(it).ip().stream())
+            .anyMatch(member::hasAddress)
+        || (member
+                .host()
+                .matches(
+                    "\\Q%s\\E-\\d+\\.\\Q%s\\E(\\..+)?"
+                        .formatted(statefulSet().name(), statefulSet().service()))
+            && JoinNetwork.namespaceOf(member.host()).orElse(namespace).equals(namespace));
+  }
+
+  Diagnostic paused() {
+    return JoinCode.STANDBY.error(
+        "It is paused, so its sidecars would not notice the standby",
+        "Resume it, unless it is being moved, and remove the annotation from its manifests:\n  kubectl annotate %s %s-%s"
+            .formatted(workload.address().arguments(), Annotations.PAUSED, cluster));
+  }
+
+  /** The obstacle of sidecars that would take the votes back after a switch. */
+  Optional<Diagnostic> outdatedSidecar(String image) {
+    return workload.runningPods().stream()
+        .map(PodObject::new)
+        .filter(it -> !it.hasCapability(SidecarContract.STANDBY))
+        .findFirst()
+        .map(
+            it ->
+                JoinCode.STANDBY.error(
+                    "The sidecar of its pod %s does not support a standby, or has not started yet"
+                        .formatted(it.name()),
+                    "Upgrade its Setkeeper (docs/operate/upgrade-setkeeper.md):"
+                        + change("--sidecar-image", "keeper.image", image)
+                        + "\n  kubectl rollout status "
+                        + workload.address().arguments()
+                        + cluster));
+  }
+
+  /** The remaining steps that give the running members routable names. */
+  String renaming(String context, boolean hasTls) {
+    String site = context.matches("[a-z0-9]([-a-z0-9]{0,30}[a-z0-9])?") ? context : "east";
+    String pattern =
+        names()
+            .pattern()
+            .map(Object::toString)
+            .orElse("%s-{ordinal}.%s.example.org:27017".formatted(statefulSet().name(), site));
+    String services =
+        names().pattern().isPresent()
+            ? ""
+            : "Choose a pattern in your own domain (%s). Create its Services, and limit who can reach them:%s\n"
+                .formatted(
+                    RoutableNames.DOCS,
+                    change(
+                        "--member-names",
+                        "memberNames",
+                        RoutableNames.parse(pattern).standby().toString()));
+    return services
+        + "When the names lead to the pods' Services from both sites, rename the members. No pod restarts:"
+        + (hasTls ? "\n  " + command("rotate certificates") : "")
+        + change("--member-names", "memberNames", pattern)
+        + "\n  "
+        + command("status")
+        + " --wait";
+  }
+
+  /** The commands that change its Helm release, or its manifests in the default directory. */
+  private String change(String option, String key, String value) {
+    return ChartValues.release(workload.object())
+        .filter(_ -> ChartValues.isOfChart(workload.object()))
+        .map(
+            it ->
+                "\n  helm upgrade %s deploy/chart -n %s --reuse-values --set-literal %s%s"
+                    .formatted(
+                        it,
+                        workload.address().namespace(),
+                        ShellWord.of(key + "=" + value),
+                        cluster.replace(" --context ", " --kube-context ")))
+        .orElseGet(
+            () ->
+                "\n  setkeeper modernize --in-place %1$s %2$s %3$s\n  kubectl apply -f %1$s%4$s"
+                    .formatted(statefulSet().name(), option, ShellWord.of(value), cluster));
+  }
+
+  /** A Setkeeper command for the source. */
+  String command(String subcommand) {
+    return "setkeeper %s %s%s".formatted(subcommand, workload.address().arguments(), cluster);
+  }
+
+  private Optional<Join> recordedJoin() {
+    return workload
+        .sources()
+        .find(Kind.CONFIG_MAP, DeclaredSet.recordName(statefulSet().name()))
+        .flatMap(
+            it ->
+                StateConfigMaps.read(it) instanceof PersistedState.Initiated state
+                    ? state.join()
+                    : Optional.empty())
+        .filter(it -> it.phase() != Join.Phase.FINISHED);
+  }
+
+  private RoutableNames names() {
+    return new ExternalServices(statefulSet()).memberNames();
+  }
+
+  private StatefulSetObject statefulSet() {
+    return new StatefulSetObject(workload.object());
+  }
+}
