@@ -2,16 +2,20 @@ package io.setkeeper.mongodb;
 
 import com.mongodb.MongoException;
 import io.setkeeper.core.decision.Outcome;
+import io.setkeeper.core.state.OpTime;
 import io.setkeeper.core.vitals.OplogSpec;
 import io.setkeeper.mongodb.connection.Commands;
 import io.setkeeper.mongodb.connection.Failures;
 import io.setkeeper.mongodb.connection.Replies;
 import io.setkeeper.mongodb.vitals.VitalsProbe;
+import java.util.List;
+import java.util.Optional;
 import org.bson.BsonDocument;
 import org.bson.BsonDouble;
 import org.bson.BsonInt32;
+import org.bson.BsonTimestamp;
 
-/** The commands that read and change the settings of one member's oplog. */
+/** The commands that read one member's oplog, and change its settings. */
 public record OplogCommands(Commands mongod) {
   private static final BsonDocument LOCK_STATE =
       BsonDocument.parse("{currentOp: 1, op: 'none', active: true}");
@@ -38,6 +42,23 @@ public record OplogCommands(Commands mongod) {
       return new Outcome.Done();
     } catch (MongoException e) {
       return Failures.outcome(e);
+    }
+  }
+
+  /**
+   * The next entries from a timestamp on; empty without an answer. A removed member gives them too,
+   * though it refuses to read other data (measured).
+   */
+  public Optional<List<ExportedEntry>> entriesFrom(OpTime first) {
+    BsonTimestamp from = new BsonTimestamp((int) first.seconds(), (int) first.increment());
+    BsonDocument find =
+        BsonDocument.parse("{find: 'oplog.rs', batchSize: 2000, singleBatch: true}")
+            .append("filter", new BsonDocument("ts", new BsonDocument("$gte", from)));
+    try {
+      BsonDocument cursor = mongod.execute("local", find).getDocument("cursor");
+      return Optional.of(Replies.documents(cursor, "firstBatch").map(ExportedEntry::of).toList());
+    } catch (MongoException _) {
+      return Optional.empty();
     }
   }
 }

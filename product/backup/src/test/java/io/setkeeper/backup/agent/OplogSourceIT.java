@@ -10,6 +10,7 @@ import com.mongodb.client.MongoClients;
 import com.mongodb.client.MongoCollection;
 import io.setkeeper.backup.oplog.OplogTail;
 import io.setkeeper.core.backup.FinalArchiveResult;
+import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.mongodb.Mongods;
@@ -21,6 +22,9 @@ import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.repository.BackupSettings;
 import io.setkeeper.repository.history.Backups;
 import io.setkeeper.repository.history.BaseBackup;
+import io.setkeeper.repository.history.DueBackup;
+import io.setkeeper.repository.history.OplogSegment;
+import io.setkeeper.repository.history.Schedule;
 import io.setkeeper.repository.restic.Repository;
 import io.setkeeper.testkit.Background;
 import io.setkeeper.testkit.BareMongod;
@@ -32,6 +36,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -132,6 +137,72 @@ class OplogSourceIT {
           .as("the start of the new member's part of the archive")
           .isEqualTo(end);
       assertCompletesAnArchiveAtShutdown(repository, added, end, write(primary, 1));
+    }
+  }
+
+  /**
+   * The members 0 and 1 are the old site, 2 is its standby, and 3 is the old site after a rejoin.
+   */
+  @Test
+  @Tag("long")
+  void aRejoinedSiteBeginsANewArchiveAfterItsDivergedWrites() throws Exception {
+    Repository repository = repository();
+    try (Mongods mongods = new Mongods(MongodAccess.OPEN, HostPort::host, () -> {})) {
+      archiveAWriteThatTheStandbyLacks(mongods, repository);
+      OplogSegment diverged = catalog.backups().segments().getLast();
+      try (Background _ = mongod(2);
+          Background _ = mongod();
+          MongoClient promoted = client(2);
+          MongoClient rejoined = client(3)) {
+        SOON.until(
+            () -> mongods.raiseTerm(settings(2).mongod(), 1_000_000) instanceof Outcome.Done);
+        Document config = withTheThirdMember(promoted).append("force", true);
+        config
+            .get("replSetReconfig", Document.class)
+            .put(
+                "members",
+                List.of(
+                    member(2).append("priority", 1),
+                    member(3).append("votes", 0).append("hidden", true)));
+        promoted.getDatabase("admin").runCommand(config);
+        Role role = new Role(mongods, settings(3).mongod(), new ForeignMembers(settings(3)));
+        SOON.ignoreExceptions()
+            .until(() -> write(promoted, 1), _ -> refreshed(role).duty().isPresent());
+        SOON.ignoreExceptions().until(() -> OplogTail.newest(rejoined).isPresent());
+
+        archiveAWrite(archiver(rejoined, role, repository), promoted);
+      }
+
+      BaseBackup base = new BaseBackup("base", diverged.set(), diverged.from());
+      Backups backups = repository.list().plus(base);
+      assertThat(backups.reach(base)).isEqualTo(diverged.to());
+      assertThat(
+              DueBackup.why(
+                  backups,
+                  base.set(),
+                  new Schedule(Duration.ofDays(1), ZoneOffset.UTC),
+                  Instant.now()))
+          .get()
+          .asString()
+          .contains("gap");
+    }
+  }
+
+  private void archiveAWriteThatTheStandbyLacks(Mongods mongods, Repository repository)
+      throws Exception {
+    try (Background _ = mongod();
+        Background _ = mongod();
+        MongoClient primary = client(0);
+        MongoClient secondary = client(1)) {
+      try (Background _ = mongod();
+          MongoClient standby = client(2)) {
+        initiate(
+            primary, new Role(mongods, settings(2).mongod(), new ForeignMembers(settings(2))), 3);
+        standby.getDatabase("admin").runCommand(new Document("fsync", 1));
+      }
+      Role role = new Role(mongods, settings(1).mongod(), new ForeignMembers(settings(1)));
+      SOON.until(() -> refreshed(role).duty().isPresent());
+      archiveAWrite(archiver(secondary, role, repository), primary);
     }
   }
 
@@ -342,8 +413,12 @@ class OplogSourceIT {
 
   private Background mongod() throws IOException {
     ports.add(ClosedPort.free());
-    Path data = directory.resolve("member-" + ports.size());
+    return mongod(ports.size() - 1);
+  }
+
+  private Background mongod(int member) throws IOException {
+    Path data = directory.resolve("member-" + member);
     return BareMongod.start(
-        data, ports.getLast(), "--replSet=rs0", "--bind_ip=127.0.0.1", "--oplogSize=60");
+        data, ports.get(member), "--replSet=rs0", "--bind_ip=127.0.0.1", "--oplogSize=60");
   }
 }

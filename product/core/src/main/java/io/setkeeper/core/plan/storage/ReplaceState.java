@@ -77,7 +77,7 @@ public record ReplaceState(
   }
 
   /** Whether there is a pod that its kubelet will not remove. */
-  boolean isAbandoned() {
+  public boolean isAbandoned() {
     return hasPod() && isKubeletSilent;
   }
 

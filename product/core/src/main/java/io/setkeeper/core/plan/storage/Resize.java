@@ -37,7 +37,7 @@ public final class Resize {
   private static final Duration ONLINE_GROWTH = Duration.ofMinutes(1);
 
   /** How long the StatefulSet may take to make a PVC. */
-  static final Duration NEW_PVC = Duration.ofSeconds(30);
+  public static final Duration NEW_PVC = Duration.ofSeconds(30);
 
   /** The primary comes last. Taking its vote makes it step down. */
   private static final Comparator<Volume> ORDER =

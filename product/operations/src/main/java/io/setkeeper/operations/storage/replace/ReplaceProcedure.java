@@ -19,10 +19,8 @@ import io.setkeeper.engine.SetProcedure;
 import io.setkeeper.engine.StatefulSetPatches;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.manifests.model.ExpandedStorage;
 import io.setkeeper.operations.storage.resize.InitialSync;
 import io.setkeeper.operations.storage.resize.PvcDeletion;
-import io.setkeeper.operations.storage.resize.PvcExpansion;
 import io.setkeeper.operations.storage.resize.VolumeReason;
 import io.setkeeper.operations.storage.resize.VoteHold;
 import java.time.InstantSource;
@@ -39,6 +37,7 @@ public final class ReplaceProcedure implements SetProcedure {
   private final ReplaceRequest request;
   private final MemberReader reader;
   private final PvcDeletion deletion;
+  private final VolumeRenewal renewal;
 
   /** How far this call has seen the replacement come. One call replaces the member once. */
   private Stage reached = Stage.NOT_BEGUN;
@@ -53,6 +52,7 @@ public final class ReplaceProcedure implements SetProcedure {
     this.clock = clock;
     this.request = request;
     this.reader = new MemberReader(patches.kube(), patches.statefulSet().namespace());
+    this.renewal = new VolumeRenewal(patches.kube(), patches.statefulSet().namespace());
     this.deletion = new PvcDeletion(patches.kube(), patches.statefulSet().namespace());
   }
 
@@ -135,24 +135,9 @@ public final class ReplaceProcedure implements SetProcedure {
     Plan plan = plan(set);
     BlockedException.throwIfPresent(plan.obstacles().stream().findFirst());
     if (state.stage() == Stage.NOT_BEGUN) {
-      deletion.askForSuccessors(set.statefulSet(), member.name());
-      ExpandedStorage.of(set.statefulSet()).ifPresent(it -> checkExpansion(member, it));
+      renewal.check(member);
     }
     return plan.notes();
-  }
-
-  /** The new PVC has the old one's name, so it can be expanded only when the old data is gone. */
-  private void checkExpansion(MemberObjects member, ExpandedStorage storage) {
-    if (member.pvcs().stream()
-        .filter(it -> Json.name(it).equals(storage.pvcOf(member.name())))
-        .map(PvcExpansion::new)
-        .filter(PvcExpansion::isPossible)
-        .anyMatch(
-            it ->
-                !it.allowsSuccessor(
-                    patches.kube(), patches.statefulSet().namespace(), storage.size()))) {
-      throw new BlockedException(ReplaceReason.CANT_EXPAND.with(member.name(), storage.size()));
-    }
   }
 
   @Override
@@ -165,7 +150,8 @@ public final class ReplaceProcedure implements SetProcedure {
           : StepResult.Blocked.unhealthy(OperationReason.TAKEN_BACK.with());
     }
     reached = state.stage();
-    Optional<StepResult> expansion = reached == Stage.RENEWED ? expand(member) : Optional.empty();
+    Optional<StepResult> expansion =
+        reached == Stage.RENEWED ? renewal.expand(member, clock.instant()) : Optional.empty();
     if (expansion.isPresent()) {
       return expansion.get();
     }
@@ -184,28 +170,6 @@ public final class ReplaceProcedure implements SetProcedure {
           new StepResult.Applied(VolumeReason.POD_WITHOUT_PVC.with(pod));
       default -> result;
     };
-  }
-
-  /** Gives the new PVC the size of the others as soon as it is bound, before the sync fills it. */
-  private Optional<StepResult> expand(MemberObjects member) {
-    Optional<ExpandedStorage> storage = ExpandedStorage.of(member.set().statefulSet());
-    for (JsonNode pvc : member.pvcs()) {
-      PvcExpansion expansion = new PvcExpansion(pvc);
-      if (storage.isPresent()
-          && storage.get().pvcOf(member.name()).equals(Json.name(pvc))
-          && storage.get().exceeds(pvc)
-          && expansion.isPossible()) {
-        expansion.request(
-            patches.kube(),
-            patches.statefulSet().namespace(),
-            storage.get().size(),
-            clock.instant());
-        return Optional.of(
-            new StepResult.Applied(
-                ReplaceReason.EXPANDING.with(member.name(), storage.get().size())));
-      }
-    }
-    return Optional.empty();
   }
 
   /**
