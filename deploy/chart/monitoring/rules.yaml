@@ -68,6 +68,10 @@ groups:
       max by (cluster, namespace, statefulset) (
         label_replace(setkeeper_joining, "statefulset", "$1", "pod", "(.+)-[0-9]+")
       ) == 1
+      unless
+      max by (cluster, namespace, statefulset) (
+        label_replace(setkeeper_standby, "statefulset", "$1", "pod", "(.+)-[0-9]+")
+      ) == 1
     for: 5m
     labels:
       severity: warning
@@ -77,6 +81,105 @@ groups:
         They neither replicate nor take backups. This command says why:
         setkeeper status --context CONTEXT -n {{ $labels.namespace }} {{ $labels.statefulset }}
         (docs/operate/monitoring.md, SetkeeperSourceUnavailable)
+
+  # Both sites raise the alerts about a standby, because either one may be lost together with its Prometheus.
+  - alert: SetkeeperStandbyLagging
+    expr: |-
+      min by (cluster, namespace, statefulset) (
+        label_replace(setkeeper_standby_lag_seconds >= 0, "statefulset", "$1", "pod", "(.+)-[0-9]+")
+      ) > 60
+    for: 10m
+    labels:
+      severity: warning
+    annotations:
+      summary: The standby is {{ $value | humanizeDuration }} behind, as seen from {{ $labels.namespace }}/{{ $labels.statefulset }}
+      description: >-
+        A promotion would lose the writes of that time. This command shows the lag of each member:
+        setkeeper status --context CONTEXT -n {{ $labels.namespace }} {{ $labels.statefulset }}
+        (docs/operate/monitoring.md, SetkeeperStandbyLagging)
+
+  - alert: SetkeeperStandbyDisconnected
+    expr: |-
+      max by (cluster, namespace, statefulset) (
+        label_replace(setkeeper_standby_state{state="disconnected"}, "statefulset", "$1", "pod", "(.+)-[0-9]+")
+      ) == 1
+      unless
+      max by (cluster, namespace, statefulset) (
+        label_replace(setkeeper_standby_state{state=~"replicating|switching|fenced"}, "statefulset", "$1", "pod", "(.+)-[0-9]+")
+      ) == 1
+    for: 5m
+    labels:
+      severity: warning
+    annotations:
+      summary: The standby is disconnected from the active site, as seen from {{ $labels.namespace }}/{{ $labels.statefulset }}
+      description: >-
+        It receives no writes. Either site, or the network between them, may have failed. Run this command on both sites:
+        setkeeper status --context CONTEXT -n {{ $labels.namespace }} {{ $labels.statefulset }}
+        (docs/operate/monitoring.md, SetkeeperStandbyDisconnected)
+
+  - alert: SetkeeperStandbyNotSynced
+    expr: |-
+      max by (cluster, namespace, statefulset) (
+        label_replace(setkeeper_standby_state{state="syncing"}, "statefulset", "$1", "pod", "(.+)-[0-9]+")
+      ) == 1
+      unless
+      max by (cluster, namespace, statefulset) (
+        label_replace(setkeeper_standby_state{state="replicating"}, "statefulset", "$1", "pod", "(.+)-[0-9]+")
+      ) == 1
+    for: 6h
+    labels:
+      severity: warning
+    annotations:
+      summary: The standby has no usable data, as seen from {{ $labels.namespace }}/{{ $labels.statefulset }}
+      description: >-
+        Its initial sync has not finished, or its members are too stale to catch up. This command shows their states:
+        setkeeper status --context CONTEXT -n {{ $labels.namespace }} {{ $labels.statefulset }}
+        (docs/operate/monitoring.md, SetkeeperStandbyNotSynced)
+
+  - alert: SetkeeperStandbyMissing
+    expr: |-
+      max by (cluster, namespace, statefulset) (
+        label_replace(setkeeper_standby_state{state="missing"}, "statefulset", "$1", "pod", "(.+)-[0-9]+")
+      ) == 1
+    for: 15m
+    labels:
+      severity: warning
+    annotations:
+      summary: The replica set {{ $labels.namespace }}/{{ $labels.statefulset }} has lost its standby
+      description: >-
+        No other site has the current data. This command says how to get a standby again, or continue without one:
+        setkeeper status --context CONTEXT -n {{ $labels.namespace }} {{ $labels.statefulset }}
+        (docs/operate/monitoring.md, SetkeeperStandbyMissing)
+
+  - alert: SetkeeperSiteFenced
+    expr: |-
+      max by (cluster, namespace, statefulset) (
+        label_replace(setkeeper_standby_state{state="fenced"}, "statefulset", "$1", "pod", "(.+)-[0-9]+")
+      ) == 1
+    for: 5m
+    labels:
+      severity: warning
+    annotations:
+      summary: The site {{ $labels.namespace }}/{{ $labels.statefulset }} is fenced, because the other site was promoted
+      description: >-
+        It may have writes that the active site lacks. This command says how to save them, and make it the standby:
+        setkeeper status --context CONTEXT -n {{ $labels.namespace }} {{ $labels.statefulset }}
+        (docs/operate/monitoring.md, SetkeeperSiteFenced)
+
+  - alert: SetkeeperSiteSwitchStuck
+    expr: |-
+      max by (cluster, namespace, statefulset) (
+        label_replace(setkeeper_standby_state{state="switching"}, "statefulset", "$1", "pod", "(.+)-[0-9]+")
+      ) == 1
+    for: 15m
+    labels:
+      severity: warning
+    annotations:
+      summary: The switch between {{ $labels.namespace }}/{{ $labels.statefulset }} and its other site has not finished
+      description: >-
+        The standby still has votes, so writes may depend on both sites. This command says how to continue or reverse the switch:
+        setkeeper status --context CONTEXT -n {{ $labels.namespace }} {{ $labels.statefulset }}
+        (docs/operate/monitoring.md, SetkeeperSiteSwitchStuck)
 
   # Some sets never have a vote to spare, such as those with two members. So a voter must be unavailable, too.
   - alert: SetkeeperNoVoterToSpare
@@ -88,6 +191,10 @@ groups:
       max by (cluster, namespace, statefulset) (
         label_replace(setkeeper_voters_unhealthy, "statefulset", "$1", "pod", "(.+)-[0-9]+")
       ) > 0
+      unless
+      max by (cluster, namespace, statefulset) (
+        label_replace(setkeeper_standby, "statefulset", "$1", "pod", "(.+)-[0-9]+")
+      ) == 1
     for: 10m
     labels:
       severity: warning
@@ -167,6 +274,7 @@ groups:
   - alert: SetkeeperMemberLags
     expr: |-
       label_replace(setkeeper_lag_seconds, "statefulset", "$1", "pod", "(.+)-[0-9]+") > 60
+      unless on (cluster, namespace, pod) setkeeper_standby == 1
       unless on (cluster, namespace, pod)
       time() - setkeeper_backup_lock_timestamp_seconds < setkeeper_backup_lock_duration_seconds + 120
     for: 10m
@@ -332,11 +440,11 @@ groups:
         Correct the annotation, or remove it if it is no longer needed.
         (docs/operate/monitoring.md, SetkeeperOrderPending)
 
-  # A request that is refused has an alert of its own.
+  # A refused request and a fenced site have alerts of their own.
   - alert: SetkeeperNeedsHelp
     expr: |-
       sum by (cluster, namespace, statefulset, rule) (label_replace(
-        increase(setkeeper_decisions_total{kind="refuse", rule!="recover-by-order"}[10m]),
+        increase(setkeeper_decisions_total{kind="refuse", rule!~"recover-by-order|fence-after-promotion"}[10m]),
         "statefulset", "$1", "pod", "(.+)-[0-9]+"
       )) > 0
     for: 10m
@@ -354,6 +462,7 @@ groups:
   - alert: SetkeeperPodNotReady
     expr: |-
       label_replace(setkeeper_ready, "statefulset", "$1", "pod", "(.+)-[0-9]+") == 0
+      unless on (cluster, namespace, pod) setkeeper_standby_state{state="fenced"} == 1
       unless on (cluster, namespace, pod)
       time() - setkeeper_backup_lock_timestamp_seconds < setkeeper_backup_lock_duration_seconds + 120
     for: 30m

@@ -76,6 +76,72 @@ tests:
     exp_samples:
     - {labels: 'ALERTS{alertname="SetkeeperSourceUnavailable", alertstate="firing", severity="warning", namespace="shop", statefulset="mongo"}', value: 1}
 
+- name: a replicating standby raises no alert, even if one pod has no contact
+  interval: 1m
+  input_series:
+  - {series: 'setkeeper_standby{namespace="dr", pod="mongo-0"}', values: '1x20'}
+  - {series: 'setkeeper_joining{namespace="dr", pod="mongo-0"}', values: '1x20'}
+  - {series: 'setkeeper_primary_known{namespace="dr", pod="mongo-0"}', values: '1x20'}
+  - {series: 'setkeeper_standby_state{namespace="dr", pod="mongo-0", state="replicating"}', values: '1x20'}
+  - {series: 'setkeeper_standby_state{namespace="dr", pod="mongo-0", state="fenced"}', values: '0x20'}
+  - {series: 'setkeeper_standby_state{namespace="dr", pod="mongo-1", state="disconnected"}', values: '1x20'}
+  - {series: 'setkeeper_standby_lag_seconds{namespace="dr", pod="mongo-0"}', values: '2x20'}
+  promql_expr_test:
+  - expr: ALERTS{alertstate="firing"}
+    eval_time: 20m
+    exp_samples: []
+
+- name: a slow standby raises only its own alert, on both sites
+  interval: 1m
+  input_series:
+  - {series: 'setkeeper_standby{namespace="dr", pod="mongo-0"}', values: '1x10'}
+  - {series: 'setkeeper_joining{namespace="dr", pod="mongo-0"}', values: '1x10'}
+  - {series: 'setkeeper_lag_seconds{namespace="dr", pod="mongo-0"}', values: '300x10'}
+  - {series: 'setkeeper_standby_lag_seconds{namespace="dr", pod="mongo-0"}', values: '300x10'}
+  - {series: 'setkeeper_standby_lag_seconds{namespace="prod", pod="mongo-0"}', values: '300x10'}
+  promql_expr_test:
+  - expr: ALERTS{alertstate="firing"}
+    eval_time: 10m
+    exp_samples:
+    - {labels: 'ALERTS{alertname="SetkeeperStandbyLagging", alertstate="firing", severity="warning", namespace="dr", statefulset="mongo"}', value: 1}
+    - {labels: 'ALERTS{alertname="SetkeeperStandbyLagging", alertstate="firing", severity="warning", namespace="prod", statefulset="mongo"}', value: 1}
+
+- name: a disconnected standby does not claim that writes fail, or that it is a migration
+  interval: 1m
+  input_series:
+  - {series: 'setkeeper_standby{namespace="dr", pod="mongo-0"}', values: '1x15'}
+  - {series: 'setkeeper_joining{namespace="dr", pod="mongo-0"}', values: '1x15'}
+  - {series: 'setkeeper_primary_known{namespace="dr", pod="mongo-0"}', values: '0x15'}
+  - {series: 'setkeeper_majority_commit_age_seconds{namespace="dr", pod="mongo-0"}', values: '600x15'}
+  - {series: 'setkeeper_voters_spare{namespace="dr", pod="mongo-0"}', values: '-2x15'}
+  - {series: 'setkeeper_voters_unhealthy{namespace="dr", pod="mongo-0"}', values: '3x15'}
+  - {series: 'setkeeper_standby_state{namespace="dr", pod="mongo-0", state="disconnected"}', values: '1x15'}
+  - {series: 'setkeeper_standby_state{namespace="prod", pod="mongo-0", state="disconnected"}', values: '1x15'}
+  - {series: 'setkeeper_standby_state{namespace="prod", pod="mongo-0", state="replicating"}', values: '0x15'}
+  promql_expr_test:
+  - expr: ALERTS{alertstate="firing"}
+    eval_time: 15m
+    exp_samples:
+    - {labels: 'ALERTS{alertname="SetkeeperStandbyDisconnected", alertstate="firing", severity="warning", namespace="dr", statefulset="mongo"}', value: 1}
+    - {labels: 'ALERTS{alertname="SetkeeperStandbyDisconnected", alertstate="firing", severity="warning", namespace="prod", statefulset="mongo"}', value: 1}
+
+- name: after a promotion, one site misses its standby and the other is fenced
+  interval: 1m
+  input_series:
+  - {series: 'setkeeper_standby_state{namespace="dr", pod="mongo-0", state="missing"}', values: '1x35'}
+  - {series: 'setkeeper_standby{namespace="prod", pod="mongo-0"}', values: '1x35'}
+  - {series: 'setkeeper_joining{namespace="prod", pod="mongo-0"}', values: '1x35'}
+  - {series: 'setkeeper_primary_known{namespace="prod", pod="mongo-0"}', values: '0x35'}
+  - {series: 'setkeeper_ready{namespace="prod", pod="mongo-0"}', values: '0x35'}
+  - {series: 'setkeeper_standby_state{namespace="prod", pod="mongo-0", state="fenced"}', values: '1x35'}
+  - {series: 'setkeeper_decisions_total{namespace="prod", pod="mongo-0", kind="refuse", rule="fence-after-promotion"}', values: '0+6x35'}
+  promql_expr_test:
+  - expr: ALERTS{alertstate="firing"}
+    eval_time: 35m
+    exp_samples:
+    - {labels: 'ALERTS{alertname="SetkeeperStandbyMissing", alertstate="firing", severity="warning", namespace="dr", statefulset="mongo"}', value: 1}
+    - {labels: 'ALERTS{alertname="SetkeeperSiteFenced", alertstate="firing", severity="warning", namespace="prod", statefulset="mongo"}', value: 1}
+
 - name: a voter that is unavailable matters when the majority can spare no other
   interval: 1m
   input_series:

@@ -46,3 +46,15 @@ tests:
     - {labels: 'ALERTS{alertname="SetkeeperDrainStalled", alertstate="firing", severity="warning", namespace="shop", sharded_cluster="a", shard="stuck"}', value: 1}
     - {labels: 'ALERTS{alertname="SetkeeperBalancerOff", alertstate="firing", severity="warning", namespace="shop", sharded_cluster="b"}', value: 1}
     - {labels: 'ALERTS{alertname="SetkeeperClusterHeld", alertstate="firing", severity="warning", namespace="shop", sharded_cluster="c"}', value: 1}
+
+- name: a switch and a sync of the standby must finish
+  interval: 1m
+  input_series:
+  - {series: 'setkeeper_standby_state{namespace="dr", pod="mongo-0", state="switching"}', values: '1x360'}
+  - {series: 'setkeeper_standby_state{namespace="prod", pod="mongo-0", state="syncing"}', values: '1x360'}
+  promql_expr_test:
+  - expr: ALERTS{alertstate="firing"}
+    eval_time: 360m
+    exp_samples:
+    - {labels: 'ALERTS{alertname="SetkeeperSiteSwitchStuck", alertstate="firing", severity="warning", namespace="dr", statefulset="mongo"}', value: 1}
+    - {labels: 'ALERTS{alertname="SetkeeperStandbyNotSynced", alertstate="firing", severity="warning", namespace="prod", statefulset="mongo"}', value: 1}

@@ -141,7 +141,7 @@ public final class StatusCommand implements Callable<Integer> {
       }
       if (format.isJson()) {
         print(OverviewJson.of(listing));
-      } else if (isNew(OverviewJson.of(listing))) {
+      } else if (isNew(SetVitals.withoutMeasurements(OverviewJson.of(listing)))) {
         printTable(at, listing);
       }
     } while (repeatsAfter(Duration.ofSeconds(5)));

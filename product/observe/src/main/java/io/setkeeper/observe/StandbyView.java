@@ -67,14 +67,16 @@ public record StandbyView(
     if (join.filter(it -> it.phase() == Join.Phase.LEAVE).isPresent()) {
       return Optional.of(outside(State.REMOVED));
     }
-    if (decision.reason().rule().equals(SiteRules.FENCED) || StandbyPromotion.isFenced(snapshot)) {
+    if (List.of(SiteRules.FENCED, StandbyPromotion.AWAITED).contains(decision.reason().rule())
+        || StandbyPromotion.isFenced(snapshot)) {
       return Optional.of(outside(State.FENCED));
     }
     return members(snapshot)
         .max(
             Comparator.comparingLong((Mongod.InSet it) -> it.config().version().version())
                 .thenComparing(Mongod.InSet::writable)
-                .thenComparing(it -> it.primary().isPresent()))
+                .thenComparing(it -> it.primary().isPresent())
+                .thenComparing(snapshot.ownMongod()::equals))
         .flatMap(in -> Sites.of(snapshot, in.config()).map(sites -> seenBy(snapshot, sites, in)))
         .or(() -> join.map(it -> withoutMembers(snapshot, it)));
   }
@@ -159,6 +161,12 @@ public record StandbyView(
    */
   public OptionalLong lagSeconds() {
     return applied.map(this::secondsBehind).orElseGet(OptionalLong::empty);
+  }
+
+  /** The lag without a delay that all of the standby's members are configured to have. */
+  public OptionalLong lagBeyondDelay() {
+    long delay = sites.standby().stream().mapToLong(Member::delaySecs).min().orElse(0);
+    return lagSeconds().stream().map(it -> Math.max(0, it - delay)).findAny();
   }
 
   /** How far a position is behind the primary's; empty without a primary. */

@@ -135,9 +135,23 @@ public record SetStatus(
         .toList();
   }
 
-  /** Whether a member belongs to the source of a migration. */
-  public boolean isSource(String host) {
-    return migration.filter(it -> it.sourceMembers().contains(host)).isPresent();
+  /** Where a member without a pod belongs, in a word or two. */
+  public String origin(String host) {
+    return standby
+        .filter(it -> it.isOfOtherSite(host))
+        .map(it -> it.isStandby() ? "active site" : "standby")
+        .or(() -> migration.filter(it -> it.sourceMembers().contains(host)).map(_ -> "source"))
+        .orElse("no pod");
+  }
+
+  /** What is wrong between the sites. */
+  public List<Diagnostic> standbyWarnings() {
+    return standby.map(StandbyStatus::warnings).orElse(List.of());
+  }
+
+  /** Whether this site is a standby that gets no writes from the active site. */
+  public boolean isCutOff() {
+    return standby.filter(StandbyStatus::isCutOff).isPresent();
   }
 
   /** Whether the set is whole, each member's pod is ready, and its data is that of the primary. */

@@ -37,6 +37,7 @@ import io.setkeeper.status.migration.MigrationStatus;
 import io.setkeeper.status.problem.ProblemReader;
 import io.setkeeper.status.problem.Problems;
 import io.setkeeper.status.problem.RemedyCommands;
+import io.setkeeper.status.problem.StatusCode;
 import io.setkeeper.status.risk.MissingSafeguards;
 import io.setkeeper.status.risk.NodeZones;
 import io.setkeeper.status.risk.Risks;
@@ -304,6 +305,8 @@ public final class StatusReader implements DeploymentReader {
                         pod -> reader.send(pod, Mongods::isTooStale),
                         now)
                     .stream())
+            // The pods of a standby are ready only while they replicate.
+            .filter(it -> !(status.isCutOff() && it.is(StatusCode.PROBE_FAILED)))
             .toList());
   }
 

@@ -65,7 +65,7 @@ public record StatusSnapshot(
   public List<String> warnings() {
     return Stream.of(
             Problems.grouped(problems()).stream().map(Diagnostic::cause),
-            vitals.warnings().stream().map(Diagnostic::cause),
+            operationalWarnings().stream().map(Diagnostic::cause),
             status.backup().stream().flatMap(it -> it.warnings().stream()).map(Diagnostic::cause),
             status.risks().known().stream().map(Risks.Risk::cause),
             status.risks().external().stream(),
@@ -75,6 +75,11 @@ public record StatusSnapshot(
                 .map(UserStatus::text))
         .flatMap(it -> it)
         .toList();
+  }
+
+  /** The warnings about the standby and the vital signs. */
+  public List<Diagnostic> operationalWarnings() {
+    return Stream.concat(status.standbyWarnings().stream(), vitals.warnings().stream()).toList();
   }
 
   @Override

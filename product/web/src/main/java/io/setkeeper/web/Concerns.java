@@ -28,7 +28,7 @@ record Concerns(SetDetail detail) {
             detail.members().map(this::ofMembers).orElseGet(() -> List.of(unreadable())));
     detail.members().stream().flatMap(this::ofAnnotations).forEach(all::add);
     detail.members().stream().flatMap(it -> ofUsers(it.state().status())).forEach(all::add);
-    all.addAll(detail.row().summary().vitalWarnings());
+    all.addAll(detail.row().summary().warnings());
     String remedy =
         "List the backups in the repository: %s\nAfter you fix the cause, take a new base backup: %s"
             .formatted(detail.command("backup list"), detail.command("backup now"));
@@ -66,7 +66,10 @@ record Concerns(SetDetail detail) {
 
   private List<Diagnostic> ofMembers(SetDetail.Members members) {
     SetStatus status = members.state().status();
-    if (status.problems().isEmpty() && !status.healthy() && !isExplainedElsewhere(members)) {
+    if (status.problems().isEmpty()
+        && !status.healthy()
+        && !status.isCutOff()
+        && !isExplainedElsewhere(members)) {
       return List.of(unhealthy(status, "", detail.command("explain")));
     }
     return Problems.grouped(status.problems()).stream()

@@ -138,7 +138,7 @@ record MemberJson(SetDetail.Members read) {
     json.put("node", pod.flatMap(it -> it.placement().node()).orElse(null));
     ArrayNode notes = json.putArray("notes");
     if (pod.isEmpty()) {
-      notes.add(read.state().status().isSource(name) ? "source" : "no pod");
+      notes.add(read.state().status().origin(name));
     }
     pod.map(this::answer).flatMap(AccessFailure::kindOf).ifPresent(it -> notes.add(it.text()));
     read.state().pods().stream()

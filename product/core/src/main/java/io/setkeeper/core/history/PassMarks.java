@@ -10,6 +10,8 @@ import io.setkeeper.core.quorum.NodeFailure;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
+import io.setkeeper.core.state.ReplicaSetConfig;
+import io.setkeeper.core.state.SiteRole;
 import io.setkeeper.core.state.Snapshot;
 import java.time.Instant;
 import java.util.List;
@@ -146,9 +148,18 @@ public final class PassMarks {
                     at,
                     Mark.Kind.RECONFIG,
                     "",
-                    "The config was changed outside Setkeeper",
+                    isByOtherSite(old.config(), own.config())
+                        ? "The other site changed the config"
+                        : "The config was changed outside Setkeeper",
                     String.join("; ", changes))
                 .named(own.config().version().toString()));
+  }
+
+  /** The other site changes the standby's members, and during a switch also the votes. */
+  private static boolean isByOtherSite(ReplicaSetConfig from, ReplicaSetConfig to) {
+    List<Member> before = from.members().stream().filter(SiteRole.STANDBY::includes).toList();
+    List<Member> after = to.members().stream().filter(SiteRole.STANDBY::includes).toList();
+    return !before.equals(after) || after.stream().anyMatch(Member::voting);
   }
 
   /** The nodes that have failed since the pass before. */

@@ -5,6 +5,7 @@ import io.setkeeper.core.state.AccessFailure;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.OpTime;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.core.state.SiteRole;
@@ -40,6 +41,9 @@ import java.util.stream.Stream;
  * config. The term is raised directly before the config is forced to keep that window short.
  */
 public final class StandbyPromotion {
+  /** The rule of a fenced site's sidecar that has no answer from the promoted site's primary. */
+  public static final String AWAITED = "wait-for-promoted-site";
+
   private static final long EPOCH = 1_000_000;
 
   private StandbyPromotion() {}
@@ -94,6 +98,11 @@ public final class StandbyPromotion {
           && removed
               .config()
               .filter(SiteRole::isUsedIn)
+              .filter(
+                  it ->
+                      snapshot.join().isPresent()
+                          || !(snapshot.record() instanceof PersistedState.Initiated record
+                              && record.hasReplaced(it)))
               .filter(
                   it -> it.version().term() < 0 || mayHaveDiverged(removed, it.version().term()))
               .flatMap(it -> Sites.of(snapshot, it))

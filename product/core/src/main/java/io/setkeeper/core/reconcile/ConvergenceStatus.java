@@ -87,7 +87,7 @@ final class ConvergenceStatus {
                   view.wanted(), Annotations.REMOVE_MEMBERS, member.host().toString()));
     }
     if (state == MemberState.DOWN && view.sourceMembers().stream().anyMatch(view::isSelf)) {
-      return "%s; if its mongod runs, check that the source can resolve and reach %s, and that the key file and TLS match"
+      return "%s; if its mongod runs, check that the primary can resolve and reach %s, and that the key file and TLS match"
           .formatted(seen, member.host());
     }
     return switch (state) {

@@ -47,12 +47,16 @@ public record DesiredMembers(List<Wanted> members) {
   }
 
   private static Wanted wanted(PrimaryView end, boolean votes, Member member) {
+    if (end.isOfOtherSite(member)) {
+      return new Wanted(member, "kept: it belongs to the other site", true);
+    }
     if (end.ordinal(member).isEmpty()) {
       return new Wanted(
           member, "kept: it is not a pod of this StatefulSet, and no annotation removes it", true);
     }
     if (end.snapshot().join().filter(it -> !it.phase().takesOver()).isPresent()) {
-      return new Wanted(member.with(0, 0), "wanted, without a vote until the take-over", false);
+      String when = end.sites().isPresent() ? "on the standby" : "until the take-over";
+      return new Wanted(member.with(0, 0), "wanted, without a vote " + when, false);
     }
     if (member.arbiterOnly()) {
       return new Wanted(member, "an arbiter, kept as it is", false);
@@ -75,7 +79,7 @@ public record DesiredMembers(List<Wanted> members) {
   }
 
   private static String odd(PrimaryView end) {
-    int members = end.config().members().size();
+    int members = end.config().without(end::isOfOtherSite).members().size();
     return "%s have %s"
         .formatted(Plural.of(members, "member"), Plural.of(VoteAssignment.wanted(members), "vote"));
   }

@@ -8,6 +8,7 @@ import io.setkeeper.core.quorum.MemberNames;
 import io.setkeeper.core.quorum.MemberPods;
 import io.setkeeper.core.quorum.Quorum;
 import io.setkeeper.core.state.FailoverSettings;
+import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.PersistedState;
@@ -291,7 +292,7 @@ public final class Fencing {
             recoveryAdvice(snapshot, "none does"));
   }
 
-  /** The last resort. It is left out while another pod is primary, or may be. */
+  /** The last resort. It is left out while another pod is primary or may be, and on a standby. */
   private static String recoveryAdvice(Snapshot snapshot, String condition) {
     boolean mayHavePrimary =
         snapshot.pods().stream()
@@ -300,7 +301,7 @@ public final class Fencing {
                     MemberPods.runsWithoutAnswer(snapshot, pod)
                         || (snapshot.mongod(pod.name()) instanceof Mongod.InSet in
                             && in.writable()));
-    return mayHavePrimary
+    return mayHavePrimary || snapshot.join().filter(Join::standby).isPresent()
         ? ""
         : ". If %s, request a forced recovery from the most up-to-date member that is left"
             .formatted(condition);

@@ -94,7 +94,9 @@ final class JoinRules {
             switch (join.phase()) {
               case FOLLOW, ANNOUNCE ->
                   "the pods replicate from the source without votes; setkeeper migrate moves the votes and the primary to them";
-              case LEAVE -> "the pods have left the source, so the StatefulSet can be deleted";
+              case LEAVE ->
+                  "the pods have left %s, so the StatefulSet can be deleted"
+                      .formatted(join.standby() ? "the replica set" : "the source");
               case TAKE_OVER, FINISH, FINISHED ->
                   "the pods have the primary and all votes; setkeeper migrate --finish removes "
                       + names(view, view.sourceMembers());
@@ -121,7 +123,11 @@ final class JoinRules {
   static Optional<Decision> obstacleToTakeOver(PrimaryView view) {
     VoteTransfer transfer = VoteTransfer.toPods(view);
     List<Member> managed = VoteAssignment.managed(view);
-    Reason reason = Reason.of(transfer.rule(), "Taking over from the source", "it was requested");
+    Reason reason =
+        Reason.of(
+            transfer.rule(),
+            "Taking over from " + Joining.source(view.snapshot()),
+            "it was requested");
     OptionalInt missing =
         view.wanted()
             .dataOrdinals()
@@ -168,7 +174,7 @@ final class JoinRules {
         next,
         VoteTransfer.HAND_BACK,
         "Hiding the pods from clients",
-        "the source has the primary and all votes");
+        Joining.source(view.snapshot()) + " has the primary and all votes");
   }
 
   private static Optional<Decision> leave(PrimaryView view) {

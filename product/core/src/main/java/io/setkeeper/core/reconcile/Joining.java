@@ -6,6 +6,7 @@ import io.setkeeper.core.decision.Policy;
 import io.setkeeper.core.decision.Reason;
 import io.setkeeper.core.join.SourceMembers;
 import io.setkeeper.core.join.SourcePrimary;
+import io.setkeeper.core.join.StandbyPromotion;
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.quorum.MemberNames;
 import io.setkeeper.core.state.AnnotatedSettings;
@@ -52,7 +53,8 @@ final class Joining {
     Optional<Pod> self = snapshot.selfPod();
     if (self.isEmpty()) {
       return Optional.of(
-          waits("Waiting to join the source", "the API server does not show this pod yet"));
+          waits(
+              "Waiting to join " + join.sourceName(), "the API server does not show this pod yet"));
     }
     return switch (snapshot.ownMongod()) {
       case Mongod.InSet own ->
@@ -69,8 +71,8 @@ final class Joining {
               self.get().ordinal() == wanted.firstOrdinal()
                   ? record(snapshot, wanted, join)
                   : waits(
-                      "Waiting to join the source",
-                      "the sidecar of the lowest ordinal records the migration first"));
+                      "Waiting to join " + join.sourceName(),
+                      "the sidecar of the lowest ordinal writes the state ConfigMap first"));
     };
   }
 
@@ -132,7 +134,16 @@ final class Joining {
           Reason.of(
               SecondaryReconciler.RULE,
               primary.get() + " is primary",
-              "it belongs to the source, so the sidecar of the first available pod changes the set"));
+              "it belongs to %s, so the sidecar of the first available pod changes the set"
+                  .formatted(source(snapshot))));
+    }
+    if (StandbyPromotion.isFenced(snapshot)) {
+      return new Decision.Wait(
+          Reason.of(
+              StandbyPromotion.AWAITED,
+              "Staying out of the replica set: the other site was promoted",
+              "setkeeper standby rejoin makes this site the standby"
+                  + (snapshot.sources().isEmpty() ? "" : ", but " + answers(snapshot))));
     }
     if (snapshot.ownMongod() instanceof Mongod.InSet own) {
       // A member that is cut off from the source's voters must not suggest a forced recovery.
@@ -211,7 +222,7 @@ final class Joining {
                   Annotations.JOIN_ID));
     }
     return waits(
-        "Waiting for the source's primary",
+        "Waiting for %s's primary".formatted(source(snapshot)),
         snapshot.sources().isEmpty() ? "this pod's mongod does not see one" : answers(snapshot));
   }
 
@@ -237,7 +248,11 @@ final class Joining {
   }
 
   private static Decision refuses(String why) {
-    return new Decision.Refuse(Reason.of(RULE, "Not joining the source", why));
+    return new Decision.Refuse(Reason.of(RULE, "Not joining the replica set", why));
+  }
+
+  static String source(Snapshot snapshot) {
+    return snapshot.join().map(Join::sourceName).orElse("the source");
   }
 
   private static Decision waits(String what, String why) {

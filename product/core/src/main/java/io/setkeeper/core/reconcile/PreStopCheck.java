@@ -86,7 +86,7 @@ public final class PreStopCheck {
     if (snapshot.join().filter(Join::isPassive).isPresent()
         && own.self().filter(it -> !it.voting()).isPresent()
         && snapshot.selfPod().filter(pod -> isScaledDown(snapshot, pod)).isEmpty()) {
-      return new Open("it only replicates from the source, and has no vote");
+      return new Open("it only replicates, and has no vote");
     }
     if (changesNothing(snapshot.statefulSet())) {
       // Nobody steps a primary down or removes a member now. mongod steps down by itself as it

@@ -167,7 +167,7 @@ final class PrimaryView {
         : new Decision.ReadAgain(
             Reason.of(
                 decision.reason().rule(),
-                "Reading everything again before the migration continues",
+                "Reading everything again before the next step",
                 "the cached phase may be out of date"));
   }
 

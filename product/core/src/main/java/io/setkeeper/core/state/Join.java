@@ -40,6 +40,11 @@ public record Join(
     this(phase, seeds, voters, added, 0, false);
   }
 
+  /** What messages call the members that are not pods. */
+  public String sourceName() {
+    return standby ? "the other site" : "the source";
+  }
+
   /** Whether the pods only replicate, so that the source does not depend on them. */
   public boolean isPassive() {
     return (phase == Phase.FOLLOW || phase == Phase.ANNOUNCE) && voters.isEmpty();

@@ -6,6 +6,7 @@ import io.setkeeper.core.history.News;
 import io.setkeeper.core.history.PassMarks;
 import io.setkeeper.core.loop.Reconciliation;
 import io.setkeeper.core.quorum.NodeFailure;
+import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.keeper.loop.ControlLoop;
@@ -134,7 +135,10 @@ public final class HistoryObserver implements ControlLoop.Listener {
       ObjectNode present = objects.statefulSet().get();
       marks.addAll(
           statefulSet
-              .map(old -> StatefulSetMarks.between(old, present, now))
+              .map(
+                  old ->
+                      StatefulSetMarks.between(
+                          old, present, snapshot.join().filter(Join::standby).isPresent(), now))
               .orElseGet(() -> StatefulSetMarks.atFirstSight(present)));
       statefulSet = objects.statefulSet();
     }

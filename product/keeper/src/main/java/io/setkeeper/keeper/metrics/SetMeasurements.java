@@ -1,12 +1,15 @@
 package io.setkeeper.keeper.metrics;
 
+import io.setkeeper.core.join.Sites;
 import io.setkeeper.core.loop.PendingRequests;
 import io.setkeeper.core.quorum.Quorum;
 import io.setkeeper.core.state.ConfigVersion;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.Mongod;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 
@@ -18,7 +21,7 @@ import java.util.Set;
  *     empty if it sees no primary, or has no data
  * @param pendingOrders the annotations whose orders are not carried out yet
  * @param unfinished the commands that have begun to change the set, and have not ended
- * @param joining whether the source of a migration has all votes
+ * @param joining whether the source of a migration, or the other site, has all votes
  */
 record SetMeasurements(
     int members,
@@ -56,14 +59,18 @@ record SetMeasurements(
     Set<String> orders = PendingRequests.of(snapshot);
     Set<String> plans =
         snapshot.statefulSet() instanceof StatefulSetView.Known set ? set.unfinished() : unfinished;
-    boolean isJoining = snapshot.join().filter(it -> !it.needsPods()).isPresent();
+    boolean isJoining =
+        snapshot.record() instanceof PersistedState.Unknown
+            ? joining
+            : snapshot.join().filter(it -> !it.needsPods()).isPresent();
     if (!(snapshot.ownMongod() instanceof Mongod.InSet in)) {
       return without(config, orders, plans, isJoining);
     }
+    Optional<Sites> sites = Sites.of(snapshot, in.config());
     Quorum now = Quorum.of(in.config(), in);
     long dataBearing = in.config().voters().stream().filter(it -> !it.arbiterOnly()).count();
     return new SetMeasurements(
-        in.config().members().size(),
+        in.config().members().size() - sites.map(it -> it.other().size()).orElse(0),
         now,
         (int) dataBearing - now.healthy(),
         in.primary().isPresent(),
@@ -72,7 +79,7 @@ record SetMeasurements(
         in.config().version(),
         orders,
         plans,
-        isJoining);
+        isJoining && sites.filter(Sites::isSwitching).isEmpty());
   }
 
   /** An arbiter has no data that could lag, nor has a new member before its initial sync. */

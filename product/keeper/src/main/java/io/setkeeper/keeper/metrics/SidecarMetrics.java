@@ -41,6 +41,7 @@ public final class SidecarMetrics implements ControlLoop.Listener {
   private final InstantSource clock;
   private final Timer steps;
   private final PlacementMetrics placement;
+  private final StandbyMetrics standby;
   private volatile Instant lastStep;
   private volatile boolean authRefused;
   private volatile Optional<VitalsMonitor> vitals = Optional.empty();
@@ -59,6 +60,7 @@ public final class SidecarMetrics implements ControlLoop.Listener {
     this.registry = registry;
     this.clock = clock;
     this.placement = new PlacementMetrics(registry);
+    this.standby = new StandbyMetrics(registry);
     this.lastStep = clock.instant();
     this.steps =
         Timer.builder("setkeeper.steps")
@@ -81,7 +83,10 @@ public final class SidecarMetrics implements ControlLoop.Listener {
         .baseUnit("seconds")
         .description("Time since this mongod last learned of a majority-committed write")
         .register(registry);
-    show("members", "Members of this mongod's config", s -> s.members());
+    show(
+        "members",
+        "Members of this mongod's config, without those of another site",
+        s -> s.members());
     show("voters", "Voters of this mongod's config", s -> s.quorum().voters());
     show(
         "voters.healthy",
@@ -93,7 +98,10 @@ public final class SidecarMetrics implements ControlLoop.Listener {
         "Healthy voters that the set can lose without losing its majority",
         s -> s.quorum().spare());
     show("primary.known", "1 while this mongod sees a primary", s -> s.primaryKnown() ? 1 : 0);
-    show("joining", "1 while the source of a migration has all votes", s -> s.joining() ? 1 : 0);
+    show(
+        "joining",
+        "1 while the source of a migration, or the other site, has all votes",
+        s -> s.joining() ? 1 : 0);
     show("primary", "1 while this mongod is the primary", s -> s.primary() ? 1 : 0);
     Gauge.builder("setkeeper.lag", this, SidecarMetrics::lag)
         .baseUnit("seconds")
@@ -184,6 +192,7 @@ public final class SidecarMetrics implements ControlLoop.Listener {
       registry.counter("setkeeper.actions", "action", action, "outcome", outcome).increment();
     }
     latest = latest.next(step.snapshot());
+    standby.show(step);
     users = step.snapshot().users();
     condition = step.snapshot().selfPod().flatMap(Pod::condition).map(MemberCondition::kind);
     placement.showPoints(SinglePoint.of(step.snapshot()));

@@ -9,12 +9,15 @@ import static org.awaitility.Awaitility.await;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.setkeeper.core.state.AnnotationSpec;
+import io.setkeeper.core.state.HostPort;
+import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.core.state.PeerView;
 import io.setkeeper.core.state.PersistedState;
+import io.setkeeper.core.state.SiteRole;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.core.users.UserAnnotations;
@@ -57,6 +60,44 @@ class SidecarMetricsTest {
         .contains("setkeeper_primary 1.0")
         .contains("setkeeper_config_term 1.0")
         .contains("setkeeper_config_version 5.0");
+  }
+
+  @Test
+  void theActiveSiteShowsItsStandbyApartFromItsMembers() {
+    Mongod.InSet own = Sets.inSet(0, PRIMARY);
+    Member standby = SiteRole.STANDBY.assign(Member.newcomer(1, HostPort.parse("dr.example.com")));
+    step(
+        own.withConfig(own.config().plus(List.of(standby)))
+            .withPeers(
+                List.of(
+                    PeerView.of(0, PRIMARY, true, new OpTime(1, 1000, 1)),
+                    PeerView.of(1, SECONDARY, true, new OpTime(1, 700, 1)))));
+
+    assertThat(registry.scrape())
+        .contains(
+            "setkeeper_members 1.0",
+            "setkeeper_lag_seconds 0.0",
+            "setkeeper_standby 0.0",
+            "setkeeper_standby_state{state=\"replicating\"} 1.0",
+            "setkeeper_standby_lag_seconds 300.0",
+            "setkeeper_standby_data_timestamp_seconds 700.0");
+  }
+
+  @Test
+  void aStandbyKeepsItsRoleWhileTheApiServerIsUnavailable() {
+    Join join = new Join(Join.Phase.FOLLOW, List.of(), List.of(), Set.of(0)).withStandby(true);
+    Snapshot known =
+        Sets.snapshot(Sets.pods(), new Mongod.Unknown("refused", true))
+            .withRecord(new PersistedState.Initiated("1", "id", 3).with(join));
+    meters.taken(Sets.rests(known), now);
+    meters.taken(
+        Sets.rests(
+            known
+                .withStatefulSet(new StatefulSetView.Unknown("timeout"))
+                .withRecord(new PersistedState.Unknown("timeout"))),
+        now);
+
+    assertThat(registry.scrape()).contains("setkeeper_standby 1.0", "setkeeper_joining 1.0");
   }
 
   @Test

@@ -5,6 +5,7 @@ import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.keys.Labels;
 import io.setkeeper.core.plan.AuthMode;
 import io.setkeeper.core.state.Join;
+import io.setkeeper.core.state.SiteRequest;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
@@ -46,8 +47,10 @@ public final class StatefulSetMarks {
         .toList();
   }
 
-  /** What has changed between two versions of the StatefulSet. */
-  public static List<Mark> between(JsonNode before, JsonNode after, Instant at) {
+  /**
+   * What has changed between two versions of the StatefulSet. A standby's phase is no migration.
+   */
+  public static List<Mark> between(JsonNode before, JsonNode after, boolean isStandby, Instant at) {
     StatefulSetObject old = new StatefulSetObject(before);
     StatefulSetObject set = new StatefulSetObject(after);
     List<Mark> marks = new ArrayList<>();
@@ -65,7 +68,8 @@ public final class StatefulSetMarks {
     }
     String generation = Json.uid(after) + Json.text(after, "metadata", "generation");
     marks.replaceAll(mark -> mark.named(generation + mark.what()));
-    changedAnnotations(before, after)
+    changedAnnotations(before, after).stream()
+        .filter(key -> !(isStandby && key.equals(Annotations.JOIN_PHASE)))
         .forEach(key -> annotation(key, before, after, at).ifPresent(marks::add));
     return marks;
   }
@@ -120,6 +124,14 @@ public final class StatefulSetMarks {
     if (key.equals(Annotations.PAUSED)) {
       return Optional.of(
           mark(at, value.isEmpty() || value.equals("false") ? "Resumed" : "Paused", ""));
+    }
+    if (key.equals(Annotations.SITE_REQUEST) && value.matches(SiteRequest.PATTERN)) {
+      boolean isSwitch = SiteRequest.parse(value).kind() == SiteRequest.Kind.SWITCH;
+      return Optional.of(
+          mark(
+              at,
+              isSwitch ? "Switch to this site requested" : "Removal of the standby requested",
+              ""));
     }
     if (key.equals(Annotations.JOIN_PHASE)) {
       return Join.Phase.parse(value)

@@ -115,7 +115,7 @@ class ObjectMarksTest {
         .add("--tlsMode=allowTLS");
     next.withObject("/spec/template/metadata/annotations").put(Annotations.KEY_FILE_MARK, "hash");
 
-    assertThat(StatefulSetMarks.between(set, next, NOW))
+    assertThat(StatefulSetMarks.between(set, next, false, NOW))
         .map(Mark::why)
         .containsExactly(
             "TLS disabled -> allowTLS, image of mongo mongo:7.0 -> mongo:8.0, rotate key-file");
@@ -126,10 +126,11 @@ class ObjectMarksTest {
     ObjectNode next = set.deepCopy();
     next.withObject("/metadata/annotations").put(Annotations.JOIN_PHASE, "take-over");
 
-    assertThat(StatefulSetMarks.between(set, next, NOW))
+    assertThat(StatefulSetMarks.between(set, next, false, NOW))
         .map(Mark::what)
         .containsExactly("Migration: take-over requested");
-    assertThat(StatefulSetMarks.between(next, set, NOW)).isEmpty();
+    assertThat(StatefulSetMarks.between(set, next, true, NOW)).as("on a standby").isEmpty();
+    assertThat(StatefulSetMarks.between(next, set, false, NOW)).isEmpty();
   }
 
   @Test
@@ -139,10 +140,10 @@ class ObjectMarksTest {
         .put(Annotations.HELD_MEMBER + 1, "none")
         .put(Annotations.REPLACED_MEMBER + 1, "u");
 
-    assertThat(StatefulSetMarks.between(set, next, NOW))
+    assertThat(StatefulSetMarks.between(set, next, false, NOW))
         .map(Mark::member, Mark::what)
         .containsExactly(tuple("db-1", "Replacement began"));
-    assertThat(StatefulSetMarks.between(next, set, NOW))
+    assertThat(StatefulSetMarks.between(next, set, false, NOW))
         .map(Mark::what)
         .containsExactly("Replacement ended");
   }

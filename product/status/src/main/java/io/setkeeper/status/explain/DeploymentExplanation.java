@@ -28,6 +28,8 @@ import io.setkeeper.status.problem.CredentialsProblem;
 import io.setkeeper.status.problem.ProblemReader;
 import io.setkeeper.status.problem.Problems;
 import io.setkeeper.status.problem.RemedyCommands;
+import io.setkeeper.status.problem.StatusCode;
+import io.setkeeper.status.standby.StandbyStatus;
 import io.setkeeper.status.view.ClusterTable;
 import io.setkeeper.status.vitals.MemberRollbacks;
 import java.time.Instant;
@@ -122,11 +124,18 @@ public record DeploymentExplanation(ObjectNode json, List<String> lines) {
     problems.addAll(problems(opened, reader, explanation));
     ObjectNode json = ExplainJson.of(explanation);
     List<String> lines = new ArrayList<>(ExplainText.lines(explanation));
-    Optional<MigrationStatus> migration =
-        MigrationStatus.of(
-            snapshot, List.of(), new RemedyCommands(opened.runtime(), set.namespace()));
+    RemedyCommands commands = new RemedyCommands(opened.runtime(), set.namespace());
+    Optional<MigrationStatus> migration = MigrationStatus.of(snapshot, List.of(), commands);
     migration.ifPresent(it -> json.set("migration", it.json()));
     migration.map(MigrationStatus::lines).ifPresent(lines::addAll);
+    StandbyStatus.of(explanation.snapshot(), explanation.explanation().decision(), commands)
+        .ifPresent(
+            standby -> {
+              json.set("standby", standby.json());
+              lines.add(standby.title());
+              lines.addAll(Problems.lines(standby.warnings()));
+              problems.removeIf(it -> standby.isCutOff() && it.is(StatusCode.PROBE_FAILED));
+            });
     return of(opened, json, lines, Problems.rootCauses(problems.stream()));
   }
 

@@ -1,5 +1,6 @@
 package io.setkeeper.status.explain;
 
+import io.setkeeper.core.join.Sites;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
@@ -77,13 +78,18 @@ final class SnapshotText {
   private static List<String> members(SetExplanation account, ReplicaSetConfig config) {
     List<List<String>> rows = new ArrayList<>();
     rows.add(List.of("_ID", "HOST", "POD", "STATE", "VOTES", "PRIORITY", "LAG", ""));
+    List<Member> otherSite =
+        Sites.of(account.snapshot(), config).map(Sites::other).orElse(List.of());
     for (Member member : config.members()) {
       Optional<PeerView> peer = account.seen().flatMap(in -> in.peer(member.id()));
       rows.add(
           List.of(
               Integer.toString(member.id()),
               member.host().toString(),
-              account.pod(member).map(Pod::name).orElse("no pod"),
+              account
+                  .pod(member)
+                  .map(Pod::name)
+                  .orElse(otherSite.contains(member) ? "other site" : "no pod"),
               peer.map(_ -> DisplayedState.of(account.snapshot(), member).name()).orElse(UNKNOWN),
               Integer.toString(member.votes()),
               StateText.priority(member.priority()),

@@ -4,6 +4,7 @@ import io.setkeeper.core.decision.Decision;
 import io.setkeeper.core.decision.Policy;
 import io.setkeeper.core.join.SourceMembers;
 import io.setkeeper.core.join.SourcePrimary;
+import io.setkeeper.core.join.StandbyPromotion;
 import io.setkeeper.core.loop.DryRun;
 import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.Member;
@@ -102,7 +103,8 @@ public final class SourceDryRun {
     return pods.stream()
         .filter(
             _ ->
-                plain.decision() instanceof Decision.Wait wait && wait.reason().rule().equals(RULE))
+                plain.decision() instanceof Decision.Wait wait
+                    && List.of(RULE, StandbyPromotion.AWAITED).contains(wait.reason().rule()))
         .flatMap(it -> it.decision().stream())
         .filter(it -> !follows(it) && (isLeaving || !(it instanceof Decision.Converged)))
         .findFirst()

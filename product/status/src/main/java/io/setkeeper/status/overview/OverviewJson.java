@@ -6,6 +6,7 @@ import io.setkeeper.mongodb.backup.RestoreTestResult;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.status.StatusJson;
 import io.setkeeper.status.problem.Problems;
+import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -24,7 +25,7 @@ public final class OverviewJson {
     for (SetSummary set : all.sets()) {
       ObjectNode entry = list.addObject();
       put(entry, set);
-      set.vitalWarnings().forEach(it -> Json.list(entry, "warnings").add(Problems.json(it)));
+      set.warnings().forEach(it -> Json.list(entry, "warnings").add(Problems.json(it)));
       all.clusterOf(set).ifPresent(it -> entry.put("cluster", it.name()));
     }
     all.clusters().forEach(it -> Json.list(json, "clusters").add(of(it)));
@@ -54,6 +55,9 @@ public final class OverviewJson {
     json.put("reason", summary.reason());
     json.put("remedy", summary.remedy());
     summary.versions().forEach(json.putArray("versions")::add);
+    summary
+        .standby()
+        .ifPresent(it -> json.set("standby", it.json().remove(List.of("members", "warnings"))));
     json.put("hasBackups", summary.hasBackups());
     Optional<RestoreTestResult> test = summary.backups().flatMap(BackupReport::restoreTest);
     json.set("proof", test.isPresent() ? StatusJson.restoreTest(test) : json.nullNode());

@@ -38,7 +38,10 @@ public record SetRow(
   /** How a set is, with what needs a person most at the top. */
   public enum Condition {
     UNHEALTHY,
-    /** The members are healthy, but a node, a declared user or a vital sign has a problem. */
+    /**
+     * The members are healthy, but a node, a declared user, the standby or a vital sign has a
+     * problem.
+     */
     PROBLEM,
     /** The members are healthy, but the backups have a fault. */
     BACKUPS,
@@ -96,7 +99,7 @@ public record SetRow(
                         .filter(it -> it.state() == UserStatus.State.PROBLEM)
                         .map(UserStatus::text)))
         .findFirst()
-        .or(() -> summary.vitalWarnings().stream().map(Diagnostic::cause).findFirst());
+        .or(() -> summary.warnings().stream().map(Diagnostic::cause).findFirst());
   }
 
   /** The lag of a member beyond its intended delay. */
@@ -133,10 +136,11 @@ public record SetRow(
         summary.reason().isEmpty()
             ? problem().or(() -> backupFault(now)).orElse("")
             : summary.reason());
+    summary.standby().ifPresent(it -> json.put("site", it.summary()));
     json.put("hasReport", summary.backups().isPresent());
     json.put("primary", state().flatMap(it -> it.status().primaryName()).orElse(null));
     state().stream()
-        .flatMap(it -> it.status().members().stream())
+        .flatMap(it -> it.status().siteMembers().stream())
         .flatMapToLong(this::lag)
         .max()
         .ifPresent(lag -> json.put("lagSeconds", lag));

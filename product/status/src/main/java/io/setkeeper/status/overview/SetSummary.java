@@ -8,6 +8,7 @@ import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.status.SetStatus;
 import io.setkeeper.status.StatusSnapshot;
 import io.setkeeper.status.problem.StatusCode;
+import io.setkeeper.status.standby.StandbyStatus;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Locale;
@@ -62,9 +63,13 @@ public record SetSummary(
     return diagnostic.filter(_ -> health == Health.UNKNOWN).map(Diagnostic::remedy).orElse("");
   }
 
-  /** The warnings about its vital signs. */
-  public List<Diagnostic> vitalWarnings() {
-    return state.map(it -> it.vitals().warnings()).orElse(List.of());
+  /** The warnings about its standby and its vital signs. */
+  public List<Diagnostic> warnings() {
+    return state.map(StatusSnapshot::operationalWarnings).orElse(List.of());
+  }
+
+  public Optional<StandbyStatus> standby() {
+    return state.flatMap(it -> it.status().standby());
   }
 
   /** What the StatefulSet alone shows. */
@@ -87,6 +92,7 @@ public record SetSummary(
         status.problems().stream()
             .findFirst()
             .map(it -> it.withCause(it.object() + ": " + it.cause()))
+            .or(() -> status.standbyWarnings().stream().filter(_ -> status.isCutOff()).findFirst())
             .orElseGet(() -> StatusCode.UNHEALTHY.error(status.obstacle(), ""));
     return with()
         .versions(status.mongodb().versions())

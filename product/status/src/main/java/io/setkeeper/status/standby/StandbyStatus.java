@@ -93,10 +93,25 @@ public record StandbyStatus(
         .findFirst();
   }
 
-  /** The role and the state in one line. */
+  /** The role and the state in a few words. */
+  public String summary() {
+    return (isStandby() ? "standby, " : "active; its standby is ") + state.text();
+  }
+
+  /**
+   * Whether this site is a standby that gets no writes, so that its warning explains its health.
+   */
+  public boolean isCutOff() {
+    return isStandby()
+        && (state == State.FENCED
+            || state == State.REMOVED
+            || (state == State.DISCONNECTED && !members.isEmpty()));
+  }
+
+  /** The summary, with the standby's lag and data time. */
   public String title() {
-    return (isStandby() ? "Site: standby, " : "Site: active; its standby is ")
-        + state.text()
+    return "Site: "
+        + summary()
         + (lagSeconds.isPresent() ? ", %d s behind".formatted(lagSeconds.getAsLong()) : "")
         + dataTime.map(it -> ", with data up to " + it).orElse("");
   }
@@ -105,7 +120,7 @@ public record StandbyStatus(
   public ObjectNode json() {
     ObjectNode json = Json.object().put("role", role.text()).put("state", state.text());
     json.put("lagSeconds", lagSeconds.stream().boxed().findAny().orElse(null));
-    json.put("dataTime", dataTime.map(Instant::toString).orElse(null));
+    json.put("dataTime", dataTime.map(Instant::getEpochSecond).orElse(null));
     json.set("members", Json.MAPPER.valueToTree(members));
     json.putArray("warnings").addAll(warnings.stream().map(Problems::json).toList());
     return json;

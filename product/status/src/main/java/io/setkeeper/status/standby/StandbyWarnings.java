@@ -53,14 +53,12 @@ record StandbyWarnings(
   }
 
   private Optional<Diagnostic> lagging() {
-    long lag = view.lagSeconds().orElse(0);
-    long delay = view.sites().standby().stream().mapToLong(it -> it.delaySecs()).min().orElse(0);
-    return lag - delay <= MAX_LAG.toSeconds()
+    return view.lagBeyondDelay().orElse(0) <= MAX_LAG.toSeconds()
         ? Optional.empty()
         : warning(
             StatusCode.STANDBY_LAGGING,
             "the standby is %d s behind, and a promotion would lose the writes of that time"
-                .formatted(lag),
+                .formatted(view.lagSeconds().orElseThrow()),
             "Check the bandwidth between the sites, and the standby's disks and CPU.");
   }
 

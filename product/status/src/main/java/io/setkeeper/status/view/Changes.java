@@ -9,6 +9,7 @@ import io.setkeeper.status.Symptoms;
 import io.setkeeper.status.migration.MigrationStatus;
 import io.setkeeper.status.problem.Problems;
 import io.setkeeper.status.problem.StatusCode;
+import io.setkeeper.status.standby.StandbyStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -48,14 +49,24 @@ public final class Changes {
                     .map(MigrationStatus::stage)
                     .equals(Optional.of(it.stage())))
         .ifPresent(it -> lines.addAll(it.lines()));
+    now.status()
+        .standby()
+        .filter(
+            it ->
+                !before
+                    .status()
+                    .standby()
+                    .map(StandbyStatus::summary)
+                    .equals(Optional.of(it.summary())))
+        .ifPresent(it -> lines.add(it.title()));
     lines.addAll(problems(before, now));
     lines.addAll(SetTable.warnings(newWarnings(before, now), Colours.NONE));
     return List.copyOf(lines);
   }
 
   private static List<Diagnostic> newWarnings(StatusSnapshot before, StatusSnapshot now) {
-    return now.vitals().warnings().stream()
-        .filter(it -> before.vitals().warnings().stream().noneMatch(known -> repeats(it, known)))
+    return now.operationalWarnings().stream()
+        .filter(it -> before.operationalWarnings().stream().noneMatch(known -> repeats(it, known)))
         .toList();
   }
 
@@ -66,6 +77,7 @@ public final class Changes {
     return warning.is(
             StatusCode.MAINTENANCE_FAILED,
             StatusCode.CA_SWITCH_PENDING,
+            StatusCode.STANDBY_DISCONNECTED,
             StatusCode.CERTIFICATE_NOT_ACTIVATED)
         ? warning.is(known.code()) && withoutFigures(warning).equals(withoutFigures(known))
         : warning.is(known.code()) && warning.object().equals(known.object());
@@ -159,9 +171,10 @@ public final class Changes {
     return "%s is healthy: %s, %s, primary %s, config version %d"
         .formatted(
             status.set(),
-            Plural.of(status.members().size(), "member"),
+            Plural.of(status.siteMembers().size(), "member"),
             Plural.of(
-                status.members().stream().mapToInt(SetStatus.MemberStatus::votes).sum(), "vote"),
+                status.siteMembers().stream().mapToInt(SetStatus.MemberStatus::votes).sum(),
+                "vote"),
             status.primaryName().orElse("none"),
             status.config().map(v -> v.version()).orElse(0L));
   }

@@ -4,6 +4,7 @@ import io.setkeeper.mongodb.backup.RestoreTestResult;
 import io.setkeeper.status.overview.ClusterSummary;
 import io.setkeeper.status.overview.Overview;
 import io.setkeeper.status.overview.SetSummary;
+import io.setkeeper.status.standby.StandbyStatus;
 import io.setkeeper.system.Columns;
 import io.setkeeper.system.DurationText;
 import java.time.Instant;
@@ -61,9 +62,12 @@ public final class OverviewTable {
   }
 
   private static String reason(SetSummary set) {
-    return set.reason().isEmpty() && !set.vitalWarnings().isEmpty()
-        ? "Warning: " + set.vitalWarnings().getFirst().cause()
-        : set.reason();
+    if (!set.reason().isEmpty()) {
+      return set.reason();
+    }
+    return set.warnings().isEmpty()
+        ? set.standby().map(StandbyStatus::title).orElse("")
+        : "Warning: " + set.warnings().getFirst().cause();
   }
 
   private static String oneLine(String text) {

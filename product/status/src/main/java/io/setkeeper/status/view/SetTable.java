@@ -46,7 +46,7 @@ public final class SetTable {
     snapshot.pods().forEach(pod -> rows.add(row(snapshot, pod)));
     snapshot.status().members().stream()
         .filter(member -> member.pod().isEmpty())
-        .forEach(member -> rows.add(orphan(member, snapshot.status().isSource(member.host()))));
+        .forEach(member -> rows.add(orphan(member, snapshot.status().origin(member.host()))));
     List<String> lines =
         new ArrayList<>(Columns.aligned(rows, (word, padded) -> coloured(word, padded, colours)));
     if (!snapshot.status().whole()
@@ -61,6 +61,8 @@ public final class SetTable {
     }
     lines.addAll(Problems.lines(snapshot.status().problems()));
     snapshot.status().migration().map(MigrationStatus::lines).ifPresent(lines::addAll);
+    snapshot.status().standby().ifPresent(it -> lines.add(it.title()));
+    lines.addAll(warnings(snapshot.status().standbyWarnings(), colours));
     lines.addAll(warnings(vitals.warnings(), colours));
     snapshot.status().backup().ifPresent(it -> lines.addAll(warnings(it.warnings(), colours)));
     snapshot.status().risks().lines().forEach(line -> lines.add(colours.waiting(line)));
@@ -121,11 +123,11 @@ public final class SetTable {
         vitals.map(MemberVitals::oplogText).orElse(""));
   }
 
-  private static List<String> orphan(SetStatus.MemberStatus member, boolean isSource) {
+  private static List<String> orphan(SetStatus.MemberStatus member, String origin) {
     return List.of(
         member.host(),
         "",
-        isSource ? "source" : "no pod",
+        origin,
         "",
         "",
         member.state(),

@@ -65,6 +65,8 @@ public record SetVitals(
     ObjectNode copy = status.deepCopy();
     copy.remove(FIELD);
     Fields.objects(copy, "sets").forEach(set -> set.remove(FIELD));
+    copy.findParents("dataTime")
+        .forEach(it -> ((ObjectNode) it).remove(List.of("dataTime", "lagSeconds")));
     return copy;
   }
 }

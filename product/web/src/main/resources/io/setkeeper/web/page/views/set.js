@@ -1,5 +1,6 @@
 // One set: the order of its panels, and the small ones among them.
 import { h } from '../lib/dom.js';
+import { duration, moment } from '../lib/format.js';
 import { backupsPanel } from './backups.js';
 import { detailView, findingsPanel } from './detail.js';
 import { historyPanel } from './history.js';
@@ -11,9 +12,15 @@ import { vitalsPanel } from './vitals.js';
 
 export function setView(state) {
   const { detail } = state.answer;
-  const facts = [detail && `replica set ${detail.set}`, detail?.cluster && `part of the sharded cluster ${detail.cluster}`];
+  const facts = [detail && `replica set ${detail.set}`, detail?.cluster && `part of the sharded cluster ${detail.cluster}`, ...siteFacts(detail ?? {})];
   return detailView(state, 'set', facts, panels);
 }
+
+const siteFacts = ({ site, standby }) => [
+  site,
+  standby?.lagSeconds != null && `standby lag ${duration(standby.lagSeconds)}`,
+  standby?.dataTime && `standby data up to ${moment(standby.dataTime)}`,
+];
 
 function panels(state) {
   const { detail, isSandbox } = state.answer;

@@ -75,7 +75,7 @@ function row(set, { places, now }) {
   return h('tr', { key: linkToEntry(set), class: set.part && 'part' },
     h('th', { scope: 'row' },
       h('a', { href: linkToEntry(set) }, set.statefulSet ?? set.cluster),
-      h('small', set.part ?? [places.length > 1 && `${set.place} · `, set.namespace, set.sets && ' · sharded cluster'])),
+      h('small', set.part ?? [places.length > 1 && `${set.place} · `, set.namespace, set.sets && ' · sharded cluster', set.site && ` · ${set.site}`])),
     h('td.health', badge(set.condition), set.reason && h('small', sentence(set.reason))),
     facts.map((fact, index) => h('td', { 'data-label': COLUMNS[index + 2] }, fact || (!set.sets && h('span.muted', '–')))));
 }
