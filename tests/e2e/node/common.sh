@@ -9,6 +9,9 @@ here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 cache=${SETKEEPER_KUBERNETES:-${XDG_CACHE_HOME:-$HOME/.cache}/setkeeper/kubernetes}
 # The state of the cluster. Inside the node, $state/var is /var and $state/run is /run/cluster.
 state=${SETKEEPER_CLUSTER:-${XDG_STATE_HOME:-$HOME/.local/state}/setkeeper-cluster}
+# The cluster of `e2e/cluster second` has the number 2.
+number=${SETKEEPER_CLUSTER_NUMBER:-1}
+second_state=$state-second
 # The port of the API server on 127.0.0.1 of this machine.
 api_port=${SETKEEPER_CLUSTER_PORT:-16443}
 # The cgroup of all pods, below each of cgroup_roots. It has its own name, because the machine may run another kubelet.
@@ -196,6 +199,9 @@ inside() {
   pid=$(init) || refuse "the cluster is down: run e2e/cluster up"
   nsenter --target "$pid" --mount --net --pid --wd=/ -- "$@"
 }
+
+# Cuts the link to the other cluster, if there is one.
+unplug() { ! inside ip link show cable >/dev/null 2>&1 || inside ip link delete cable; }
 
 # Processes in the node find the same programs as here, under the node's paths.
 ctr() { inside /run/cluster/tools/usr/bin/ctr --namespace k8s.io "$@"; }

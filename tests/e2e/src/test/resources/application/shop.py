@@ -2,6 +2,7 @@
 
 shop.py                   tries what it may and may not do, and prints how each attempt ends
 shop.py write NAME BYTES  inserts documents of that size until it is stopped, and prints the result of each write
+shop.py once ID           connects again and again until one write is acknowledged, and prints that time
 shop.py load              replaces documents and builds indexes until it is stopped, and prints its progress
 shop.py book NAME         counts with retryable writes and with transactions, watches the latter, and prints each number
 """
@@ -55,6 +56,18 @@ def write(uri, name, size):
         except PyMongoError as error:
             print(f"failed {name}/{number} at {time.strftime('%T')}: {error!r}", flush=True)
         time.sleep(0.2)
+
+
+def once(uri, key):
+    while True:
+        try:
+            with MongoClient(uri, appname=key, w="majority", serverSelectionTimeoutMS=3000) as client:
+                client.get_default_database().visits.replace_one({"_id": key}, {}, upsert=True)
+                print(f"{time.time() * 1000:.0f}", flush=True)
+                return
+        except PyMongoError as error:
+            print(f"failed at {time.strftime('%T')}: {error!r}", flush=True)
+            time.sleep(0.2)
 
 
 def load(uri):
@@ -144,6 +157,8 @@ def explore(uri):
 if __name__ == "__main__":
     if sys.argv[1:2] == ["write"]:
         write(os.environ["MONGODB_URI"], sys.argv[2], int(sys.argv[3]))
+    elif sys.argv[1:2] == ["once"]:
+        once(os.environ["MONGODB_URI"], sys.argv[2])
     elif sys.argv[1:2] == ["load"]:
         load(os.environ["MONGODB_URI"])
     elif sys.argv[1:2] == ["book"]:

@@ -18,6 +18,7 @@ import java.util.Set;
  */
 final class Application {
   private final TestSet set;
+  private final String prefix;
   private final Set<String> acknowledged = new HashSet<>();
   private final List<String> failed = new ArrayList<>();
 
@@ -28,7 +29,13 @@ final class Application {
   private int started;
 
   Application(TestSet set) {
+    this(set, "app");
+  }
+
+  /** An application whose pods and documents have names with this prefix. */
+  Application(TestSet set, String prefix) {
     this.set = set;
+    this.prefix = prefix;
   }
 
   /**
@@ -42,7 +49,7 @@ final class Application {
   /** The same for a pod whose documents have this many random bytes. */
   String start(int bytes) {
     started++;
-    String name = "app-" + started;
+    String name = prefix + "-" + started;
     new ApplicationPod(set)
         .start(name, ApplicationPod.documented(), List.of("write", name, "" + bytes));
     TestSet.patiently("the start of " + name)
@@ -124,6 +131,18 @@ final class Application {
     Set<String> stored =
         database.getCollection("visits").distinct("_id", String.class).into(new HashSet<>());
     return acknowledged.stream().filter(id -> !stored.contains(id)).sorted().toList();
+  }
+
+  /**
+   * The log of the oldest pod. Each line is {@code TIME acknowledged ID MILLISECONDS}, or an error.
+   */
+  String timedLog() {
+    return set.client()
+        .pods()
+        .inNamespace(set.namespace())
+        .withName(oldest())
+        .usingTimestamps()
+        .getLog();
   }
 
   /** The duration of the slowest write since the last call. */

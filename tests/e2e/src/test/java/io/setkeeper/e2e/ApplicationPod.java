@@ -55,6 +55,11 @@ record ApplicationPod(TestSet set) {
   /** Runs a pod whose spec has these lines until it exits, and returns its log. */
   List<String> run(String name, String lines) {
     start(name, lines, List.of());
+    return awaitLog(name);
+  }
+
+  /** Waits until a pod exits, and returns its log. */
+  List<String> awaitLog(String name) {
     TestSet.patiently("the end of pod " + name)
         .until(() -> set.pod(name).getStatus().getPhase().matches("Succeeded|Failed"));
     return set.client()

@@ -21,14 +21,26 @@ final class Bucket implements AutoCloseable {
   private static final String NODE = "10.244.0.1";
   private static final String NAME = "shop";
 
-  private final S3Server server = S3Server.start();
-  private final int port = URI.create(server.endpoint()).getPort();
+  private final S3Server server;
+  private final int port;
   private String password = UUID.randomUUID().toString();
   private final List<Background> relays;
   private boolean isClosed;
 
   Bucket(Node node, Path directory) {
-    relays = node.relay(port, NODE, directory.resolve("s3"));
+    this(S3Server.start(), node, directory);
+  }
+
+  /** A bucket of this server, which is closed with it. */
+  Bucket(S3Server server, Node node, Path directory) {
+    this.server = server;
+    port = URI.create(server.endpoint()).getPort();
+    relays = offerTo(node, directory);
+  }
+
+  /** Offers the server to the pods of a cluster, until the caller closes the returned processes. */
+  List<Background> offerTo(Node node, Path directory) {
+    return node.relay(port, NODE, directory.resolve("s3"));
   }
 
   /** The repository's address for this machine. */

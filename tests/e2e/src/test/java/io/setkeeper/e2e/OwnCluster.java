@@ -2,6 +2,7 @@ package io.setkeeper.e2e;
 
 import io.setkeeper.fixture.Node;
 import io.setkeeper.fixture.Target;
+import io.setkeeper.testkit.Checkout;
 import io.setkeeper.testkit.Run;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -32,16 +33,7 @@ record OwnCluster(Path script, Target target) implements AutoCloseable {
     String mongod = usual.releaseImages().getLast();
     try {
       Run.ok(List.of(script.toString(), "up"));
-      List<String> load = new ArrayList<>(List.of(script.toString(), "load"));
-      for (String tarball :
-          List.of(
-              "setkeeper-keeper.tar",
-              "setkeeper-backup.tar",
-              "releases/%s/setkeeper-mongod.tar"
-                  .formatted(mongod.substring(mongod.lastIndexOf(':') + 1)))) {
-        load.add(usual.checkout().resolve("deploy/image/target").resolve(tarball).toString());
-      }
-      Run.ok(load);
+      loadImages(node, List.of(mongod));
     } catch (RuntimeException | AssertionError e) {
       purge(script);
       throw e;
@@ -56,6 +48,19 @@ record OwnCluster(Path script, Target target) implements AutoCloseable {
             usual.releaseImages(),
             usual.keeperImage(),
             "standard"));
+  }
+
+  /** Loads Setkeeper's images of this build, and these of MongoDB. */
+  static void loadImages(Node node, List<String> mongods) {
+    List<String> load = new ArrayList<>(List.of(node.script().toString(), "load"));
+    Path built = Checkout.ROOT.resolve("deploy/image/target");
+    load.add(built + "/setkeeper-keeper.tar");
+    load.add(built + "/setkeeper-backup.tar");
+    for (String image : mongods) {
+      load.add(
+          "%s/releases/%s/setkeeper-mongod.tar".formatted(built, image.replaceFirst(".*:", "")));
+    }
+    Run.ok(load);
   }
 
   /** The kubeconfig for a command in the cluster's network. It has the first family's address. */

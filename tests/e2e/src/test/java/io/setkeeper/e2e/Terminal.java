@@ -9,14 +9,17 @@ import io.setkeeper.testkit.Shell;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
  * The shell of a set's owner on {@code e2e/cluster}, with {@code kubectl} and {@code helm}. It
  * replaces the namespace {@code shop} and the context {@code prod} of the documentation with those
  * of the test.
+ *
+ * @param script turns the typed commands into the script that runs
  */
-record Terminal(Shell shell, String namespace) {
+record Terminal(Shell shell, String namespace, UnaryOperator<String> script) {
   private static final String CONTEXT = "setkeeper-e2e";
 
   static Terminal open(TestSet set, Path directory) {
@@ -28,12 +31,16 @@ record Terminal(Shell shell, String namespace) {
             String.valueOf(set.target().kubeconfig().getParent()),
             "XDG_STATE_HOME",
             directory.toString());
-    return new Terminal(new Shell(Cli.launcher().with(variables), directory), set.namespace());
+    return new Terminal(
+        new Shell(Cli.launcher().with(variables), directory),
+        set.namespace(),
+        UnaryOperator.identity());
   }
 
   /** The same terminal after these variables were exported. */
   Terminal with(Map<String, String> variables) {
-    return new Terminal(new Shell(shell.setkeeper().with(variables), shell.directory()), namespace);
+    return new Terminal(
+        new Shell(shell.setkeeper().with(variables), shell.directory()), namespace, script);
   }
 
   /** The same terminal, but {@code setkeeper} runs in the network of a node. */
@@ -46,7 +53,7 @@ record Terminal(Shell shell, String namespace) {
             },
             List.of(),
             Run.LONG);
-    return new Terminal(new Shell(cli, shell.directory()), namespace);
+    return new Terminal(new Shell(cli, shell.directory()), namespace, script);
   }
 
   /** Runs commands that must all succeed, and returns their output on both streams. */
@@ -62,7 +69,7 @@ record Terminal(Shell shell, String namespace) {
         helm() { helm3 "$@"; }
         """
             .formatted(Checkout.ROOT);
-    Run run = shell.run(programs + adapted(commands));
+    Run run = shell.run(programs + script.apply(adapted(commands)));
     return new Run(List.of(adapted(commands)), run.exitCode(), run.out(), run.err());
   }
 

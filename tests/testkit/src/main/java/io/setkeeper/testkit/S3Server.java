@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import javax.net.ServerSocketFactory;
@@ -37,13 +38,16 @@ public final class S3Server implements AutoCloseable {
       """;
 
   private final TempDirectory directory = TempDirectory.create("s3-");
-  private final String secret = UUID.randomUUID().toString();
+  private final Path data;
+  private final String secret;
   private final Background process;
   private final Relay relay;
   private final String endpoint;
 
-  private S3Server(ServerSocketFactory sockets, String address, String url) throws IOException {
-    ServerSocket front = sockets.createServerSocket(0, 50, InetAddress.getByName(address));
+  private S3Server(ServerSocket front, String url, String secret, Optional<Path> data)
+      throws IOException {
+    this.secret = secret;
+    this.data = data.orElse(directory.path());
     int port = freePorts(1).getFirst();
     relay = new Relay(front, port);
     endpoint = url + ":" + relay.port();
@@ -78,9 +82,28 @@ public final class S3Server implements AutoCloseable {
         authority.server(authority.issue("s3", "localhost"), false), LOOPBACK, "https://localhost");
   }
 
+  /**
+   * Starts a server on loopback whose data stays in a directory. The next server of that directory
+   * has the same port, keys and buckets.
+   */
+  public static S3Server startIn(Path data) throws IOException {
+    Path file = Files.createDirectories(data).resolve("port-and-secret");
+    if (!Files.exists(file)) {
+      Files.write(file, List.of(freePorts(1).getFirst().toString(), UUID.randomUUID().toString()));
+    }
+    List<String> saved = Files.readAllLines(file);
+    ServerSocket front =
+        new ServerSocket(Integer.parseInt(saved.getFirst()), 50, InetAddress.getLoopbackAddress());
+    return new S3Server(front, "http://" + LOOPBACK, saved.getLast(), Optional.of(data));
+  }
+
   private static S3Server start(ServerSocketFactory sockets, String address, String url) {
     try {
-      return new S3Server(sockets, address, url);
+      return new S3Server(
+          sockets.createServerSocket(0, 50, InetAddress.getByName(address)),
+          url,
+          UUID.randomUUID().toString(),
+          Optional.empty());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -95,7 +118,7 @@ public final class S3Server implements AutoCloseable {
             List.of(
                 Need.S3.program().toString(),
                 "server",
-                "-dir=" + files,
+                "-dir=" + data,
                 "-ip=" + LOOPBACK,
                 "-ip.bind=" + LOOPBACK,
                 "-master.telemetry=false",
@@ -162,7 +185,7 @@ public final class S3Server implements AutoCloseable {
     relay.setAvailable(now);
   }
 
-  /** Ends the server, and deletes its data. */
+  /** Ends the server, and deletes its data unless it is from {@link #startIn}. */
   @Override
   public void close() {
     try (directory;
