@@ -12,6 +12,7 @@ import io.setkeeper.cli.change.ReplaceCommand;
 import io.setkeeper.cli.change.ResizeCommand;
 import io.setkeeper.cli.change.ScaleCommand;
 import io.setkeeper.cli.change.ShardCommand;
+import io.setkeeper.cli.change.StandbyCommand;
 import io.setkeeper.cli.change.UpgradeCommand;
 import io.setkeeper.cli.connect.ConnectCommand;
 import io.setkeeper.cli.connect.UriCommand;
@@ -74,6 +75,8 @@ final class Setkeeper {
           ResizeCommand.class,
           ReplaceCommand.class,
           MigrateCommand.class,
+          StandbyCommand.class,
+          StandbyCommand.Promote.class,
           MaintainCommand.class,
           ShardCommand.class,
           DrainCommand.class,

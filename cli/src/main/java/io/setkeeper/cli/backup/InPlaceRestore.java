@@ -1,5 +1,6 @@
 package io.setkeeper.cli.backup;
 
+import io.setkeeper.cli.operation.ConfirmOption;
 import io.setkeeper.cli.option.ExitCode;
 import io.setkeeper.cli.option.KubernetesPermissions;
 import io.setkeeper.engine.StepResult;
@@ -13,7 +14,6 @@ import io.setkeeper.restore.inplace.InPlaceProcedure;
 import io.setkeeper.restore.inplace.InPlaceReason;
 import io.setkeeper.restore.inplace.InPlaceRequest;
 import io.setkeeper.restore.state.RestoreState;
-import java.io.Console;
 import java.time.Clock;
 import java.time.ZoneId;
 import java.util.Optional;
@@ -111,11 +111,7 @@ final class InPlaceRestore implements RestoreMode {
   }
 
   private static void confirm(Wording wording) {
-    Optional<String> answer =
-        Optional.ofNullable(System.console())
-            .filter(Console::isTerminal)
-            .map(it -> it.readLine("%s ", wording.of(InPlaceReason.QUESTION.with())));
-    if (answer.filter(it -> it.strip().matches("(?i)y|yes")).isEmpty()) {
+    if (!ConfirmOption.ask(wording.of(InPlaceReason.QUESTION.with()))) {
       throw wording.refusal(StepResult.Blocked.refused(InPlaceReason.NOT_CONFIRMED.with()));
     }
   }

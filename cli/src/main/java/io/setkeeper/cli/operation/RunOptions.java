@@ -1,6 +1,7 @@
 package io.setkeeper.cli.operation;
 
 import io.setkeeper.cli.option.ExitCode;
+import io.setkeeper.cli.option.KubernetesPermissions;
 import io.setkeeper.cli.option.SetOption;
 import io.setkeeper.cli.option.Streams;
 import io.setkeeper.engine.ManifestSync;
@@ -8,6 +9,7 @@ import io.setkeeper.engine.Operation;
 import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.engine.wording.Wording;
 import io.setkeeper.remote.cluster.MongoDeployment;
+import io.setkeeper.system.ShutdownSignal;
 import java.time.Duration;
 import java.util.function.Function;
 import picocli.CommandLine.Mixin;
@@ -64,9 +66,7 @@ public final class RunOptions {
   public int run(
       Wording wording, Operation operation, OperationRunner.Prelude prelude, ManifestSync manifests)
       throws InterruptedException {
-    OperationRunner runner =
-        new OperationRunner(
-            wording.keeping(manifests), Duration.ofSeconds(1), timeout, streams::println);
+    OperationRunner runner = runner(wording.keeping(manifests));
     try (operation) {
       if (dryRun) {
         runner.printPlan(operation, prelude);
@@ -75,5 +75,31 @@ public final class RunOptions {
       }
     }
     return ExitCode.OK;
+  }
+
+  /** Runs an operation on a site. Its requests are withdrawn after a failure or a signal. */
+  public int runOnSite(SetOption set, Function<OperationTarget, Operation> of)
+      throws InterruptedException {
+    return set.withAny(
+        KubernetesPermissions.TO_CHANGE_SITES,
+        it -> dryRun ? run(it, of, ManifestSync.NONE) : runOrAbort(it, of));
+  }
+
+  private int runOrAbort(MongoDeployment opened, Function<OperationTarget, Operation> of)
+      throws InterruptedException {
+    OperationRunner runner = runner(Wording.about(opened));
+    try (Operation operation = of.apply(SetOption.target(opened));
+        ShutdownSignal.Action _ = ShutdownSignal.then("abort", () -> runner.abort(operation))) {
+      try {
+        runner.run(operation);
+      } finally {
+        runner.abort(operation);
+      }
+    }
+    return ExitCode.OK;
+  }
+
+  private OperationRunner runner(Wording wording) {
+    return new OperationRunner(wording, Duration.ofSeconds(1), timeout, streams::println);
   }
 }

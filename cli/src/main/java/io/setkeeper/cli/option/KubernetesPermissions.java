@@ -56,6 +56,7 @@ public final class KubernetesPermissions {
   public static final String TO_ROTATE = "get and patch on secrets, " + TO_UPGRADE;
 
   public static final String TO_DRAIN = "patch on statefulsets.apps, " + TO_READ;
+  public static final String TO_CHANGE_SITES = TO_DRAIN;
   public static final String TO_MIGRATE =
       "get and delete on networkpolicies for --finish, " + TO_DRAIN;
 

@@ -4,6 +4,7 @@ import io.setkeeper.authoring.join.JoinAddress;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.migration.MigrationStep;
 import io.setkeeper.core.quorum.MemberNames;
+import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.manifests.json.Json;
@@ -25,8 +26,8 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The check that a step of a migration breaks no connected client. */
-final class ConnectedClientCheck {
+/** The check that a step of a migration or a switch breaks no connected client. */
+public final class ConnectedClientCheck {
   /**
    * A driver that polls needs two heartbeats of 10 s to connect to a member that has become
    * visible.
@@ -43,28 +44,28 @@ final class ConnectedClientCheck {
 
   private Optional<Instant> since = Optional.empty();
 
-  ConnectedClientCheck(MigrateClient client, Kube kube) {
+  public ConnectedClientCheck(MigrateClient client, Kube kube) {
     this.client = client;
     this.kube = kube;
   }
 
   /** The result of one comparison. */
-  record Finding(Optional<StepReason> obstacle, List<StepReason> notes) {
+  public record Finding(Optional<StepReason> obstacle, List<StepReason> notes) {
     static final Finding NONE = new Finding(Optional.empty(), List.of());
 
-    List<StepReason> asNotes() {
+    public List<StepReason> asNotes() {
       return Stream.concat(notes.stream(), obstacle.stream()).toList();
     }
   }
 
   /** Whether the clients have had enough time since the first call. */
-  boolean isOverdue(Instant now) {
+  public boolean isOverdue(Instant now) {
     since = since.or(() -> Optional.of(now));
     return now.isAfter(since.orElseThrow().plus(DISCOVERY));
   }
 
   /** Forgets the earlier comparisons, because the members have changed. */
-  void reset() {
+  public void reset() {
     suspects = Optional.empty();
     since = Optional.empty();
   }
@@ -73,7 +74,7 @@ final class ConnectedClientCheck {
    * Compares the clients of the members that a step demotes or removes with those of their
    * successors.
    */
-  Finding before(MigrationStep step, ObservedSet set) {
+  public Finding before(MigrationStep step, ObservedSet set) {
     MigrationMembers sides = MigrationMembers.of(set.snapshot());
     List<Member> source = sides.source();
     List<Member> own = sides.own();
@@ -150,6 +151,7 @@ final class ConnectedClientCheck {
     boolean isPod =
         set.snapshot().pod(member.host()).isPresent()
             || SourceInstallation.address(set).isPresent()
+            || set.snapshot().join().filter(Join::standby).isPresent()
             || host.contains(".svc.");
     return isPod
         && !LOOPBACK.matcher(host).matches()

@@ -24,8 +24,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/** What a migration asks the members. */
-interface MigrateClient extends AutoCloseable {
+/** What a migration, or a command for a standby, asks the members. */
+public interface MigrateClient extends AutoCloseable {
   /** Reads the present state. This takes seconds if a member does not answer. */
   ObservedSet read();
 

@@ -21,9 +21,9 @@ import java.util.function.Predicate;
  * status of a new member shows both directions: whether its heartbeats are answered, and when it
  * last received one. Being a SECONDARY shows neither, because it may replicate from any member.
  */
-record MemberChecks(Snapshot snapshot, StatefulSetView.Known set) {
+public record MemberChecks(Snapshot snapshot, StatefulSetView.Known set) {
   /** The first fault of a new member, or of its connection to any member. */
-  Optional<StepReason> withSource() {
+  public Optional<StepReason> withSource() {
     return fault(_ -> true);
   }
 

@@ -98,6 +98,9 @@ public final class Migration {
   }
 
   private Optional<MigrationPlanReason> refusal(Goal goal) {
+    if (snapshot.join().filter(Join::standby).isPresent()) {
+      return Optional.of(MigrationPlanReason.STANDBY);
+    }
     if (recorded.isEmpty() && snapshot.join().isEmpty()) {
       return Optional.of(MigrationPlanReason.NOT_JOINING);
     }

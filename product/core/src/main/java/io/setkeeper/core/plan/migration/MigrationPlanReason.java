@@ -5,6 +5,7 @@ import io.setkeeper.core.plan.StepReason;
 /** The reason codes of {@link Migration}. */
 public enum MigrationPlanReason implements StepReason.Code {
   NOT_JOINING(""),
+  STANDBY(""),
   NOT_TAKEN_OVER(""),
   IRREVERSIBLE(""),
   PAUSED(""),

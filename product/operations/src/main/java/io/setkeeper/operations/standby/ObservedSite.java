@@ -1,0 +1,116 @@
+package io.setkeeper.operations.standby;
+
+import io.setkeeper.core.join.Sites;
+import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.core.plan.migration.MigrationPlanReason;
+import io.setkeeper.core.quorum.MemberNames;
+import io.setkeeper.core.state.Join;
+import io.setkeeper.core.state.Member;
+import io.setkeeper.core.state.Mongod;
+import io.setkeeper.core.state.PersistedState;
+import io.setkeeper.core.state.ReplicaSetConfig;
+import io.setkeeper.core.state.SiteRole;
+import io.setkeeper.core.state.Snapshot;
+import io.setkeeper.core.state.StatefulSetView;
+import io.setkeeper.core.users.UsersView;
+import io.setkeeper.engine.ObservedSet;
+import io.setkeeper.engine.StepResult;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * One site of a replica set. Pure.
+ *
+ * @param newest the answer with this site's newest config
+ * @param sites the roles in that config
+ */
+record ObservedSite(
+    ObservedSet set, StatefulSetView.Known wanted, Mongod.InSet newest, Sites sites) {
+  /** Empty if the set has no standby, or no pod answers as a member. */
+  static Optional<ObservedSite> of(ObservedSet set) {
+    Snapshot snapshot = set.snapshot();
+    if (!(snapshot.statefulSet() instanceof StatefulSetView.Known wanted)
+        || !(snapshot.record() instanceof PersistedState.Initiated record)) {
+      return Optional.empty();
+    }
+    return members(snapshot)
+        .filter(it -> record.isOf(it.config()))
+        .max(
+            Comparator.comparingLong((Mongod.InSet it) -> it.config().version().version())
+                .thenComparing(Mongod.InSet::writable)
+                .thenComparing(it -> it.primary().isPresent()))
+        .flatMap(
+            in -> Sites.of(snapshot, in.config()).map(it -> new ObservedSite(set, wanted, in, it)));
+  }
+
+  /** The answers of the pods that are members. */
+  static Stream<Mongod.InSet> members(Snapshot snapshot) {
+    return snapshot.pods().stream()
+        .flatMap(
+            it ->
+                snapshot.mongod(it.name()) instanceof Mongod.InSet in
+                    ? Stream.of(in)
+                    : Stream.empty());
+  }
+
+  static boolean isRemoved(Snapshot snapshot) {
+    return snapshot.join().filter(it -> it.standby() && it.phase() == Join.Phase.LEAVE).isPresent();
+  }
+
+  Snapshot snapshot() {
+    return set.snapshot();
+  }
+
+  ReplicaSetConfig config() {
+    return newest.config();
+  }
+
+  long version() {
+    return config().version().version();
+  }
+
+  boolean isActive() {
+    return sites.role() == SiteRole.ACTIVE;
+  }
+
+  /** Whether this site has the primary and all votes, and has recorded that. */
+  boolean hasTakenOver() {
+    return sites.isIndependent()
+        && newest.writable()
+        && newest.committed()
+        && snapshot().join().isEmpty();
+  }
+
+  List<String> names(List<Member> members) {
+    return members.stream().map(it -> MemberNames.of(snapshot(), it)).toList();
+  }
+
+  /**
+   * The Secrets with which this site would change or create a user or a role, once it is active.
+   */
+  List<String> differingSecrets() {
+    return snapshot().users() instanceof UsersView.Known users
+        ? users.declared().stream()
+            .filter(it -> !it.differences().isEmpty() || users.stored(it.principal()).isEmpty())
+            .map(UsersView.Declared::secret)
+            .toList()
+        : List.of();
+  }
+
+  /** How clients connect to this site. */
+  StepReason connection() {
+    return wanted.users().connections().isEmpty()
+        ? StandbyReason.CONNECTION_STRING.with()
+        : StandbyReason.CONNECTION_SECRETS.with(wanted.users().connections());
+  }
+
+  /** The wait for the sidecars' next change. */
+  StepResult waiting() {
+    return new StepResult.Waiting(
+        set.status().whole()
+            ? MigrationPlanReason.SIDECARS_WORK.with()
+            : StandbyReason.PROGRESS.with(set.status().obstacle()));
+  }
+}

@@ -1,0 +1,179 @@
+package io.setkeeper.operations.standby;
+
+import io.setkeeper.core.join.StandbyPromotion;
+import io.setkeeper.core.keys.Annotations;
+import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.core.plan.migration.Migration;
+import io.setkeeper.core.plan.migration.MigrationPlanReason;
+import io.setkeeper.core.state.Join;
+import io.setkeeper.core.state.Snapshot;
+import io.setkeeper.core.state.StatefulSetView;
+import io.setkeeper.engine.BlockedException;
+import io.setkeeper.engine.ObservedSet;
+import io.setkeeper.engine.Operation;
+import io.setkeeper.engine.OperationReason;
+import io.setkeeper.engine.OperationTarget;
+import io.setkeeper.engine.Plan;
+import io.setkeeper.engine.SetProcedure;
+import io.setkeeper.engine.StepResult;
+import io.setkeeper.manifests.model.StatefulSetObject;
+import io.setkeeper.operations.migrate.ConnectedClientCheck;
+import io.setkeeper.operations.migrate.MigrateClient;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
+
+/**
+ * The procedure of {@code standby switch}, {@code standby remove} and {@code promote}. It reads
+ * only one site, whose sidecars make every reconfig. A front end that stops early calls {@link
+ * #abort}, which withdraws the requests.
+ */
+public final class StandbyProcedure implements SetProcedure {
+  /** What differs between the commands. */
+  interface Change {
+    /** The steps that are left. It throws a {@link BlockedException} on the wrong site. */
+    Plan plan(ObservedSite site);
+
+    StepResult step(ObservedSite site);
+
+    /** The result, if this change has left the set without sites. */
+    default Optional<StepResult> withoutSites(ObservedSet set) {
+      return Optional.empty();
+    }
+  }
+
+  private final MigrateClient client;
+  private final SiteRequests requests;
+  private final Change change;
+
+  StandbyProcedure(MigrateClient client, SiteRequests requests, Change change) {
+    this.client = client;
+    this.requests = requests;
+    this.change = change;
+  }
+
+  /** The operation that exchanges the roles of this standby and the active site. */
+  public static Operation switchOver(OperationTarget target, boolean ignoresClients) {
+    return of(
+        target,
+        (client, requests) ->
+            new SiteSwitch(
+                requests,
+                new ConnectedClientCheck(client, target.kube()),
+                target.clock(),
+                ignoresClients));
+  }
+
+  /** The operation that makes this standby active without the other site, if the user confirms. */
+  public static Operation promote(OperationTarget target, Predicate<StepReason> confirms) {
+    return of(target, (_, requests) -> new SitePromotion(requests, target.clock(), confirms));
+  }
+
+  /** The operation that removes the standby from the replica set, if the user confirms. */
+  public static Operation remove(OperationTarget target, Predicate<StepReason> confirms) {
+    return of(target, (_, requests) -> new StandbyRemoval(requests, confirms));
+  }
+
+  private static Operation of(
+      OperationTarget target, BiFunction<MigrateClient, SiteRequests, Change> change) {
+    return new Operation(
+        () -> {
+          BlockedException.throwIfPresent(
+              target
+                  .kube()
+                  .find(target.set().ref())
+                  .flatMap(it -> new StatefulSetObject(it).cluster())
+                  .map(it -> StandbyReason.SHARDED.with(it)));
+          MigrateClient client = new MigrateClient.Live(target.openAsUser(target.access()));
+          SiteRequests requests = new SiteRequests(target.patches(), target.clock());
+          return new StandbyProcedure(client, requests, change.apply(client, requests));
+        });
+  }
+
+  /** A plan of these steps. */
+  static Plan planOf(List<StepReason> steps, List<StepReason> obstacles, List<StepReason> notes) {
+    return new Plan(
+        List.of(), steps.stream().map(Plan.Step::new).toList(), obstacles, notes, List.of());
+  }
+
+  @Override
+  public ObservedSet read() {
+    return client.read();
+  }
+
+  @Override
+  public Plan plan(ObservedSet set) {
+    if (change.withoutSites(set).isPresent()) {
+      return Plan.withoutSteps(List.of(OperationReason.NOTHING_TO_DO.with()));
+    }
+    return change.plan(
+        site(set)
+            .orElseThrow(
+                () ->
+                    BlockedException.unhealthy(
+                        StandbyReason.NO_MEMBER.with(set.status().obstacle()))));
+  }
+
+  @Override
+  public StepResult step(ObservedSet set) {
+    StepResult result =
+        change
+            .withoutSites(set)
+            .or(() -> site(set).map(change::step))
+            .orElseGet(
+                () -> new StepResult.Waiting(StandbyReason.PROGRESS.with(set.status().obstacle())));
+    if (result instanceof StepResult.Done) {
+      requests.withdraw();
+    }
+    return result;
+  }
+
+  /** The site, if its sidecars can change it; empty while its state is unknown. */
+  private Optional<ObservedSite> site(ObservedSet set) {
+    Snapshot snapshot = set.snapshot();
+    Optional<ObservedSite> site = ObservedSite.of(set);
+    boolean isStandby = snapshot.join().filter(Join::standby).isPresent();
+    if (isStandby || site.isPresent()) {
+      requests.adopt(set, Annotations.JOIN_PHASE, Annotations.SITE_REQUEST);
+    } else if (snapshot.join().isPresent()) {
+      throw new BlockedException(StandbyReason.MIGRATING.with());
+    } else if (Migration.isReadable(snapshot)
+        && ObservedSite.members(snapshot).findAny().isPresent()) {
+      throw new BlockedException(StandbyReason.NO_STANDBY.with());
+    }
+    if (ObservedSite.isRemoved(snapshot)) {
+      throw new BlockedException(StandbyReason.WAS_REMOVED.with());
+    }
+    if (StandbyPromotion.isFenced(snapshot)) {
+      throw new BlockedException(StandbyReason.FENCED.with());
+    }
+    if (snapshot.statefulSet() instanceof StatefulSetView.Known it
+        && (it.paused() || it.removesAllPods())) {
+      throw new BlockedException(
+          (it.paused() ? MigrationPlanReason.PAUSED : MigrationPlanReason.NO_PODS).with());
+    }
+    return site;
+  }
+
+  @Override
+  public List<StepReason> advice(ObservedSet set) {
+    return List.of(StandbyReason.RUN_AGAIN.with());
+  }
+
+  @Override
+  public boolean abort() {
+    requests.withdraw();
+    return true;
+  }
+
+  @Override
+  public List<StepReason> leftovers() {
+    return requests.leftovers();
+  }
+
+  @Override
+  public void close() {
+    client.close();
+  }
+}
