@@ -64,7 +64,8 @@ final class CommandModes {
           "up --backup",
           "up --join",
           "up --seed",
-          "up --shards");
+          "up --shards",
+          "up --standby-of");
 
   private final CommandLine cli = Setkeeper.visibleCommands();
 

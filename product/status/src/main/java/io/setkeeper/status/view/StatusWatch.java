@@ -1,9 +1,11 @@
 package io.setkeeper.status.view;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.mongodb.connection.MongodAccess;
+import io.setkeeper.observe.StandbyView;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.Kube;
@@ -76,7 +78,8 @@ public record StatusWatch(
   }
 
   /**
-   * Shows the set until it is healthy. A set that is scaled to 0 has nothing to wait for.
+   * Shows the set until it is healthy. A set that is scaled to 0, or that has an {@link
+   * #exclusion}, has nothing to wait for.
    *
    * @return the last state
    * @throws CommandException if the set can't become healthy, or if it is not healthy in time; the
@@ -96,7 +99,9 @@ public record StatusWatch(
     HealthDeadline deadline = new HealthDeadline(set.setName() + " is not healthy", timeout);
     while (true) {
       StatusSnapshot snapshot = refresh(observer);
-      if (snapshot.status().healthy() || snapshot.wanted() == 0) {
+      if (snapshot.status().healthy()
+          || snapshot.wanted() == 0
+          || exclusion(snapshot).isPresent()) {
         return snapshot;
       }
 
@@ -112,6 +117,16 @@ public record StatusWatch(
       record.awaitChange(
           verbose || snapshot.status().primary().isPresent() ? PAUSE : PAUSE_WITHOUT_PRIMARY);
     }
+  }
+
+  /** The warning of a site that stays outside its replica set until a person acts. */
+  public static Optional<Diagnostic> exclusion(StatusSnapshot snapshot) {
+    return snapshot
+        .status()
+        .standby()
+        .filter(
+            it -> it.state() == StandbyView.State.FENCED || it.state() == StandbyView.State.REMOVED)
+        .flatMap(it -> it.warnings().stream().findFirst());
   }
 
   /** Waits until a deployment is healthy, and prints only what it waits for. */

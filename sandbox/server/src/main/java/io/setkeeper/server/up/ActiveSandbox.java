@@ -1,11 +1,13 @@
 package io.setkeeper.server.up;
 
 import io.setkeeper.authoring.join.JoinAddress;
-import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.ExternalServices;
+import io.setkeeper.manifests.model.PodObject;
+import io.setkeeper.manifests.model.RoutableNames;
+import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.mongodb.Mongods;
 import io.setkeeper.mongodb.connection.Timeouts;
 import io.setkeeper.proxy.MemberAddress;
@@ -27,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The running sandbox whose replica set gets a standby in another sandbox. */
@@ -84,25 +87,37 @@ public record ActiveSandbox(StateDirectory directory, MongoSet set) {
             new Mongods(
                 Access.at(runtime, set, Environment.ofProcess()),
                 Timeouts.FAR,
-                HostPort::host,
+                _ -> set.hostNames().getFirst(),
                 () -> {})) {
-      if (Meta.annotation(kube.find(set.ref()).orElseThrow(set::gone), Annotations.MEMBER_NAMES)
-          .isEmpty()) {
+      RoutableNames names =
+          new ExternalServices(new StatefulSetObject(kube.find(set.ref()).orElseThrow(set::gone)))
+              .memberNames();
+      if (names.inUse().isEmpty()) {
         int first = firstPort(runtime);
+        boolean lacksName =
+            set.demandsTls()
+                && servers(kube)
+                    .flatMap(it -> mongods.servedChain(it).stream())
+                    .anyMatch(it -> !it.view(it).names().contains("127.0.0.1"));
+        ObjectNode patch = Json.object();
+        SandboxJoin.nameByPorts(patch, set, first, !lacksName);
+        kube.patch(set.ref(), patch);
+        if (lacksName) {
+          throw new CommandException(
+              "The certificate of %s lacks 127.0.0.1, at which a standby reaches it"
+                  .formatted(runtime),
+              "Renew it, and try again: setkeeper rotate certificates" + options);
+        }
         notes.accept(
             "Naming the members of %s by their proxies, from 127.0.0.1:%d"
                 .formatted(runtime, first));
-        ObjectNode patch = Json.object();
-        SandboxJoin.nameByPorts(patch, set, first);
-        kube.patch(set.ref(), patch);
       }
-      if (!Poll.of(Duration.ofMillis(300), RENAMING).until(() -> isRenamed(runtime, mongods))) {
+      if (!Poll.of(Duration.ofMillis(300), RENAMING)
+          .until(
+              () -> servers(kube).map(mongods::ask).anyMatch(ActiveSandbox::seesRenamedPrimary))) {
         throw new CommandException(
-            "The members of %s have not taken their new names".formatted(runtime),
-            set.demandsTls()
-                ? "Add 127.0.0.1 to their certificate, and try again: setkeeper rotate certificates"
-                    + options
-                : "For the cause: setkeeper status" + options);
+            "The members of %s have no primary with a loopback address".formatted(runtime),
+            "For the cause: setkeeper status" + options);
       }
     }
   }
@@ -117,11 +132,14 @@ public record ActiveSandbox(StateDirectory directory, MongoSet set) {
         .firstOrFree();
   }
 
-  private boolean isRenamed(SandboxTarget runtime, Mongods mongods) {
-    return runtime.proxies(set, set.podNames()).values().stream()
-        .anyMatch(
-            port ->
-                mongods.ask(new HostPort("127.0.0.1", port)) instanceof Mongod.InSet member
-                    && member.primary().filter(it -> it.host().isLoopback()).isPresent());
+  private Stream<HostPort> servers(Kube kube) {
+    return set.pods(kube).stream()
+        .flatMap(it -> new PodObject(it).ip().stream())
+        .map(it -> new HostPort(it, set.port()));
+  }
+
+  private static boolean seesRenamedPrimary(Mongod mongod) {
+    return mongod instanceof Mongod.InSet member
+        && member.primary().filter(it -> it.host().isLoopback()).isPresent();
   }
 }

@@ -143,18 +143,23 @@ public final class SandboxJoin {
       }
       if (joins(set) && set.existing(kube).isEmpty()) {
         requireSameVersion(set, RecordedMongod.running(state));
-        nameByPorts(set.manifest().object(), set.set(), ports.firstOrFree());
+        nameByPorts(set.manifest().object(), set.set(), ports.firstOrFree(), true);
       }
     }
   }
 
-  /** Adds the annotations that fix the ports of a set's proxies, and name its members by them. */
-  static void nameByPorts(ObjectNode statefulSet, MongoSet set, int first) {
+  /**
+   * Adds the annotations that fix the ports of a set's proxies, and name its members by them.
+   *
+   * @param renames false to put the names only into the next certificate
+   */
+  static void nameByPorts(ObjectNode statefulSet, MongoSet set, int first, boolean renames) {
     Json.with(statefulSet, "metadata", "annotations")
         .put(FixedPorts.ANNOTATION, Integer.toString(first))
         .put(
             Annotations.MEMBER_NAMES,
-            "127.0.0.1:{%d+ordinal}".formatted(first - set.firstOrdinal()));
+            (renames ? "" : "standby:")
+                + "127.0.0.1:{%d+ordinal}".formatted(first - set.firstOrdinal()));
   }
 
   private static void requireSameVersion(SetManifest set, MongodProgram program) {

@@ -1,5 +1,6 @@
 package io.setkeeper.server.up;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Kind;
@@ -220,7 +221,10 @@ public record UpWorkflow(
       throws InterruptedException {
     try (StatusWatch show = show(kube, set)) {
       StatusSnapshot last = rolledOut(kube, show);
-      Optional<String> uri = last.connection().filter(_ -> last.wanted() > 0);
+      Optional<Diagnostic> exclusion = StatusWatch.exclusion(last);
+      exclusion.ifPresent(it -> it.lines().forEach(out::println));
+      Optional<String> uri =
+          last.connection().filter(_ -> last.wanted() > 0 && exclusion.isEmpty());
       if (uri.isPresent()) {
         uri = Optional.of(prepare(new MongoDeployment.ReplicaSet(kube, runtime(), set), uri.get()));
       }
