@@ -3,6 +3,7 @@ package io.setkeeper.cli.simulate;
 import io.setkeeper.cli.option.FormatOption;
 import io.setkeeper.cli.option.Streams;
 import io.setkeeper.remote.CommandException;
+import io.setkeeper.simulator.run.Campaign;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -64,6 +65,9 @@ public final class SimulateCommand implements Callable<Integer> {
       description = "Disables one safety rule at a time, and checks that a seed detects it.")
   private boolean mutants;
 
+  @Option(names = "--standby", description = "Runs seeds with an active site and a standby.")
+  private boolean standby;
+
   @Mixin private FormatOption format = new FormatOption();
 
   @Override
@@ -72,8 +76,9 @@ public final class SimulateCommand implements Callable<Integer> {
       refuseWithMutants();
       return Mutants.run(format.isJson(), streams.out());
     }
+    Optional<Long> from = standby ? Optional.of(Campaign.firstStandbySeed(first)) : first;
     SimulationRequest order =
-        SimulationRequest.of(seeds, first, minutes, trace, report, format.isJson());
+        SimulationRequest.of(seeds, from, minutes, trace, report, format.isJson());
     return SimulationRun.run(order, streams.out());
   }
 

@@ -10,7 +10,7 @@ import java.util.function.Supplier;
  * The simulated application. It writes with {@code w: "majority"} all the time, to any member that
  * accepts writes.
  */
-final class WritingClient {
+public final class WritingClient {
   private static final long QUICKEST = 200;
   private static final long SLOWEST = 1_000;
 
@@ -19,7 +19,7 @@ final class WritingClient {
   private final SeededRandom random;
   private long number;
 
-  WritingClient(
+  public WritingClient(
       Supplier<List<SimulatedMongod>> running, VirtualTime timeline, SeededRandom random) {
     this.running = running;
     this.timeline = timeline;

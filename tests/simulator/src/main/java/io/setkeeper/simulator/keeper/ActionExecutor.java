@@ -10,6 +10,7 @@ import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.simulator.kubernetes.ApiServer;
+import io.setkeeper.simulator.kubernetes.Names;
 import io.setkeeper.simulator.kubernetes.WatchCache;
 import io.setkeeper.simulator.mongod.SimulatedMongod;
 import io.setkeeper.simulator.time.Network;
@@ -45,20 +46,25 @@ record ActionExecutor(
   /** The time-out of the production adapter for a command to a mongod, in milliseconds. */
   private static final long MONGOD_TIMEOUT = 15_000;
 
+  private static final long BETWEEN_COMMANDS = 5;
   private static final long PROBE_DELIVERY = 1_000;
   private static final long CATCH_UP_FROM_STALLED = 2_000;
 
   void perform(Snapshot snapshot, Action action, Consumer<Outcome> then) {
     switch (action) {
       case Action.OnSource(var primary, Action sent) ->
-          at(context.mongods().resolve(primary).orElseThrow()).perform(snapshot, sent, then);
+          context
+              .mongods()
+              .resolve(primary)
+              .ifPresentOrElse(
+                  place -> at(place).perform(snapshot, sent, then),
+                  () -> then.accept(new Outcome.Stale("its name does not resolve")));
       case Action.TakeLease take -> takeLease(then);
       case Action.WriteRecord(PersistedState from, PersistedState to) -> write(from, to, then);
       case Action.Initiate initiate -> initiate(initiate, then);
       case Action.Reconfig(var from, var to) ->
           afterReading((m, answer) -> m.reconfig(from, to, answer), then);
-      case Action.ForceReconfig(var from, var to, _) ->
-          afterReading((m, answer) -> m.forceReconfig(from, to, answer), then);
+      case Action.ForceReconfig forced -> force(forced, then);
       case Action.ChangeUser(var change) ->
           command(
               (m, answer) ->
@@ -79,6 +85,26 @@ record ActionExecutor(
       case Action.RaiseCompatibility(var to) ->
           command((m, answer) -> m.raiseFeatures(to, answer), then);
     }
+  }
+
+  /** The term is raised by a command of its own (module keeper, SidecarClusterAccess). */
+  private void force(Action.ForceReconfig action, Consumer<Outcome> then) {
+    Runnable reconfig =
+        () ->
+            afterReading((m, answer) -> m.forceReconfig(action.from(), action.to(), answer), then);
+    if (action.term() == 0) {
+      reconfig.run();
+      return;
+    }
+    command(
+        (m, answer) -> m.raiseTerm(action.term(), answer),
+        raised -> {
+          if (raised instanceof Outcome.Done && !action.to().equals(action.from())) {
+            calls.after(BETWEEN_COMMANDS, reconfig);
+          } else {
+            then.accept(raised);
+          }
+        });
   }
 
   private ActionExecutor at(String place) {
@@ -225,11 +251,11 @@ record ActionExecutor(
             then.accept(unanswered());
           } else if (cache.measured(seen.get(), clock.get())
                   instanceof LeaseView.Held(String pod, Instant until)
-              && !pod.equals(self)
+              && !pod.equals(Names.podAt(self))
               && clock.get().isBefore(until)) {
             then.accept(new Outcome.Stale(pod + " holds the Lease until " + until));
           } else {
-            request(api -> api.takeLease(self, seen.get(), clock.get()), then);
+            request(api -> api.takeLease(Names.podAt(self), seen.get(), clock.get()), then);
           }
         });
   }

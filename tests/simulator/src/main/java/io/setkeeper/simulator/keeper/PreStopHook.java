@@ -6,6 +6,7 @@ import io.setkeeper.core.reconcile.PreStopCheck;
 import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.Snapshot;
+import io.setkeeper.simulator.kubernetes.Names;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -14,13 +15,15 @@ import java.util.Optional;
 /** The preStop hook of a sidecar's pod. It asks repeatedly until mongod may shut down. */
 final class PreStopHook {
   private final SimulationContext context;
+  private final String place;
   private final String self;
   private Optional<PreStopWait> wait = Optional.empty();
   private Optional<PreStopWait.Seen> seen = Optional.empty();
 
-  PreStopHook(SimulationContext context, String self) {
+  PreStopHook(SimulationContext context, String place) {
     this.context = context;
-    this.self = self;
+    this.place = place;
+    this.self = Names.podAt(place);
   }
 
   void taken(Reconciliation step, Instant readStart) {
@@ -60,7 +63,7 @@ final class PreStopHook {
    */
   private Duration grace() {
     Optional<Duration> known =
-        context.reachesApi(self)
+        context.reachesApi(place)
             ? context.api().state().pod(self).flatMap(Pod::grace)
             : seen.map(it -> it.step().snapshot()).flatMap(Snapshot::selfPod).flatMap(Pod::grace);
     return known.orElse(PreStopCheck.GRACE_BY_KUBELET);

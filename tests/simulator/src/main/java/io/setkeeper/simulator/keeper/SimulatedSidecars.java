@@ -37,7 +37,7 @@ public final class SimulatedSidecars implements Observer, Sidecar.Starter {
   public Sidecar start(PodRun pod, Runnable failProbe) {
     SimulatedSidecar sidecar =
         new SimulatedSidecar(
-            context, pod.name(), context.random().between(-mostSkew, mostSkew), failProbe);
+            context, pod.place(), context.random().between(-mostSkew, mostSkew), failProbe);
     running.removeIf(SimulatedSidecar::dead);
     running.add(sidecar);
     return sidecar;

@@ -51,6 +51,7 @@ final class SnapshotReader {
 
   private final SimulationContext context;
   private final String self;
+  private final String podName;
   private final RemoteCalls calls;
   private final WatchCache cache;
   private final HelloConnection hello;
@@ -73,6 +74,7 @@ final class SnapshotReader {
       Supplier<Instant> clock) {
     this.context = context;
     this.self = self;
+    this.podName = Names.podAt(self);
     this.calls = calls;
     this.cache = cache;
     this.hello = hello;
@@ -183,13 +185,13 @@ final class SnapshotReader {
         own ->
             askSource(
                 new Snapshot(
-                    self,
+                    podName,
                     seen.statefulSet(),
                     seen.pods(),
                     seen.pvcs(),
                     seen.record(),
                     seen.lease(),
-                    Map.of(self, own)),
+                    Map.of(podName, own)),
                 then));
   }
 
@@ -201,8 +203,8 @@ final class SnapshotReader {
     }
     Map<HostPort, Mongod> answers = new HashMap<>(read.sources());
     for (HostPort host : hosts) {
-      askAt(
-          context.mongods().resolve(host).orElseThrow(),
+      ask(
+          host,
           answer -> {
             answers.put(host, answer);
             if (answers.keySet().containsAll(hosts)) {
@@ -214,7 +216,7 @@ final class SnapshotReader {
 
   private void askPods(Snapshot read, Consumer<Snapshot> then) {
     ProbeTargets whom =
-        new ProbeTargets(self, read.statefulSet(), read.pods(), this::connectionBroke);
+        new ProbeTargets(podName, read.statefulSet(), read.pods(), this::connectionBroke);
     whom.primary(read.ownMongod()).flatMap(SnapshotReader::address).ifPresent(hello::keepTo);
     List<Pod> others = whom.others(read.ownMongod(), read);
     if (others.isEmpty()) {
@@ -279,6 +281,17 @@ final class SnapshotReader {
 
   private static Optional<HostPort> address(Pod pod) {
     return pod.address().map(Names::at);
+  }
+
+  private void ask(HostPort host, Consumer<Mongod> then) {
+    context
+        .mongods()
+        .resolve(host)
+        .ifPresentOrElse(
+            place -> askAt(place, then),
+            () ->
+                calls.after(
+                    1, () -> then.accept(new Mongod.Unknown("its name does not resolve", false))));
   }
 
   private void ask(Pod pod, Consumer<Mongod> then) {

@@ -69,7 +69,6 @@ public final class Nodes {
   /** The template of the last rolling update that has ended: {@code status.currentRevision}. */
   private int formerTemplate;
 
-  private int addresses;
   private int uids;
   private boolean namesNodes;
   private boolean hasRestartProbe;
@@ -156,7 +155,14 @@ public final class Nodes {
 
   void create(int ordinal) {
     Volume volume = volumes.containsKey(ordinal) ? volumes.get(ordinal) : pvc(ordinal);
-    PodRun pod = new PodRun(ordinal, "pod-" + uids++, volume, template, release);
+    PodRun pod =
+        new PodRun(
+            api.state().statefulSet().namespace(),
+            ordinal,
+            "pod-" + uids++,
+            volume,
+            template,
+            release);
     pod.hasRestartProbe = hasRestartProbe;
     pods.put(ordinal, pod);
     // This pod was missing, so the lower pods had to be ready until now.
@@ -201,7 +207,7 @@ public final class Nodes {
     pod.gone = true;
     pods.remove(pod.ordinal(), pod);
     unname(pod);
-    mongods.power(pod.name(), true);
+    mongods.power(pod.place(), true);
     trace(pod, " is force-deleted");
     observers.forEach(observer -> observer.ended(pod));
     api.whenUp(() -> api.change(api.state().withoutPod(pod.name())));
@@ -213,7 +219,7 @@ public final class Nodes {
       return;
     }
     pod.lost = true;
-    mongods.power(pod.name(), false);
+    mongods.power(pod.place(), false);
     kill(pod);
     stopSidecar(pod);
     trace(pod, "'s machine goes off");
@@ -223,7 +229,7 @@ public final class Nodes {
   public void powerOn(PodRun pod) {
     if (pod.lost && !pod.gone) {
       pod.lost = false;
-      mongods.power(pod.name(), true);
+      mongods.power(pod.place(), true);
       trace(pod, "'s machine is on again");
       if (pod.terminating() || pod.ending) {
         finish(pod);
@@ -387,15 +393,15 @@ public final class Nodes {
       finish(pod);
       return;
     }
-    String ip = "10.0.%d.%d".formatted(addresses / 250, addresses++ % 250 + 1);
+    String ip = mongods.newAddress();
     pod.ip = Optional.of(ip);
-    mongods.name(Names.at(ip), pod.name());
+    mongods.name(Names.at(ip), pod.place());
     if (random.happens(settings.slowNames())) {
       timeline.after(random.between(200, 5_000), () -> name(pod));
     } else {
       name(pod);
     }
-    mongods.trust(pod.name(), !isBad(pod));
+    mongods.trust(pod.place(), !isBad(pod));
     startMongod(pod);
     timeline.after(random.between(0, 1_500), () -> startSidecar(pod));
     probe(pod);
@@ -459,13 +465,13 @@ public final class Nodes {
 
   private void name(PodRun pod) {
     if (!pod.gone) {
-      mongods.name(Names.host(pod.ordinal()), pod.name());
+      mongods.name(pod.host, pod.place());
     }
   }
 
   private void startMongod(PodRun pod) {
     if (mayStart(pod) && pod.mongod().isEmpty()) {
-      pod.mongod = Optional.of(mongods.start(pod.name(), pod.volume(), pod.release()));
+      pod.mongod = Optional.of(mongods.start(pod.place(), pod.volume(), pod.release()));
       pod.since = timeline.instant();
       trace(pod, "'s mongod starts");
       observers.forEach(observer -> observer.mongodStarts(pod));
@@ -485,7 +491,7 @@ public final class Nodes {
 
   private void kill(PodRun pod) {
     pod.mongod().ifPresent(SimulatedMongod::kill);
-    sidecars.mongodEnded(pod.name());
+    sidecars.mongodEnded(pod.place());
   }
 
   private static void stopSidecar(PodRun pod) {
@@ -563,13 +569,13 @@ public final class Nodes {
 
   private void unname(PodRun pod) {
     pod.ip.map(Names::at).ifPresent(mongods::forget);
-    mongods.forget(Names.host(pod.ordinal()));
+    mongods.forget(pod.host);
   }
 
   /** Adds an event. Its text begins with the pod's name and continues with {@code what}. */
   private void trace(PodRun pod, String what) {
     if (trace.isRecording()) {
-      trace.add(timeline.now(), "pod/" + pod.name(), Trace.Kind.POD, pod.name() + what);
+      trace.add(timeline.now(), "pod/" + pod.place(), Trace.Kind.POD, pod.place() + what);
     }
   }
 }

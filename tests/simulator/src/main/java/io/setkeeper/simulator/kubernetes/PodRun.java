@@ -1,6 +1,7 @@
 package io.setkeeper.simulator.kubernetes;
 
 import io.setkeeper.core.stall.MemberCondition;
+import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.core.state.MongodContainer;
 import io.setkeeper.core.state.Placement;
@@ -15,6 +16,8 @@ import java.util.Optional;
 public final class PodRun {
   private final int ordinal;
   private final String name;
+  private final String place;
+  final HostPort host;
   private final String uid;
   private final Volume volume;
   private final int template;
@@ -57,9 +60,17 @@ public final class PodRun {
   /** Whether it no longer exists. */
   boolean gone;
 
-  PodRun(int ordinal, String uid, Volume volume, int template, MongoVersion release) {
+  PodRun(
+      String namespace,
+      int ordinal,
+      String uid,
+      Volume volume,
+      int template,
+      MongoVersion release) {
     this.ordinal = ordinal;
     this.name = Names.pod(ordinal);
+    this.place = Names.place(namespace, ordinal);
+    this.host = Names.host(namespace, ordinal);
     this.uid = uid;
     this.volume = volume;
     this.template = template;
@@ -72,6 +83,11 @@ public final class PodRun {
 
   public String name() {
     return name;
+  }
+
+  /** Its place in the network. */
+  public String place() {
+    return place;
   }
 
   public String uid() {
@@ -119,7 +135,7 @@ public final class PodRun {
             name(),
             ordinal,
             uid,
-            Names.host(ordinal),
+            host,
             ip,
             mongod().isPresent(),
             grace,
@@ -128,7 +144,7 @@ public final class PodRun {
             mongod()
                 .map(running -> new MongodContainer("mongo:" + release, since, hasRestartProbe)),
             namesNode ? Placement.on("node-" + ordinal) : Placement.UNKNOWN,
-            Names.host(ordinal),
+            host,
             Optional.empty())
         .withCondition(condition);
   }

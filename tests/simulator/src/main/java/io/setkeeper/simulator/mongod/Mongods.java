@@ -46,6 +46,7 @@ public final class Mongods {
   private boolean writeConcernSet;
   private boolean isShard;
   private int initiated;
+  private int addresses;
   private Function<String, Protection> protections = _ -> new Protection(false, false, Set.of());
 
   public Mongods(
@@ -65,6 +66,11 @@ public final class Mongods {
   /** Makes a host name resolve to a place. It may have resolved to another one before. */
   public void name(HostPort host, String place) {
     names.put(host, place);
+  }
+
+  /** Returns an IP address that no pod has had. */
+  public String newAddress() {
+    return "10.0.%d.%d".formatted(addresses / 250, addresses++ % 250 + 1);
   }
 
   /** Removes a host name: its pod is gone, or no pod has the address any more. */

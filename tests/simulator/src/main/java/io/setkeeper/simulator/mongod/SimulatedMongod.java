@@ -292,6 +292,16 @@ public final class SimulatedMongod {
     call(then, call -> self.reconfiguration.reconfigure(next, force, call));
   }
 
+  /** Adopts the term of a dry-run vote request. It is not durable before an election. */
+  public void raiseTerm(long term, Consumer<Outcome> then) {
+    call(
+        then,
+        call -> {
+          self.elections.learnTerm(term);
+          call.answer(Reply.OK);
+        });
+  }
+
   /** Runs {@code replSetStepUp}. A lost election gives {@link Outcome.Stale}. */
   public void stepUp(Consumer<Outcome> then) {
     stepUpReply(

@@ -12,6 +12,7 @@ import io.setkeeper.core.plan.TlsMode;
 import io.setkeeper.core.plan.TlsUse;
 import io.setkeeper.core.plan.storage.ReplaceStep;
 import io.setkeeper.core.plan.storage.ResizeStep;
+import io.setkeeper.core.reconcile.Fencing;
 import io.setkeeper.core.reconcile.Reconciler;
 import io.setkeeper.core.reconcile.StallRecovery;
 import io.setkeeper.core.stall.StallMemory;
@@ -511,7 +512,48 @@ public enum Mutant implements KeeperMutation {
   NEVER_FAILS_OVER(
       "only reports a stalled primary",
       "writes-resume",
-      (s, d) -> SnapshotChanges.suppress(d, StallRecovery.RULE));
+      (s, d) -> SnapshotChanges.suppress(d, StallRecovery.RULE)),
+
+  KEEPS_THE_TERM(
+      "promotes a standby without raising the term",
+      "promoted-site-wins",
+      StandbyFlaws::withoutPromotedAt,
+      (s, d) -> StandbyFlaws.keepingTheTerm(d)),
+
+  TRUSTS_THE_RAISED_TERM(
+      "assumes that a raised term survives a restart",
+      "old-site-keeps-its-data",
+      StandbyFlaws::withoutPromotedAt),
+
+  HONORS_STALE_REQUESTS(
+      "carries out a switch that was requested for an earlier config",
+      "switched-on-request",
+      StandbyFlaws::withCurrentRequest),
+
+  ADDS_DIVERGED_MEMBERS(
+      "adds the old site's members with their data",
+      "old-site-keeps-its-data",
+      StandbyFlaws::withoutDivergence),
+
+  PROMOTES_BESIDE_THE_ACTIVE_SITE(
+      "promotes a standby while the other site answers",
+      "promoted-only-if-silent",
+      StandbyFlaws::withSilentOtherSite),
+
+  PROMOTES_UNASKED(
+      "promotes a standby that sees no majority",
+      "forced-by-order",
+      StandbyFlaws::withPromotionRequest),
+
+  LETS_THE_STANDBY_VOTE(
+      "gives the standby's members votes",
+      "standby-gets-no-vote",
+      StandbyFlaws::withVoteForStandby),
+
+  LEAVES_THE_OLD_PRIMARY(
+      "lets its primary continue after another member has met the promoted site",
+      "old-site-stops",
+      (s, d) -> SnapshotChanges.suppress(d, Fencing.RULE));
 
   private final String does;
   private final String caughtBy;
@@ -580,6 +622,11 @@ public enum Mutant implements KeeperMutation {
   /** Whether only a run with a source detects the mutant. */
   boolean needsSource() {
     return EnumSet.range(INITIATES_BESIDE_THE_SOURCE, ABORTS_EARLY).contains(this);
+  }
+
+  /** Whether only a run with two sites detects the mutant. */
+  boolean needsStandby() {
+    return EnumSet.range(KEEPS_THE_TERM, LEAVES_THE_OLD_PRIMARY).contains(this);
   }
 
   /** The invariant that detects the mutant. */

@@ -72,6 +72,9 @@ public final class Mutation {
   }
 
   private static Result run(Mutant mutant, long seed) {
+    if (mutant.needsStandby()) {
+      return Simulation.run(Simulation.standbySeed(seed), mutant, Trace.silent());
+    }
     if (mutant.needsSource()) {
       return Simulation.runMigration(seed, mutant, Trace.silent());
     }

@@ -2,6 +2,7 @@ package io.setkeeper.simulator.run;
 
 import io.setkeeper.simulator.keeper.KeeperMutation;
 import io.setkeeper.simulator.mark.ExpectedMarks;
+import io.setkeeper.simulator.mark.StandbyMarks;
 import io.setkeeper.simulator.trace.Trace;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -83,6 +85,16 @@ public record Campaign(
     return new Running(this, progress).run();
   }
 
+  /** The first seed of a campaign with two sites: a new one, unless a number is given. */
+  public static long firstStandbySeed(Optional<Long> number) {
+    return Simulation.standbySeed(
+        number.orElseGet(() -> ThreadLocalRandom.current().nextLong(1L << 30, 1L << 50)));
+  }
+
+  private List<String> expectedMarks() {
+    return first >= Simulation.STANDBY_SEEDS ? StandbyMarks.all() : ExpectedMarks.marks();
+  }
+
   /** The state of a running campaign. */
   private static final class Running {
     private final Campaign campaign;
@@ -115,7 +127,7 @@ public record Campaign(
       List<String> missing =
           run < ENOUGH
               ? List.of()
-              : ExpectedMarks.marks().stream().filter(mark -> !marks.containsKey(mark)).toList();
+              : campaign.expectedMarks().stream().filter(mark -> !marks.containsKey(mark)).toList();
       return new Report(run, failure, marks, missing, Duration.ofNanos(System.nanoTime() - began));
     }
 

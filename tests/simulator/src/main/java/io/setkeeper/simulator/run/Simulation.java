@@ -16,6 +16,7 @@ import io.setkeeper.simulator.migration.MigrationRun;
 import io.setkeeper.simulator.mongod.SimulatedMongod;
 import io.setkeeper.simulator.plan.Command;
 import io.setkeeper.simulator.sharding.ShardingRun;
+import io.setkeeper.simulator.standby.StandbyRun;
 import io.setkeeper.simulator.time.SeededRandom;
 import io.setkeeper.simulator.trace.Trace;
 import io.setkeeper.simulator.users.UserEdits;
@@ -39,6 +40,9 @@ import java.util.stream.Stream;
  * pod ended.
  */
 public final class Simulation {
+  /** The seeds from this one on have two sites. No lower seed has. */
+  public static final long STANDBY_SEEDS = 5_000_000_000_000_000L;
+
   private static final long FAULTS_END = 180_000;
   private static final long CALM = 120_000;
   private static final long MORE = 120_000;
@@ -92,9 +96,31 @@ public final class Simulation {
 
   /** Runs a seed. */
   public static Result run(long seed, KeeperMutation mutation, Trace trace) {
+    if (seed >= STANDBY_SEEDS) {
+      return runStandby(seed, mutation, trace);
+    }
     return seed % MIGRATION_EVERY == 0
         ? runMigration(seed, mutation, trace)
         : runOwnSet(seed, mutation, trace);
+  }
+
+  private static Result runStandby(long seed, KeeperMutation mutation, Trace trace) {
+    StandbyRun run = new StandbyRun(seed, mutation, trace);
+    Optional<Violation> violation = run.run();
+    return new Result(
+        seed,
+        violation,
+        run.marks().counts(),
+        new Result.Statistics(
+            run.virtualMillis(),
+            run.convergedAfter(),
+            run.writesAcknowledged(),
+            run.configsCommitted()));
+  }
+
+  /** Maps a number to a seed with two sites. Such a seed, or a negative number, stays as it is. */
+  public static long standbySeed(long number) {
+    return number < 0 || number >= STANDBY_SEEDS ? number : STANDBY_SEEDS + number;
   }
 
   /** Runs a seed with pods that join a source. */
