@@ -40,7 +40,8 @@ public sealed interface Action {
    * is still {@code from}. It can lose writes that a majority has acknowledged, so only a person's
    * order leads to it.
    *
-   * @param term the election term that the mongod must adopt first; 0 to keep its own
+   * @param term the election term that the mongod must adopt first; 0 to keep its own. If the two
+   *     configs are equal, only the term is raised.
    */
   record ForceReconfig(ReplicaSetConfig from, ReplicaSetConfig to, long term) implements Action {
     public ForceReconfig(ReplicaSetConfig from, ReplicaSetConfig to) {

@@ -28,7 +28,8 @@ import java.util.stream.Stream;
  *   <li>The promoted site wins when they meet. MongoDB orders configs by term, or by version if one
  *       was forced. The recovery raises the version by a million, and the promotion raises the term
  *       to the next million, called an epoch. The old site's elections and reconfigs don't catch up
- *       with either.
+ *       with either. The term is durable only after an election, so a primary that has lost it
+ *       raises it again before the next reconfig.
  *   <li>The old site then stops accepting writes. Its members send heartbeats to the former
  *       standby, and get a config without themselves. That needs no sidecar and no API server. If
  *       only one member gets through, its sidecar records the version, and the others are frozen.

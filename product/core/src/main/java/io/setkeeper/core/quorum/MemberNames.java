@@ -2,7 +2,9 @@ package io.setkeeper.core.quorum;
 
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Member;
+import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Pod;
+import io.setkeeper.core.state.SiteRole;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import java.util.Optional;
@@ -33,8 +35,8 @@ public final class MemberNames {
 
   /**
    * The name of the pod that a host is or was. The first label counts for a host of another domain
-   * too, because volumes may have moved. It does not while the set joins a source, whose pods may
-   * have the same names.
+   * too, because volumes may have moved. It does not while the set joins a source or has a standby,
+   * whose pods may have the same names.
    */
   public static Optional<String> presumedPod(Snapshot snapshot, HostPort host) {
     if (snapshot.statefulSet() instanceof StatefulSetView.Known set) {
@@ -46,9 +48,13 @@ public final class MemberNames {
     return snapshot
         .pod(host)
         .map(Pod::name)
-        .or(
-            () ->
-                Optional.of(host.host().split("\\.", 2)[0]).filter(_ -> snapshot.join().isEmpty()));
+        .or(() -> Optional.of(host.host().split("\\.", 2)[0]).filter(_ -> !isShared(snapshot)));
+  }
+
+  private static boolean isShared(Snapshot snapshot) {
+    return snapshot.join().isPresent()
+        || snapshot.mongods().values().stream()
+            .anyMatch(it -> it instanceof Mongod.InSet in && SiteRole.isUsedIn(in.config()));
   }
 
   /** The ordinal of the {@link #presumedPod}. */

@@ -161,7 +161,7 @@ record JoinRecording(PrimaryView view, PersistedState.Initiated record, Join joi
     }
     boolean removed =
         join.added().stream().anyMatch(it -> view.wanted().wants(it) && !added.contains(it));
-    return join.removals() + (removed || isAdditionUndone() ? 1 : 0);
+    return join.removals() + (removed || (!join.standby() && isAdditionUndone()) ? 1 : 0);
   }
 
   /** Whether pods were added and removed again between two passes: that takes two configs. */

@@ -76,6 +76,7 @@ final class PrimaryReconciler {
   /** Applies the rules that hold for any primary, also for one in a migration's source. */
   static Decision apply(PrimaryView view, Instant now) {
     return PersistedStateMaintenance.decide(view)
+        .or(() -> SiteRules.restoreTerm(view))
         .or(() -> ConfigCommitment.decide(view))
         .or(() -> JoinRecording.decide(view))
         .orElseGet(

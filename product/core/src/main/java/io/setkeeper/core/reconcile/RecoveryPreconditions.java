@@ -124,7 +124,11 @@ record RecoveryPreconditions(
    * primary, however many they are.
    */
   private Optional<String> majorityAnswers() {
-    if (Fencing.isReplaced(snapshot, survivor.config())) {
+    // During a switch, only the other site may have electable members.
+    if (Fencing.isReplaced(snapshot, survivor.config())
+        || Sites.of(snapshot, survivor.config())
+            .filter(it -> it.own().stream().allMatch(member -> member.priority() == 0))
+            .isPresent()) {
       return Optional.empty();
     }
     List<Member> voters = survivor.config().voters();

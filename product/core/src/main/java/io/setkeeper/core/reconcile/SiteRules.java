@@ -4,9 +4,11 @@ import io.setkeeper.core.decision.Action;
 import io.setkeeper.core.decision.Decision;
 import io.setkeeper.core.decision.Reason;
 import io.setkeeper.core.join.Sites;
+import io.setkeeper.core.join.StandbyPromotion;
 import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.Mongod;
+import io.setkeeper.core.state.OpTime;
 import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.core.state.SiteRequest;
@@ -38,6 +40,21 @@ public final class SiteRules {
   private static final String SWITCH = "switch-sites";
 
   private SiteRules() {}
+
+  /** Raises the term again if a restart has lost it. The config must stay forced until then. */
+  static Optional<Decision> restoreTerm(PrimaryView view) {
+    ReplicaSetConfig config = view.config();
+    OpTime at = config.version().term() < 0 ? StandbyPromotion.promotedAt(config) : OpTime.NONE;
+    long term = StandbyPromotion.termAfter(at.term());
+    if (at.isNone() || view.own().term() >= term) {
+      return Optional.empty();
+    }
+    Reason reason = Reason.of(RULE, "Raising the promoted site's term", "a restart has reset it");
+    return Optional.of(
+        view.own().equals(view.snapshot().ownMongod())
+            ? new Decision.Act(new Action.ForceReconfig(config, config, term), reason)
+            : new Decision.Wait(reason));
+  }
 
   /** Carries out a request, or confirms to a new standby that this site follows these rules. */
   static Optional<Decision> decide(PrimaryView view) {

@@ -113,6 +113,7 @@ record VoteTransfer(
   /** The next step; empty when the transfer is complete. */
   Optional<Decision> decide() {
     return obstacle()
+        .or(this::removeArbiterFirst)
         .or(this::makeElectable)
         .or(this::giveVote)
         .or(this::waitForPending)
@@ -123,6 +124,13 @@ record VoteTransfer(
                     : setPriorities()
                         .or(this::addArbiter)
                         .or(() -> takeVote("the primary has moved")));
+  }
+
+  /** If a site were lost midway, an arbiter could keep a primary that acknowledges no writes. */
+  private Optional<Decision> removeArbiterFirst() {
+    return view.sites().isPresent() && donors.stream().anyMatch(Member::arbiterOnly)
+        ? takeVote("its site becomes the standby")
+        : Optional.empty();
   }
 
   private List<Member> pending() {
