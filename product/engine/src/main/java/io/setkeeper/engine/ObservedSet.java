@@ -1,6 +1,9 @@
 package io.setkeeper.engine;
 
+import io.setkeeper.core.decision.Policy;
 import io.setkeeper.core.diagnostic.Diagnostic;
+import io.setkeeper.core.join.Sites;
+import io.setkeeper.core.join.SourcePrimary;
 import io.setkeeper.core.plan.OperationKind;
 import io.setkeeper.core.plan.OperationMarks;
 import io.setkeeper.core.plan.SetState;
@@ -9,6 +12,8 @@ import io.setkeeper.core.plan.StuckPod;
 import io.setkeeper.core.plan.sharding.ClusterPlanReason;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.core.state.Compatibility;
+import io.setkeeper.core.state.Join;
+import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.manifests.json.Json;
@@ -21,8 +26,10 @@ import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.status.SetStatus;
+import io.setkeeper.status.migration.SourceDryRun;
 import io.setkeeper.status.problem.Problems;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -60,9 +67,58 @@ public record ObservedSet(
         stuck());
   }
 
-  /** The primary's release and the FCV; empty without a primary, or without credentials. */
+  /**
+   * The primary's release and the FCV; empty without a primary, or without credentials. A standby
+   * has those of the member with the newest FCV, and among these the oldest release.
+   */
   public Optional<Compatibility> versions() {
-    return primary().flatMap(Mongod.InSet::compatibility);
+    return isStandby()
+        ? members()
+            .flatMap(it -> it.compatibility().stream())
+            .max(
+                Comparator.comparing(Compatibility::features)
+                    .thenComparing(Compatibility::changing)
+                    .thenComparing(Compatibility::release, Comparator.reverseOrder()))
+        : primary().flatMap(Mongod.InSet::compatibility);
+  }
+
+  public boolean isStandby() {
+    return snapshot.join().filter(Join::hasStandbyRole).isPresent();
+  }
+
+  /** The sites in the newest config; empty if the set has no standby, or no member answers. */
+  public Optional<Sites> sites() {
+    return members()
+        .map(Mongod.InSet::config)
+        .max(Comparator.comparingLong(it -> it.version().version()))
+        .flatMap(it -> Sites.of(snapshot, it));
+  }
+
+  private Stream<Mongod.InSet> members() {
+    return snapshot.mongods().values().stream()
+        .filter(Mongod.InSet.class::isInstance)
+        .map(Mongod.InSet.class::cast);
+  }
+
+  /**
+   * The snapshot, to which a standby adds the active site's primary, as its members' heartbeats
+   * show it. A fenced or disconnected site sees none, so no plan deletes its volumes, which may
+   * have the only copy of the data. Heartbeats do not show whether the config is committed. But the
+   * members are hidden only after a config without their votes was, so no acknowledged write
+   * depends on them.
+   */
+  public Snapshot withActiveSite() {
+    return isStandby()
+            && sites()
+                .filter(it -> !it.isSwitching() && it.own().stream().allMatch(Member::hidden))
+                .isPresent()
+        ? SourceDryRun.ofSet(snapshot, List.of(), Policy.of(status.set()), Instant.EPOCH).snapshot()
+        : snapshot;
+  }
+
+  /** The primary in a pod, or that of {@link #withActiveSite}. */
+  public Optional<Mongod.InSet> anyPrimary() {
+    return primary().or(() -> SourcePrimary.of(withActiveSite()).map(SourcePrimary::answer));
   }
 
   public Optional<Mongod.InSet> primary() {

@@ -4,10 +4,12 @@ import io.setkeeper.core.plan.OperationKind;
 import io.setkeeper.core.plan.OperationKind.Conflict;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.state.Join;
+import io.setkeeper.core.state.SiteRole;
 import io.setkeeper.engine.progress.MigrationProgress;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.remote.cluster.UnfinishedMigration;
 import io.setkeeper.status.problem.InPlaceSwitch;
 import java.util.Optional;
 import java.util.function.Function;
@@ -44,6 +46,7 @@ public record OperationGuard(Kube kube, MongoSet set) {
       String command,
       Supplier<Optional<String>> deployment,
       Function<Join, StepReason> beforeTakeOver) {
+    admitSite(kind, command);
     Conflict conflict = kind.conflictWith(OperationKind.MIGRATION);
     if (conflict != Conflict.NONE) {
       BlockedException.throwIfPresent(
@@ -62,6 +65,18 @@ public record OperationGuard(Kube kube, MongoSet set) {
               .filter(
                   it -> kube.findIfAllowed(InPlaceSwitch.state(set.namespace(), it)).isPresent())
               .map(it -> OperationReason.RESTORING_IN_PLACE.with(it, command)));
+    }
+  }
+
+  /** Checks only whether the operation may run on this site of a set with a standby. */
+  public void admitSite(OperationKind kind, String command) {
+    if (!kind.runsOn(SiteRole.STANDBY)) {
+      SiteReason why =
+          kind.runsOn(SiteRole.ACTIVE) ? SiteReason.ACTIVE_ONLY : SiteReason.NEEDS_REMOVAL;
+      BlockedException.throwIfPresent(
+          UnfinishedMigration.role(kube, set.ref())
+              .filter(it -> !kind.runsOn(it))
+              .map(_ -> why.with(command)));
     }
   }
 

@@ -2,7 +2,9 @@ package io.setkeeper.engine;
 
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.state.HostPort;
+import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Pod;
+import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.ClientConnection;
 import io.setkeeper.mongodb.Mongods;
@@ -56,7 +58,15 @@ public record SetClient(Kube kube, MongoSet set, StatusReader observer) implemen
 
   /** The size of the data that each member has, as the primary reports it; empty if it does not. */
   public Optional<StoredData> storedData(ObservedSet seen) {
-    return seen.snapshot().selfPod().flatMap(pod -> observer.send(pod, Mongods::storedData));
+    Snapshot now = seen.snapshot();
+    Optional<Pod> asked =
+        seen.isStandby()
+            ? now.pods().stream()
+                .filter(
+                    it -> now.mongod(it.name()) instanceof Mongod.InSet in && in.state().readable())
+                .findFirst()
+            : now.selfPod();
+    return asked.flatMap(pod -> observer.send(pod, Mongods::storedData));
   }
 
   /** Sends a request to the server in one pod; empty if it does not answer. */

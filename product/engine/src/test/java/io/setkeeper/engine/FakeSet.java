@@ -1,18 +1,23 @@
 package io.setkeeper.engine;
 
 import io.setkeeper.core.diagnostic.Diagnostic;
+import io.setkeeper.core.state.AnnotatedSettings;
+import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.core.state.Compatibility;
 import io.setkeeper.core.state.ConfigVersion;
 import io.setkeeper.core.state.HostPort;
+import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.LeaseView;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.core.state.Mongod;
+import io.setkeeper.core.state.OpTime;
 import io.setkeeper.core.state.PeerView;
 import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.ReplicaSetConfig;
+import io.setkeeper.core.state.SiteRole;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.manifests.json.Json;
@@ -25,9 +30,12 @@ import io.setkeeper.status.MongodVersion;
 import io.setkeeper.status.SetStatus;
 import io.setkeeper.status.problem.StatusCode;
 import io.setkeeper.testkit.kubernetes.StatefulSetController;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -59,6 +67,12 @@ public final class FakeSet {
   public Compatibility versions =
       new Compatibility(new MongoVersion(5, 0), new MongoVersion(5, 0), false);
   public boolean isHealthy = true;
+
+  /** The set's role, if it has another site with one member. */
+  public Optional<SiteRole> site = Optional.empty();
+
+  /** The state in which the members see that one. */
+  public MemberState otherSite = MemberState.SECONDARY;
 
   private final ProcedureFixture fixture;
   private Function<String, List<Diagnostic>> problems = _ -> List.of();
@@ -172,7 +186,51 @@ public final class FakeSet {
                 .flatMap(it -> problems.apply(Json.name(it)).stream())
                 .toList(),
             Optional.empty());
-    return new ObservedSet(fixture.objects().read(ref.path()), "mongo", snapshot, status, pods);
+    return new ObservedSet(
+        fixture.objects().read(ref.path()),
+        "mongo",
+        site.map(it -> asSite(snapshot, it)).orElse(snapshot),
+        status,
+        pods);
+  }
+
+  private Snapshot asSite(Snapshot alone, SiteRole role) {
+    boolean isStandby = role == SiteRole.STANDBY;
+    Member other = inSite(Member.voter(9, HostPort.parse("db-2.example.com:27017")), !isStandby);
+    Map<String, Mongod> answers = new HashMap<>(alone.mongods());
+    answers.replaceAll((_, it) -> asSite((Mongod.InSet) it, other, isStandby));
+    Join join =
+        new Join(Join.Phase.FOLLOW, List.of(other.host()), List.of(), Set.of()).withStandby(true);
+    return alone
+        .withMongods(answers)
+        .withStatefulSet(
+            new StatefulSetView.Known(
+                "shop", "db", members.size(), 0, false, true, AnnotationSpec.NONE))
+        .withRecord(
+            new PersistedState.Initiated("1", "65aa", 9)
+                .withHasSites(true)
+                .withJoin(Optional.of(join).filter(_ -> isStandby)));
+  }
+
+  private Mongod asSite(Mongod.InSet own, Member other, boolean isStandby) {
+    List<PeerView> peers = new ArrayList<>(own.peers());
+    peers.removeIf(it -> isStandby && it.state() == MemberState.PRIMARY);
+    peers.add(PeerView.of(other.id(), otherSite, otherSite != MemberState.DOWN, OpTime.NONE));
+    return (isStandby ? own.withWritable(false).withState(MemberState.SECONDARY) : own)
+        .withPeers(peers)
+        .withConfig(own.config().changeAll(it -> inSite(it, isStandby)).plus(List.of(other)));
+  }
+
+  private static Member inSite(Member member, boolean isStandby) {
+    return isStandby
+        ? SiteRole.STANDBY.assign(AnnotatedSettings.hide(member.with(0, 0)))
+        : SiteRole.ACTIVE.assign(member);
+  }
+
+  /** Makes the set a standby that follows the active site's primary. */
+  public void asStandby() {
+    site = Optional.of(SiteRole.STANDBY);
+    otherSite = MemberState.PRIMARY;
   }
 
   /** What the primary {@code db-0} reports about these members. */

@@ -7,6 +7,7 @@ import io.setkeeper.core.plan.OperationMarks;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.engine.progress.OperationProgress;
 import io.setkeeper.engine.progress.ProgressReason;
+import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import tools.jackson.databind.node.ObjectNode;
 
 class OperationGuardTest {
   /**
@@ -131,6 +133,38 @@ class OperationGuardTest {
     assertThat(OperationMarks.holder(hold)).isEqualTo(holder);
     assertThat(OperationKind.values())
         .allMatch(it -> it.waitsFor(hold) != cell(it, holder).equals("."));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "UPGRADE, allowed, allowed",
+    "KEY_ROTATION, allowed, allowed",
+    "CA_ROTATION, allowed, allowed",
+    "MEMBER_REPLACEMENT, allowed, allowed",
+    "VOLUME_REPLACEMENT, allowed, allowed",
+    "PASSWORD_ROTATION, allowed, ACTIVE_ONLY",
+    "USER_PASSWORD_ROTATION, allowed, ACTIVE_ONLY",
+    "COLLECTION_RESTORE, allowed, ACTIVE_ONLY",
+    "TLS, NEEDS_REMOVAL, NEEDS_REMOVAL",
+    "AUTHENTICATION, NEEDS_REMOVAL, NEEDS_REMOVAL",
+    "CONVERSION, NEEDS_REMOVAL, NEEDS_REMOVAL",
+    "IN_PLACE_RESTORE, NEEDS_REMOVAL, NEEDS_REMOVAL"
+  })
+  void theRecordedRoleOfASiteDecidesWhatIsRefused(
+      OperationKind kind, String active, String standby) {
+    OperationGuard guard = new OperationGuard(fixture.kube(), FakeSet.described("db", "rs0", 3));
+    ObjectNode state = Meta.create("v1", "ConfigMap", "shop", "db-setkeeper");
+    ObjectNode data =
+        state
+            .putObject("data")
+            .put("state", "initiated")
+            .put("replicaSetId", "65aa")
+            .put("highestId", "3")
+            .put("hasSites", "true");
+    fixture.objects().put("/api/v1/namespaces/shop/configmaps/db-setkeeper", state);
+    assertThat(result(() -> guard.admit(kind, ""))).isEqualTo(active);
+    data.put("join", "follow").put("joinStandby", "true");
+    assertThat(result(() -> guard.admit(kind, ""))).isEqualTo(standby);
   }
 
   private static String cell(OperationKind requested, OperationKind unfinished) {

@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.sharding.ClusterRole;
+import io.setkeeper.core.state.HostPort;
 import io.setkeeper.keeper.settings.SidecarSettings;
 import io.setkeeper.kubernetes.SecretCache;
 import io.setkeeper.kubernetes.ServerPods;
@@ -59,6 +60,7 @@ final class ActiveTlsWriter {
   private final ServerPods pods;
   private final String host;
   private final Supplier<Optional<ObjectNode>> statefulSet;
+  private final Supplier<List<HostPort>> otherSite;
   private final Consumer<EventRecorder.Note> events;
   private final InstantSource clock;
   private Instant nextWarning;
@@ -68,12 +70,14 @@ final class ActiveTlsWriter {
       SetScope scope,
       String pod,
       Supplier<Optional<ObjectNode>> statefulSet,
+      Supplier<List<HostPort>> otherSite,
       Consumer<EventRecorder.Note> events,
       InstantSource clock) {
     this.secrets = new SecretCache(client, scope.namespace(), () -> {});
     this.pods = new ServerPods(client, scope);
     this.host = scope.host(pod).host();
     this.statefulSet = statefulSet;
+    this.otherSite = otherSite;
     this.events = events;
     this.clock = clock;
     this.nextWarning = clock.instant().plus(PATIENCE);
@@ -153,12 +157,25 @@ final class ActiveTlsWriter {
     return switch (transition.next(peer -> probe(set, peer), clock.instant())) {
       case CaTransition.Rest _ -> Optional.empty();
       case CaTransition.Blocked(String why) -> Optional.of(why);
+      case CaTransition.Write write when disconnectsOtherSite(write, transition) ->
+          Optional.of(
+              "the other site is unreachable, or does not have the new CA yet. Give the issuers of both sites the same CA");
       case CaTransition.Write write -> {
         // A late watch must not undo the step of another sidecar.
         secrets.invalidate(secret.issued());
         yield read(secret.issued()).equals(issued) ? write(secret, write) : Optional.empty();
       }
     };
+  }
+
+  /** A lost site must not let this site's certificate expire. */
+  private boolean disconnectsOtherSite(CaTransition.Write write, CaTransition transition) {
+    boolean needsIt =
+        write.change() == CaTransition.Change.DROP_OLD_CA
+            || (write.change() == CaTransition.Change.USE_NEW_CA
+                && !transition.isUrgent(clock.instant()));
+    return needsIt
+        && !otherSite.get().stream().allMatch(it -> TrustProbe.connects(it, write.files()));
   }
 
   private ObjectNode read(String name) throws IOException {

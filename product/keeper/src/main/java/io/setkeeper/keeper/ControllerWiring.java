@@ -155,7 +155,13 @@ record ControllerWiring(
         shutdown.onHalt(renewal.start()::interrupt);
         ActiveTlsWriter activeTls =
             new ActiveTlsWriter(
-                client, scope, settings.pod(), cluster::statefulSet, setEvents::record, clock);
+                client,
+                scope,
+                settings.pod(),
+                cluster::statefulSet,
+                foreignMembers::otherSite,
+                setEvents::record,
+                clock);
         shutdown.onHalt(activeTls.start(shutdown::checkpoint)::interrupt);
       }
       shutdown.onHalt(setEvents.start()::interrupt);

@@ -1,5 +1,6 @@
 package io.setkeeper.keeper;
 
+import io.setkeeper.core.join.Sites;
 import io.setkeeper.core.loop.Reconciliation;
 import io.setkeeper.core.quorum.MemberNames;
 import io.setkeeper.core.state.HostPort;
@@ -11,6 +12,9 @@ import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.keeper.http.EndpointResponse;
 import io.setkeeper.keeper.http.Endpoints;
 import io.setkeeper.keeper.loop.ControlLoop;
+import io.setkeeper.mongodb.connection.MongodAccess;
+import io.setkeeper.observe.ParallelProbes;
+import io.setkeeper.observe.PeerRequirement;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -18,8 +22,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The answers to this pod's backup process about the members: {@link SidecarPaths#FOREIGN_MEMBERS},
- * {@link SidecarPaths#MEMBERS_PER_NODE} and {@link SidecarPaths#STALLED_MEMBERS}.
+ * The answers about the members, mainly for this pod's backup process: {@link
+ * SidecarPaths#FOREIGN_MEMBERS}, {@link SidecarPaths#MEMBERS_PER_NODE} and {@link
+ * SidecarPaths#STALLED_MEMBERS}.
  */
 final class ForeignMemberRequests implements Endpoints.Receiver, ControlLoop.Listener {
   private volatile Optional<Snapshot> latest = Optional.empty();
@@ -40,6 +45,34 @@ final class ForeignMemberRequests implements Endpoints.Receiver, ControlLoop.Lis
         .flatMap(ForeignMemberRequests::hosts)
         .map(EndpointResponse::ok)
         .orElseGet(() -> EndpointResponse.unavailable("the members are not known"));
+  }
+
+  /** The members of the other site; none if there is no standby, or mongod does not answer. */
+  List<HostPort> otherSite() {
+    return latest
+        .flatMap(
+            it ->
+                it.ownMongod() instanceof Mongod.InSet own
+                    ? Sites.of(it, own.config())
+                    : Optional.empty())
+        .stream()
+        .flatMap(it -> it.other().stream())
+        .filter(it -> !it.arbiterOnly())
+        .map(Member::host)
+        .toList();
+  }
+
+  /** Tests a {@link PeerRequirement} for the CLI. It connects only to members of the config. */
+  EndpointResponse testOtherSite(String text, MongodAccess access) {
+    List<HostPort> hosts = otherSite();
+    return PeerRequirement.parse(text)
+        .filter(_ -> !hosts.isEmpty())
+        .map(it -> ParallelProbes.ask(hosts, host -> host, host -> it.isMetBy(host, access)))
+        .map(met -> hosts.stream().filter(it -> !met.getOrDefault(it, false)).map(it -> " " + it))
+        .map(
+            unmet ->
+                EndpointResponse.ok(PeerRequirement.UNMET + unmet.collect(Collectors.joining())))
+        .orElseGet(() -> EndpointResponse.refused("the requirement or the other site is unknown"));
   }
 
   /** The hosts of the stalled members. */

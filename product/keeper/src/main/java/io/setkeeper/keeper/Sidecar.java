@@ -41,6 +41,7 @@ import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.backup.SidecarPaths;
 import io.setkeeper.mongodb.settings.UnusableSettings;
 import io.setkeeper.observe.MemberReport;
+import io.setkeeper.observe.PeerRequirement;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -168,6 +169,9 @@ final class Sidecar {
             entry(SidecarPaths.FOREIGN_MEMBERS, foreignMembers),
             entry(SidecarPaths.STALLED_MEMBERS, _ -> foreignMembers.stalled()),
             entry(SidecarPaths.MEMBERS_PER_NODE, _ -> foreignMembers.perNode()),
+            entry(
+                PeerRequirement.PATH,
+                text -> foreignMembers.testOtherSite(text, settings.access())),
             entry(RestartProbe.PATH, restarts),
             entry(MemberReport.PATH, text -> reports.receive(text)),
             entry(

@@ -67,6 +67,7 @@ public final class StateConfigMaps {
   private static final String JOIN_ADDED = "joinAdded";
   private static final String JOIN_REMOVALS = "joinRemovals";
   private static final String JOIN_STANDBY = "joinStandby";
+  private static final String HAS_SITES = "hasSites";
 
   private StateConfigMaps() {}
 
@@ -114,7 +115,8 @@ public final class StateConfigMaps {
             orders(configMap),
             oldestVersion(configMap),
             Set.copyOf(list(configMap, DEPARTURES)),
-            join)
+            join,
+            Boolean.parseBoolean(data(configMap, HAS_SITES)))
         : broken(configMap, "%s is '%s', not a number".formatted(HIGHEST_ID, highest));
   }
 
@@ -241,6 +243,9 @@ public final class StateConfigMaps {
     data.put(ORDERS, String.join("\n", record.orders()));
     if (record.oldestVersion() > 0) {
       data.put(CONFIGS_FROM, Long.toString(record.oldestVersion()));
+    }
+    if (record.hasSites()) {
+      data.put(HAS_SITES, "true");
     }
     if (!record.departures().isEmpty()) {
       data.put(DEPARTURES, String.join(",", new TreeSet<>(record.departures())));

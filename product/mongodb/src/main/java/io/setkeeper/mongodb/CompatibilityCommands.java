@@ -16,7 +16,7 @@ import org.bson.BsonDocument;
 import org.bson.BsonString;
 import org.bson.BsonValue;
 
-/** The release of a primary, and its featureCompatibilityVersion (FCV). */
+/** The release of a member, and its featureCompatibilityVersion (FCV). */
 final class CompatibilityCommands {
   private static final BsonString FEATURES = new BsonString("featureCompatibilityVersion");
 
@@ -34,12 +34,17 @@ final class CompatibilityCommands {
    *
    * @param cached the same mongod, for what does not change while it runs
    * @param config the config of the set, which says whether its members are config servers
+   * @param isPrimary a secondary reads its own document, because it may never learn what a majority
+   *     has
    */
-  static Optional<Compatibility> ask(Commands mongod, Commands cached, BsonDocument config) {
+  static Optional<Compatibility> ask(
+      Commands mongod, Commands cached, BsonDocument config, boolean isPrimary) {
     try {
       return version(cached)
           .flatMap(MongoVersion::parse)
-          .flatMap(release -> of(release, documents(mongod), config));
+          .flatMap(
+              release ->
+                  of(release, isPrimary ? documents(mongod) : documents(mongod, "local"), config));
     } catch (MongoException e) {
       return Optional.empty();
     }

@@ -7,6 +7,8 @@ import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.core.state.PeerView;
+import io.setkeeper.core.state.ReplicaSetConfig;
+import io.setkeeper.core.state.SiteRole;
 import io.setkeeper.mongodb.connection.Commands;
 import io.setkeeper.mongodb.connection.ErrorCodes;
 import io.setkeeper.mongodb.connection.Failures;
@@ -116,19 +118,23 @@ public final class MongodProbe {
         writable
             ? new WriteConcernProbe(commands).ask(hello, config.getDocument("config"))
             : DefaultWriteConcern.of(DefaultWriteConcern.Source.UNCHECKED);
+    ReplicaSetConfig parsed = Replies.config(config.getDocument("config"), newlyAdded);
+    boolean isStandby =
+        ownState(peers, self) == MemberState.SECONDARY
+            && parsed.member(self).filter(SiteRole.STANDBY::includes).isPresent();
     return new Mongod.InSet(
         self,
         ownState(peers, self),
         writable,
         Replies.integer(status, "term", -1),
-        Replies.config(config.getDocument("config"), newlyAdded),
+        parsed,
         Replies.flag(config, "commitmentStatus"),
         peers,
         heartbeatInterval(status),
         concern,
-        writable
-            ? CompatibilityCommands.ask(commands, cached, config.getDocument("config"))
-                .map(it -> withRole(it, concern))
+        writable || isStandby
+            ? CompatibilityCommands.ask(commands, cached, config.getDocument("config"), writable)
+                .map(it -> writable ? withRole(it, concern) : it)
             : Optional.empty());
   }
 

@@ -78,6 +78,6 @@ class CompatibilityCommandsTest {
   }
 
   private static Optional<Compatibility> ask(Commands mongod, BsonDocument config) {
-    return CompatibilityCommands.ask(mongod, mongod, config);
+    return CompatibilityCommands.ask(mongod, mongod, config, true);
   }
 }

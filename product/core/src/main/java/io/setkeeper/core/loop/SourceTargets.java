@@ -8,6 +8,7 @@ import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Pod;
+import io.setkeeper.core.state.SiteRole;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import java.util.List;
@@ -24,8 +25,10 @@ public final class SourceTargets {
 
   /** The addresses for the next round; empty if the snapshot has all answers that are needed. */
   public static List<HostPort> next(Snapshot snapshot) {
-    if (snapshot.join().isEmpty()
-        || snapshot.selfPod().isEmpty()
+    if (snapshot.join().isEmpty()) {
+      return unasked(snapshot, standbyBeforeRaise(snapshot));
+    }
+    if (snapshot.selfPod().isEmpty()
         || !(snapshot.statefulSet() instanceof StatefulSetView.Known set)) {
       return List.of();
     }
@@ -48,6 +51,19 @@ public final class SourceTargets {
     return named.isEmpty()
         ? unasked(snapshot, Stream.concat(seeds.stream(), recorded.stream()))
         : named;
+  }
+
+  /** The standby's members, whose versions the primary needs. Unreachable ones would delay it. */
+  private static Stream<HostPort> standbyBeforeRaise(Snapshot snapshot) {
+    return snapshot.ownMongod() instanceof Mongod.InSet own
+            && own.writable()
+            && snapshot.statefulSet() instanceof StatefulSetView.Known set
+            && own.compatibility().filter(set.annotations().compatibility()::raises).isPresent()
+            && snapshot.selfPod().filter(Pod::terminating).isEmpty()
+        ? own.config().members().stream()
+            .filter(it -> SiteRole.STANDBY.includes(it) && Quorum.isHealthy(it, own))
+            .map(Member::host)
+        : Stream.empty();
   }
 
   /** The voters that this member relies on before it stops, or hands the primary back. */

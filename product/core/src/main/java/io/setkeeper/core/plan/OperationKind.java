@@ -1,5 +1,7 @@
 package io.setkeeper.core.plan;
 
+import io.setkeeper.core.state.SiteRole;
+
 /**
  * The kinds of operation, and the table of which may run together.
  *
@@ -87,6 +89,17 @@ public enum OperationKind {
           MEMBER_REPLACEMENT,
           CONVERSION ->
           duringChangeOfMembers();
+    };
+  }
+
+  /** Whether this operation may run on a site of a set with a standby. */
+  public boolean runsOn(SiteRole site) {
+    return switch (this) {
+      // Both sites would have to change in lockstep, or would no longer share a history.
+      case TLS, AUTHENTICATION, CONVERSION, IN_PLACE_RESTORE -> false;
+      // They write to the primary.
+      case PASSWORD_ROTATION, USER_PASSWORD_ROTATION, COLLECTION_RESTORE -> site == SiteRole.ACTIVE;
+      default -> true;
     };
   }
 

@@ -9,9 +9,11 @@ import io.setkeeper.core.state.Compatibility;
 import io.setkeeper.core.state.CompatibilityRequest;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MongoVersion;
+import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.MongodContainer;
 import io.setkeeper.core.state.Pod;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -31,6 +33,11 @@ import java.util.Optional;
  * have the same image do run the same one. So the FCV is raised only if each member is a pod with
  * the primary's image, and none of them terminates. This is read from the API server itself,
  * because a cache may still have the pods from before a rolling update.
+ *
+ * <p>The members of a standby must each report the release in this pass. A site that is missing
+ * since a promotion counts too: with the former release it could not connect, and would never learn
+ * that it has lost its role. The set stays converged meanwhile, so a lost standby blocks nothing
+ * else.
  *
  * <p>A sharded cluster has one FCV, which mongos sets when every process runs the new release. A
  * shard or a config server also accepts the command directly, and then the writes of a mongos of
@@ -96,6 +103,11 @@ record FeatureCompatibility(PrimaryView view, Compatibility now) {
 
   private Decision raise() {
     String what = "%s the feature compatibility version %s".formatted("%s", now.release());
+    if (view.sites().filter(it -> !runRelease(it.other())).isPresent()) {
+      return rests(
+          "the feature compatibility version waits for the standby",
+          "it is set when all members of the standby report MongoDB " + now.release());
+    }
     Optional<String> obstacle = obstacle();
     if (obstacle.isPresent()) {
       return new Decision.Wait(Reason.of(RULE, what.formatted("Waiting to set"), obstacle.get()));
@@ -111,13 +123,24 @@ record FeatureCompatibility(PrimaryView view, Compatibility now) {
         : new Decision.ReadAgain(reason);
   }
 
+  private boolean runRelease(List<Member> standby) {
+    return !standby.isEmpty()
+        && standby.stream()
+            .allMatch(
+                it ->
+                    view.snapshot().sources().get(it.host()) instanceof Mongod.InSet in
+                        && in.compatibility()
+                            .filter(its -> its.release().opens(now.release()))
+                            .isPresent());
+  }
+
   /** Why some member may run another release than the primary. */
   private Optional<String> obstacle() {
     Optional<String> image = image(view.snapshot().selfPod());
     if (image.isEmpty()) {
       return Optional.of("the image of the primary's container is not known");
     }
-    for (Member member : view.config().members()) {
+    for (Member member : view.config().without(view::isOfOtherSite).members()) {
       Optional<Pod> pod = view.snapshot().pod(member.host());
       if (pod.isEmpty()) {
         return Optional.of(
@@ -154,7 +177,7 @@ record FeatureCompatibility(PrimaryView view, Compatibility now) {
     if (now.sharded()) {
       return "a new shard gets it when it is added; otherwise, " + now.raiseThroughMongos();
     }
-    return view.otherMembers().isEmpty()
+    return view.otherMembers().stream().allMatch(view::isOfOtherSite)
         ? KubectlCommands.annotate(
             view.wanted(), Annotations.COMPATIBILITY, now.release().toString())
         : "when all members run %s, run on the primary: %s"

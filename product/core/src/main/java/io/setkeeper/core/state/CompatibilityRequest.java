@@ -13,4 +13,10 @@ public sealed interface CompatibilityRequest {
 
   /** Raise the FCV to the release of the members after all of them have run it for this time. */
   record After(Duration time) implements CompatibilityRequest {}
+
+  /** Whether it asks for another FCV than this one, now or after some time. */
+  default boolean raises(Compatibility now) {
+    return !now.isAt(now.release())
+        && (this instanceof After || equals(new Exactly(now.release())));
+  }
 }

@@ -45,6 +45,11 @@ public record Join(
     return standby ? "the other site" : "the source";
   }
 
+  /** Whether the pods are the standby, and are not becoming the active site. */
+  public boolean hasStandbyRole() {
+    return standby && !phase.takesOver();
+  }
+
   /** Whether the pods only replicate, so that the source does not depend on them. */
   public boolean isPassive() {
     return (phase == Phase.FOLLOW || phase == Phase.ANNOUNCE) && voters.isEmpty();

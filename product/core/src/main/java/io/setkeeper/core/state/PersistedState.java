@@ -63,6 +63,7 @@ public sealed interface PersistedState {
    *     persisted state's first format.
    * @param departures the pods whose mongods may end, or have ended, and are not back yet
    * @param join the migration by which the pods have joined the set; empty if they initiated it
+   * @param hasSites whether the config of {@code oldestVersion} has an active site and a standby
    */
   @RecordBuilder
   record Initiated(
@@ -73,7 +74,8 @@ public sealed interface PersistedState {
       List<String> orders,
       long oldestVersion,
       Set<String> departures,
-      Optional<Join> join)
+      Optional<Join> join,
+      boolean hasSites)
       implements PersistedState, PersistedStateInitiatedBuilder.With {
     public Initiated {
       orders = List.copyOf(orders);
@@ -90,7 +92,8 @@ public sealed interface PersistedState {
           List.of(),
           0,
           Set.of(),
-          Optional.empty());
+          Optional.empty(),
+          false);
     }
 
     /** This record with another state of the migration. */
@@ -105,7 +108,10 @@ public sealed interface PersistedState {
 
     /** This record after a majority has installed the config. */
     public Initiated havingCommitted(ReplicaSetConfig config) {
-      return withOldestVersion(Math.max(oldestVersion, config.version().version()));
+      long version = config.version().version();
+      return version < oldestVersion
+          ? this
+          : withOldestVersion(version).withHasSites(SiteRole.isUsedIn(config));
     }
 
     /** Whether the config belongs to this set, and a majority has had a newer one. */

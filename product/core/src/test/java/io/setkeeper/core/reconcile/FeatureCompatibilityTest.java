@@ -3,6 +3,10 @@ package io.setkeeper.core.reconcile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.decision.Action;
+import io.setkeeper.core.decision.Decision;
+import io.setkeeper.core.decision.Policy;
+import io.setkeeper.core.loop.SourceTargets;
+import io.setkeeper.core.state.AnnotatedSettings;
 import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.core.state.Compatibility;
 import io.setkeeper.core.state.CompatibilityRequest;
@@ -10,7 +14,12 @@ import io.setkeeper.core.state.DefaultWriteConcern;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MongoVersion;
+import io.setkeeper.core.state.Mongod;
+import io.setkeeper.core.state.SiteRole;
+import io.setkeeper.core.state.Snapshot;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -161,5 +170,48 @@ class FeatureCompatibilityTest {
     Expect.action(
         upgraded().versions(new Compatibility(V6, V6, true)).annotations(asked(TO_6)),
         Action.RaiseCompatibility.class);
+  }
+
+  private static final HostPort STANDBY = new HostPort("mongo-1.example.com", 27017);
+
+  private static Scene activeSite() {
+    return upgraded().annotations(asked(TO_6)).withRole(SiteRole.ACTIVE).highestId(3);
+  }
+
+  private static Scene withStandby() {
+    return activeSite()
+        .member(SiteRole.STANDBY.assign(AnnotatedSettings.hide(Member.newcomer(3, STANDBY))));
+  }
+
+  private static Decision whenStandbyRuns(MongoVersion release) {
+    Snapshot snapshot = withStandby().snapshot();
+    Mongod answer =
+        ((Mongod.InSet) snapshot.ownMongod())
+            .withWritable(false)
+            .with(new Compatibility(release, V5, false));
+    return Reconciler.decide(
+        snapshot.withSources(Map.of(STANDBY, answer)), Policy.of("rs0"), Scene.NOW);
+  }
+
+  @Test
+  void theVersionIsRaisedWhenTheStandbyReportsTheNewRelease() {
+    assertThat(whenStandbyRuns(V6))
+        .matches(it -> it instanceof Decision.Act(Action.RaiseCompatibility _, _));
+  }
+
+  @Test
+  void anOldLostOrMissingStandbyPostponesTheRaiseAndLeavesTheSetConverged() {
+    assertThat(
+            List.of(whenStandbyRuns(V5), withStandby().down(3).decision(), activeSite().decision()))
+        .allMatch(
+            it -> it instanceof Decision.Converged && it.reason().what().endsWith("the standby"));
+  }
+
+  @Test
+  void theStandbyIsAskedOnlyWhileARaiseIsRequestedAndItIsReachable() {
+    assertThat(SourceTargets.next(withStandby().snapshot())).containsExactly(STANDBY);
+    assertThat(SourceTargets.next(withStandby().down(3).snapshot())).isEmpty();
+    assertThat(SourceTargets.next(withStandby().annotations(AnnotationSpec.NONE).snapshot()))
+        .isEmpty();
   }
 }

@@ -23,6 +23,7 @@ import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.Pvc;
 import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.core.state.SidecarMemory;
+import io.setkeeper.core.state.SiteRole;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import java.time.Duration;
@@ -402,6 +403,12 @@ public final class Scene {
 
   Scene term(long now) {
     term = now;
+    return this;
+  }
+
+  /** Gives the present members a site's role. */
+  Scene withRole(SiteRole role) {
+    members.replaceAll(role::assign);
     return this;
   }
 

@@ -19,6 +19,7 @@ public record MigrationProgress(Join join, boolean isTakenOver) {
   /** Reads it without querying a member. The recorded phase then counts as reached. */
   public static Optional<MigrationProgress> read(Kube kube, Ref statefulSet) {
     return UnfinishedMigration.read(kube, statefulSet)
+        .filter(it -> !it.standby())
         .map(it -> new MigrationProgress(it, it.phase().takesOver()));
   }
 

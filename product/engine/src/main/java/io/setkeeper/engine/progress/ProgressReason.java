@@ -17,6 +17,7 @@ public enum ProgressReason implements StepReason.Code {
   REMOVE_NOTES(""),
   FURTHER_RELEASE(""),
   NO_WAY_BACK(""),
+  FINISH_ON_ACTIVE(""),
   THROUGH_MONGOS(""),
   HOLDS_CLUSTER(""),
   TLS_ON(""),

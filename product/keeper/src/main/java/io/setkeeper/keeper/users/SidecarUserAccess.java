@@ -196,7 +196,11 @@ public final class SidecarUserAccess implements UserAccess {
                         unusable,
                         stored.all(),
                         failures.resting(declarations)));
-    return new Reading(view, declarations, stored, connections);
+    return new Reading(
+        task.isStandby() && view instanceof UsersView.Known known ? StandbyUsers.of(known) : view,
+        declarations,
+        stored,
+        connections);
   }
 
   /**

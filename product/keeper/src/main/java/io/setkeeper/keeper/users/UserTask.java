@@ -4,6 +4,7 @@ import io.setkeeper.core.join.SourcePrimary;
 import io.setkeeper.core.state.Compatibility;
 import io.setkeeper.core.state.ExternalAccess;
 import io.setkeeper.core.state.HostPort;
+import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
@@ -22,7 +23,11 @@ import java.util.stream.Stream;
  * @param source the primary of a migration's source; empty if this pod's mongod is primary
  */
 public record UserTask(
-    UserAnnotations annotations, long term, SetAddress address, Optional<HostPort> source) {
+    UserAnnotations annotations,
+    long term,
+    SetAddress address,
+    Optional<HostPort> source,
+    boolean isStandby) {
   private static final int SEEDS = 3;
 
   /**
@@ -60,7 +65,8 @@ public record UserTask(
             set.users(),
             own.term(),
             new SetAddress(own.config().setName(), seeds, primary, scope.port(), outside, tls),
-            source.map(SourcePrimary::address)));
+            source.map(SourcePrimary::address),
+            snapshot.join().filter(Join::hasStandbyRole).isPresent()));
   }
 
   private static Stream<HostPort> routableSeeds(StatefulSetView.Known set) {
@@ -81,6 +87,7 @@ public record UserTask(
         routers.isEmpty()
             ? address.withoutSeeds()
             : SetAddress.ofRouters(routers, external, address.tls()),
-        source);
+        source,
+        isStandby);
   }
 }

@@ -123,7 +123,8 @@ public record CaTransition(TlsFiles issued, TlsFiles active, String switchAt, St
         : blocked(answers, "do not trust the new CA");
   }
 
-  private boolean isUrgent(Instant now) {
+  /** Whether the active certificate is about to expire. */
+  public boolean isUrgent(Instant now) {
     Instant end = active.validUntil();
     Duration tenth =
         Duration.between(active.certificate().view(active.ca()).from(), end).dividedBy(10);

@@ -155,6 +155,7 @@ public final class OperationInventory {
     }
     set.snapshot()
         .join()
+        .filter(it -> !it.standby())
         .map(it -> MigrationProgress.of(it, set.status().migration()).progress())
         .ifPresent(all::addFirst);
     return all.stream().map(it -> it.waitingFor(waitsFor(change))).toList();

@@ -59,8 +59,17 @@ record MaintainedSet(
         policy(),
         isPaused(set.statefulSet()),
         operation(it -> new RebuildAnnotations(set, it).stage(pvcs) == RebuildStage.NONE),
-        set.status().primary().flatMap(this::pod).map(it -> DiskGrowth.of(it).orElse(0)).orElse(0L),
+        growth(),
         replicas());
+  }
+
+  /** A standby has no primary. Its lowest value is the one least distorted by an initial sync. */
+  private long growth() {
+    return set.podObjects().stream()
+        .filter(it -> set.isStandby() || set.status().primary().equals(Optional.of(Json.name(it))))
+        .flatMapToLong(it -> DiskGrowth.of(it).stream())
+        .min()
+        .orElse(0);
   }
 
   static boolean isPaused(JsonNode statefulSet) {

@@ -8,6 +8,7 @@ import io.setkeeper.engine.NodeKernels;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.engine.RollOutChecks;
+import io.setkeeper.engine.SiteReason;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.RemovedOptions;
 import io.setkeeper.manifests.template.ShellOfMongo;
@@ -54,6 +55,7 @@ record UpgradeChecks(
   /** What a person should know before, although it blocks nothing. */
   List<StepReason> warnings(MongoVersion by) {
     List<StepReason> found = new ArrayList<>(common);
+    set.sites().ifPresent(_ -> found.add(SiteReason.UPGRADE_BOTH.with()));
     if (by.isSince(5, 0)
         && set.versions().filter(now -> !now.release().isSince(5, 0)).isPresent()) {
       found.add(UpgradeReason.NEEDS_AVX.with());

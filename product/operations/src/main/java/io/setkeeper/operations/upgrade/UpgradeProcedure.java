@@ -13,9 +13,12 @@ import io.setkeeper.engine.AnnotationPatch;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.OperationReason;
+import io.setkeeper.engine.OtherSite;
 import io.setkeeper.engine.Plan;
 import io.setkeeper.engine.SetProcedure;
+import io.setkeeper.engine.SiteReason;
 import io.setkeeper.engine.StepResult;
+import io.setkeeper.observe.PeerRequirement;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -26,10 +29,16 @@ import java.util.Optional;
 final class UpgradeProcedure implements SetProcedure {
   private final UpgradeClient client;
   private final UpgradeRequest request;
+  private final OtherSite otherSite;
   private Optional<TargetVersion> target;
   private boolean isChecked;
 
   UpgradeProcedure(UpgradeClient client, UpgradeRequest request) {
+    this(client, request, OtherSite.throughSidecars(client.patches().kube()));
+  }
+
+  UpgradeProcedure(UpgradeClient client, UpgradeRequest request, OtherSite otherSite) {
+    this.otherSite = otherSite;
     this.client = client;
     this.request = request;
     this.target = request.target();
@@ -102,13 +111,28 @@ final class UpgradeProcedure implements SetProcedure {
     if (set.status().mongodb().standIn()) {
       throw new BlockedException(UpgradeReason.STAND_IN.with());
     }
-    if (set.primary().isEmpty()) {
+    OtherSite.requireConnected(set);
+    if (set.anyPrimary().isEmpty()) {
       StepReason why = UpgradeReason.NO_PRIMARY.with(set.status().obstacle());
       throw BlockedException.unhealthy(why);
     }
     BlockedException.throwIfPresent(upgrade(set).refusal(set.forPlan()));
     checkWay(set);
+    for (UpgradeStep step : upgrade(set).left(set.forPlan())) {
+      if (!isChecked && step instanceof UpgradeStep.RaiseFeatures(MongoVersion to)) {
+        checkRaise(set, to);
+      }
+    }
     isChecked = true;
+  }
+
+  /** The primary's sidecar checks the standby again before it raises the FCV. */
+  private void checkRaise(ObservedSet set, MongoVersion to) {
+    if (set.isStandby()) {
+      throw new BlockedException(SiteReason.RAISE_ON_ACTIVE.with(to));
+    }
+    otherSite.require(
+        set, PeerRequirement.version(to), it -> SiteReason.STANDBY_NOT_UPGRADED.with(it, to));
   }
 
   /** Refuses an image for a release that the set will not run. */
@@ -161,8 +185,13 @@ final class UpgradeProcedure implements SetProcedure {
     }
     request.provide().accept(by, target(set));
     AnnotationPatch notes = UpgradeAnnotations.of(set);
-    if (set.view().cluster().isPresent()) {
-      // A request from before the set became a shard would contradict the cluster's next FCV.
+    boolean hasEarlierRequest =
+        set.annotation(Annotations.COMPATIBILITY)
+            .flatMap(MongoVersion::parse)
+            .filter(it -> it.compareTo(by) < 0)
+            .isPresent();
+    if (set.view().cluster().isPresent() || (set.sites().isPresent() && hasEarlierRequest)) {
+      // An earlier request would contradict the next FCV, which mongos or the other site may set.
       notes = notes.and(AnnotationPatch.remove(Annotations.COMPATIBILITY));
     }
     client.patches().replacePods(set, set.imagePatch(image), notes);
@@ -174,6 +203,9 @@ final class UpgradeProcedure implements SetProcedure {
     Compatibility now = versions(set);
     if (now.isAt(now.release())) {
       return UpgradeReason.FINISHED.with(now.release());
+    }
+    if (set.isStandby()) {
+      return SiteReason.STANDBY_UPGRADED.with(now.release());
     }
     return now.sharded()
         ? UpgradeReason.UNFINISHED_SHARD.with(now.release(), now.raiseThroughMongos())

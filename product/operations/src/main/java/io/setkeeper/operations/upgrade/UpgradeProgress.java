@@ -52,7 +52,11 @@ public final class UpgradeProgress {
                           .noting(ProgressReason.FURTHER_RELEASE))
               .orElseGet(() -> progress.noting(ProgressReason.SAME_COMMAND)));
     }
-    return set.versions().flatMap(it -> beforeFinish(set.image(), it, !it.sharded()));
+    return set.versions()
+        .flatMap(it -> beforeFinish(set.image(), it, !it.sharded()))
+        .map(
+            it ->
+                set.isStandby() ? it.withoutCommand().noting(ProgressReason.FINISH_ON_ACTIVE) : it);
   }
 
   /** The upgrade whose FCV is left to raise. A shard alone can't finish it. */

@@ -9,6 +9,7 @@ import io.setkeeper.core.plan.RollOutReason;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.UpgradePlanReason;
 import io.setkeeper.core.state.MongoVersion;
+import io.setkeeper.core.state.SiteRole;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.FakeSet;
 import io.setkeeper.engine.ObservedSet;
@@ -16,6 +17,7 @@ import io.setkeeper.engine.Operation;
 import io.setkeeper.engine.OperationReason;
 import io.setkeeper.engine.Plan;
 import io.setkeeper.engine.ProcedureFixture;
+import io.setkeeper.engine.SiteReason;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.status.SetStatus;
 import java.util.List;
@@ -39,12 +41,15 @@ class UpgradeProcedureTest {
   private final FakeSet set = mongods.set;
   private Supplier<ObservedSet> reader = set::read;
   private Map<MongoVersion, String> via = Map.of();
+  private List<String> outdated = List.of("far");
 
   private UpgradeProcedure procedure(String to, boolean finish) {
     Optional<TargetVersion> target =
         MongoVersion.parse(to).map(it -> new TargetVersion(it, to, Optional.empty(), via));
     return new UpgradeProcedure(
-        mongods.client(reader), new UpgradeRequest(target, finish, (_, _) -> {}));
+        mongods.client(reader),
+        new UpgradeRequest(target, finish, (_, _) -> {}),
+        (_, _) -> Optional.of(outdated));
   }
 
   private List<StepResult> upgrade(String to, boolean finish) {
@@ -318,5 +323,33 @@ class UpgradeProcedureTest {
     assertThatThrownBy(() -> procedure.begin(electing)).isInstanceOf(BlockedException.class);
     procedure.plan(seen);
     assertThat(procedure.begin(electing)).isEmpty();
+  }
+
+  @Test
+  void aStandbyIsUpgradedAndRolledBackWithoutAPrimaryOfItsOwn() {
+    set.asStandby();
+    set.annotations().put(Annotations.COMPATIBILITY, "5.0");
+    assertThat(upgrade("6.0", false))
+        .endsWith(new StepResult.Done(List.of(SiteReason.STANDBY_UPGRADED.with(V6))));
+    assertThat(set.annotations().has(Annotations.COMPATIBILITY)).isFalse();
+    ProcedureFixture.results(new RollbackProcedure(mongods.client(reader), Optional.empty()));
+    assertThat(mongods.history).containsExactly(MONGO + "6.0", MONGO + "5.0-focal");
+  }
+
+  @Test
+  void aStandbyRefusesAnUpgradeThatRaisesTheFeaturesBeforeItsFirstChange() {
+    set.asStandby();
+    assertThat(upgrade("7.0", false)).containsExactly(refused(SiteReason.RAISE_ON_ACTIVE.with(V6)));
+  }
+
+  @Test
+  void theActiveSiteNeedsItsStandbyOnlyToFinish() {
+    set.site = Optional.of(SiteRole.ACTIVE);
+    assertThat(upgrade("6.0", true))
+        .containsExactly(refused(SiteReason.STANDBY_NOT_UPGRADED.with(outdated, V6)));
+    assertThat(upgrade("6.0", false).getLast()).isInstanceOf(StepResult.Done.class);
+    outdated = List.of();
+    upgrade("6.0", true);
+    assertThat(mongods.history).containsExactly(MONGO + "6.0", "features 6.0");
   }
 }

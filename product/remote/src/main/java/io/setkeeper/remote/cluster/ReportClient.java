@@ -7,6 +7,7 @@ import io.setkeeper.manifests.template.SidecarContract;
 import io.setkeeper.mongodb.connection.Credentials;
 import io.setkeeper.observe.MemberReport;
 import io.setkeeper.observe.MemberReportJson;
+import io.setkeeper.observe.PeerRequirement;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -18,11 +19,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** The request for a sidecar's current {@link MemberReport}, through a port-forward. */
+/** The requests for a sidecar's reports about members, through a port-forward. */
 public final class ReportClient {
   private static final int TIMEOUT_MILLIS = 5000;
+  private static final int OTHER_SITE_MILLIS = 45_000;
 
   private ReportClient() {}
 
@@ -33,18 +36,32 @@ public final class ReportClient {
    */
   public static Optional<MemberReport> request(
       Kube kube, JsonNode pod, List<List<Credentials>> credentials) {
+    String body =
+        credentials.stream()
+            .map(group -> group.stream().map(Credentials::digest).collect(Collectors.joining(" ")))
+            .collect(Collectors.joining("\n"));
+    return send(kube, pod, MemberReport.PATH, body, TIMEOUT_MILLIS)
+        .flatMap(MemberReportJson::parse);
+  }
+
+  /** The other site's members that do not meet a requirement; empty after any failure. */
+  public static Optional<List<String>> unmet(Kube kube, JsonNode pod, PeerRequirement required) {
+    return send(kube, pod, PeerRequirement.PATH, required.text(), OTHER_SITE_MILLIS)
+        .filter(it -> it.startsWith(PeerRequirement.UNMET))
+        .map(it -> Stream.of(it.split(" ", -1)).skip(1).toList());
+  }
+
+  private static Optional<String> send(
+      Kube kube, JsonNode pod, String path, String body, int timeoutMillis) {
     int port =
         SidecarContract.httpPort(
             PodTemplate.ofSpec(pod.path("spec")).sidecars().stream().findFirst());
     if (port == 0) {
       return Optional.empty();
     }
-    String body =
-        credentials.stream()
-            .map(group -> group.stream().map(Credentials::digest).collect(Collectors.joining(" ")))
-            .collect(Collectors.joining("\n"));
+
     try (Forwards forwards = new Forwards(kube, Json.namespace(pod))) {
-      return post(forwards.to(Json.name(pod), port), body).flatMap(MemberReportJson::parse);
+      return post(forwards.to(Json.name(pod), port), path, body, timeoutMillis);
     } catch (IOException | UncheckedIOException _) {
       return Optional.empty();
     }
@@ -54,18 +71,19 @@ public final class ReportClient {
    * Returns the line after the headers. The container runtime closes the stream only a second
    * later.
    */
-  private static Optional<String> post(HostPort sidecar, String body) throws IOException {
+  private static Optional<String> post(
+      HostPort sidecar, String path, String body, int timeoutMillis) throws IOException {
     String request =
         String.join(
             "\r\n",
-            "POST " + MemberReport.PATH + " HTTP/1.1",
+            "POST " + path + " HTTP/1.1",
             "Host: localhost",
-            "Content-Length: " + body.length(),
+            "Content-Length: " + body.getBytes(StandardCharsets.UTF_8).length,
             "",
             body);
     try (Socket socket = new Socket(Proxy.NO_PROXY)) {
       socket.connect(new InetSocketAddress(sidecar.host(), sidecar.port()));
-      socket.setSoTimeout(TIMEOUT_MILLIS);
+      socket.setSoTimeout(timeoutMillis);
       socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
       return new BufferedReader(
               new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8))

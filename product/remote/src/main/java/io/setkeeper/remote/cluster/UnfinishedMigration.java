@@ -3,6 +3,7 @@ package io.setkeeper.remote.cluster;
 import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.PersistedState;
+import io.setkeeper.core.state.SiteRole;
 import io.setkeeper.kubernetes.AnnotationReader;
 import io.setkeeper.kubernetes.StateConfigMaps;
 import io.setkeeper.manifests.json.Fields;
@@ -24,12 +25,10 @@ public final class UnfinishedMigration {
    * migration.
    */
   public static Optional<Join> read(Kube kube, Ref statefulSet) {
-    Ref state =
-        Ref.to(
-            Kind.CONFIG_MAP, statefulSet.namespace(), DeclaredSet.recordName(statefulSet.name()));
+
     return Kube.ifAllowed(
             () ->
-                kube.find(state)
+                kube.find(state(statefulSet))
                     .map(UnfinishedMigration::recordedIn)
                     .orElseGet(() -> requested(kube, statefulSet, AnnotationSpec::joins)))
         .or(
@@ -37,6 +36,23 @@ public final class UnfinishedMigration {
                 Kube.ifAllowed(
                     () -> requested(kube, statefulSet, it -> it.join().phase().isPresent())))
         .flatMap(it -> it);
+  }
+
+  /** The recorded role of a site; empty if the set has no standby. */
+  public static Optional<SiteRole> role(Kube kube, Ref statefulSet) {
+    if (read(kube, statefulSet).filter(Join::hasStandbyRole).isPresent()) {
+      return Optional.of(SiteRole.STANDBY);
+    }
+    return kube.findIfAllowed(state(statefulSet))
+        .filter(
+            it ->
+                StateConfigMaps.read(it) instanceof PersistedState.Initiated own && own.hasSites())
+        .map(_ -> SiteRole.ACTIVE);
+  }
+
+  private static Ref state(Ref statefulSet) {
+    return Ref.to(
+        Kind.CONFIG_MAP, statefulSet.namespace(), DeclaredSet.recordName(statefulSet.name()));
   }
 
   /** The migration in a state ConfigMap; empty for any other ConfigMap. */

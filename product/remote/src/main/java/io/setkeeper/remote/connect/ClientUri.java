@@ -65,20 +65,20 @@ public final class ClientUri {
                         runtime.options(set.namespace())));
   }
 
-  /** The note for a set whose clients still work with the source of a migration. */
+  /** The note for a standby, or a set whose clients still work with the source of a migration. */
   public static Optional<String> migrationNote(MongoDeployment deployment) {
-    return sourceOf(deployment)
-        .map(
-            it ->
-                "Note: the primary is still in the source of the migration. Clients are sent there, and must be able to reach "
-                    + it);
-  }
-
-  /** The seeds of a migration's source, until the pods take over. */
-  private static Optional<String> sourceOf(MongoDeployment deployment) {
     return UnfinishedMigration.read(deployment.kube(), deployment.servers().ref())
         .filter(it -> !it.phase().takesOver())
-        .map(it -> it.seeds().stream().map(HostPort::toString).collect(Collectors.joining(", ")));
+        .map(
+            it ->
+                "Note: %s. Clients are sent there, and must be able to reach %s"
+                    .formatted(
+                        it.standby()
+                            ? "this is the standby, and the primary is in the active site"
+                            : "the primary is still in the source of the migration",
+                        it.seeds().stream()
+                            .map(HostPort::toString)
+                            .collect(Collectors.joining(", "))));
   }
 
   /** Adds the default database to a connection string that names none. */

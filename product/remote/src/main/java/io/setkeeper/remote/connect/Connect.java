@@ -188,7 +188,7 @@ public final class Connect implements AutoCloseable {
       throw new CommandException(
           "All pods of statefulset/%s are hidden members, and the other members get no proxy"
               .formatted(set.name()),
-          "Connect to %s. During a migration, you can also move the primary first, with setkeeper migrate"
+          "Connect to %s. If this is a standby, run setkeeper connect on the active site. During a migration, you can also move the primary first, with setkeeper migrate"
               .formatted(
                   view.membership().orElseThrow().strangers().stream()
                       .map(MemberAddress::toString)

@@ -199,6 +199,11 @@ public final class InPlaceProcedure implements Procedure<Optional<InPlaceState>>
       staging.check();
       checkAlone();
     }
+    if (task == Task.BEGIN_SWITCH || (task == Task.STAGE && state.isPresent())) {
+      // The standby may be newer than the restore.
+      new OperationGuard(deployment.kube(), deployment.users())
+          .admitSite(OperationKind.IN_PLACE_RESTORE, "restore --in-place");
+    }
     if (state.isPresent() && InPlacePlan.needsHealth(request, state.get())) {
       DeploymentStatus status = servers.status();
       if (!status.healthy()) {

@@ -3,6 +3,8 @@ package io.setkeeper.status.problem;
 import io.setkeeper.core.quorum.NodeFailure;
 import io.setkeeper.remote.cluster.RuntimeTarget;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The commands that a person can type to investigate a problem, or to fix it.
@@ -11,6 +13,8 @@ import java.util.List;
  * @param namespace the set's namespace
  */
 public record RemedyCommands(RuntimeTarget runtime, String namespace) {
+
+  private static final String ON_STANDBY = " -n STANDBY_NAMESPACE --context STANDBY_CONTEXT";
 
   /** Prints the log of a container. */
   public String logs(String pod, String container) {
@@ -21,6 +25,21 @@ public record RemedyCommands(RuntimeTarget runtime, String namespace) {
   public String secret(String name, String key) {
     return "kubectl get secret %s -o jsonpath='{.data.%s}' -n %s%s | base64 -d"
         .formatted(name, key.replace(".", "\\."), namespace, runtime.kubectlOptions());
+  }
+
+  /** Copies entries of a Secret to the standby's Secret of the same name. */
+  public String copyToStandby(String secret, String... keys) {
+    String entries =
+        Stream.of(keys)
+            .map("%1$s: \"{{index .data \"%1$s\"}}\""::formatted)
+            .collect(Collectors.joining(", "));
+    return "kubectl get secret %1$s -n %2$s%3$s -o go-template='data: {%4$s}' | kubectl patch secret %1$s --patch-file /dev/stdin"
+            .formatted(secret, namespace, runtime.kubectlOptions(), entries)
+        + ON_STANDBY;
+  }
+
+  public String restartStandby(String statefulSet) {
+    return "kubectl rollout restart statefulset/" + statefulSet + ON_STANDBY;
   }
 
   /** Runs a command of the CLI for an object, such as {@code statefulset/shop}. */

@@ -6,6 +6,7 @@ import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.storage.ReplaceState.Stage;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.Mongod;
+import io.setkeeper.core.state.SiteRole;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -122,7 +123,7 @@ public final class Replace {
     }
     List<Member> members = state.primary().orElseThrow().config().members();
     return members.stream()
-        .filter(Member::arbiterOnly)
+        .filter(it -> it.arbiterOnly() && !SiteRole.STANDBY.includes(state.member().orElseThrow()))
         .findFirst()
         .map(arbiter -> ReplacePlanReason.HAS_ARBITER.with(arbiter.host()))
         .or(() -> ResizeState.tooFewVoters(members, state.member().stream().toList()));

@@ -1,5 +1,6 @@
 package io.setkeeper.core.plan.storage;
 
+import io.setkeeper.core.join.SourcePrimary;
 import io.setkeeper.core.quorum.MemberNames;
 import io.setkeeper.core.quorum.Quorum;
 import io.setkeeper.core.state.FailoverSettings;
@@ -9,6 +10,7 @@ import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.PeerView;
 import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Pod;
+import io.setkeeper.core.state.SiteRole;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import java.time.Duration;
@@ -59,7 +61,7 @@ public record ReplaceState(
             && in.writable()
             && snapshot.latestTerm(in) == in.term()
         ? Optional.of(in)
-        : Optional.empty();
+        : SourcePrimary.of(snapshot).map(SourcePrimary::answer);
   }
 
   /** The member in the primary's config; empty if there is no primary, or no such member. */
@@ -122,6 +124,7 @@ public record ReplaceState(
   Optional<String> otherSyncing() {
     return members()
         .filter(member -> !isReplaced(member) && syncs(member))
+        .filter(member -> !SiteRole.STANDBY.includes(member) || ordinalOf(member).isPresent())
         .findFirst()
         .map(member -> podOf(member).map(Pod::name).orElse(member.host().toString()));
   }
@@ -143,6 +146,7 @@ public record ReplaceState(
   Optional<Member> unexplainedVoter() {
     return members()
         .filter(member -> member.voting() && ordinalOf(member).isEmpty())
+        .filter(member -> !SiteRole.ACTIVE.includes(member))
         .filter(
             member ->
                 primary().flatMap(in -> in.peer(member.id())).filter(PeerView::healthy).isEmpty())

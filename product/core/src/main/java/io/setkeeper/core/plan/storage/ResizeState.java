@@ -2,6 +2,7 @@ package io.setkeeper.core.plan.storage;
 
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.state.Member;
+import io.setkeeper.core.state.SiteRole;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -54,6 +55,7 @@ public record ResizeState(List<Member> members, List<Replica> replicas) {
     ResizeReason code =
         members.size() < Resize.FEWEST ? ResizeReason.TOO_FEW_MEMBERS : ResizeReason.TOO_FEW_VOTERS;
     return voters < Resize.FEWEST
+            && moving.stream().noneMatch(it -> SiteRole.STANDBY.includes(it) && !it.voting())
         ? Optional.of(code.with(voters, Resize.FEWEST))
         : Optional.empty();
   }

@@ -29,7 +29,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param secret empty if it is lost
  */
 record CaSecret(Kube kube, Ref ref, SetNames names, Optional<ObservedSecret> secret) {
-  private static final String FORMER = "former-ca.crt";
+  static final String FORMER = "former-ca.crt";
 
   /**
    * Reads the Secret that the members' Secret names.

@@ -15,6 +15,8 @@ import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.Protection;
 import io.setkeeper.engine.ObservedSet;
+import io.setkeeper.engine.OtherSite;
+import io.setkeeper.engine.SiteReason;
 import io.setkeeper.engine.StatefulSetPatches;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.manifests.template.PodTemplate;
@@ -22,6 +24,7 @@ import io.setkeeper.manifests.template.SecretEntry;
 import io.setkeeper.mongodb.tls.CertificateText;
 import io.setkeeper.mongodb.tls.CertificateView;
 import io.setkeeper.observe.CertificateCheck;
+import io.setkeeper.observe.PeerRequirement;
 import io.setkeeper.operations.security.rotate.CertificateEntries;
 import io.setkeeper.operations.security.rotate.ObservedSecret;
 import io.setkeeper.operations.security.rotate.RollingRestart;
@@ -30,6 +33,7 @@ import io.setkeeper.operations.security.rotate.RotationReason;
 import io.setkeeper.operations.security.rotate.Rotator;
 import io.setkeeper.operations.security.rotate.SecretConsumers;
 import io.setkeeper.operations.security.rotate.SecretOwner;
+import io.setkeeper.status.problem.RemedyCommands;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -207,6 +211,29 @@ record CertificateRotator(
     return left.contains(CertificateStep.REMOVE_FORMER_CA)
         ? List.of(RotationReason.CLIENTS_NEED_CA.with())
         : List.of();
+  }
+
+  @Override
+  public Optional<StepReason> siteNote(
+      List<CertificateStep> left, ObservedSet set, RemedyCommands commands) {
+    return Optional.of(SiteReason.CA_ON_BOTH.with())
+        .filter(_ -> shutsOthersOut(left) || left.contains(CertificateStep.ADD_CA));
+  }
+
+  /** Tests the files that the step would write. A renewal by the same CA needs no test. */
+  @Override
+  public void checkOtherSite(
+      CertificateStep step, Read now, ObservedSet set, OtherSite other, RemedyCommands commands) {
+    if (step == CertificateStep.REMOVE_FORMER_CA) {
+      other.require(
+          set, PeerRequirement.tls(now.files().certificate(), ca), SiteReason.CA_IN_USE::with);
+    } else if (step == CertificateStep.WRITE_CERTIFICATE
+        && !certificate.orElseThrow().view().authority().equals(now.files().view().authority())) {
+      other.require(
+          set,
+          PeerRequirement.tls(certificate.orElseThrow().text(), now.files().ca()),
+          SiteReason.CA_NOT_TRUSTED::with);
+    }
   }
 
   @Override

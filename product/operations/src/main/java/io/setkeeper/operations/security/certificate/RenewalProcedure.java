@@ -5,7 +5,9 @@ import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.Plan;
 import io.setkeeper.engine.SetProcedure;
+import io.setkeeper.engine.SiteReason;
 import io.setkeeper.engine.StepResult;
+import io.setkeeper.engine.certificate.CertificateSecrets;
 import io.setkeeper.operations.security.rotate.CertificateEntries;
 import io.setkeeper.operations.security.rotate.RotationProcedure;
 import io.setkeeper.operations.security.rotate.RotationReason;
@@ -47,6 +49,10 @@ final class RenewalProcedure implements SetProcedure {
 
   @Override
   public Plan plan(ObservedSet set) {
+    if (mustStoreCa && set.isStandby()) {
+      throw new BlockedException(
+          SiteReason.BEGIN_ON_ACTIVE.with("CA", "rotate certificates --new-ca"));
+    }
     Plan plan = rotation.plan(set);
     List<StepReason> obstacles = new ArrayList<>(plan.obstacles());
     stored.obstacle().filter(_ -> mustStoreCa).ifPresent(obstacles::add);
@@ -98,8 +104,18 @@ final class RenewalProcedure implements SetProcedure {
     String printCa = commands.secret(files.ca().secret(), files.ca().key());
     if (renewal.certificate().isEmpty()) {
       stored.announce(renewal.ca());
-      return new StepResult.Done(
-          List.of(RenewalReason.GIVE_CA.with(printCa), RenewalReason.CALL_AGAIN.with()));
+      List<StepReason> next = new ArrayList<>(List.of(RenewalReason.GIVE_CA.with(printCa)));
+      if (set.sites().isPresent() && !set.isStandby()) {
+        next.add(
+            SiteReason.COPY_CA.with(
+                commands.copyToStandby(
+                    stored.ref().name(),
+                    CertificateSecrets.CERTIFICATE,
+                    CertificateSecrets.KEY,
+                    CaSecret.FORMER)));
+      }
+      next.add(RenewalReason.CALL_AGAIN.with());
+      return new StepResult.Done(next);
     }
     stored.endChange();
     return new StepResult.Done(

@@ -9,12 +9,17 @@ import io.setkeeper.core.plan.SecretRotation;
 import io.setkeeper.core.plan.SetState;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.state.MemberKeys;
+import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.ObservedSet;
+import io.setkeeper.engine.OtherSite;
 import io.setkeeper.engine.RandomSecrets;
+import io.setkeeper.engine.SiteReason;
 import io.setkeeper.engine.StatefulSetPatches;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.SecretEntry;
+import io.setkeeper.observe.PeerRequirement;
+import io.setkeeper.status.problem.RemedyCommands;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -61,6 +66,9 @@ final class KeyRotator implements Rotator<KeyFileEntry.Read, KeyStep> {
   @Override
   public Start start(KeyFileEntry.Read now, ObservedSet set) {
     boolean hasBegun = hasBegun(now, set);
+    if (set.isStandby() && !hasBegun && wanted.isEmpty()) {
+      throw new BlockedException(SiteReason.BEGIN_ON_ACTIVE.with("key", "rotate key-file"));
+    }
     isDue = SecretRotation.isDue(wanted, hasBegun, now.keys().newest());
     return hasBegun
         ? new Start(true, List.of(RotationReason.KEY_BEGUN.with()), Optional.empty())
@@ -103,6 +111,29 @@ final class KeyRotator implements Rotator<KeyFileEntry.Read, KeyStep> {
       found.add(RotationReason.SHARDED.with());
     }
     return found;
+  }
+
+  @Override
+  public Optional<StepReason> siteNote(
+      List<KeyStep> left, ObservedSet set, RemedyCommands commands) {
+    return Optional.of(SiteReason.KEY_ON_BOTH.with()).filter(_ -> shutsOthersOut(left));
+  }
+
+  /** The sites always share a key: {@code ab|a → ab|ab → ab|b → b|b}. */
+  @Override
+  public void checkOtherSite(
+      KeyStep step,
+      KeyFileEntry.Read now,
+      ObservedSet set,
+      OtherSite other,
+      RemedyCommands commands) {
+    if (step == KeyStep.REMOVE_FORMER_KEY) {
+      String print = commands.secret(file.entry().secret(), file.entry().key());
+      other.require(
+          set,
+          PeerRequirement.key(now.keys().newest()),
+          it -> SiteReason.KEY_MISSING.with(it, print));
+    }
   }
 
   @Override

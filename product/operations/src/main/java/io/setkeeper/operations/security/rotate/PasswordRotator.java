@@ -12,10 +12,12 @@ import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.engine.AnnotationPatch;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.RandomSecrets;
+import io.setkeeper.engine.SiteReason;
 import io.setkeeper.engine.StatefulSetPatches;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.SecretEntry;
+import io.setkeeper.status.problem.RemedyCommands;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -119,6 +121,16 @@ final class PasswordRotator implements Rotator<PasswordEntry.Read, PasswordStep>
   public List<StepReason> notes(List<PasswordStep> left, SecretConsumers others) {
     List<String> sharing = others.of(password.entry());
     return sharing.isEmpty() ? List.of() : List.of(RotationReason.PASSWORD_SHARED.with(sharing));
+  }
+
+  @Override
+  public Optional<StepReason> siteNote(
+      List<PasswordStep> left, ObservedSet set, RemedyCommands commands) {
+    return Optional.of(
+        SiteReason.COPY_PASSWORD.with(
+            commands.copyToStandby(secret(), password.entry().key())
+                + "\n  "
+                + commands.restartStandby(set.name())));
   }
 
   @Override

@@ -5,6 +5,7 @@ import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.engine.ClusterReason;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.OperationTarget;
+import io.setkeeper.engine.OtherSite;
 import io.setkeeper.engine.SetClient;
 import io.setkeeper.engine.cluster.DeploymentClient;
 import io.setkeeper.manifests.json.Json;
@@ -67,6 +68,11 @@ public final class RotationClient implements RotationMembers {
         all.stream().skip(1).filter(it -> !it.isRouter() && isOutside(client.set(it))).toList();
     parts = all.stream().filter(it -> !outside.contains(it)).toList();
     return parts;
+  }
+
+  @Override
+  public OtherSite otherSite() {
+    return OtherSite.throughSidecars(target.kube());
   }
 
   private boolean isOutside(MongoSet set) {

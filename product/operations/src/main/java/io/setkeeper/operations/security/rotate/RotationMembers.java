@@ -3,6 +3,7 @@ package io.setkeeper.operations.security.rotate;
 import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.engine.ObservedSet;
+import io.setkeeper.engine.OtherSite;
 import io.setkeeper.manifests.template.SecretEntry;
 import io.setkeeper.mongodb.connection.Credentials;
 import io.setkeeper.mongodb.tls.CertificateView;
@@ -23,6 +24,8 @@ public interface RotationMembers extends AutoCloseable {
   default List<StepReason> elsewhere() {
     return List.of();
   }
+
+  OtherSite otherSite();
 
   /** What a person has to do after the rotation. */
   default List<StepReason> afterwards() {

@@ -35,6 +35,7 @@ public final class RotationProcedure<R, S> implements SetProcedure {
   private final PodTemplate template;
   private final RotationMembers members;
   private final Rotator<R, S> rotator;
+  private final RemedyCommands commands;
   private Optional<Rotator.Start> start = Optional.empty();
   private List<ObservedSet> sets = List.of();
 
@@ -50,6 +51,7 @@ public final class RotationProcedure<R, S> implements SetProcedure {
     this.template = template;
     this.members = members;
     this.rotator = rotator;
+    this.commands = new RemedyCommands(target.runtime(), target.set().namespace());
   }
 
   @Override
@@ -123,6 +125,7 @@ public final class RotationProcedure<R, S> implements SetProcedure {
       obstacles.addAll(members.elsewhere());
     }
     notes.addAll(rotator.notes(left, others));
+    set.sites().flatMap(_ -> rotator.siteNote(left, set, commands)).ifPresent(notes::add);
     List<Plan.Step> steps =
         left.isEmpty()
             ? List.of(new Plan.Step(RotationReason.AWAIT_PODS.with()))
@@ -180,7 +183,7 @@ public final class RotationProcedure<R, S> implements SetProcedure {
         part.set(),
         target.patches(),
         step -> apply(step, part),
-        this::summary);
+        () -> summary(set));
   }
 
   private Lockstep.Part<S> decide(Part<R> part) {
@@ -189,14 +192,20 @@ public final class RotationProcedure<R, S> implements SetProcedure {
   }
 
   private StepResult apply(S step, Part<R> part) {
+    rotator.checkOtherSite(step, part.now(), part.set(), members.otherSite(), commands);
     StepResult result = rotator.apply(step, part.now(), part.set());
     return rotator.order().isOwn(step) ? result.map(part.set()::about) : result;
   }
 
-  private List<StepReason> summary() {
-    RemedyCommands commands = new RemedyCommands(target.runtime(), target.set().namespace());
+  private List<StepReason> summary(ObservedSet set) {
+
     return Stream.concat(
-            Stream.concat(Stream.of(rotator.reached()), members.afterwards().stream()),
+            Stream.of(
+                    List.of(rotator.reached()),
+                    members.afterwards(),
+                    set.sites().flatMap(_ -> rotator.siteNote(List.of(), set, commands)).stream()
+                        .toList())
+                .flatMap(List::stream),
             rotator.entries().stream()
                 .map(
                     it ->

@@ -5,9 +5,11 @@ import io.setkeeper.core.plan.Next;
 import io.setkeeper.core.plan.SetState;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.engine.ObservedSet;
+import io.setkeeper.engine.OtherSite;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.SecretEntry;
+import io.setkeeper.status.problem.RemedyCommands;
 import java.util.List;
 import java.util.Optional;
 
@@ -66,6 +68,13 @@ public interface Rotator<R, S> {
   default List<StepReason> notes(List<S> left, SecretConsumers others) {
     return List.of();
   }
+
+  /** What the other site needs. It is shown before the first step and after the last. */
+  Optional<StepReason> siteNote(List<S> left, ObservedSet set, RemedyCommands commands);
+
+  /** Blocks a step that would disconnect the other site. */
+  default void checkOtherSite(
+      S step, R now, ObservedSet set, OtherSite other, RemedyCommands commands) {}
 
   /** Makes the change of a step. */
   StepResult apply(S step, R now, ObservedSet set);

@@ -12,6 +12,7 @@ import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Pod;
+import io.setkeeper.core.state.SiteRole;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.users.Principal;
 import io.setkeeper.core.users.UserAnnotations;
@@ -25,6 +26,7 @@ import io.setkeeper.engine.Plan;
 import io.setkeeper.engine.RandomSecrets;
 import io.setkeeper.engine.SetClient;
 import io.setkeeper.engine.SetProcedure;
+import io.setkeeper.engine.SiteReason;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.engine.cluster.DeploymentClient;
 import io.setkeeper.manifests.json.Fields;
@@ -115,7 +117,7 @@ public final class UserPasswordProcedure implements SetProcedure {
                   new Plan.Step(
                       UserPasswordReason.SWITCH.with(UserRotation.other(now.user()), name))),
           obstacles,
-          List.of(),
+          begin(set),
           List.of(UserPasswordReason.MOVE_CLIENTS.with(name)));
     }
     if (now.former().isEmpty() && now.mark().isEmpty() && now.spentOrders().isEmpty()) {
@@ -131,6 +133,14 @@ public final class UserPasswordProcedure implements SetProcedure {
         obstacles,
         List.of(UserPasswordReason.SHORT_CONNECTIONS.with()),
         List.of());
+  }
+
+  @Override
+  public List<StepReason> begin(ObservedSet set) {
+    String copy =
+        new RemedyCommands(target.runtime(), target.set().namespace())
+            .copyToStandby(name, "username", "password");
+    return set.sites().map(_ -> SiteReason.COPY_USER.with(name, copy)).stream().toList();
   }
 
   @Override
@@ -257,10 +267,16 @@ public final class UserPasswordProcedure implements SetProcedure {
     private final Map<String, Set<String>> credentials = new HashMap<>();
     private final Set<String> silent = new LinkedHashSet<>();
 
-    /** A member that is no pod of the StatefulSet can't be asked, and counts as silent. */
+    /**
+     * A member that is no pod of the StatefulSet can't be asked, and counts as silent. A standby
+     * has no clients.
+     */
     void askMembers(StatusReader reader, Snapshot snapshot, Mongod.InSet primary) {
       for (Member member :
-          primary.config().members().stream().filter(it -> !it.arbiterOnly()).toList()) {
+          primary.config().members().stream()
+              .filter(it -> !it.arbiterOnly())
+              .filter(it -> !(it.hidden() && SiteRole.STANDBY.includes(it)))
+              .toList()) {
         String name = snapshot.pod(member.host()).map(Pod::name).orElse(member.host().toString());
         Optional<Pod> pod =
             snapshot

@@ -137,7 +137,7 @@ record MemberObjects(ObservedSet set, int ordinal, List<JsonNode> pvcs, boolean 
             .filter(_ -> pvcs.size() < set.view().claimTemplates().size())
             .map(Meta::created);
     return new ReplaceState(
-        set.snapshot(),
+        set.withActiveSite(),
         ordinal,
         name(),
         stage,

@@ -26,7 +26,7 @@ interface ReplaceClient extends AutoCloseable {
 
       @Override
       public Optional<StoredData> storedData(ObservedSet seen) {
-        return seen.primary().flatMap(_ -> client.storedData(seen));
+        return seen.anyPrimary().flatMap(_ -> client.storedData(seen));
       }
 
       @Override

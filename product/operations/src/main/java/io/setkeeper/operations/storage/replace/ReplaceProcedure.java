@@ -14,6 +14,7 @@ import io.setkeeper.engine.Operation;
 import io.setkeeper.engine.OperationGuard;
 import io.setkeeper.engine.OperationReason;
 import io.setkeeper.engine.OperationTarget;
+import io.setkeeper.engine.OtherSite;
 import io.setkeeper.engine.Plan;
 import io.setkeeper.engine.SetProcedure;
 import io.setkeeper.engine.StatefulSetPatches;
@@ -128,6 +129,9 @@ public final class ReplaceProcedure implements SetProcedure {
   public List<StepReason> begin(ObservedSet set) {
     MemberObjects member = member(set);
     ReplaceState state = state(member);
+    if (state.stage() == Stage.NOT_BEGUN) {
+      OtherSite.requireConnected(set);
+    }
     if (Replace.next(set.forPlan(), Replace.left(state), state)
         instanceof Next.Halt<ReplaceStep>(StepReason why)) {
       throw BlockedException.unhealthy(why);

@@ -101,7 +101,7 @@ record MemberVolumes(ObservedSet set, DesiredVolume wanted, Map<String, JsonNode
 
   /** The members in the primary's config; empty if there is no primary. */
   List<Member> members() {
-    return set.primary().map(in -> in.config().members()).orElse(List.of());
+    return set.anyPrimary().map(in -> in.config().members()).orElse(List.of());
   }
 
   /** The member of a pod; empty if the primary's config does not name the pod. */
@@ -109,7 +109,7 @@ record MemberVolumes(ObservedSet set, DesiredVolume wanted, Map<String, JsonNode
     return set.snapshot()
         .pod(ordinal)
         .map(Pod::host)
-        .flatMap(host -> set.primary().flatMap(in -> in.config().member(host)));
+        .flatMap(host -> set.anyPrimary().flatMap(in -> in.config().member(host)));
   }
 
   /** The PVCs of the pods that the StatefulSet wants. */

@@ -2,7 +2,6 @@ package io.setkeeper.operations.storage.resize;
 
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.storage.ResizeState;
-import io.setkeeper.core.state.Member;
 import io.setkeeper.engine.RollOutChecks;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
@@ -94,7 +93,7 @@ record ResizeChecks(
       return Optional.empty(); // the plan waits for a primary
     }
     return state.members().stream()
-        .filter(Member::arbiterOnly)
+        .filter(it -> it.arbiterOnly() && !volumes.set().isStandby())
         .findFirst()
         .map(arbiter -> VolumeReason.HAS_ARBITER.with(arbiter.host()))
         .or(
@@ -103,7 +102,7 @@ record ResizeChecks(
                     .filter(replica -> replica.member().isEmpty())
                     .findFirst()
                     .map(replica -> VolumeReason.NOT_IN_CONFIG.with(replica.pod())))
-        .or(() -> state.tooFewVoters(ResizeState.Replica::held))
+        .or(() -> state.tooFewVoters(it -> it.held() || volumes.set().isStandby()))
         .or(() -> ConfigOnlySettings.obstacle(volumes));
   }
 }

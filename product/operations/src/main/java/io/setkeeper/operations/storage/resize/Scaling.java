@@ -15,6 +15,7 @@ import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.ObjectArgument;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.remote.cluster.RuntimeTarget;
+import io.setkeeper.remote.cluster.UnfinishedMigration;
 import io.setkeeper.status.external.ExternalWarnings;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,6 +56,14 @@ public record Scaling(Kube kube, Ref ref, ObjectNode current, int replicas, bool
 
   /** Refuses to stop the members whose votes the source of a migration needs. */
   public void checkMigration(RuntimeTarget runtime) {
+    if (replicas == 0
+        && UnfinishedMigration.read(kube, ref)
+            .filter(it -> it.standby() && it.needsPods())
+            .isPresent()) {
+      throw new CommandException(
+          ref + " is becoming the active site, and the set would have no primary without its votes",
+          "Finish the switch first, or reverse it: run setkeeper standby switch on the other site");
+    }
     if (replicas == 0
         && MigrationProgress.read(kube, ref).filter(it -> it.join().needsPods()).isPresent()) {
       throw new CommandException(
@@ -112,6 +121,10 @@ public record Scaling(Kube kube, Ref ref, ObjectNode current, int replicas, bool
       warnings.add(
           "Drivers do not discover routers: give the clients the new connection string from"
               + " setkeeper uri");
+    }
+    if (!areRouters && UnfinishedMigration.role(kube, ref).isPresent()) {
+      warnings.add(
+          "The other site keeps its size. Its members must be able to resolve and reach every pod of this site");
     }
     String missingName =
         "External clients need the name %s in the members' certificate. To add it:"

@@ -92,4 +92,23 @@ class CertificateRotatorTest {
           .contains(StepResult.Blocked.refused(RotationReason.NO_NEW_CERTIFICATE.with()));
     }
   }
+
+  @Test
+  void aSiteStopsBeforeEachStepThatTheOtherSiteIsNotReadyFor() throws Exception {
+    RotatingMembers objects = withCertificate();
+    objects.set.asStandby();
+    TestCertificate next = TestCertificate.of("db", "db");
+    assertThat(ProcedureFixture.results(certificateRotation(objects, next, false)))
+        .asString()
+        .containsSubsequence("CA_ON_BOTH", "CA_ADDED", "CA_NOT_TRUSTED");
+    objects.unprepared = List.of();
+    fixture
+        .objects()
+        .after(
+            "PATCH /api/v1/namespaces/shop/secrets/access",
+            _ -> objects.unprepared = List.of("far"));
+    assertThat(ProcedureFixture.results(certificateRotation(objects, next, false)))
+        .asString()
+        .containsSubsequence("CERTIFICATE_WRITTEN", "CA_IN_USE");
+  }
 }

@@ -4,6 +4,7 @@ import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.engine.FakeSet;
 import io.setkeeper.engine.ObservedSet;
+import io.setkeeper.engine.OtherSite;
 import io.setkeeper.engine.ProcedureFixture;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
@@ -31,7 +32,11 @@ import tools.jackson.databind.node.ObjectNode;
 public final class RotatingMembers implements RotationMembers {
   private static final String SECRET = "/api/v1/namespaces/shop/secrets/access";
 
-  private final FakeSet set;
+  public final FakeSet set;
+
+  /** The members of the other site that fail every test. */
+  public List<String> unprepared = List.of("far");
+
   private final List<String> history = new ArrayList<>();
   private final ObjectNode secret = Meta.create("v1", "Secret", "shop", "access");
   private Iterator<Outcome> outcomes = List.<Outcome>of().iterator();
@@ -73,6 +78,11 @@ public final class RotatingMembers implements RotationMembers {
   /** Prepares the answers to the attempts to change the user's password. */
   void answer(Outcome... outcomes) {
     this.outcomes = List.of(outcomes).iterator();
+  }
+
+  @Override
+  public OtherSite otherSite() {
+    return (_, _) -> Optional.of(unprepared);
   }
 
   public void fallIll() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.core.plan.SecretRotationReason;
 import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.core.state.SiteRole;
 import io.setkeeper.engine.FakeSet;
 import io.setkeeper.engine.Operation;
 import io.setkeeper.engine.OperationReason;
@@ -161,5 +162,28 @@ class RotationProcedureTest {
                 RotationReason.USER_REFUSED.with(
                     "keeper", "admin", "11 UserNotFound", "password-next", "access")));
     assertThat(objects.texts()).containsEntry("password", "old");
+  }
+
+  @Test
+  void aSiteKeepsBothKeysUntilTheOtherSiteHasTheNewOne() {
+    RotatingMembers objects = with("key", "b2xk\n");
+    objects.set.site = Optional.of(SiteRole.ACTIVE);
+    assertThat(ProcedureFixture.results(keyRotation(objects, Optional.of("bmV3"))))
+        .asString()
+        .containsSubsequence("KEY_ON_BOTH", "KEY_ADDED", "KEY_MISSING");
+    assertThat(objects.texts()).containsEntry("key", "- b2xk\n- bmV3\n");
+    objects.unprepared = List.of();
+    ProcedureFixture.results(keyRotation(objects, Optional.empty()));
+    assertThat(objects.texts()).containsEntry("key", "bmV3\n");
+  }
+
+  @Test
+  void aStandbyGeneratesNoKeyOfItsOwn() {
+    RotatingMembers objects = with("key", "b2xk\n");
+    objects.set.asStandby();
+    assertThat(ProcedureFixture.results(keyRotation(objects, Optional.empty())))
+        .singleElement()
+        .asString()
+        .contains("BEGIN_ON_ACTIVE");
   }
 }

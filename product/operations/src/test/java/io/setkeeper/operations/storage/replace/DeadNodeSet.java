@@ -42,7 +42,7 @@ final class DeadNodeSet implements ReplaceClient {
   final ObjectNode annotations;
   long bytes = 1L << 30;
   List<Diagnostic> problems = List.of();
-  private final FakeSet set;
+  final FakeSet set;
   private final FakeObjects objects;
 
   DeadNodeSet(ProcedureFixture fixture) {

@@ -8,6 +8,8 @@ import io.setkeeper.core.maintenance.MaintenanceReason;
 import io.setkeeper.core.maintenance.MaintenanceState.RebuildStage;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.storage.ReplacePlanReason;
+import io.setkeeper.core.state.MemberState;
+import io.setkeeper.core.state.SiteRole;
 import io.setkeeper.engine.Operation;
 import io.setkeeper.engine.OperationReason;
 import io.setkeeper.engine.Plan;
@@ -21,6 +23,7 @@ import io.setkeeper.manifests.model.ExpandedStorage;
 import io.setkeeper.operations.storage.resize.VolumeReason;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -303,5 +306,32 @@ class ReplaceProcedureTest {
 
   private ReplaceProcedure procedure(boolean discardsVolume) {
     return new ReplaceProcedure(set, patches, () -> now, new ReplaceRequest(2, discardsVolume));
+  }
+
+  @Test
+  void aStandbyReplacesAMemberUnderTheActiveSitesPrimary() {
+    set.set.asStandby();
+    assertThat(run(false).getLast()).isInstanceOf(StepResult.Done.class);
+    assertThat(fixture.requests("DELETE")).isEqualTo(DELETIONS);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 2})
+  void aStandbyThatLosesTheActiveSiteKeepsItsVolumes(int stepsBefore) {
+    set.set.asStandby();
+    try (Operation operation = operation()) {
+      for (int i = 0; i < 5; i++) {
+        set.set.otherSite = i < stepsBefore ? MemberState.PRIMARY : MemberState.DOWN;
+        assertThat(operation.step()).isNotEqualTo(DONE);
+      }
+    }
+    assertThat(fixture.requests("DELETE")).isEmpty();
+  }
+
+  @Test
+  void aSyncingStandbyDoesNotHoldUpTheActiveSite() {
+    set.set.site = Optional.of(SiteRole.ACTIVE);
+    set.set.otherSite = MemberState.STARTUP2;
+    assertThat(run(false)).endsWith(DONE);
   }
 }
