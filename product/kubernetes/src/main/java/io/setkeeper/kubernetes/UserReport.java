@@ -165,7 +165,8 @@ public record UserReport(UserAnnotations annotations, long term, UsersView view)
 
   /**
    * What a reader outside the pods knows of the users. A report counts only for its annotations and
-   * its term. A reader that can't ask the primary takes the latest one.
+   * its term. A reader that can't ask the primary takes the latest one. Within a term, that is the
+   * first pod's: another one acts for a foreign primary only while that pod is down.
    */
   public static UsersView view(Snapshot snapshot, Map<String, UserReport> byPod) {
     if (!(snapshot.statefulSet() instanceof StatefulSetView.Known set) || set.users().isAbsent()) {
@@ -176,8 +177,10 @@ public record UserReport(UserAnnotations annotations, long term, UsersView view)
     return byPod.entrySet().stream()
         .filter(
             it -> term < 0 || (it.getKey().equals(snapshot.self()) && it.getValue().term() == term))
+        .min(
+            Comparator.comparingLong((Map.Entry<String, UserReport> it) -> -it.getValue().term())
+                .thenComparing(Map.Entry::getKey))
         .map(Map.Entry::getValue)
-        .max(Comparator.comparingLong(UserReport::term))
         .filter(it -> it.annotations().equals(set.users()))
         .map(UserReport::view)
         .orElse(

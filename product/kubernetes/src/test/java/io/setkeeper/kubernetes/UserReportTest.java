@@ -66,7 +66,9 @@ class UserReportTest {
             "db-0",
             new UserReport(NAMED, 1, new UsersView.Unavailable("old")),
             "db-1",
-            new UserReport(NAMED, 2, latest));
+            new UserReport(NAMED, 2, latest),
+            "db-2",
+            new UserReport(NAMED, 2, new UsersView.Unavailable("old")));
 
     assertThat(UserReport.view(withUsers("a"), reports)).isEqualTo(latest);
     assertThat(UserReport.view(withUsers("a,b"), reports)).isInstanceOf(UsersView.Pending.class);

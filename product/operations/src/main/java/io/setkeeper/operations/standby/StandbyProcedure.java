@@ -145,7 +145,9 @@ public final class StandbyProcedure implements SetProcedure {
     if (ObservedSite.isRemoved(snapshot)) {
       throw new BlockedException(StandbyReason.WAS_REMOVED.with());
     }
-    if (StandbyPromotion.isFenced(snapshot)) {
+    // One old volume must not prevent the promotion of a site that has rejoined.
+    if (StandbyPromotion.isFenced(snapshot)
+        && site.filter(it -> !it.isActive() && !it.sites().isSwitching()).isEmpty()) {
       throw new BlockedException(StandbyReason.FENCED.with());
     }
     if (snapshot.statefulSet() instanceof StatefulSetView.Known it
