@@ -38,8 +38,8 @@ import java.util.function.Predicate;
  * timestamp. If the survivor changes to one with less data, the user is asked again. A request that
  * a running sidecar has recorded is not replaced, because two members would force a config.
  *
- * <p>During a switch, this site may have a majority of the votes. Then nothing is forced: the
- * switch is completed or reversed.
+ * <p>During a switch, this site may be able to elect a primary. Then nothing is forced: the switch
+ * is completed or reversed.
  */
 final class SitePromotion implements StandbyProcedure.Change {
   /** A lost member looks healthy until a heartbeat times out, by default after 12 seconds. */
@@ -89,7 +89,7 @@ final class SitePromotion implements StandbyProcedure.Change {
     List<StepReason> obstacles =
         answering(site).map(it -> StandbyReason.OTHER_SITE_ANSWERS.with(it.host())).stream()
             .toList();
-    if (site.sites().isIndependent() || (obstacles.isEmpty() && site.newest().seesMajority())) {
+    if (site.sites().isIndependent() || (obstacles.isEmpty() && electsPrimary(site))) {
       return StandbyProcedure.planOf(complete, List.of(), List.of());
     }
     Survivor survivor =
@@ -112,7 +112,7 @@ final class SitePromotion implements StandbyProcedure.Change {
     if (answering.isPresent()) {
       return awaitSilence(site, answering.get());
     }
-    hasMajority = site.newest().seesMajority();
+    hasMajority = electsPrimary(site);
     if (hasMajority) {
       return site.isActive()
           ? site.waiting()
@@ -122,6 +122,11 @@ final class SitePromotion implements StandbyProcedure.Change {
         .filter(_ -> site.set().primary().isEmpty())
         .map(it -> request(site, it))
         .orElseGet(site::waiting);
+  }
+
+  private static boolean electsPrimary(ObservedSite site) {
+    return site.newest().seesMajority()
+        && site.sites().own().stream().anyMatch(it -> it.priority() > 0);
   }
 
   private static Optional<Member> answering(ObservedSite site) {

@@ -308,6 +308,16 @@ class StandbyProcedureTest {
   }
 
   @Test
+  void duringASwitchAMajorityWithoutAnElectableMemberIsPromoted() {
+    site.config = site.config.without(it -> it.id() == 3);
+    site.reconfig(it -> it.with(1, it.priority()));
+    site.loseOtherSite();
+    run(promote());
+
+    assertThat(site.requests()).containsValue("db-0@1/8 without db-0.prod:27017");
+  }
+
+  @Test
   void duringASwitchASiteWithAMajorityForcesNothing() {
     site.reconfig(it -> it.id() == 3 ? it.with(0, 0) : it.withHidden(false).with(1, 1));
     site.primary = 0;
