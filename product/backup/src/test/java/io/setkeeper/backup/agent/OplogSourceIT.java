@@ -198,7 +198,9 @@ class OplogSourceIT {
           MongoClient standby = client(2)) {
         initiate(
             primary, new Role(mongods, settings(2).mongod(), new ForeignMembers(settings(2))), 3);
-        standby.getDatabase("admin").runCommand(new Document("fsync", 1));
+        SOON.ignoreExceptions()
+            .until(
+                () -> standby.getDatabase("admin").runCommand(new Document("fsync", 1)), _ -> true);
       }
       Role role = new Role(mongods, settings(1).mongod(), new ForeignMembers(settings(1)));
       SOON.until(() -> refreshed(role).duty().isPresent());

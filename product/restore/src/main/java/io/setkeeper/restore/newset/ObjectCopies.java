@@ -84,12 +84,14 @@ public record ObjectCopies(JsonNode original, String namespace, Optional<String>
 
   /**
    * A restored set has neither the original's outside addresses nor its Services for them, and does
-   * not admit the source of a migration.
+   * not admit the source of a migration, or another site.
    */
   private boolean opensToOutside(Manifest object) {
+    String name = object.ref().name();
     return object.ref().type().equals(Kind.NETWORK_POLICY)
-        && Set.of(ExternalPolicy.name(Json.name(original)), Json.name(original) + "-join")
-            .contains(object.ref().name());
+        && (name.equals(ExternalPolicy.name(Json.name(original)))
+            || name.equals(Json.name(original) + "-join")
+            || (name + "-").startsWith(Json.name(original) + "-standby-"));
   }
 
   private ObjectNode copy(JsonNode object, Kind type) {

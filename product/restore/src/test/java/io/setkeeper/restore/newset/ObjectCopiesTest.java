@@ -15,6 +15,7 @@ import io.setkeeper.restore.common.ReferencedObjects;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -124,5 +125,16 @@ class ObjectCopiesTest {
 
     assertThat(Fields.strings(copies.getFirst().object(), "metadata", "annotations"))
         .isEqualTo(Map.of(Annotations.CA_SECRET, "ca"));
+  }
+
+  @Test
+  void aCopyAdmitsNoOtherSite() {
+    List<Manifest> policies =
+        Stream.of("mongo-standby", "mongo-standby-dr")
+            .map(it -> Meta.create("networking.k8s.io/v1", "NetworkPolicy", "shop", it))
+            .map(it -> Original.manifest(Kind.NETWORK_POLICY, it))
+            .toList();
+
+    assertThat(new ObjectCopies(SET, "mine", Optional.empty()).of(policies)).isEmpty();
   }
 }
