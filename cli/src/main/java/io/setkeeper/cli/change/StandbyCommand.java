@@ -4,7 +4,10 @@ import io.setkeeper.cli.operation.ConfirmOption;
 import io.setkeeper.cli.operation.RunOptions;
 import io.setkeeper.cli.option.KubernetesPermissions;
 import io.setkeeper.cli.option.SetOption;
+import io.setkeeper.engine.ManifestSync;
 import io.setkeeper.operations.standby.StandbyProcedure;
+import io.setkeeper.operations.standby.rejoin.RejoinProcedure;
+import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -14,7 +17,11 @@ import picocli.CommandLine.Option;
 @Command(
     name = "standby",
     description = "Manages a standby in a second Kubernetes cluster (create --standby-of).",
-    subcommands = {StandbyCommand.Switch.class, StandbyCommand.Remove.class})
+    subcommands = {
+      StandbyCommand.Switch.class,
+      StandbyCommand.Remove.class,
+      StandbyCommand.Rejoin.class
+    })
 public final class StandbyCommand {
   private StandbyCommand() {}
 
@@ -51,6 +58,35 @@ public final class StandbyCommand {
     @Override
     public Integer call() throws InterruptedException {
       return steps.runOnSite(set, it -> StandbyProcedure.remove(it, confirm.about(it)));
+    }
+  }
+
+  @Command(
+      name = "rejoin",
+      description = {
+        "Makes the former active site the standby after a promotion. It saves the writes that only this site has, asks, and replaces its volumes. If it is interrupted, run the same command to resume.",
+        KubernetesPermissions.WHICH_CLUSTER
+      })
+  static final class Rejoin implements Callable<Integer> {
+    @Option(
+        names = "--save-to",
+        paramLabel = "DIR",
+        description = "Where to save the writes. The default is the current directory.")
+    private Path directory = Path.of(".");
+
+    @Mixin private ConfirmOption confirm = new ConfirmOption();
+    @Mixin private SetOption set = new SetOption();
+    @Mixin private RunOptions steps = new RunOptions();
+
+    @Override
+    public Integer call() throws InterruptedException {
+      return set.with(
+          KubernetesPermissions.TO_REPLACE,
+          site ->
+              steps.run(
+                  site,
+                  it -> RejoinProcedure.of(it, directory, confirm.about(it)),
+                  ManifestSync.NONE));
     }
   }
 
