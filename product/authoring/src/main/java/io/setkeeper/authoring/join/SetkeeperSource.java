@@ -37,7 +37,10 @@ record SetkeeperSource(SourceWorkload workload) {
 
   static Optional<SetkeeperSource> of(SourceWorkload workload) {
     return Optional.of(workload)
-        .filter(it -> it.template().sidecars().stream().anyMatch(Container::isSetkeeper))
+        .filter(
+            it ->
+                it.template().sidecars().stream().anyMatch(Container::isSetkeeper)
+                    || it.runsSetkeeper())
         .map(SetkeeperSource::new);
   }
 

@@ -127,7 +127,7 @@ final class SourceKinds {
               "Upgrade that release with replicaSetConfigurationSettings.enabled=false."));
     }
     workload.template().knownSidecars().stream()
-        .filter(it -> !it.isSetkeeper())
+        .filter(it -> !it.isSetkeeper() && !workload.runsSetkeeper())
         .forEach(
             it ->
                 found.add(

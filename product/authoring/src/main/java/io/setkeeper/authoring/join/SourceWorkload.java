@@ -68,6 +68,15 @@ record SourceWorkload(
         .toList();
   }
 
+  /**
+   * Whether a pod reports Setkeeper's sidecar, which a sandbox runs in place of other sidecars'
+   * images.
+   */
+  boolean runsSetkeeper() {
+    return runningPods().stream()
+        .anyMatch(it -> !Meta.annotation(it, Annotations.CAPABILITIES).isEmpty());
+  }
+
   /** The container of mongod. A script may hide the command, so its image or name can decide. */
   Container container() {
     List<Container> all = template().containers();

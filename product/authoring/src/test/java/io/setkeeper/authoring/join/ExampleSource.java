@@ -95,7 +95,7 @@ final class ExampleSource {
   boolean hasImageAndStorage;
   boolean isUnmanaged;
   boolean standby;
-  String capabilities = "standby";
+  String capabilities = "";
   NetworkSettings network = NetworkSettings.NONE;
 
   static ObjectNode yaml(String text) {
@@ -143,7 +143,7 @@ final class ExampleSource {
   }
 
   private JsonNode runningPod(String name, String component) {
-    return yaml("{metadata: {name: %s, labels: {app: old, component: %s}, annotations: {setkeeper.io/capabilities: %s}}, status: {phase: Running}}"
+    return yaml("{metadata: {name: %s, labels: {app: old, component: %s}, annotations: {setkeeper.io/capabilities: '%s'}}, status: {phase: Running}}"
             .formatted(name, component, capabilities))
         .set("spec", pod());
   }

@@ -35,6 +35,7 @@ class StandbyChecksTest {
     Json.with(source.object, "spec").put("serviceName", "old-headless");
     source.members.removeLast();
     source.standby = true;
+    source.capabilities = "standby";
   }
 
   @Test
@@ -145,6 +146,7 @@ class StandbyChecksTest {
   @Test
   void aSourceWithoutTheSidecarIsRefused() {
     Json.list(source.pod(), "containers").remove(1);
+    source.capabilities = "";
 
     assertThatThrownBy(source::join)
         .hasMessageContaining("not a StatefulSet with Setkeeper's sidecar");
