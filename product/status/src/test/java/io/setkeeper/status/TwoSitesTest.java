@@ -186,6 +186,16 @@ class TwoSitesTest {
   }
 
   @Test
+  void aSwitchThatStoppedBeforeTheVotesCanBeContinuedOrUndone() {
+    Mongod own = standby(PRIMARY, SECONDARY).ownMongod();
+
+    assertThat(text(status(snapshot(own, Optional.of(FOLLOWING.withPhase(Join.Phase.ANNOUNCE))))))
+        .contains(
+            "setkeeper standby switch statefulset/db",
+            "kubectl annotate statefulset/db join.setkeeper.io/phase- -n shop");
+  }
+
+  @Test
   void aWatchReportsANewStateButNotEveryLag() {
     StatusSnapshot before = status(active(SECONDARY, 600));
 

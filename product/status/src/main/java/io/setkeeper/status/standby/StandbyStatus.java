@@ -2,6 +2,7 @@ package io.setkeeper.status.standby;
 
 import io.setkeeper.core.decision.Decision;
 import io.setkeeper.core.diagnostic.Diagnostic;
+import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.PeerView;
@@ -48,6 +49,8 @@ public record StandbyStatus(
     if (!(snapshot.statefulSet() instanceof StatefulSetView.Known set)) {
       return Optional.empty();
     }
+    boolean isAnnounced =
+        snapshot.join().filter(it -> it.phase() == Join.Phase.ANNOUNCE).isPresent();
     return StandbyView.of(snapshot, decision)
         .map(
             view -> {
@@ -59,7 +62,8 @@ public record StandbyStatus(
                   view.lagSeconds(),
                   view.dataTime(),
                   members,
-                  new StandbyWarnings(view, members, "statefulset/" + set.name(), commands)
+                  new StandbyWarnings(
+                          view, members, isAnnounced, "statefulset/" + set.name(), commands)
                       .find().stream().toList());
             });
   }

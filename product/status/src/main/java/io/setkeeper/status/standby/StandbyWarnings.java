@@ -1,6 +1,7 @@
 package io.setkeeper.status.standby;
 
 import io.setkeeper.core.diagnostic.Diagnostic;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.SiteRole;
 import io.setkeeper.observe.StandbyView;
@@ -16,10 +17,15 @@ import java.util.Optional;
  * arguments, because this site does not know its context and namespace. Pure.
  *
  * @param others the other site's members
+ * @param isAnnounced whether a switch has made this site's members visible to clients
  * @param object this site's StatefulSet
  */
 record StandbyWarnings(
-    StandbyView view, List<SiteMember> others, String object, RemedyCommands commands) {
+    StandbyView view,
+    List<SiteMember> others,
+    boolean isAnnounced,
+    String object,
+    RemedyCommands commands) {
   /** The same limit as in the alert SetkeeperStandbyLagging. */
   private static final Duration MAX_LAG = Duration.ofMinutes(1);
 
@@ -28,7 +34,7 @@ record StandbyWarnings(
   Optional<Diagnostic> find() {
     return switch (view.state()) {
       case SYNCING -> degraded();
-      case REPLICATING -> lagging().or(this::degraded);
+      case REPLICATING -> lagging().or(this::degraded).or(this::announced);
       case SWITCHING -> switching();
       case DISCONNECTED -> isActive() ? unreachable() : disconnected();
       case MISSING ->
@@ -75,6 +81,20 @@ record StandbyWarnings(
             StatusCode.STANDBY_DEGRADED,
             "the standby is degraded: " + String.join(", ", faulty),
             ASK_STANDBY);
+  }
+
+  private Optional<Diagnostic> announced() {
+    return warning(
+            StatusCode.SITE_SWITCH_UNFINISHED,
+            "a switch to this site has begun: its members are visible to clients, but have no votes",
+            "If no command is running, continue with: " + command("standby switch"),
+            "Or hide them again: kubectl annotate %s %s- -n %s%s"
+                .formatted(
+                    object,
+                    Annotations.JOIN_PHASE,
+                    commands.namespace(),
+                    commands.runtime().kubectlOptions()))
+        .filter(_ -> isAnnounced);
   }
 
   private Optional<Diagnostic> switching() {
