@@ -10,6 +10,7 @@ import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.PeerView;
 import io.setkeeper.core.state.Pod;
+import io.setkeeper.core.state.SiteRole;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import java.time.Duration;
@@ -77,7 +78,9 @@ public final class PreStopCheck {
   }
 
   private static Answer member(Snapshot snapshot, Mongod.InSet own) {
-    if (own.config().members().size() == 1) {
+    if (own.config().members().stream()
+        .allMatch(
+            it -> it.id() == own.selfId() || (SiteRole.STANDBY.includes(it) && it.votes() == 0))) {
       return new Open("it is the only member, so no other member can take over");
     }
     if (allPodsEnd(snapshot)) {

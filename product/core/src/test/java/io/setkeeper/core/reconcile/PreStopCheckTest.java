@@ -3,7 +3,10 @@ package io.setkeeper.core.reconcile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.keys.Annotations;
+import io.setkeeper.core.state.HostPort;
+import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
+import io.setkeeper.core.state.SiteRole;
 import io.setkeeper.core.state.StatefulSetView;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -115,6 +118,12 @@ class PreStopCheckTest {
   @Test
   void theOnlyMemberMayEnd() {
     isOpen(leaving(1, 0), "only member");
+  }
+
+  @Test
+  void theOnlyMemberOfAnActiveSiteDoesNotWaitForItsStandby() {
+    Member standby = Member.newcomer(1, HostPort.parse("db.example.com:27017"));
+    isOpen(leaving(1, 0).member(SiteRole.STANDBY.assign(standby)), "only member");
   }
 
   @Test
