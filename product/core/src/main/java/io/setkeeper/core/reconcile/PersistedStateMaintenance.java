@@ -3,6 +3,7 @@ package io.setkeeper.core.reconcile;
 import io.setkeeper.core.decision.Action;
 import io.setkeeper.core.decision.Decision;
 import io.setkeeper.core.decision.Reason;
+import io.setkeeper.core.join.Sites;
 import io.setkeeper.core.state.PersistedState;
 import java.util.Optional;
 
@@ -58,7 +59,8 @@ final class PersistedStateMaintenance {
                                   + " volume of the wrong set or,")
                               .formatted(record.replicaSetId(), id)
                           + " if the ConfigMap is wrong, delete it")));
-      case PersistedState.Initiated record when record.highestId() < view.config().highestId() ->
+      case PersistedState.Initiated record
+          when record.highestId() < Sites.highestId(view.config()) ->
           write(view, record, record, "a higher _id is in use");
       case PersistedState.Initiated record -> Optional.empty();
     };
@@ -93,7 +95,7 @@ final class PersistedStateMaintenance {
 
   private static Optional<Decision> write(
       PrimaryView view, PersistedState from, PersistedState.Initiated known, String why) {
-    int highest = view.config().highestId();
+    int highest = Sites.highestId(view.config());
     return Optional.of(
         new Decision.Act(
             new Action.WriteRecord(from, known.havingUsedIds(highest)),

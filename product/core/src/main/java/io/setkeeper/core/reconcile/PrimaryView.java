@@ -19,6 +19,7 @@ import io.setkeeper.core.state.PeerView;
 import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.ReplicaSetConfig;
+import io.setkeeper.core.state.SiteRole;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import java.util.ArrayList;
@@ -31,6 +32,9 @@ import java.util.OptionalInt;
 
 /** The snapshot as the primary sees it. The rules for an initiated set read it. */
 final class PrimaryView {
+  /** A new standby can't read which {@code _id}s the active site's former members had. */
+  private static final int SKIPPED_IDS = 50;
+
   private final Snapshot snapshot;
   private final StatefulSetView.Known wanted;
   private final Mongod.InSet own;
@@ -300,8 +304,9 @@ final class PrimaryView {
 
   /** The highest {@code _id} that may have been used, as far as record and config show. */
   int highestId() {
+    int unknown = sites.isPresent() && !SiteRole.isUsedIn(config()) ? SKIPPED_IDS : 0;
     return snapshot.record() instanceof PersistedState.Initiated record
-        ? Math.max(record.highestIdBefore(reservationBase()), Sites.highestId(config()))
+        ? Math.max(record.highestIdBefore(reservationBase()), Sites.highestId(config()) + unknown)
         : config().highestId();
   }
 }

@@ -88,7 +88,7 @@ public final class Reconciler {
       Snapshot snapshot, StatefulSetView.Known wanted, Policy policy, Instant now) {
     Optional<Decision> demotion = SiteRules.recordDemotion(snapshot);
     if (demotion.isPresent()) {
-      return demotion.get();
+      return wanted.fresh() ? demotion.get() : new Decision.ReadAgain(demotion.get().reason());
     }
     Optional<Join> join =
         snapshot

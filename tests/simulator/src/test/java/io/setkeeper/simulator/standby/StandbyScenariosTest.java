@@ -147,6 +147,16 @@ class StandbyScenariosTest {
         .isTrue();
   }
 
+  @Test
+  void aNewStandbySkipsTheIdOfAMemberThatWasScaledDownBefore() {
+    owner.converge();
+    east.scale(2);
+
+    createStandby(1);
+
+    assertThat(pair.config().orElseThrow().member(2)).isEmpty();
+  }
+
   private void createStandby(int replicas) {
     owner.createStandby(replicas);
     assertConvergesOn(east);
