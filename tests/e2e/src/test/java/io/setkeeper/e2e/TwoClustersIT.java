@@ -291,7 +291,7 @@ class TwoClustersIT {
               name + ".command",
               to,
               () -> {
-                to.setkeeper("standby switch shop");
+                journal.once(name + ".output", () -> to.setkeeper("standby switch shop"));
                 awaitRoles(to, from);
               });
           journal.note(
@@ -376,7 +376,7 @@ class TwoClustersIT {
   }
 
   private static Instant reportedTime(String said) {
-    return Instant.parse(said.replaceFirst("(?s).*?(\\d{4}-\\S+Z).*", "$1"));
+    return Instant.parse(said.replaceFirst("(?s).*acknowledged before (\\S+Z).*", "$1"));
   }
 
   /** The writes that the promoted site lacks, with the times of their acknowledgements. */
@@ -558,6 +558,7 @@ class TwoClustersIT {
   private Application writer() {
     if (application.isEmpty()) {
       Site site = journal.isDone(POWER_OFF) ? dr : prod;
+      site.shop().awaitRollouts();
       Application started = new Application(site.set(), "app-" + Instant.now().getEpochSecond());
       var _ = started.start();
       application = Optional.of(started);
