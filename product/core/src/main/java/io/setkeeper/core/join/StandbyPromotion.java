@@ -39,7 +39,10 @@ import java.util.stream.Stream;
  *
  * <p>The sites don't meet if the old one has also removed the other's members. The first point
  * fails if the old site is recovered by force too, or if it learns the new term without the new
- * config. The term is raised directly before the config is forced to keep that window short.
+ * config, and then holds an election. A removed member refuses a vote without naming its term
+ * (measured). So that takes a member of either site that has adopted the term, and has not
+ * installed the config yet. The term is raised directly before the config is forced to keep that
+ * window short.
  */
 public final class StandbyPromotion {
   /** The rule of a fenced site's sidecar that has no answer from the promoted site's primary. */

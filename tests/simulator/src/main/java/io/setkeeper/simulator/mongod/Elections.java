@@ -1,5 +1,6 @@
 package io.setkeeper.simulator.mongod;
 
+import io.setkeeper.core.join.StandbyPromotion;
 import io.setkeeper.core.state.ConfigVersion;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
@@ -178,7 +179,10 @@ final class Elections {
   /** Answers a vote request. A real vote is durable before the answer. */
   Vote asked(Request request) {
     if (self.config == null || self.member == null) {
-      return new Vote(false, self.term);
+      // Measured with 5.0 and 8.0: a removed member answers with an error, which has no term. The
+      // model reveals a term of the same epoch anyway, as any heartbeat could.
+      return new Vote(
+          false, self.term < StandbyPromotion.termAfter(request.term()) ? self.term : 0);
     }
     long knew = self.term;
     learnTerm(request.term());
