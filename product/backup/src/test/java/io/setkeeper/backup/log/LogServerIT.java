@@ -44,6 +44,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.bson.BsonDateTime;
 import org.bson.Document;
 import org.junit.jupiter.api.Tag;
@@ -77,7 +78,7 @@ class LogServerIT {
 
     @Override
     public void unreadable(String why) {
-      periods.add(why);
+      periods.add(why.split(":", 2)[0]);
     }
   }
 
@@ -174,19 +175,22 @@ class LogServerIT {
       assertThat(dropped(variables, directory)).containsExactly("before", "after");
 
       variables.put("SECOND_RESTIC_PASSWORD", "wrong");
-      assertThat(dropped(variables, directory)).containsExactly("after");
+      assertThat(dropped(variables, directory, "The second repository was not searched"))
+          .containsExactly("after");
     }
   }
 
-  private static List<String> dropped(Map<String, String> variables, Path directory)
-      throws InterruptedException {
+  private static List<String> dropped(
+      Map<String, String> variables, Path directory, String... faults) throws InterruptedException {
     Found found = new Found();
     OplogScan.runOnBoth(
         new Repository(variables, new BackupSettings(variables).of(), directory),
         OplogScan.Recent.NONE,
         new LogQuery(Instant.EPOCH, 10),
         found);
-    assertThat(found.periods).containsExactly("searched");
+    assertThat(found.periods)
+        .containsExactlyElementsOf(
+            Stream.concat(Stream.of(faults), Stream.of("searched")).toList());
     return found.events.stream().map(OplogEvent::collection).toList();
   }
 

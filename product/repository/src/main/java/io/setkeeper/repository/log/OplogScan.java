@@ -102,7 +102,7 @@ public final class OplogScan {
     try {
       own = first.list();
     } catch (BackupFailure e) {
-      Backups copied = listSecond(first).orElseThrow(() -> e);
+      Backups copied = listSecond(first, out::unreadable).orElseThrow(() -> e);
       run(first.second().orElseThrow(), copied, recent, query, out);
       return;
     }
@@ -111,17 +111,19 @@ public final class OplogScan {
     Set<String> ids = Set.copyOf(own.ids());
     scanSets(
         new Sources(first, it -> !ids.contains(it.id())),
-        isEnough ? own : listSecond(first).map(own::union).orElse(own),
+        isEnough ? own : listSecond(first, out::unreadable).map(own::union).orElse(own),
         recent,
         query,
         out);
   }
 
-  private static Optional<Backups> listSecond(Repository first) throws InterruptedException {
+  private static Optional<Backups> listSecond(Repository first, Consumer<String> failed)
+      throws InterruptedException {
     Optional<Repository> second = first.second();
     try {
       return second.isEmpty() ? Optional.empty() : Optional.of(second.get().list());
-    } catch (BackupFailure shownByStatus) {
+    } catch (BackupFailure e) {
+      failed.accept("The second repository was not searched: " + e.getMessage());
       return Optional.empty();
     }
   }
@@ -223,7 +225,7 @@ public final class OplogScan {
       Repository repository = sources.of(segment);
       Backups listed =
           sources.isInSecond().test(segment)
-              ? listSecond(sources.first()).orElse(Backups.NONE)
+              ? listSecond(sources.first(), _ -> {}).orElse(Backups.NONE)
               : repository.list();
       OplogSegment current =
           listed.segments(segment.set()).stream()
