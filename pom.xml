@@ -20,6 +20,7 @@
   <modules>
     <module>tests/testkit</module>
     <module>product/core</module>
+    <module>product/history</module>
     <module>product/system</module>
     <module>product/manifests</module>
     <module>product/mongodb</module>
@@ -132,6 +133,11 @@
       <dependency>
         <groupId>io.setkeeper</groupId>
         <artifactId>setkeeper-core</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.setkeeper</groupId>
+        <artifactId>setkeeper-history</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -23,6 +23,10 @@
       <artifactId>setkeeper-core</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.setkeeper</groupId>
+      <artifactId>setkeeper-history</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.fabric8</groupId>
       <artifactId>kubernetes-client-api</artifactId>
     </dependency>

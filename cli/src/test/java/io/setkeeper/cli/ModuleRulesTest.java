@@ -115,6 +115,7 @@ class ModuleRulesTest {
       new TreeMap<>(
           Map.ofEntries(
               Map.entry("core", List.of()),
+              Map.entry("history", List.of("io.setkeeper.core.")),
               Map.entry("system", List.of("org.zeroturnaround.exec.")),
               Map.entry(
                   "testkit",
@@ -173,6 +174,7 @@ class ModuleRulesTest {
               Map.entry(
                   "kubernetes",
                   List.of(
+                      "io.setkeeper.history.",
                       "io.setkeeper.core.",
                       "io.setkeeper.manifests.",
                       "io.fabric8.",
@@ -181,6 +183,7 @@ class ModuleRulesTest {
               Map.entry(
                   "keeper",
                   List.of(
+                      "io.setkeeper.history.",
                       "io.setkeeper.core.",
                       "io.setkeeper.manifests.",
                       "io.setkeeper.mongodb.",
@@ -250,6 +253,7 @@ class ModuleRulesTest {
               Map.entry(
                   "status",
                   List.of(
+                      "io.setkeeper.history.",
                       "io.setkeeper.system.",
                       "io.setkeeper.proxy.",
                       "io.setkeeper.core.",
@@ -262,7 +266,7 @@ class ModuleRulesTest {
                       "tools.jackson.")),
               Map.entry("engine", operationsOn()),
               Map.entry("authoring", operationsOn("engine")),
-              Map.entry("operations", operationsOn("engine", "authoring")),
+              Map.entry("operations", operationsOn("history", "engine", "authoring")),
               Map.entry("restore", operationsOn("engine", "authoring", "operations")),
               Map.entry(
                   "maintenance",
@@ -275,6 +279,7 @@ class ModuleRulesTest {
               Map.entry(
                   "web",
                   List.of(
+                      "io.setkeeper.history.",
                       "io.setkeeper.core.",
                       "io.setkeeper.manifests.",
                       "io.setkeeper.mongodb.",

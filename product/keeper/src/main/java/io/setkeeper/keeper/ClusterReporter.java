@@ -2,9 +2,9 @@ package io.setkeeper.keeper;
 
 import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.core.decision.Reason;
-import io.setkeeper.core.history.Mark;
 import io.setkeeper.core.sharding.ClusterDecision;
 import io.setkeeper.core.sharding.ClusterSnapshot;
+import io.setkeeper.history.Mark;
 import io.setkeeper.keeper.sharding.ClusterPass;
 import java.time.InstantSource;
 import java.util.function.Consumer;

@@ -1,9 +1,9 @@
 package io.setkeeper.keeper;
 
-import io.setkeeper.core.history.Mark;
 import io.setkeeper.core.loop.Reconciliation;
 import io.setkeeper.core.stall.MemberCondition;
 import io.setkeeper.core.state.Pod;
+import io.setkeeper.history.Mark;
 import io.setkeeper.keeper.loop.ControlLoop;
 import java.time.Instant;
 import java.time.InstantSource;

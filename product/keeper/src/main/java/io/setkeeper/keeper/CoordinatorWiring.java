@@ -3,7 +3,7 @@ package io.setkeeper.keeper;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.setkeeper.core.decision.Action;
 import io.setkeeper.core.decision.Decision;
-import io.setkeeper.core.history.Mark;
+import io.setkeeper.history.Mark;
 import io.setkeeper.keeper.loop.ControlLoop;
 import io.setkeeper.keeper.settings.SidecarSettings;
 import io.setkeeper.keeper.sharding.ClusterPass;

@@ -1,13 +1,13 @@
 package io.setkeeper.keeper;
 
 import io.setkeeper.core.decision.Outcome;
-import io.setkeeper.core.history.Mark;
 import io.setkeeper.core.loop.Reconciliation;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.vitals.RolledBackWrites;
 import io.setkeeper.core.vitals.VolumeRollbacks;
+import io.setkeeper.history.Mark;
 import io.setkeeper.keeper.loop.ControlLoop;
 import io.setkeeper.kubernetes.history.RollbackAnnotation;
 import io.setkeeper.mongodb.vitals.RollbackProbe;

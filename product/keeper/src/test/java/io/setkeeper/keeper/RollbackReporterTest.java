@@ -3,9 +3,9 @@ package io.setkeeper.keeper;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.decision.Outcome;
-import io.setkeeper.core.history.Mark;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.vitals.VolumeRollbacks;
+import io.setkeeper.history.Mark;
 import io.setkeeper.keeper.RollbackReporter.Position;
 import io.setkeeper.kubernetes.history.RollbackAnnotation;
 import io.setkeeper.mongodb.connection.Commands;

@@ -2,12 +2,12 @@ package io.setkeeper.kubernetes;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.setkeeper.core.decision.Outcome;
-import io.setkeeper.core.history.MarkText;
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.sharding.ClusterPart;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.core.sharding.ClusterSnapshot;
 import io.setkeeper.core.sharding.CommandFailure;
+import io.setkeeper.core.state.MarkText;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;

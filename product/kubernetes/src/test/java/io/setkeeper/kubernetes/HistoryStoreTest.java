@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.setkeeper.core.decision.Outcome;
-import io.setkeeper.core.history.History;
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.state.LeaseView;
+import io.setkeeper.history.History;
 import io.setkeeper.kubernetes.history.HistoryAnnotation;
 import io.setkeeper.kubernetes.history.StoredHistory;
 import io.setkeeper.manifests.json.Json;

@@ -1,6 +1,6 @@
 package io.setkeeper.web;
 
-import io.setkeeper.core.history.History;
+import io.setkeeper.history.History;
 import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.mongodb.Mongods;

@@ -1,6 +1,6 @@
 package io.setkeeper.web;
 
-import io.setkeeper.core.history.Mark;
+import io.setkeeper.history.Mark;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.backup.Window;

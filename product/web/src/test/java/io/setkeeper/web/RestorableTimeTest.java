@@ -2,7 +2,7 @@ package io.setkeeper.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.setkeeper.core.history.Mark;
+import io.setkeeper.history.Mark;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.backup.Window;
 import java.time.Duration;

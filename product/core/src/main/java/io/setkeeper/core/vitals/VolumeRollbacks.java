@@ -1,6 +1,6 @@
 package io.setkeeper.core.vitals;
 
-import io.setkeeper.core.history.MarkText;
+import io.setkeeper.core.state.MarkText;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;

@@ -1,14 +1,14 @@
 package io.setkeeper.keeper.history;
 
-import io.setkeeper.core.history.HistoryObservation;
-import io.setkeeper.core.history.Mark;
-import io.setkeeper.core.history.News;
-import io.setkeeper.core.history.PassMarks;
 import io.setkeeper.core.loop.Reconciliation;
 import io.setkeeper.core.quorum.NodeFailure;
 import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Snapshot;
+import io.setkeeper.history.HistoryObservation;
+import io.setkeeper.history.Mark;
+import io.setkeeper.history.News;
+import io.setkeeper.history.PassMarks;
 import io.setkeeper.keeper.loop.ControlLoop;
 import io.setkeeper.kubernetes.history.PodMarks;
 import io.setkeeper.kubernetes.history.StatefulSetMarks;

@@ -1,10 +1,10 @@
 package io.setkeeper.keeper.history;
 
 import io.setkeeper.core.decision.Outcome;
-import io.setkeeper.core.history.Journal;
-import io.setkeeper.core.history.Merge;
-import io.setkeeper.core.history.News;
-import io.setkeeper.core.history.WritePace;
+import io.setkeeper.history.Journal;
+import io.setkeeper.history.Merge;
+import io.setkeeper.history.News;
+import io.setkeeper.history.WritePace;
 import io.setkeeper.kubernetes.HistoryStore;
 import java.time.Duration;
 import java.time.Instant;

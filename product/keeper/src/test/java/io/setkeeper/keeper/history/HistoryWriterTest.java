@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.setkeeper.core.decision.Outcome;
-import io.setkeeper.core.history.History;
-import io.setkeeper.core.history.HistoryObservation;
-import io.setkeeper.core.history.News;
+import io.setkeeper.history.History;
+import io.setkeeper.history.HistoryObservation;
+import io.setkeeper.history.News;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;

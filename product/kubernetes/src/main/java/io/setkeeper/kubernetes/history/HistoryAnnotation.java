@@ -1,7 +1,7 @@
 package io.setkeeper.kubernetes.history;
 
-import io.setkeeper.core.history.Bounds;
-import io.setkeeper.core.history.History;
+import io.setkeeper.history.Bounds;
+import io.setkeeper.history.History;
 import io.setkeeper.manifests.json.Json;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

@@ -1,10 +1,10 @@
 package io.setkeeper.kubernetes.history;
 
-import io.setkeeper.core.history.History;
-import io.setkeeper.core.history.Lane;
-import io.setkeeper.core.history.LaneState;
-import io.setkeeper.core.history.Mark;
-import io.setkeeper.core.history.MarkText;
+import io.setkeeper.core.state.MarkText;
+import io.setkeeper.history.History;
+import io.setkeeper.history.Lane;
+import io.setkeeper.history.LaneState;
+import io.setkeeper.history.Mark;
 import io.setkeeper.manifests.json.Json;
 import java.time.Instant;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package io.setkeeper.kubernetes.history;
 
-import io.setkeeper.core.history.Mark;
+import io.setkeeper.history.Mark;
 import io.setkeeper.kubernetes.exit.MongodTermination;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;

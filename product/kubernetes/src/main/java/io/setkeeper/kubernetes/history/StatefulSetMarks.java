@@ -1,11 +1,11 @@
 package io.setkeeper.kubernetes.history;
 
-import io.setkeeper.core.history.Mark;
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.keys.Labels;
 import io.setkeeper.core.plan.AuthMode;
 import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.SiteRequest;
+import io.setkeeper.history.Mark;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;

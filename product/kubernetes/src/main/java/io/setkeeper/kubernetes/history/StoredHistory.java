@@ -1,6 +1,6 @@
 package io.setkeeper.kubernetes.history;
 
-import io.setkeeper.core.history.History;
+import io.setkeeper.history.History;
 
 /** What a set's Lease has in the place of the history. */
 public sealed interface StoredHistory {

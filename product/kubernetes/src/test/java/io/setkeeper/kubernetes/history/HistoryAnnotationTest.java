@@ -3,10 +3,10 @@ package io.setkeeper.kubernetes.history;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.setkeeper.core.history.History;
-import io.setkeeper.core.history.Lane;
-import io.setkeeper.core.history.LaneState;
-import io.setkeeper.core.history.Mark;
+import io.setkeeper.history.History;
+import io.setkeeper.history.Lane;
+import io.setkeeper.history.LaneState;
+import io.setkeeper.history.Mark;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -3,8 +3,8 @@ package io.setkeeper.kubernetes.history;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.setkeeper.core.history.Mark;
 import io.setkeeper.core.keys.Annotations;
+import io.setkeeper.history.Mark;
 import io.setkeeper.manifests.json.Json;
 import java.time.Instant;
 import java.util.List;

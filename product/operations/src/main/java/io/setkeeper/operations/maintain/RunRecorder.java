@@ -1,8 +1,8 @@
 package io.setkeeper.operations.maintain;
 
 import io.setkeeper.core.decision.Outcome;
-import io.setkeeper.core.history.Mark;
 import io.setkeeper.engine.AnnotationPatch;
+import io.setkeeper.history.Mark;
 import io.setkeeper.kubernetes.Events;
 import io.setkeeper.kubernetes.HistoryStore;
 import io.setkeeper.kubernetes.SetScopes;

@@ -1,6 +1,6 @@
 package io.setkeeper.status.history;
 
-import io.setkeeper.core.history.Mark;
+import io.setkeeper.history.Mark;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.remote.cluster.MongoDeployment;

@@ -1,6 +1,6 @@
 package io.setkeeper.status.history;
 
-import io.setkeeper.core.history.Mark;
+import io.setkeeper.history.Mark;
 import io.setkeeper.manifests.json.Json;
 import java.math.BigDecimal;
 import java.time.Instant;

@@ -1,8 +1,8 @@
 package io.setkeeper.status.history;
 
-import io.setkeeper.core.history.History;
-import io.setkeeper.core.history.LaneState;
 import io.setkeeper.core.keys.Annotations;
+import io.setkeeper.history.History;
+import io.setkeeper.history.LaneState;
 import io.setkeeper.kubernetes.Placements;
 import io.setkeeper.kubernetes.history.HistoryAnnotation;
 import io.setkeeper.kubernetes.history.StoredHistory;

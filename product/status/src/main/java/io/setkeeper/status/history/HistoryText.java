@@ -1,7 +1,7 @@
 package io.setkeeper.status.history;
 
-import io.setkeeper.core.history.LaneState;
-import io.setkeeper.core.history.Mark;
+import io.setkeeper.history.LaneState;
+import io.setkeeper.history.Mark;
 import io.setkeeper.system.Columns;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,10 +1,10 @@
 package io.setkeeper.status.history;
 
-import io.setkeeper.core.history.Bounds;
-import io.setkeeper.core.history.History;
-import io.setkeeper.core.history.Lane;
-import io.setkeeper.core.history.LaneState;
-import io.setkeeper.core.history.Mark;
+import io.setkeeper.history.Bounds;
+import io.setkeeper.history.History;
+import io.setkeeper.history.Lane;
+import io.setkeeper.history.LaneState;
+import io.setkeeper.history.Mark;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import java.time.Duration;
 import java.time.Instant;

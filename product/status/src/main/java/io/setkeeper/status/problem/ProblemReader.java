@@ -1,12 +1,12 @@
 package io.setkeeper.status.problem;
 
 import io.setkeeper.core.diagnostic.Diagnostic;
-import io.setkeeper.core.history.History;
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.quorum.NodeFailure;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.Pvc;
 import io.setkeeper.core.state.Snapshot;
+import io.setkeeper.history.History;
 import io.setkeeper.kubernetes.history.HistoryAnnotation;
 import io.setkeeper.kubernetes.history.StoredHistory;
 import io.setkeeper.manifests.json.Json;

@@ -1,9 +1,9 @@
 package io.setkeeper.status.problem;
 
 import io.setkeeper.core.diagnostic.Diagnostic;
-import io.setkeeper.core.history.History;
-import io.setkeeper.core.history.LaneState;
 import io.setkeeper.core.state.Pvc;
+import io.setkeeper.history.History;
+import io.setkeeper.history.LaneState;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;

@@ -2,10 +2,10 @@ package io.setkeeper.status.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.setkeeper.core.history.History;
-import io.setkeeper.core.history.Lane;
-import io.setkeeper.core.history.LaneState;
-import io.setkeeper.core.history.Mark;
+import io.setkeeper.history.History;
+import io.setkeeper.history.Lane;
+import io.setkeeper.history.LaneState;
+import io.setkeeper.history.Mark;
 import io.setkeeper.kubernetes.history.StoredHistory;
 import io.setkeeper.manifests.json.Json;
 import java.time.Instant;

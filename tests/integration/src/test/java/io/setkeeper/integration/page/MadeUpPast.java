@@ -1,10 +1,10 @@
 package io.setkeeper.integration.page;
 
-import io.setkeeper.core.history.History;
-import io.setkeeper.core.history.Lane;
-import io.setkeeper.core.history.LaneState;
-import io.setkeeper.core.history.Mark;
 import io.setkeeper.core.state.MemberState;
+import io.setkeeper.history.History;
+import io.setkeeper.history.Lane;
+import io.setkeeper.history.LaneState;
+import io.setkeeper.history.Mark;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.backup.RestoreTestResult;
 import io.setkeeper.mongodb.backup.Window;

@@ -3,6 +3,6 @@
  * reads it.
  */
 @NullMarked
-package io.setkeeper.core.history;
+package io.setkeeper.history;
 
 import org.jspecify.annotations.NullMarked;

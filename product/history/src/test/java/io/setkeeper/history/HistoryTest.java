@@ -1,7 +1,8 @@
-package io.setkeeper.core.history;
+package io.setkeeper.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.state.MarkText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.setkeeper.core.history;
+package io.setkeeper.history;
 
 import io.setkeeper.core.quorum.MemberNames;
 import io.setkeeper.core.state.Member;

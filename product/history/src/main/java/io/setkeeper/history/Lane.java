@@ -1,4 +1,4 @@
-package io.setkeeper.core.history;
+package io.setkeeper.history;
 
 import java.time.Duration;
 import java.time.Instant;

@@ -1,4 +1,4 @@
-package io.setkeeper.core.history;
+package io.setkeeper.core.state;
 
 import java.util.regex.Pattern;
 
@@ -16,7 +16,7 @@ public final class MarkText {
   private MarkText() {}
 
   /** The text for a new mark. An error of another program may quote a URL or an option. */
-  static String of(String text) {
+  public static String of(String text) {
     return line(
         SECRET.matcher(URL_CREDENTIALS.matcher(text).replaceAll("://***@")).replaceAll("$1***"));
   }
@@ -29,7 +29,7 @@ public final class MarkText {
         : line.substring(0, line.offsetByCodePoints(0, LONGEST - 3)) + "...";
   }
 
-  static String withoutNumbers(String text) {
+  public static String withoutNumbers(String text) {
     return NUMBER.matcher(text).replaceAll("");
   }
 }

@@ -1,5 +1,6 @@
-package io.setkeeper.core.history;
+package io.setkeeper.history;
 
+import io.setkeeper.core.state.MarkText;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;

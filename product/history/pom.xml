@@ -1,0 +1,22 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.setkeeper</groupId>
+    <artifactId>setkeeper</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>setkeeper-history</artifactId>
+  <name>Setkeeper: history</name>
+  <description>A set's history, and the pure functions that record and merge it.</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.setkeeper</groupId>
+      <artifactId>setkeeper-core</artifactId>
+    </dependency>
+  </dependencies>
+</project>
