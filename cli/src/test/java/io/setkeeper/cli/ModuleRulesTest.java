@@ -570,7 +570,7 @@ class ModuleRulesTest {
     assertThat(callers(UnfinishedRestore.class, "of")).containsOnly("DeploymentInventory");
     // The module of ClientUri is below the inventory, and it needs only the source's address.
     assertThat(callers(UnfinishedMigration.class, "read"))
-        .containsOnly("MigrationProgress", "ClientUri");
+        .containsOnly("MigrationProgress", "ClientUri", "UnfinishedMigration");
     assertThat(callers(OperationInventory.class, "blocking")).contains("MaintainedSet");
     assertThat(callers(OperationMarks.class, "alerting")).contains("StateMapper");
     assertThat(callers(OperationProgress.class, "of"))

@@ -15,6 +15,7 @@ import io.setkeeper.mongodb.connection.KeyFile;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.mongodb.connection.MongodAddress;
 import io.setkeeper.mongodb.connection.Timeouts;
+import io.setkeeper.mongodb.survey.StoredData;
 import io.setkeeper.mongodb.survey.SurveyProbe;
 import io.setkeeper.mongodb.tls.CertificateReader;
 import io.setkeeper.mongodb.tls.CertificateText;

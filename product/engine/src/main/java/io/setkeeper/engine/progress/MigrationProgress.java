@@ -23,6 +23,13 @@ public record MigrationProgress(Join join, boolean isTakenOver) {
         .map(it -> new MigrationProgress(it, it.phase().takesOver()));
   }
 
+  /** Whether a former standby is taking the votes over. */
+  public static boolean isSwitchingTo(Kube kube, Ref statefulSet) {
+    return UnfinishedMigration.read(kube, statefulSet)
+        .filter(it -> it.standby() && it.needsPods())
+        .isPresent();
+  }
+
   /** The same from what the members have reported. */
   public static MigrationProgress of(Join join, Optional<MigrationStatus> status) {
     return new MigrationProgress(

@@ -56,10 +56,7 @@ public record Scaling(Kube kube, Ref ref, ObjectNode current, int replicas, bool
 
   /** Refuses to stop the members whose votes the source of a migration needs. */
   public void checkMigration(RuntimeTarget runtime) {
-    if (replicas == 0
-        && UnfinishedMigration.read(kube, ref)
-            .filter(it -> it.standby() && it.needsPods())
-            .isPresent()) {
+    if (replicas == 0 && MigrationProgress.isSwitchingTo(kube, ref)) {
       throw new CommandException(
           ref + " is becoming the active site, and the set would have no primary without its votes",
           "Finish the switch first, or reverse it: run setkeeper standby switch on the other site");

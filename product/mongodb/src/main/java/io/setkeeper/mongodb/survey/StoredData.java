@@ -1,4 +1,4 @@
-package io.setkeeper.mongodb;
+package io.setkeeper.mongodb.survey;
 
 import java.time.Duration;
 
