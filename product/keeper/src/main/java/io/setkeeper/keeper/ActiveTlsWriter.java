@@ -35,6 +35,7 @@ import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -60,7 +61,7 @@ final class ActiveTlsWriter {
   private final ServerPods pods;
   private final String host;
   private final Supplier<Optional<ObjectNode>> statefulSet;
-  private final Supplier<List<HostPort>> otherSite;
+  private final Predicate<Predicate<HostPort>> holdsForOtherSite;
   private final Consumer<EventRecorder.Note> events;
   private final InstantSource clock;
   private Instant nextWarning;
@@ -70,14 +71,14 @@ final class ActiveTlsWriter {
       SetScope scope,
       String pod,
       Supplier<Optional<ObjectNode>> statefulSet,
-      Supplier<List<HostPort>> otherSite,
+      Predicate<Predicate<HostPort>> holdsForOtherSite,
       Consumer<EventRecorder.Note> events,
       InstantSource clock) {
     this.secrets = new SecretCache(client, scope.namespace(), () -> {});
     this.pods = new ServerPods(client, scope);
     this.host = scope.host(pod).host();
     this.statefulSet = statefulSet;
-    this.otherSite = otherSite;
+    this.holdsForOtherSite = holdsForOtherSite;
     this.events = events;
     this.clock = clock;
     this.nextWarning = clock.instant().plus(PATIENCE);
@@ -174,8 +175,7 @@ final class ActiveTlsWriter {
         write.change() == CaTransition.Change.DROP_OLD_CA
             || (write.change() == CaTransition.Change.USE_NEW_CA
                 && !transition.isUrgent(clock.instant()));
-    return needsIt
-        && !otherSite.get().stream().allMatch(it -> TrustProbe.connects(it, write.files()));
+    return needsIt && !holdsForOtherSite.test(it -> TrustProbe.connects(it, write.files()));
   }
 
   private ObjectNode read(String name) throws IOException {

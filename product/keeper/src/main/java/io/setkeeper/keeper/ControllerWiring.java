@@ -159,7 +159,7 @@ record ControllerWiring(
                 scope,
                 settings.pod(),
                 cluster::statefulSet,
-                foreignMembers::otherSite,
+                foreignMembers::holdsForOtherSite,
                 setEvents::record,
                 clock);
         shutdown.onHalt(activeTls.start(shutdown::checkpoint)::interrupt);

@@ -7,6 +7,7 @@ import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.PeerView;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.keeper.http.EndpointResponse;
@@ -19,6 +20,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -47,8 +49,20 @@ final class ForeignMemberRequests implements Endpoints.Receiver, ControlLoop.Lis
         .orElseGet(() -> EndpointResponse.unavailable("the members are not known"));
   }
 
+  /** Whether all members of the other site pass a test. A missing or unknown site does not. */
+  boolean holdsForOtherSite(Predicate<HostPort> test) {
+    List<HostPort> hosts = otherSite();
+    return hosts.isEmpty()
+        ? latest.filter(it -> !hasSites(it)).isPresent()
+        : hosts.stream().allMatch(test);
+  }
+
+  private static boolean hasSites(Snapshot snapshot) {
+    return snapshot.record() instanceof PersistedState.Initiated record && record.hasSites();
+  }
+
   /** The members of the other site; none if there is no standby, or mongod does not answer. */
-  List<HostPort> otherSite() {
+  private List<HostPort> otherSite() {
     return latest
         .flatMap(
             it ->

@@ -109,11 +109,14 @@ public record Readiness(
     if (isSpareArbiter(snapshot, set)) {
       return with(Optional.empty());
     }
-    // A fenced site needs all its pods, because any of them may have the last writes.
-    boolean isFenced =
-        snapshot.ownMongod() instanceof Mongod.Removed
-            && snapshot.join().filter(Join::standby).isPresent();
-    if (isJoining(snapshot, set) && (!isFenced || isNeeded(snapshot, set))) {
+    // A fenced or disconnected standby needs all its pods: any of them may have the last writes.
+    boolean isCutOff =
+        snapshot.join().filter(Join::standby).isPresent()
+            && (snapshot.ownMongod() instanceof Mongod.Removed
+                || (snapshot.ownMongod() instanceof Mongod.InSet own
+                    && own.state().readable()
+                    && own.primary().isEmpty()));
+    if (isJoining(snapshot, set) && (!isCutOff || isNeeded(snapshot, set))) {
       return with(objectionOfMember(snapshot, allowedLag));
     }
     if (!isNeeded(snapshot, set)) {

@@ -10,9 +10,11 @@ import io.setkeeper.core.quorum.Quorum;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.OpTime;
+import io.setkeeper.core.state.PeerView;
 import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.RecoveryRequest;
+import io.setkeeper.core.state.SiteRole;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import java.util.List;
@@ -37,6 +39,7 @@ record RecoveryPreconditions(
         .or(this::otherSiteAnswers)
         .or(this::majorityAnswers)
         .or(this::givenUpRuns)
+        .or(this::standbyHasMoreData)
         .or(this::otherIsSilent)
         .or(this::otherHasMoreData);
   }
@@ -157,14 +160,35 @@ record RecoveryPreconditions(
         .map(it -> it.host() + " of the other site answers: repair that site, or stop it first");
   }
 
-  /** Whether the member is in this site's standby, and can follow the survivor. */
-  private boolean isFollowingStandby(Member member) {
+  private Optional<String> standbyHasMoreData() {
+    return survivor.config().members().stream()
+        .filter(m -> inStandby(m).filter(it -> it.compareTo(survivor.applied()) > 0).isPresent())
+        .findFirst()
+        .map(
+            it ->
+                it.host()
+                    + " of the standby has more data than the survivor: wait until the survivor has caught up, or stop this site and promote the standby");
+  }
+
+  /** The position of a member that is in this site's standby, and answers heartbeats. */
+  private Optional<OpTime> inStandby(Member member) {
     return Sites.of(snapshot, survivor.config())
-            .filter(it -> it.isIndependent() && it.other().contains(member))
-            .isPresent()
-        && snapshot.ownMongod() instanceof Mongod.InSet own
-        && own.peer(member.id())
-            .filter(it -> it.healthy() && it.applied().compareTo(survivor.applied()) <= 0)
+                .filter(it -> it.isIndependent() && it.other().contains(member))
+                .isPresent()
+            && snapshot.ownMongod() instanceof Mongod.InSet own
+        ? own.peer(member.id()).filter(PeerView::healthy).map(PeerView::applied)
+        : Optional.empty();
+  }
+
+  /**
+   * Whether the member has no vote and a known position, although it can't resolve its own name.
+   */
+  private boolean isUnresolvedStandbyPod(Member member) {
+    return SiteRole.STANDBY.includes(member)
+        && member.votes() == 0
+        && snapshot
+            .pod(member.host())
+            .filter(it -> !written(snapshot.mongod(it.name())).isNone())
             .isPresent();
   }
 
@@ -192,7 +216,8 @@ record RecoveryPreconditions(
   private Optional<String> otherIsSilent() {
     return survivor.config().members().stream()
         .filter(m -> !isSelf(m) && !givenUp.contains(m))
-        .filter(m -> answer(m).isEmpty() && !isRunningArbiter(m) && !isFollowingStandby(m))
+        .filter(m -> answer(m).isEmpty() && !isRunningArbiter(m))
+        .filter(m -> inStandby(m).isEmpty() && !isUnresolvedStandbyPod(m))
         .findFirst()
         .map(m -> MemberNames.of(snapshot, m))
         .or(this::podIsSilent)

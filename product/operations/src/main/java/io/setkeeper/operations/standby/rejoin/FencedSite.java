@@ -9,6 +9,7 @@ import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.ReplicaSetConfig;
+import io.setkeeper.core.state.SiteRole;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.manifests.json.Fields;
@@ -92,6 +93,17 @@ record FencedSite(List<JsonNode> pvcs, ObservedSet set) {
         .isPresent();
   }
 
+  /** Whether an interrupted deletion may continue, because the active site still has a primary. */
+  boolean seesActiveSite() {
+    return pods()
+        .anyMatch(
+            it ->
+                reachesActiveSite(it)
+                    || (mongod(it.ordinal()) instanceof Mongod.InSet in
+                        && in.primary().filter(SiteRole.ACTIVE::includes).isPresent()
+                        && mayHaveOldConfig(it).isEmpty()));
+  }
+
   /** The last decision of a sidecar that has stopped does not count. */
   private boolean reachesActiveSite(Pod pod) {
     return isUp(pod)
@@ -107,6 +119,10 @@ record FencedSite(List<JsonNode> pvcs, ObservedSet set) {
     return switch (mongod(pod.ordinal())) {
       case Mongod.InSet in when !StandbyPromotion.promotedAt(in.config()).equals(promotedAt()) ->
           Optional.of(RejoinReason.OLD_CONFIG.with(pod.name()));
+      case Mongod.Removed it
+          when !isFenced(pod)
+              && !it.config().map(StandbyPromotion::promotedAt).equals(Optional.of(promotedAt())) ->
+          Optional.of(RejoinReason.OLD_CONFIG.with(pod.name()));
       case Mongod.Unknown it when isUp(pod) && mayHaveMore(pod.ordinal()) ->
           Optional.of(RejoinReason.SILENT.with(pod.name(), it.why()));
       default -> Optional.empty();
@@ -120,9 +136,7 @@ record FencedSite(List<JsonNode> pvcs, ObservedSet set) {
   /** The PVCs to replace. Once any pod has rejoined, a scaled-down one may have done so too. */
   List<JsonNode> diverged() {
     return pvcsOf(
-        it ->
-            set.snapshot().pod(it).filter(this::isFenced).isPresent()
-                || (isUnread(it) && (isWanted(it) || rejoined().isEmpty())));
+        it -> set.snapshot().pod(it).filter(this::isFenced).isPresent() || isReplacedUnread(it));
   }
 
   /** The PVCs of the members that are down, and may have writes that the others lack. */
@@ -139,14 +153,15 @@ record FencedSite(List<JsonNode> pvcs, ObservedSet set) {
   }
 
   private boolean mayHaveMore(int ordinal) {
-    return isUnread(ordinal)
-        && isWanted(ordinal)
+    return isReplacedUnread(ordinal)
         && !(set.snapshot().statefulSet() instanceof StatefulSetView.Known known
             && known.annotations().member(ordinal).arbiter());
   }
 
-  private boolean isUnread(int ordinal) {
-    return mongod(ordinal) instanceof Mongod.Unknown && !rejoined().contains(ordinal);
+  private boolean isReplacedUnread(int ordinal) {
+    return mongod(ordinal) instanceof Mongod.Unknown
+        && !rejoined().contains(ordinal)
+        && (isWanted(ordinal) || rejoined().isEmpty());
   }
 
   private Set<Integer> rejoined() {

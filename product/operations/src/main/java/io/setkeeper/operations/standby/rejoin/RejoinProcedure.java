@@ -232,14 +232,19 @@ public final class RejoinProcedure implements Procedure<FencedSite> {
     // A pod may have been replaced since the PVCs were listed.
     List<JsonNode> inUse =
         new FencedSite(pvcs(), set).remaining().stream().filter(site::needsDeletion).toList();
-    if (!inUse.isEmpty()) {
-      return delete(site, inUse);
+    List<JsonNode> due =
+        inUse.stream().filter(it -> Json.terminating(it) || site.seesActiveSite()).toList();
+    if (!due.isEmpty()) {
+      return delete(site, due);
     }
     for (int ordinal : set.ordinals().toArray()) {
       Optional<StepResult> step = renewal.follow(set, ordinal, target.clock().instant());
       if (step.isPresent()) {
         return step.get();
       }
+    }
+    if (!inUse.isEmpty()) {
+      return new StepResult.Waiting(RejoinReason.NO_ACTIVE_SITE.with(set.status().obstacle()));
     }
     if (!site.remaining().isEmpty()) {
       return new StepResult.Waiting(RejoinReason.PVCS_TERMINATING.with(names(site.remaining())));

@@ -78,13 +78,48 @@ class RejoinProcedureTest {
   @TempDir private Path directory = Path.of("");
 
   @BeforeEach
-  void createVolumesAndAScaledDownPvc() {
+  void createVolumes() {
     decide(SiteRules.FENCED);
-    fixture.create(Kind.PERSISTENT_VOLUME_CLAIM, "shop", "data-db-3", "{}");
-    for (int i = 0; i < 4; i++) {
-      Json.with(fixture.objects().get(PVCS + "data-db-" + i), "spec").put("volumeName", "pv-" + i);
-      fixture.create(Kind.PERSISTENT_VOLUME, "", "pv-" + i, "{}");
+    for (int i = 0; i < 3; i++) {
+      bind(i);
     }
+  }
+
+  private void bind(int i) {
+    Json.with(fixture.objects().get(PVCS + "data-db-" + i), "spec").put("volumeName", "pv-" + i);
+    fixture.create(Kind.PERSISTENT_VOLUME, "", "pv-" + i, "{}");
+  }
+
+  private void addScaledDownPvc() {
+    fixture.create(Kind.PERSISTENT_VOLUME_CLAIM, "shop", "data-db-3", "{}");
+    bind(3);
+  }
+
+  @Test
+  void aScaledDownVolumeIsRetainedBecauseItMayHaveTheLastWrites() {
+    addScaledDownPvc();
+
+    assertThat(run()).contains("[data-db-3] may have later writes", "is the standby now");
+    assertThat(retained()).containsExactly("pv-1", "pv-3");
+    assertThat(oldVolumes()).isEmpty();
+  }
+
+  @Test
+  void aMemberThatDoesNotFindItselfInTheOldConfigPreventsTheRejoin() {
+    before.set(
+        2,
+        new Mongod.Removed(Optional.of(REJOINED.config().withMembers(FakeSet.voters(3))), at(104)));
+
+    assertRefused("db-2 has not learned");
+  }
+
+  @Test
+  void anInterruptedDeletionWaitsWhileTheActiveSiteIsLost() {
+    set.annotations()
+        .put(Annotations.REJOIN, "gone," + Json.uid(fixture.objects().get(PVCS + "data-db-2")));
+    decide(StandbyPromotion.AWAITED);
+
+    assertRefused("writable primary");
   }
 
   @Test
@@ -163,6 +198,7 @@ class RejoinProcedureTest {
 
   @Test
   void volumesThatHaveRejoinedStayEvenIfTheirPodIsDown() {
+    addScaledDownPvc();
     before.set(0, REJOINED);
     before.set(2, DOWN);
     added = Set.of(0, 2);
@@ -203,6 +239,7 @@ class RejoinProcedureTest {
 
   @Test
   void anInterruptedDeletionResumesWithoutAQuestionAndShowsTheSync() {
+    addScaledDownPvc();
     set.annotations()
         .put(Annotations.REJOIN, "gone," + Json.uid(fixture.objects().get(PVCS + "data-db-2")));
     before.set(0, REJOINED);
