@@ -272,7 +272,7 @@ record JoinNetwork(NewSet set, Optional<SourceWorkload> workload, ReplicaSetConf
   }
 
   private String standbyPolicyName() {
-    return set.name() + "-standby-" + set.namespace();
+    return workload.orElseThrow().address().name() + "-standby-" + set.namespace();
   }
 
   /** One policy with the directions and rules of all that apply to the source's pods. */

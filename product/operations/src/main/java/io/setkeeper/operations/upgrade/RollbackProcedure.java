@@ -5,12 +5,14 @@ import io.setkeeper.core.plan.Rollback;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.state.Compatibility;
 import io.setkeeper.core.state.MongoVersion;
+import io.setkeeper.core.state.Mongod;
 import io.setkeeper.engine.AnnotationPatch;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.Plan;
 import io.setkeeper.engine.RollOutChecks;
 import io.setkeeper.engine.SetProcedure;
+import io.setkeeper.engine.SiteReason;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.manifests.template.ImageVersion;
 import java.util.List;
@@ -50,7 +52,19 @@ record RollbackProcedure(UpgradeClient client, Optional<String> named) implement
 
   /** What keeps the replacement of the pods from beginning. One that has begun continues. */
   private static Optional<StepReason> obstacle(Rollback rollback, ObservedSet set) {
-    return RollOutChecks.severalAtATime(set).filter(_ -> !rollback.image().equals(set.image()));
+    // Only the active site's primary knows whether the FCV was raised. A failed rollout may go
+    // back.
+    return RollOutChecks.severalAtATime(set)
+        .or(
+            () ->
+                Optional.of(SiteReason.DISCONNECTED.with())
+                    .filter(
+                        _ ->
+                            set.isStandby()
+                                && set.anyPrimary().isEmpty()
+                                && set.snapshot().mongods().values().stream()
+                                    .anyMatch(Mongod.InSet.class::isInstance)))
+        .filter(_ -> !rollback.image().equals(set.image()));
   }
 
   StepResult apply(Rollback.Step step, Rollback rollback, ObservedSet set) {
