@@ -54,7 +54,7 @@ class StandbyChecksTest {
             Annotations.JOIN_STANDBY,
             Annotations.ELECTION_TIMEOUT,
             "72h",
-            "shop-standby-shop",
+            "old-standby-shop",
             "Egress")
         .doesNotContain("shop-app");
     assertThat(printed)
