@@ -19,11 +19,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.bson.Document;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Two sandboxes with one member each are the sites of a replica set with authentication. */
 @Needs(Need.MONGOD)
+@Tag("releases")
 class StandbyIT {
   @RegisterExtension
   private final TestSet first =

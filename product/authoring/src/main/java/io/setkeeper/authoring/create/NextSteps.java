@@ -60,7 +60,7 @@ public record NextSteps(NewSet set, ManifestDirectory directory, String cluster)
     return """
     Wrote %s for the namespace %s: %s of %s with %s each, %s the replica set %s.
     %s
-    Start the new members. They sync hidden and without votes, so the source does not depend on them:
+    Start the new members. They sync hidden and without votes, so the running set does not depend on them:
     %s
     %s
     """

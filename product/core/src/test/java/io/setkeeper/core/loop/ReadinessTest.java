@@ -177,4 +177,18 @@ class ReadinessTest {
     isNotReady(fenced, "not a member");
     isReady(fenced.withoutPod(2));
   }
+
+  @Test
+  void aDisconnectedStandbyMemberIsReadyOnlyUntilTheLaterPodsExist() {
+    Join standby = new Join(Join.Phase.FOLLOW, List.of(), List.of(), Set.of()).withStandby(true);
+    Scene disconnected =
+        Scene.wholeSetOf(3)
+            .member(Member.newcomer(1, Scene.host(1)))
+            .self(1)
+            .down(0)
+            .record(new PersistedState.Initiated("1", Scene.SET_ID, 2).with(standby));
+
+    isNotReady(disconnected, "does not reach");
+    isReady(disconnected.withoutPod(2));
+  }
 }

@@ -12,6 +12,7 @@ import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.ReplicaSetConfig;
+import io.setkeeper.core.state.SiteRole;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -360,5 +361,32 @@ class RecoveryTest {
     Expect.refuses(
         scene.annotations(Asked.recoverFrom("mongo-1@1/5 without mongo-0")),
         "MongoDB elects a primary by itself");
+  }
+
+  private static Scene withStandbyAt(OpTime applied) {
+    return survivor()
+        .member(SiteRole.STANDBY.assign(Member.newcomer(3, HostPort.parse("dr:1"))))
+        .sees(3, MemberState.SECONDARY, applied);
+  }
+
+  @Test
+  void theActiveSiteKeepsItsStandbyAndItsTerm() {
+    var force =
+        Expect.action(
+            withStandbyAt(Scene.HEAD)
+                .annotations(Asked.recoverFrom(ORDER))
+                .record(noting(3, ORDER)),
+            Action.ForceReconfig.class);
+
+    assertThat(force.to().members()).map(Member::id).containsExactly(2, 3);
+    assertThat(force.term()).isZero();
+  }
+
+  @Test
+  void aStandbyWithMoreDataCantBeGivenUp() {
+    Expect.refuses(
+        withStandbyAt(new OpTime(1, Scene.HEAD.seconds() + 1, 1))
+            .annotations(Asked.recoverFrom(ORDER + ",dr:1")),
+        "dr:1 of the standby has more data");
   }
 }
