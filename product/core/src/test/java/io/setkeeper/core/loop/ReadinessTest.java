@@ -182,7 +182,10 @@ class ReadinessTest {
   void aDisconnectedStandbyMemberIsReadyOnlyUntilTheLaterPodsExist() {
     Join standby = new Join(Join.Phase.FOLLOW, List.of(), List.of(), Set.of()).withStandby(true);
     Scene disconnected =
-        Scene.wholeSetOf(3)
+        Scene.wholeSetOf(1)
+            .replicas(3)
+            .pod(1)
+            .pod(2)
             .member(Member.newcomer(1, Scene.host(1)))
             .self(1)
             .down(0)
