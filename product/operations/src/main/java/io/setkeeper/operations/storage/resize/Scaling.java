@@ -24,7 +24,13 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** A change of the number of a StatefulSet's members or routers. */
-public record Scaling(Kube kube, Ref ref, ObjectNode current, int replicas, boolean areRouters) {
+public record Scaling(
+    Kube kube,
+    Ref ref,
+    ObjectNode current,
+    int replicas,
+    boolean areRouters,
+    boolean hasOtherSite) {
   /** MongoDB's limit for the members of a replica set (manual: reference/limits). */
   private static final int MAX_MEMBERS = 50;
 
@@ -51,7 +57,8 @@ public record Scaling(Kube kube, Ref ref, ObjectNode current, int replicas, bool
           "%s in namespace '%s' has no mongod --replSet".formatted(ref, ref.namespace()),
           "Its pods are not members of a replica set: scale it with kubectl");
     }
-    return new Scaling(kube, ref, statefulSet, replicas, areRouters);
+    boolean hasOtherSite = !areRouters && UnfinishedMigration.role(kube, ref).isPresent();
+    return new Scaling(kube, ref, statefulSet, replicas, areRouters, hasOtherSite);
   }
 
   /** Refuses to stop the members whose votes the source of a migration needs. */
@@ -119,7 +126,7 @@ public record Scaling(Kube kube, Ref ref, ObjectNode current, int replicas, bool
           "Drivers do not discover routers: give the clients the new connection string from"
               + " setkeeper uri");
     }
-    if (!areRouters && UnfinishedMigration.role(kube, ref).isPresent()) {
+    if (hasOtherSite) {
       warnings.add(
           "The other site keeps its size. Its members must be able to resolve and reach every pod of this site");
     }
