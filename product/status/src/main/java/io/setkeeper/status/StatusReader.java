@@ -205,6 +205,15 @@ public final class StatusReader implements DeploymentReader {
     return vitals.read(snapshot(), certificate, clock.instant());
   }
 
+  /** The object with the sidecar's password, if this pod's mongod rejects that password. */
+  public Optional<String> rejectedPassword(Pod pod) {
+    List<Target> asked = List.of(new Target(pod, Optional.empty(), true, reader));
+    return diagnosis.read(List.of(set), asked, clock.instant()).stream()
+        .filter(it -> it.is(StatusCode.PASSWORD_REJECTED))
+        .map(Diagnostic::object)
+        .findFirst();
+  }
+
   /** The pods of the last reading, for a diagnosis. */
   public List<Target> targets() {
     return Target.of(snapshot(), reader);

@@ -271,4 +271,12 @@ class TwoSitesTest {
   private static String text(StatusSnapshot status) {
     return String.join("\n", SetTable.render(status, Colours.NONE, List.of()));
   }
+
+  @Test
+  void aStandbyInASandboxIsNamedByItsKubeconfig() {
+    assertThat(COMMANDS.copyToStandby("app", "password"))
+        .endsWith("--kubeconfig STANDBY_DIR/kubeconfig");
+    assertThat(new RemedyCommands(new DirectoryTarget(false), "shop").restartStandby("db"))
+        .endsWith("--context STANDBY_CONTEXT");
+  }
 }

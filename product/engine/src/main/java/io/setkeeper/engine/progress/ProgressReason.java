@@ -51,6 +51,8 @@ public enum ProgressReason implements StepReason.Code {
   TAKE_VOTE(""),
   DELETE_VOLUME(""),
   SYNC_AND_VOTE(""),
+  MARK_MEMBER(""),
+  SYNC_MEMBER(""),
   REPLACE_COMMAND("pod");
 
   private final String facts;

@@ -310,7 +310,7 @@ public final class MaintenanceRun implements AutoCloseable {
       }
       case StepResult.Applied(StepReason what, _) -> {
         printStep(task, what);
-        if (what.code() == VolumeReason.TAKING_VOTE) {
+        if (what.code() == VolumeReason.TAKING_VOTE || what.code() == VolumeReason.MARKING) {
           record(task, "Member rebuild started", task.why());
         } else if (what.code() == ReplaceReason.EXPANDING) {
           record(task, "Volume expanded", what);

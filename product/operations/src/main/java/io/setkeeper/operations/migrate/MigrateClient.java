@@ -21,8 +21,10 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** What a migration, or a command for a standby, asks the members. */
 public interface MigrateClient extends AutoCloseable {
@@ -38,6 +40,13 @@ public interface MigrateClient extends AutoCloseable {
 
   /** The shortest oplog window of the new members; empty if none reports one. */
   Optional<Duration> oplogWindow(ObservedSet seen);
+
+  /**
+   * The object with the sidecar's password, if the most up-to-date member rejects that password.
+   */
+  default Optional<String> rejectedPassword(ObservedSet seen) {
+    return Optional.empty();
+  }
 
   @Override
   default void close() {}
@@ -87,6 +96,19 @@ public interface MigrateClient extends AutoCloseable {
           .flatMap(it -> client.send(it, (mongods, at) -> mongods.vitals(at).oplog()).stream())
           .map(OplogWindow::span)
           .min(Comparator.naturalOrder());
+    }
+
+    @Override
+    public Optional<String> rejectedPassword(ObservedSet seen) {
+      return seen.snapshot().pods().stream()
+          .flatMap(
+              it ->
+                  seen.snapshot().mongod(it.name()) instanceof Mongod.InSet in
+                          && in.state().readable()
+                      ? Stream.of(Map.entry(it, in.applied()))
+                      : Stream.empty())
+          .max(Map.Entry.comparingByValue())
+          .flatMap(it -> client.observer().rejectedPassword(it.getKey()));
     }
 
     private static String post(HostPort sidecar, String body) throws IOException {

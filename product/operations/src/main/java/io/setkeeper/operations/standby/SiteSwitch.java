@@ -13,6 +13,7 @@ import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.Plan;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.operations.migrate.ConnectedClientCheck;
+import io.setkeeper.operations.migrate.MigrateClient;
 import io.setkeeper.operations.migrate.MigrateReason;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -32,6 +33,7 @@ import java.util.OptionalLong;
  * A command whose switch was reversed stops, so two commands can't move the primary back and forth.
  */
 final class SiteSwitch implements StandbyProcedure.Change {
+  private final MigrateClient client;
   private final SiteRequests requests;
   private final ConnectedClientCheck clients;
   private final InstantSource clock;
@@ -40,10 +42,12 @@ final class SiteSwitch implements StandbyProcedure.Change {
   private OptionalLong activeInVersion = OptionalLong.empty();
 
   SiteSwitch(
+      MigrateClient client,
       SiteRequests requests,
       ConnectedClientCheck clients,
       InstantSource clock,
       boolean ignoresClients) {
+    this.client = client;
     this.requests = requests;
     this.clients = clients;
     this.clock = clock;
@@ -155,7 +159,7 @@ final class SiteSwitch implements StandbyProcedure.Change {
                     .filter(_ -> site.snapshot().users() instanceof UsersView.Pending));
   }
 
-  private static Optional<StepReason> users(ObservedSite site) {
+  private Optional<StepReason> users(ObservedSite site) {
     return switch (site.snapshot().users()) {
       case UsersView.Unavailable(String why) -> Optional.of(StandbyReason.USERS_UNKNOWN.with(why));
       case UsersView.Known it when !it.unusable().isEmpty() ->
@@ -163,7 +167,12 @@ final class SiteSwitch implements StandbyProcedure.Change {
       default ->
           Optional.of(site.differingSecrets())
               .filter(it -> !it.isEmpty())
-              .map(it -> StandbyReason.USERS_DIFFER.with(it));
+              .map(it -> StandbyReason.USERS_DIFFER.with(it))
+              .or(
+                  () ->
+                      client
+                          .rejectedPassword(site.set())
+                          .map(StandbyReason.PASSWORD_DIFFERS::with));
     };
   }
 }

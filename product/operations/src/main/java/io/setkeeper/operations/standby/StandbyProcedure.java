@@ -59,6 +59,7 @@ public final class StandbyProcedure implements SetProcedure {
         target,
         (client, requests) ->
             new SiteSwitch(
+                client,
                 requests,
                 new ConnectedClientCheck(client, target.kube()),
                 target.clock(),

@@ -64,6 +64,7 @@ final class FakeSite implements MigrateClient {
           Optional.of("65aa"));
   PersistedState.Initiated record = new PersistedState.Initiated("1", "65aa", 3);
   UsersView users = UsersView.NONE;
+  Optional<String> rejectedPassword = Optional.empty();
   int primary = 2;
   boolean isConverged = true;
 
@@ -188,5 +189,10 @@ final class FakeSite implements MigrateClient {
   @Override
   public Optional<Duration> oplogWindow(ObservedSet seen) {
     return Optional.empty();
+  }
+
+  @Override
+  public Optional<String> rejectedPassword(ObservedSet seen) {
+    return rejectedPassword;
   }
 }

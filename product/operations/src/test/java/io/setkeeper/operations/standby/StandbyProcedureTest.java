@@ -51,7 +51,11 @@ class StandbyProcedureTest {
     return operation(
         it ->
             new SiteSwitch(
-                it, new ConnectedClientCheck(site, fixture.kube()), () -> now, ignoresClients));
+                site,
+                it,
+                new ConnectedClientCheck(site, fixture.kube()),
+                () -> now,
+                ignoresClients));
   }
 
   private Operation promote() {
@@ -161,6 +165,15 @@ class StandbyProcedureTest {
 
     assertThat(run(switchOver(false))).contains("LAGS");
     assertThat(site.requests()).isEmpty();
+  }
+
+  @Test
+  void anOutdatedPasswordOfTheSidecarStopsASwitch() {
+    site.rejectedPassword = Optional.of("secret/db-auth");
+
+    assertThat(run(switchOver(true)))
+        .contains("Blocked[why=PASSWORD_DIFFERS{object=secret/db-auth}");
+    assertThat(site.requests()).doesNotContainKey(Annotations.JOIN_PHASE);
   }
 
   @Test

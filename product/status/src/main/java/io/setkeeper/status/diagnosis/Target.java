@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * @param failure why it has not answered the last probe; empty if it has
  */
 public record Target(
-    Pod pod, Optional<Mongod.Unknown> failure, boolean isPrimary, Transport transport) {
+    Pod pod, Optional<Mongod.Unknown> failure, boolean checksPassword, Transport transport) {
   /** The way to the server in a pod. */
   public interface Transport {
     /** Sends a request, which returns empty if there was no answer. */
@@ -75,7 +75,7 @@ public record Target(
     if (spec.server().filter(it -> it.requiresAuth()).isEmpty()) {
       return new Server(pod.name(), spec, failure, certificate, false, false);
     }
-    List<Credentials> user = user(spec, objects, isPrimary || failure.isPresent());
+    List<Credentials> user = user(spec, objects, checksPassword || failure.isPresent());
     return Parallel.both(
         () -> rejectsAll(user),
         () -> rejectsAll(keys(spec, objects)),

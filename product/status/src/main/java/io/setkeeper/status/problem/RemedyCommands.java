@@ -14,8 +14,6 @@ import java.util.stream.Stream;
  */
 public record RemedyCommands(RuntimeTarget runtime, String namespace) {
 
-  private static final String ON_STANDBY = " -n STANDBY_NAMESPACE --context STANDBY_CONTEXT";
-
   /** Prints the log of a container. */
   public String logs(String pod, String container) {
     return "setkeeper logs %s -c %s%s".formatted(pod, container, runtime.options(namespace));
@@ -35,11 +33,16 @@ public record RemedyCommands(RuntimeTarget runtime, String namespace) {
             .collect(Collectors.joining(", "));
     return "kubectl get secret %1$s -n %2$s%3$s -o go-template='data: {%4$s}' | kubectl patch secret %1$s --patch-file /dev/stdin"
             .formatted(secret, namespace, runtime.kubectlOptions(), entries)
-        + ON_STANDBY;
+        + onStandby();
   }
 
   public String restartStandby(String statefulSet) {
-    return "kubectl rollout restart statefulset/" + statefulSet + ON_STANDBY;
+    return "kubectl rollout restart statefulset/" + statefulSet + onStandby();
+  }
+
+  private String onStandby() {
+    return " -n STANDBY_NAMESPACE "
+        + (runtime.isLocal() ? "--kubeconfig STANDBY_DIR/kubeconfig" : "--context STANDBY_CONTEXT");
   }
 
   /** Runs a command of the CLI for an object, such as {@code statefulset/shop}. */

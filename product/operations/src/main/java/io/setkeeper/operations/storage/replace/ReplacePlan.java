@@ -40,11 +40,13 @@ record ReplacePlan(
     return switch (step) {
       case TAKE_VOTE ->
           Optional.of(
-              (state.isPrimary() ? VolumeReason.TAKE_PRIMARY_VOTE : VolumeReason.TAKE_VOTE)
+              (state.isPrimary()
+                      ? VolumeReason.TAKE_PRIMARY_VOTE
+                      : VolumeReason.TAKE_VOTE.on(member.set()))
                   .with(pod));
       case DELETE_VOLUME -> Optional.of(VolumeReason.RENEW.with(pod));
       case FORCE_DELETE_POD -> member.node().map(it -> ReplaceReason.FORCE_DELETE.with(pod, it));
-      case RETURN_VOTE -> Optional.of(VolumeReason.RETURN_VOTE.with(pod));
+      case RETURN_VOTE -> Optional.of(VolumeReason.RETURN_VOTE.on(member.set()).with(pod));
       case END -> Optional.empty();
     };
   }

@@ -201,7 +201,7 @@ public final class ReplaceProcedure implements SetProcedure {
             request.isAutomatic() ? rebuild.marked(clock.instant()) : rebuild.unmarked();
         patches.annotate(set, member.begun().and(mark));
         reached = Stage.BEGUN;
-        yield new StepResult.Applied(VolumeReason.TAKING_VOTE.with(member.name()));
+        yield new StepResult.Applied(VolumeReason.TAKING_VOTE.on(set).with(member.name()));
       }
       case DELETE_VOLUME -> delete(member);
       case FORCE_DELETE_POD -> {
@@ -211,7 +211,7 @@ public final class ReplaceProcedure implements SetProcedure {
       }
       case RETURN_VOTE -> {
         patches.annotate(set, VoteHold.ended(set, member.ordinal()));
-        yield new StepResult.Applied(VolumeReason.RETURNING_VOTE.with(member.name()));
+        yield new StepResult.Applied(VolumeReason.RETURNING_VOTE.on(set).with(member.name()));
       }
       case END -> {
         patches.annotate(set, member.ended().and(rebuild.unmarked()));

@@ -37,9 +37,10 @@ public final class ReplaceProgress {
             OperationKind.MEMBER_REPLACEMENT,
             ProgressReason.REPLACEMENT.with(pod),
             List.of(
-                ProgressReason.TAKE_VOTE.with(),
+                (set.isStandby() ? ProgressReason.MARK_MEMBER : ProgressReason.TAKE_VOTE).with(),
                 ProgressReason.DELETE_VOLUME.with(),
-                ProgressReason.SYNC_AND_VOTE.with()),
+                (set.isStandby() ? ProgressReason.SYNC_MEMBER : ProgressReason.SYNC_AND_VOTE)
+                    .with()),
             done,
             true)
         .continuedBy(ProgressReason.REPLACE_COMMAND.with(pod));

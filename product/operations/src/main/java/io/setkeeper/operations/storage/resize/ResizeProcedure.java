@@ -203,14 +203,16 @@ public final class ResizeProcedure implements SetProcedure {
               volumes.wanted().size());
       case ResizeStep.ReplaceStatefulSet() -> VolumeReason.REPLACE.with(volumes.wanted().asFact());
       case ResizeStep.TakeVote(int ordinal) ->
-          (volumes.isPrimary(ordinal) ? VolumeReason.TAKE_PRIMARY_VOTE : VolumeReason.TAKE_VOTE)
+          (volumes.isPrimary(ordinal)
+                  ? VolumeReason.TAKE_PRIMARY_VOTE
+                  : VolumeReason.TAKE_VOTE.on(volumes.set()))
               .with(volumes.pod(ordinal));
       case ResizeStep.RenewVolume(int ordinal) ->
           sync.map(it -> it.time().plus(volumes.set().podRestartTime()))
               .map(time -> VolumeReason.RENEW_WITHIN.with(volumes.pod(ordinal), time))
               .orElseGet(() -> VolumeReason.RENEW.with(volumes.pod(ordinal)));
       case ResizeStep.ReturnVote(int ordinal) ->
-          VolumeReason.RETURN_VOTE.with(volumes.pod(ordinal));
+          VolumeReason.RETURN_VOTE.on(volumes.set()).with(volumes.pod(ordinal));
     };
   }
 
@@ -241,13 +243,15 @@ public final class ResizeProcedure implements SetProcedure {
   private StepResult takeVote(MemberVolumes volumes, int ordinal) {
     checkSettings(volumes);
     target.patches().annotate(volumes.set(), VoteHold.begun(volumes.set(), ordinal));
-    return new StepResult.Applied(VolumeReason.TAKING_VOTE.with(volumes.pod(ordinal)));
+    return new StepResult.Applied(
+        VolumeReason.TAKING_VOTE.on(volumes.set()).with(volumes.pod(ordinal)));
   }
 
   /** Lets the sidecars give a member its vote, as soon as it is caught up. */
   private StepResult returnVote(MemberVolumes volumes, int ordinal) {
     target.patches().annotate(volumes.set(), VoteHold.ended(volumes.set(), ordinal));
-    return new StepResult.Applied(VolumeReason.RETURNING_VOTE.with(volumes.pod(ordinal)));
+    return new StepResult.Applied(
+        VolumeReason.RETURNING_VOTE.on(volumes.set()).with(volumes.pod(ordinal)));
   }
 
   /**

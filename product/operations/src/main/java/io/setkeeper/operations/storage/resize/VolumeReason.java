@@ -1,6 +1,7 @@
 package io.setkeeper.operations.storage.resize;
 
 import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.engine.ObservedSet;
 import java.util.Optional;
 
 /** The reason codes of {@link ResizeProcedure}. */
@@ -19,6 +20,8 @@ public enum VolumeReason implements StepReason.Code {
   RENEW("pod"),
   RENEW_WITHIN("pod time"),
   RETURN_VOTE("pod"),
+  MARK("pod"),
+  UNMARK("pod"),
   WHEN_STEPS_BEGIN(""),
   SYNC_ESTIMATE("data time"),
   GROWING("pod from to"),
@@ -34,6 +37,8 @@ public enum VolumeReason implements StepReason.Code {
   SYNCING("pod"),
   SYNCING_FOR("pod time"),
   RETURNING_VOTE("pod"),
+  MARKING("pod"),
+  UNMARKING("pod"),
   READ_STATUS("advice"),
   ALREADY_RESIZED("volume"),
   RESIZED("volume"),
@@ -78,5 +83,19 @@ public enum VolumeReason implements StepReason.Code {
     return this == NOT_REPLACED || this == REPLACEMENT_FAILS
         ? Optional.of(NOT_REPLACED)
         : Optional.empty();
+  }
+
+  /** This step in the words for a set. The members of a standby have no vote to remove. */
+  public VolumeReason on(ObservedSet set) {
+    if (!set.isStandby()) {
+      return this;
+    }
+    return switch (this) {
+      case TAKE_VOTE -> MARK;
+      case RETURN_VOTE -> UNMARK;
+      case TAKING_VOTE -> MARKING;
+      case RETURNING_VOTE -> UNMARKING;
+      default -> this;
+    };
   }
 }

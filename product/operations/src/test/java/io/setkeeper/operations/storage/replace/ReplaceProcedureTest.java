@@ -334,4 +334,19 @@ class ReplaceProcedureTest {
     set.set.otherSite = MemberState.STARTUP2;
     assertThat(run(false)).endsWith(DONE);
   }
+
+  @Test
+  void theStepsOfAStandbyMentionNoVote() {
+    set.set.asStandby();
+    try (Operation operation = operation()) {
+      assertThat(operation.plan().steps())
+          .extracting(Plan.Step::what)
+          .startsWith(VolumeReason.MARK.with("db-2"))
+          .endsWith(VolumeReason.UNMARK.with("db-2"));
+    }
+    assertThat(run(false))
+        .contains(
+            new StepResult.Applied(VolumeReason.MARKING.with("db-2")),
+            new StepResult.Applied(VolumeReason.UNMARKING.with("db-2")));
+  }
 }
