@@ -2,6 +2,7 @@ package io.setkeeper.operations.standby;
 
 import io.setkeeper.core.join.Sites;
 import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.core.plan.UserRotation;
 import io.setkeeper.core.plan.migration.MigrationPlanReason;
 import io.setkeeper.core.quorum.MemberNames;
 import io.setkeeper.core.state.Join;
@@ -12,6 +13,7 @@ import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.core.state.SiteRole;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
+import io.setkeeper.core.users.Principal;
 import io.setkeeper.core.users.UsersView;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.StepResult;
@@ -97,6 +99,29 @@ record ObservedSite(
             .map(UsersView.Declared::secret)
             .toList()
         : List.of();
+  }
+
+  /**
+   * The Secrets whose user exists under both of its names. Only the active site knows which is the
+   * new one.
+   */
+  List<String> rotatingSecrets() {
+    if (!(snapshot().users() instanceof UsersView.Known users)) {
+      return List.of();
+    }
+    List<Principal> undeclared =
+        users.stored().stream()
+            .filter(it -> it.secret().isPresent())
+            .map(UsersView.Stored::principal)
+            .filter(it -> users.declared().stream().noneMatch(own -> own.principal().equals(it)))
+            .toList();
+    return users.declared().stream()
+        .filter(
+            it ->
+                it.principal().kind() == Principal.Kind.USER
+                    && undeclared.contains(UserRotation.other(it.principal())))
+        .map(UsersView.Declared::secret)
+        .toList();
   }
 
   /** How clients connect to this site. */

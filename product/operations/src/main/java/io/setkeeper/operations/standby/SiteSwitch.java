@@ -170,6 +170,11 @@ final class SiteSwitch implements StandbyProcedure.Change {
               .map(it -> StandbyReason.USERS_DIFFER.with(it))
               .or(
                   () ->
+                      site.rotatingSecrets().stream()
+                          .findFirst()
+                          .map(StandbyReason.USER_ROTATING::with))
+              .or(
+                  () ->
                       client
                           .rejectedPassword(site.set())
                           .map(StandbyReason.PASSWORD_DIFFERS::with));

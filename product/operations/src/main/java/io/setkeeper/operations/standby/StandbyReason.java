@@ -27,6 +27,7 @@ public enum StandbyReason implements StepReason.Code {
   MEMBER_DOWN("pod member"),
   READING_USERS(""),
   USERS_DIFFER("secrets"),
+  USER_ROTATING("secret"),
   PASSWORD_DIFFERS("object"),
   USERS_UNKNOWN("why"),
   CHECKING_CLIENTS(""),

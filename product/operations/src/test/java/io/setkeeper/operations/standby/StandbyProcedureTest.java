@@ -177,6 +177,30 @@ class StandbyProcedureTest {
   }
 
   @Test
+  void anUnfinishedRotationOfAUserStopsASwitch() {
+    Principal app = Principal.user("app", "shop");
+    site.users =
+        new UsersView.Known(
+            UserAnnotations.of(Map.of()),
+            List.of(
+                new UsersView.Declared(
+                    "db-app",
+                    app,
+                    List.of(),
+                    List.of(),
+                    List.of(),
+                    new UsersView.Binding.Current())),
+            List.of(),
+            List.of(
+                new UsersView.Stored(app, "1", Optional.of("db-app")),
+                new UsersView.Stored(
+                    Principal.user("app-alt", "shop"), "2", Optional.of("db-app"))),
+            Map.of());
+
+    assertThat(run(switchOver(true))).contains("Blocked[why=USER_ROTATING{secret=db-app}");
+  }
+
+  @Test
   void anOutdatedPasswordStopsASwitchButNotAPromotion() {
     declareAnotherPassword();
 
