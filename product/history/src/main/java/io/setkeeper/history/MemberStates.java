@@ -39,9 +39,14 @@ record MemberStates(
     if (states.containsValue(LaneState.PRIMARY)) {
       states.put(History.SET, LaneState.PRIMARY);
     } else if (!states.isEmpty() && !(snapshot.record() instanceof PersistedState.Initiating)) {
+      // The labels don't show the primary of another site, or of a migration's source.
+      boolean mayBeElsewhere =
+          snapshot.join().isPresent() && !(snapshot.ownMongod() instanceof Mongod.InSet);
       states.put(
           History.SET,
-          states.containsValue(LaneState.UNKNOWN) ? LaneState.UNKNOWN : LaneState.AWAY);
+          mayBeElsewhere || states.containsValue(LaneState.UNKNOWN)
+              ? LaneState.UNKNOWN
+              : LaneState.AWAY);
     }
     return states;
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.core.state.ConfigVersion;
 import io.setkeeper.core.state.HostPort;
+import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.LeaseView;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
@@ -19,6 +20,7 @@ import io.setkeeper.core.state.StatefulSetView;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -61,17 +63,19 @@ class MemberStatesTest {
 
   private static Map<String, LaneState> states(
       Map<String, Mongod> mongods, Map<String, LaneState> before) {
-    Snapshot snapshot =
-        new Snapshot(
-            "mongo-0",
-            new StatefulSetView.Known(
-                "default", "mongo", mongods.size(), 0, false, true, AnnotationSpec.NONE),
-            IntStream.range(0, mongods.size()).mapToObj(MemberStatesTest::pod).toList(),
-            List.of(),
-            new PersistedState.Initiated("1", "set", 1),
-            new LeaseView.Unknown("not read"),
-            mongods);
-    return new MemberStates(snapshot, Optional.of(Map.of()), before).all();
+    return new MemberStates(snapshot(mongods), Optional.of(Map.of()), before).all();
+  }
+
+  private static Snapshot snapshot(Map<String, Mongod> mongods) {
+    return new Snapshot(
+        "mongo-0",
+        new StatefulSetView.Known(
+            "default", "mongo", mongods.size(), 0, false, true, AnnotationSpec.NONE),
+        IntStream.range(0, mongods.size()).mapToObj(MemberStatesTest::pod).toList(),
+        List.of(),
+        new PersistedState.Initiated("1", "set", 1),
+        new LeaseView.Unknown("not read"),
+        mongods);
   }
 
   @Test
@@ -92,6 +96,22 @@ class MemberStatesTest {
                 Map.of("mongo-0", removed),
                 Map.of("mongo-0", LaneState.SECONDARY, "old:27017", LaneState.PRIMARY)))
         .containsEntry("old:27017", LaneState.UNKNOWN)
+        .containsEntry(History.SET, LaneState.UNKNOWN);
+  }
+
+  @Test
+  void aNewPodOfAStandbyRecordsNoOutageOfTheActiveSite() {
+    Mongod withoutConfig = new Mongod.Removed(Optional.empty(), OpTime.NONE);
+    Join standby =
+        new Join(Join.Phase.FOLLOW, List.of(HostPort.parse("active:27017")), List.of(), Set.of(1))
+            .withStandby(true);
+    Snapshot snapshot =
+        snapshot(Map.of("mongo-0", withoutConfig, "mongo-1", member(1, MemberState.SECONDARY)))
+            .withRecord(new PersistedState.Initiated("1", "set", 1).with(standby));
+
+    assertThat(
+            new MemberStates(snapshot, Optional.of(Map.of("mongo-1", "secondary")), Map.of()).all())
+        .containsEntry("mongo-1", LaneState.SECONDARY)
         .containsEntry(History.SET, LaneState.UNKNOWN);
   }
 }
