@@ -139,7 +139,7 @@ record FencedSite(List<JsonNode> pvcs, ObservedSet set) {
         it -> set.snapshot().pod(it).filter(this::isFenced).isPresent() || isReplacedUnread(it));
   }
 
-  /** The PVCs of the members that are down, and may have writes that the others lack. */
+  /** The PVCs whose oplog can't be read, and may have writes that the others lack. */
   List<JsonNode> unread() {
     return pvcsOf(this::mayHaveMore);
   }
@@ -153,7 +153,9 @@ record FencedSite(List<JsonNode> pvcs, ObservedSet set) {
   }
 
   private boolean mayHaveMore(int ordinal) {
-    return isReplacedUnread(ordinal)
+    boolean hidesOplog =
+        set.snapshot().pod(ordinal).filter(it -> isFenced(it) && written(it).isNone()).isPresent();
+    return (hidesOplog || isReplacedUnread(ordinal))
         && !(set.snapshot().statefulSet() instanceof StatefulSetView.Known known
             && known.annotations().member(ordinal).arbiter());
   }

@@ -105,6 +105,14 @@ class RejoinProcedureTest {
   }
 
   @Test
+  void theVolumeOfAMemberThatRefusesToReadItsOplogIsRetained() {
+    before.set(2, new Mongod.Removed(Optional.of(REJOINED.config()), OpTime.NONE));
+
+    assertThat(run()).contains("[data-db-2] may have later writes", "is the standby now");
+    assertThat(retained()).containsExactly("pv-1", "pv-2");
+  }
+
+  @Test
   void aMemberThatDoesNotFindItselfInTheOldConfigPreventsTheRejoin() {
     before.set(
         2,
