@@ -250,7 +250,10 @@ class TwoSitesTest {
         new StatefulSetView.Known("shop", "db", 1, 0, false, true, AnnotationSpec.NONE),
         List.of(Snapshots.pod(0)),
         List.of(),
-        new PersistedState.Initiated("1", "65aa", 1).withOldestVersion(7).withJoin(join),
+        new PersistedState.Initiated("1", "65aa", 1)
+            .withOldestVersion(7)
+            .withHasSites(true)
+            .withJoin(join),
         new LeaseView.Free(),
         Map.of("db-0", own));
   }

@@ -66,10 +66,13 @@ final class PersistedStateMaintenance {
     };
   }
 
-  /** Records the current config, which replaces all configs before it. */
+  /**
+   * Records the current config, which replaces all configs before it. It is recorded again if an
+   * older sidecar has dropped the part of the state that it does not know.
+   */
   static Optional<Decision> noteConfig(PrimaryView view) {
     if (!(view.snapshot().record() instanceof PersistedState.Initiated record)
-        || record.oldestVersion() >= view.config().version().version()) {
+        || record.havingCommitted(view.config()).equals(record)) {
       return Optional.empty();
     }
     return Optional.of(

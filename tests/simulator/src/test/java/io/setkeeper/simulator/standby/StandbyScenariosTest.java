@@ -3,6 +3,7 @@ package io.setkeeper.simulator.standby;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.state.MemberState;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.simulator.cluster.SimulationSettings;
 import io.setkeeper.simulator.fault.StatefulSetEdits;
@@ -155,6 +156,27 @@ class StandbyScenariosTest {
     createStandby(1);
 
     assertThat(pair.config().orElseThrow().member(2)).isEmpty();
+  }
+
+  @Test
+  void bothSitesRestoreTheStateThatAnOlderSidecarHasDropped() {
+    createStandby(3);
+    owner.switchTo(west, MINUTE);
+    assertConvergesOn(west);
+
+    for (Site site : pair.sites()) {
+      PersistedState.Initiated record = site.record().orElseThrow();
+      site.api()
+          .write(
+              record,
+              record.withHasSites(false).withJoin(record.join().map(it -> it.withStandby(false))));
+    }
+    pair.pass(MINUTE);
+
+    assertThat(west.record().orElseThrow().hasSites()).isTrue();
+    assertThat(east.record().orElseThrow().join().orElseThrow().hasStandbyRole()).isTrue();
+    owner.switchTo(east, MINUTE);
+    assertConvergesOn(east);
   }
 
   private void createStandby(int replicas) {
