@@ -88,10 +88,7 @@ public record ObservedSet(
 
   /** The sites in the newest config; empty if the set has no standby, or no member answers. */
   public Optional<Sites> sites() {
-    return members()
-        .map(Mongod.InSet::config)
-        .max(Comparator.comparingLong(it -> it.version().version()))
-        .flatMap(it -> Sites.of(snapshot, it));
+    return Sites.newestMember(snapshot).flatMap(it -> Sites.of(snapshot, it.config()));
   }
 
   private Stream<Mongod.InSet> members() {

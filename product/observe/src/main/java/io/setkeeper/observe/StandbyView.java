@@ -9,7 +9,6 @@ import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.core.state.PeerView;
-import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.SiteRole;
 import io.setkeeper.core.state.Snapshot;
 import java.time.Instant;
@@ -71,12 +70,7 @@ public record StandbyView(
         || StandbyPromotion.isFenced(snapshot)) {
       return Optional.of(outside(State.FENCED));
     }
-    return members(snapshot)
-        .max(
-            Comparator.comparingLong((Mongod.InSet it) -> it.config().version().version())
-                .thenComparing(Mongod.InSet::writable)
-                .thenComparing(it -> it.primary().isPresent())
-                .thenComparing(snapshot.ownMongod()::equals))
+    return Sites.newestMember(snapshot)
         .flatMap(in -> Sites.of(snapshot, in.config()).map(sites -> seenBy(snapshot, sites, in)))
         .or(() -> join.map(it -> withoutMembers(snapshot, it)));
   }
@@ -99,23 +93,10 @@ public record StandbyView(
     return outside(isNew ? State.SYNCING : State.DISCONNECTED);
   }
 
-  private static Stream<Mongod.InSet> members(Snapshot snapshot) {
-    return snapshot.pods().stream()
-        .flatMap(
-            pod ->
-                snapshot.mongod(pod.name()) instanceof Mongod.InSet in
-                    ? Stream.of(in)
-                    : Stream.empty())
-        .filter(
-            in ->
-                !(snapshot.record() instanceof PersistedState.Initiated record)
-                    || record.isOf(in.config()));
-  }
-
   private static StandbyView seenBy(Snapshot snapshot, Sites sites, Mongod.InSet observer) {
     // A member's own answer is up to one heartbeat newer than what the observer knows of it.
     Stream<PeerView> answers =
-        members(snapshot)
+        Sites.members(snapshot)
             .filter(_ -> sites.role() == SiteRole.STANDBY)
             .flatMap(it -> it.peer(it.selfId()).stream());
     Optional<OpTime> applied =

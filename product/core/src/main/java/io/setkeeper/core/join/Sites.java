@@ -5,12 +5,15 @@ import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.OpTime;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.core.state.SiteRole;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The members of a replica set with a standby, divided into its two sites.
@@ -51,6 +54,30 @@ public record Sites(SiteRole role, List<Member> own, List<Member> other) {
                                 || (it.arbiterOnly() && snapshot.join().isPresent()))
                     .toList())
             : new Sites(SiteRole.STANDBY, own, foreign));
+  }
+
+  /** The answers of the pods that are members of the recorded replica set. */
+  public static Stream<Mongod.InSet> members(Snapshot snapshot) {
+    return snapshot.pods().stream()
+        .flatMap(
+            pod ->
+                snapshot.mongod(pod.name()) instanceof Mongod.InSet in
+                    ? Stream.of(in)
+                    : Stream.empty())
+        .filter(
+            in ->
+                !(snapshot.record() instanceof PersistedState.Initiated record)
+                    || record.isOf(in.config()));
+  }
+
+  /** The member with this site's newest config. Among equals, it is the closest to the primary. */
+  public static Optional<Mongod.InSet> newestMember(Snapshot snapshot) {
+    return members(snapshot)
+        .max(
+            Comparator.comparingLong((Mongod.InSet it) -> it.config().version().version())
+                .thenComparing(Mongod.InSet::writable)
+                .thenComparing(it -> it.primary().isPresent())
+                .thenComparing(snapshot.ownMongod()::equals));
   }
 
   /** Compares hosts, because the sites may assign the same {@code _id} after a promotion. */

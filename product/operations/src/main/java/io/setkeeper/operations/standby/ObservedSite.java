@@ -1,6 +1,7 @@
 package io.setkeeper.operations.standby;
 
 import io.setkeeper.core.join.Sites;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.UserRotation;
 import io.setkeeper.core.plan.migration.MigrationPlanReason;
@@ -17,10 +18,11 @@ import io.setkeeper.core.users.Principal;
 import io.setkeeper.core.users.UsersView;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.StepResult;
-import java.util.Comparator;
+import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.PodObject;
+import io.setkeeper.manifests.template.SidecarContract;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * One site of a replica set. Pure.
@@ -34,27 +36,12 @@ record ObservedSite(
   static Optional<ObservedSite> of(ObservedSet set) {
     Snapshot snapshot = set.snapshot();
     if (!(snapshot.statefulSet() instanceof StatefulSetView.Known wanted)
-        || !(snapshot.record() instanceof PersistedState.Initiated record)) {
+        || !(snapshot.record() instanceof PersistedState.Initiated)) {
       return Optional.empty();
     }
-    return members(snapshot)
-        .filter(it -> record.isOf(it.config()))
-        .max(
-            Comparator.comparingLong((Mongod.InSet it) -> it.config().version().version())
-                .thenComparing(Mongod.InSet::writable)
-                .thenComparing(it -> it.primary().isPresent()))
+    return Sites.newestMember(snapshot)
         .flatMap(
             in -> Sites.of(snapshot, in.config()).map(it -> new ObservedSite(set, wanted, in, it)));
-  }
-
-  /** The answers of the pods that are members. */
-  static Stream<Mongod.InSet> members(Snapshot snapshot) {
-    return snapshot.pods().stream()
-        .flatMap(
-            it ->
-                snapshot.mongod(it.name()) instanceof Mongod.InSet in
-                    ? Stream.of(in)
-                    : Stream.empty());
   }
 
   static boolean isRemoved(Snapshot snapshot) {
@@ -83,6 +70,21 @@ record ObservedSite(
         && newest.writable()
         && newest.committed()
         && snapshot().join().isEmpty();
+  }
+
+  /**
+   * The members whose sidecar does not know of sites. It would carry out a promotion as an ordinary
+   * recovery, without raising the term. Readiness says nothing here: no pod of a disconnected
+   * standby is ready.
+   */
+  List<String> outdatedPods() {
+    return set.podObjects().stream()
+        .filter(it -> !Meta.annotation(it, Annotations.CAPABILITIES).isEmpty())
+        .map(PodObject::new)
+        .filter(it -> !it.hasCapability(SidecarContract.STANDBY))
+        .map(PodObject::name)
+        .filter(it -> snapshot().mongod(it) instanceof Mongod.InSet)
+        .toList();
   }
 
   List<String> names(List<Member> members) {

@@ -1,5 +1,6 @@
 package io.setkeeper.operations.standby;
 
+import io.setkeeper.core.join.Sites;
 import io.setkeeper.core.join.StandbyPromotion;
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.StepReason;
@@ -139,8 +140,7 @@ public final class StandbyProcedure implements SetProcedure {
       requests.adopt(set, Annotations.JOIN_PHASE, Annotations.SITE_REQUEST);
     } else if (snapshot.join().isPresent()) {
       throw new BlockedException(StandbyReason.MIGRATING.with());
-    } else if (Migration.isReadable(snapshot)
-        && ObservedSite.members(snapshot).findAny().isPresent()) {
+    } else if (Migration.isReadable(snapshot) && Sites.members(snapshot).findAny().isPresent()) {
       throw new BlockedException(StandbyReason.NO_STANDBY.with());
     }
     if (ObservedSite.isRemoved(snapshot)) {
@@ -155,6 +155,10 @@ public final class StandbyProcedure implements SetProcedure {
         && (it.paused() || it.removesAllPods())) {
       throw new BlockedException(
           (it.paused() ? MigrationPlanReason.PAUSED : MigrationPlanReason.NO_PODS).with());
+    }
+    List<String> outdated = site.map(ObservedSite::outdatedPods).orElse(List.of());
+    if (!outdated.isEmpty()) {
+      throw new BlockedException(StandbyReason.SIDECARS_OUTDATED.with(outdated));
     }
     return site;
   }

@@ -49,6 +49,7 @@ public enum StandbyReason implements StepReason.Code {
   PODS_UNAVAILABLE("pods"),
   USER_PROBLEM("problem"),
   REMOVE("members"),
+  REMOVE_SILENT("members"),
   FORGET(""),
   REMOVE_QUESTION("step"),
   SWITCHING(""),

@@ -4,6 +4,7 @@ import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.migration.MigrationPlanReason;
 import io.setkeeper.core.state.Mongod;
+import io.setkeeper.core.state.PeerView;
 import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.SiteRequest;
 import io.setkeeper.core.state.SiteRole;
@@ -13,7 +14,6 @@ import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.Plan;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.manifests.model.DeclaredSet;
-import io.setkeeper.manifests.template.SidecarContract;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -44,12 +44,19 @@ final class StandbyRemoval implements StandbyProcedure.Change {
     if (site.sites().isSwitching()) {
       throw new BlockedException(StandbyReason.SWITCHING.with());
     }
-    List<String> outdated = site.set().podsWithout(SidecarContract.STANDBY);
-    if (!outdated.isEmpty()) {
-      throw new BlockedException(StandbyReason.SIDECARS_OUTDATED.with(outdated));
-    }
     List<String> members = site.names(site.sites().standby());
-    return members.isEmpty() ? StandbyReason.FORGET.with() : StandbyReason.REMOVE.with(members);
+    if (members.isEmpty()) {
+      return StandbyReason.FORGET.with();
+    }
+    return (mayBePromoted(site) ? StandbyReason.REMOVE_SILENT : StandbyReason.REMOVE).with(members);
+  }
+
+  /** Only the heartbeats to a promoted standby fence this site, and its removal stops them. */
+  private static boolean mayBePromoted(ObservedSite site) {
+    return site.isActive()
+        && site.sites().standby().stream()
+            .flatMap(it -> site.newest().peer(it.id()).stream())
+            .noneMatch(PeerView::healthy);
   }
 
   @Override

@@ -7,6 +7,7 @@ import io.setkeeper.core.decision.Reason;
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.keys.Labels;
 import io.setkeeper.core.plan.Next;
+import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.migration.Migration;
 import io.setkeeper.core.plan.migration.MigrationPlanReason;
 import io.setkeeper.core.state.Join;
@@ -21,6 +22,7 @@ import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.engine.ProcedureFixture;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.template.SidecarContract;
 import io.setkeeper.mongodb.ConnectedClient;
 import io.setkeeper.operations.migrate.ConnectedClientCheck;
 import java.time.Duration;
@@ -391,6 +393,35 @@ class StandbyProcedureTest {
 
     assertThat(run(operation)).contains("REMOVED_THERE");
     assertThat(run(remove())).contains("NO_STANDBY");
+  }
+
+  @Test
+  void theRemovalOfASilentStandbyWarnsThatItMayHaveBeenPromoted() {
+    site.takeOver();
+    assertThat(run(remove())).contains("step=REMOVE{");
+    site.loseOtherSite();
+    List<StepReason> questions = new ArrayList<>();
+
+    run(operation(it -> new StandbyRemoval(it, question -> !questions.add(question))));
+
+    assertThat(questions)
+        .containsExactly(
+            StandbyReason.REMOVE_QUESTION.with(
+                StandbyReason.REMOVE_SILENT.with(List.of(OTHER_SITE.split(",", -1)))));
+  }
+
+  @Test
+  void anOutdatedSidecarStopsEveryCommandAlthoughItsPodIsNotReady() {
+    site.loseOtherSite();
+    Json.with(site.pod, "metadata", "annotations")
+        .put(Annotations.CAPABILITIES, SidecarContract.DRAINS_WRITES);
+
+    assertThat(List.of(promote(), switchOver(true), remove()))
+        .allSatisfy(it -> assertThat(run(it)).contains("SIDECARS_OUTDATED{pods=[db-0]}"));
+    assertThat(site.requests()).isEmpty();
+
+    site.stopped.add(0);
+    assertThat(run(promote())).as("a member that is given up").contains("step=PROMOTE");
   }
 
   @Test

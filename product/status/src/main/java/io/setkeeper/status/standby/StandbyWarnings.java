@@ -117,7 +117,8 @@ record StandbyWarnings(
         "no member of the standby answers; writes on this site do not depend on it",
         ASK_STANDBY,
         "Check DNS, the network and the certificates between the sites.",
-        "If the standby is permanently lost: " + command("standby remove"));
+        "Only if the standby is permanently lost, and was not promoted: "
+            + command("standby remove"));
   }
 
   private Optional<Diagnostic> disconnected() {
