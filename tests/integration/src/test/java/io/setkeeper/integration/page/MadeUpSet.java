@@ -1,6 +1,8 @@
 package io.setkeeper.integration.page;
 
+import io.setkeeper.core.decision.Policy;
 import io.setkeeper.core.diagnostic.Diagnostic;
+import io.setkeeper.core.loop.DryRun;
 import io.setkeeper.core.state.AccessFailure;
 import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.core.state.ConfigVersion;
@@ -16,6 +18,7 @@ import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Placement;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.ReplicaSetConfig;
+import io.setkeeper.core.state.SiteRole;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.engine.progress.OperationProgress;
@@ -39,7 +42,9 @@ import io.setkeeper.status.history.SetHistory;
 import io.setkeeper.status.overview.SetRow;
 import io.setkeeper.status.overview.SetSummary;
 import io.setkeeper.status.problem.CredentialsProblem;
+import io.setkeeper.status.problem.RemedyCommands;
 import io.setkeeper.status.problem.StatusCode;
+import io.setkeeper.status.standby.StandbyStatus;
 import io.setkeeper.status.vitals.SetVitals;
 import io.setkeeper.testkit.FakeApi;
 import io.setkeeper.testkit.TempDirectory;
@@ -72,6 +77,7 @@ final class MadeUpSet {
   private final ObjectNode statefulSet = Json.object();
   private SetVitals vitals = SetVitals.UNKNOWN;
   private List<Diagnostic> problems = List.of();
+  private List<Member> standby = List.of();
   private Optional<BackupReport> backups = Optional.of(MadeUpPast.VERIFIED);
   private Optional<Diagnostic> unreadable = Optional.empty();
 
@@ -106,6 +112,16 @@ final class MadeUpSet {
     return this;
   }
 
+  /** This is the active site, and its standby has one member, which is ten minutes behind. */
+  MadeUpSet withLaggingStandby() {
+    standby =
+        List.of(
+            SiteRole.STANDBY.assign(
+                Member.newcomer(states.size(), HostPort.parse(name + "-0.dr.example.org"))
+                    .withHidden(true)));
+    return this;
+  }
+
   MadeUpSet annotated(String key, String value) {
     Json.with(statefulSet, "metadata", "annotations").put(key, value);
     return this;
@@ -134,8 +150,11 @@ final class MadeUpSet {
 
   SetRow row() {
     List<PodInfo> pods = ids().map(this::info).toList();
+    DryRun run = DryRun.of(snapshot(), Policy.of("rs0"), NOW);
     SetStatus status =
         Assessment.of(set(), snapshot(), pods, NOW, _ -> -1)
+            .withStandby(
+                StandbyStatus.of(snapshot(), run.decision(), new RemedyCommands(prod(), namespace)))
             .withMongodb(new MongodVersion(List.of("8.0.23"), false))
             .withProblems(problems);
     SetSummary.Health health =
@@ -235,16 +254,18 @@ final class MadeUpSet {
   private Snapshot snapshot() {
     ReplicaSetConfig config =
         new ReplicaSetConfig(
-            "rs0",
-            new ConfigVersion(2, 7),
-            ids()
-                .map(
-                    id ->
-                        id < 7
-                            ? Member.voter(id, pod(id).host())
-                            : Member.newcomer(id, pod(id).host()))
-                .toList(),
-            Optional.of("65aa"));
+                "rs0",
+                new ConfigVersion(2, 7),
+                ids()
+                    .map(
+                        id ->
+                            id < 7
+                                ? Member.voter(id, pod(id).host())
+                                : Member.newcomer(id, pod(id).host()))
+                    .map(it -> standby.isEmpty() ? it : SiteRole.ACTIVE.assign(it))
+                    .toList(),
+                Optional.of("65aa"))
+            .plus(standby);
     return new Snapshot(
         name + "-1",
         new StatefulSetView.Known(
@@ -257,7 +278,7 @@ final class MadeUpSet {
             AnnotationSpec.NONE.withElectionTimeout(Optional.of(Duration.ofSeconds(10)))),
         ids().map(this::pod).toList(),
         List.of(),
-        new PersistedState.Initiated("1", "65aa", states.size() - 1).havingCommitted(config),
+        new PersistedState.Initiated("1", "65aa", config.highestId()).havingCommitted(config),
         new LeaseView.Held(name + "-0", NOW.minusSeconds(60)),
         ids().collect(Collectors.toMap(id -> name + "-" + id, id -> mongod(id, config))));
   }
@@ -307,7 +328,9 @@ final class MadeUpSet {
                         states.get(it).readable()
                             ? new OpTime(2, it % 4 == 2 ? 999 : 1000, 1)
                             : OpTime.NONE))
-            .toList();
+            .collect(Collectors.toCollection(ArrayList::new));
+    standby.forEach(
+        it -> peers.add(PeerView.of(it.id(), MemberState.SECONDARY, true, new OpTime(2, 400, 1))));
     return runs(id)
         ? new Mongod.InSet(
             id,

@@ -112,6 +112,16 @@ class PageStatesIT {
   }
 
   @Test
+  void aLaggingStandbyNeedsAttentionAndItsLagIsShown() throws IOException {
+    show(PageState.set(PageState.orders(3).withLaggingStandby()));
+
+    browser.awaitText("#problems", "600 s behind");
+    browser.awaitText("main", "standby lag 10 min");
+    browser.awaitText(".member", "orders-0.dr.example.org");
+    fitsBothWidths("lagging-standby");
+  }
+
+  @Test
   void aNearlyFullDiskNeedsAttentionAndTheVitalSignsAreShown() throws IOException {
     MemberVitals member =
         new MemberVitals(
