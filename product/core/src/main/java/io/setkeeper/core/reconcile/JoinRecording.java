@@ -84,17 +84,7 @@ record JoinRecording(PrimaryView view, PersistedState.Initiated record, Join joi
                         Integer.toString(record.highestId())))));
   }
 
-  /** Whether an older sidecar has recorded this standby as a migration. */
-  private boolean isUnrecordedStandby() {
-    return !join.standby()
-        && ((request().standby() && join.isPassive())
-            || view.podMembers().stream().anyMatch(it -> it.tags().containsKey(SiteRole.TAG)));
-  }
-
   private Join next() {
-    if (isUnrecordedStandby()) {
-      return join.withStandby(true);
-    }
     Join.Phase phase = view.sites().map(this::phaseOf).orElseGet(this::phase);
     if (phase == Join.Phase.FINISHED) {
       return new Join(phase, List.of(), List.of(), Set.of());
@@ -207,12 +197,6 @@ record JoinRecording(PrimaryView view, PersistedState.Initiated record, Join joi
   }
 
   private Reason reason(Join next) {
-    if (next.standby()) {
-      return Reason.of(
-          SiteRules.RULE,
-          "Recording that the source is the other site",
-          "an older sidecar has recorded a migration");
-    }
     if (next.phase() == Join.Phase.FINISHED) {
       return Reason.of(
           JoinRules.FINISH,
