@@ -86,9 +86,10 @@ public final class Reconciler {
 
   private static Decision withoutOrder(
       Snapshot snapshot, StatefulSetView.Known wanted, Policy policy, Instant now) {
-    Optional<Decision> demotion = SiteRules.recordDemotion(snapshot);
-    if (demotion.isPresent()) {
-      return wanted.fresh() ? demotion.get() : new Decision.ReadAgain(demotion.get().reason());
+    Optional<Decision> role =
+        SiteRules.recordStandby(snapshot, wanted).or(() -> SiteRules.recordDemotion(snapshot));
+    if (role.isPresent()) {
+      return wanted.fresh() ? role.get() : new Decision.ReadAgain(role.get().reason());
     }
     Optional<Join> join =
         snapshot

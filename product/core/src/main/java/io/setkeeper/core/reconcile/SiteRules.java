@@ -14,6 +14,7 @@ import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.core.state.SiteRequest;
 import io.setkeeper.core.state.SiteRole;
 import io.setkeeper.core.state.Snapshot;
+import io.setkeeper.core.state.StatefulSetView;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -174,6 +175,35 @@ public final class SiteRules {
                         RULE,
                         "Recording that the other site has taken over",
                         "this member's config shows it")));
+  }
+
+  /**
+   * Corrects the state of a standby that an older sidecar has recorded as a migration. It needs no
+   * primary, because the image may be updated only for a promotion.
+   */
+  static Optional<Decision> recordStandby(Snapshot snapshot, StatefulSetView.Known wanted) {
+    if (!(snapshot.record() instanceof PersistedState.Initiated record)) {
+      return Optional.empty();
+    }
+    return snapshot
+        .join()
+        .filter(it -> !it.standby())
+        .filter(
+            it ->
+                (it.isPassive() && wanted.annotations().join().standby())
+                    || (snapshot.ownMongod() instanceof Mongod.InSet own
+                        && record.isOf(own.config())
+                        && own.self()
+                            .filter(self -> self.tags().containsKey(SiteRole.TAG))
+                            .isPresent()))
+        .map(
+            it ->
+                new Decision.Act(
+                    new Action.WriteRecord(record, record.with(it.withStandby(true))),
+                    Reason.of(
+                        RULE,
+                        "Recording that the source is the other site",
+                        "an older sidecar has recorded a migration")));
   }
 
   private static boolean isDemoted(Snapshot snapshot, Sites sites) {

@@ -74,16 +74,22 @@ record ObservedSite(
 
   /**
    * The members whose sidecar does not know of sites. It would carry out a promotion as an ordinary
-   * recovery, without raising the term. Readiness says nothing here: no pod of a disconnected
-   * standby is ready.
+   * recovery, without raising the term. Pods that are not ready count once they have reported their
+   * capabilities, because no pod of a disconnected standby is ready.
    */
-  List<String> outdatedPods() {
+  static List<String> outdatedPods(ObservedSet set) {
     return set.podObjects().stream()
-        .filter(it -> !Meta.annotation(it, Annotations.CAPABILITIES).isEmpty())
+        .filter(
+            it ->
+                new PodObject(it).isReady()
+                    || !Meta.annotation(it, Annotations.CAPABILITIES).isEmpty())
         .map(PodObject::new)
         .filter(it -> !it.hasCapability(SidecarContract.STANDBY))
         .map(PodObject::name)
-        .filter(it -> snapshot().mongod(it) instanceof Mongod.InSet)
+        .filter(
+            it ->
+                set.snapshot().mongod(it) instanceof Mongod.InSet in
+                    && SiteRole.isUsedIn(in.config()))
         .toList();
   }
 

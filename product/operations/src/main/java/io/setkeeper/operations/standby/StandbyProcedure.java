@@ -136,12 +136,16 @@ public final class StandbyProcedure implements SetProcedure {
     Snapshot snapshot = set.snapshot();
     Optional<ObservedSite> site = ObservedSite.of(set);
     boolean isStandby = snapshot.join().filter(Join::standby).isPresent();
-    if (isStandby || site.isPresent()) {
+    List<String> outdated = ObservedSite.outdatedPods(set);
+    if (isStandby || site.isPresent() || !outdated.isEmpty()) {
       requests.adopt(set, Annotations.JOIN_PHASE, Annotations.SITE_REQUEST);
     } else if (snapshot.join().isPresent()) {
       throw new BlockedException(StandbyReason.MIGRATING.with());
     } else if (Migration.isReadable(snapshot) && Sites.members(snapshot).findAny().isPresent()) {
       throw new BlockedException(StandbyReason.NO_STANDBY.with());
+    }
+    if (!outdated.isEmpty()) {
+      throw new BlockedException(StandbyReason.SIDECARS_OUTDATED.with(outdated));
     }
     if (ObservedSite.isRemoved(snapshot)) {
       throw new BlockedException(StandbyReason.WAS_REMOVED.with());
@@ -155,10 +159,6 @@ public final class StandbyProcedure implements SetProcedure {
         && (it.paused() || it.removesAllPods())) {
       throw new BlockedException(
           (it.paused() ? MigrationPlanReason.PAUSED : MigrationPlanReason.NO_PODS).with());
-    }
-    List<String> outdated = site.map(ObservedSite::outdatedPods).orElse(List.of());
-    if (!outdated.isEmpty()) {
-      throw new BlockedException(StandbyReason.SIDECARS_OUTDATED.with(outdated));
     }
     return site;
   }

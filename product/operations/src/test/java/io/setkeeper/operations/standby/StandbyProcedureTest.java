@@ -425,6 +425,20 @@ class StandbyProcedureTest {
   }
 
   @Test
+  void aStandbyThatAnOutdatedSidecarHasRecordedAsAMigrationIsPromotedAfterAnUpdate() {
+    site.loseOtherSite();
+    site.record = site.record.withJoin(site.record.join().map(it -> it.withStandby(false)));
+    ObjectNode reported = Json.with(site.pod, "metadata", "annotations");
+    reported.put(Annotations.CAPABILITIES, SidecarContract.DRAINS_WRITES);
+    assertThat(run(promote())).contains("SIDECARS_OUTDATED");
+
+    reported.put(Annotations.CAPABILITIES, SidecarContract.STANDBY);
+    site.settle();
+
+    assertThat(run(promote())).contains("step=PROMOTE");
+  }
+
+  @Test
   void aStandbyAndAMigrationRefuseEachOthersCommands() {
     assertThat(Migration.next(site.read().snapshot(), Migration.Goal.NEW_MEMBERS))
         .isEqualTo(new Next.Refuse<>(MigrationPlanReason.STANDBY.with()));
