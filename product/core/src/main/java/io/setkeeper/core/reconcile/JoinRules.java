@@ -103,7 +103,7 @@ final class JoinRules {
             }));
   }
 
-  private static Optional<Decision> add(PrimaryView view) {
+  static Optional<Decision> add(PrimaryView view) {
     return MemberAddition.hidden(view)
         .map(
             it ->

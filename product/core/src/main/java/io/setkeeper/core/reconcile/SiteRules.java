@@ -98,7 +98,9 @@ public final class SiteRules {
           "Not switching",
           "the active site has not confirmed its standby; upgrade its Setkeeper, and check that it is not paused");
     }
+    // The wait for a missing member must not hide why its pod can't be added.
     return JoinRules.obstacleToTakeOver(view)
+        .map(it -> JoinRules.add(view).orElse(it))
         .or(
             () ->
                 JoinRules.change(

@@ -69,4 +69,11 @@ class SeedsOnceViolatingTest {
     Result result = Simulation.runMigration(seed, KeeperMutation.NONE, Trace.silent());
     assertThat(result.violation()).as("seed %d, which violated %s", seed, violated).isEmpty();
   }
+
+  @ParameterizedTest
+  @CsvSource({"5000000270109560, whole-in-the-end"})
+  void holdNowWithAStandby(long seed, String violated) {
+    Result result = Simulation.run(seed, KeeperMutation.NONE, Trace.silent());
+    assertThat(result.violation()).as("seed %d, which violated %s", seed, violated).isEmpty();
+  }
 }
