@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.setkeeper.fixture.Containers;
+import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Run;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The process of a container, as the machine of {@code e2e/cluster} sees it. */
 record ContainerProcess(long pid) {
@@ -37,6 +39,20 @@ record ContainerProcess(long pid) {
   /** Sends a signal, such as {@code STOP}. */
   void signal(String name) {
     Run.ok(List.of("kill", "-" + name, "" + pid));
+  }
+
+  /** Suspends the process, and waits until its last thread has returned from its system call. */
+  void stop() {
+    signal("STOP");
+    TestSet.patiently("the process is suspended").until(this::isStopped);
+  }
+
+  private boolean isStopped() throws IOException {
+    try (Stream<Path> threads = Files.list(Path.of("/proc", "" + pid, "task"))) {
+      return threads
+          .map(thread -> read("task/" + thread.getFileName() + "/status"))
+          .allMatch(status -> status.isEmpty() || status.contains("(stopped)"));
+    }
   }
 
   /** A file of the container. */
