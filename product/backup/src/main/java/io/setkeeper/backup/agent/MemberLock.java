@@ -134,6 +134,11 @@ final class MemberLock implements AutoCloseable {
     return !lost;
   }
 
+  /** Keeps the watch from using the closed client. {@link Agent} ends a lock that is left. */
+  private synchronized void stopTrying() {
+    held = false;
+  }
+
   @Override
   public void close() {
     // An interrupted thread could not close the connections in order.
@@ -141,6 +146,7 @@ final class MemberLock implements AutoCloseable {
     try {
       var _ = release();
     } finally {
+      stopTrying();
       watch.interrupt();
       primary.close();
       client.close();
