@@ -31,7 +31,11 @@ record RandomWrites(MongoClient client, Random random) {
         // A missing collection or a duplicate key is part of the history.
       }
     }
-    NAMES.forEach(it -> collection(it).insertOne(document()));
+    for (String name : NAMES) {
+      // Both fields may have a unique index by now.
+      Document last = document();
+      collection(name).insertOne(last.append("n", last.get("key")));
+    }
   }
 
   private void write(MongoCollection<Document> collection) {
