@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,7 +45,6 @@ class ChartLikeCreateIT {
   }
 
   @Test
-  @Tag("long")
   void aShardedClusterHasTheSameObjectsPermissionsAndCommands(@TempDir Path directory)
       throws IOException {
     Map<String, Object> chart =
@@ -90,8 +88,15 @@ class ChartLikeCreateIT {
     return ParsedFile.of("chart", text).trees();
   }
 
-  /** What does not depend on the labels that select the pods. */
+  /** What depends neither on the labels that select the pods nor on the PVC template's name. */
   private static Map<String, Object> essentials(List<JsonNode> objects) {
+    String template =
+        objects.stream()
+            .map(it -> it.at("/spec/volumeClaimTemplates/0"))
+            .filter(JsonNode::isObject)
+            .map(Json::name)
+            .findFirst()
+            .orElseThrow();
     Map<String, Object> parts = new TreeMap<>();
     for (JsonNode it : objects) {
       String kind = Json.text(it, "kind");
@@ -108,7 +113,9 @@ class ChartLikeCreateIT {
             case "NetworkPolicy" -> it.at("/spec/ingress");
             case "Service" -> it.at("/spec/ports");
             case "Certificate", "Issuer" -> it.path("spec");
-            default -> it.path("rules");
+            default ->
+                Json.MAPPER.readTree(
+                    it.path("rules").toString().replace("\"" + template + "-", "\"TEMPLATE-"));
           });
     }
     return parts;
