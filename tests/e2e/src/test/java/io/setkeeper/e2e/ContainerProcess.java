@@ -42,7 +42,7 @@ record ContainerProcess(long pid) {
   }
 
   /** Suspends the process, and waits until its last thread has returned from its system call. */
-  void stop() {
+  void suspend() {
     signal("STOP");
     TestSet.patiently("the process is suspended").until(this::isStopped);
   }

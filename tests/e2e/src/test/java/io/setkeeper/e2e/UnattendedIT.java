@@ -112,7 +112,7 @@ class UnattendedIT {
         set.pods().stream().filter(it -> !it.getMetadata().getName().equals(pod)).toList();
     // Otherwise its sidecar would have it restarted before it is too stale.
     set.annotate("failover.setkeeper.io/stall-timeout", "off");
-    mongod.signal("STOP");
+    mongod.suspend();
     Instant suspended = Instant.now();
     await(
         "oplogs that have rolled over",

@@ -61,7 +61,7 @@ record Volumes(TestSet set) {
   /** Overwrites a member's WiredTiger metadata, and kills its mongod. */
   void damage(String pod) throws IOException {
     ContainerProcess mongod = ContainerProcess.of(set.pod(pod), "mongo");
-    mongod.stop();
+    mongod.suspend();
     // A member that is locked for a base backup has a copy, from which mongod would recover.
     Files.deleteIfExists(mongod.file("/data/db/WiredTiger.backup"));
     Path file = mongod.file("/data/db/WiredTiger.wt");
