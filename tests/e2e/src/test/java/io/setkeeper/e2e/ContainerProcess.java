@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.setkeeper.fixture.Containers;
+import io.setkeeper.fixture.Signals;
 import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Run;
 import java.io.IOException;
@@ -38,16 +39,16 @@ record ContainerProcess(long pid) {
 
   /** Sends a signal, such as {@code STOP}. */
   void signal(String name) {
-    Run.ok(List.of("kill", "-" + name, "" + pid));
+    Signals.send(name, pid);
   }
 
   /** Suspends the process, and waits until its last thread has returned from its system call. */
   void suspend() {
     signal("STOP");
-    TestSet.patiently("the process is suspended").until(this::isStopped);
+    TestSet.patiently("the process is suspended").until(this::isSuspended);
   }
 
-  private boolean isStopped() throws IOException {
+  private boolean isSuspended() throws IOException {
     try (Stream<Path> threads = Files.list(Path.of("/proc", "" + pid, "task"))) {
       return threads
           .map(thread -> read("task/" + thread.getFileName() + "/status"))
