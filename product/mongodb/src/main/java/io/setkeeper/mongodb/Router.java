@@ -13,6 +13,7 @@ import io.setkeeper.core.sharding.NameList;
 import io.setkeeper.core.sharding.RouterPools;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.mongodb.connection.Commands;
+import io.setkeeper.mongodb.connection.ErrorCodes;
 import io.setkeeper.mongodb.connection.Failures;
 import io.setkeeper.mongodb.connection.Queries;
 import io.setkeeper.mongodb.connection.Replies;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.bson.BsonDateTime;
 import org.bson.BsonDocument;
@@ -143,38 +145,10 @@ public final class Router {
   /** Reads which members the router is waiting for; empty without an answer. */
   public Optional<RouterPools> pools() {
     try {
-      return Optional.of(
-          pools(mongos.askRaw("admin", new BsonDocument("connPoolStats", new BsonInt32(1)))));
+      return Optional.of(PoolsProbe.read(mongos));
     } catch (MongoException | BsonInvalidOperationException | IllegalArgumentException e) {
       return Optional.empty();
     }
-  }
-
-  /** Only the task executors' pools carry the operations of clients. */
-  private static RouterPools pools(BsonDocument stats) {
-    return new RouterPools(
-        stats.getDocument("replicaSets").values().stream()
-            .map(set -> view(Replies.documents(set.asDocument(), "hosts").toList()))
-            .toList(),
-        stats.getDocument("pools").entrySet().stream()
-            .filter(pool -> pool.getKey().contains("TaskExecutorPool"))
-            .flatMap(pool -> pool.getValue().asDocument().entrySet().stream())
-            .filter(
-                it ->
-                    it.getValue() instanceof BsonDocument host
-                        && Replies.integer(host, "inUse", 0) > 0)
-            .map(host -> HostPort.parse(host.getKey()))
-            .collect(Collectors.toSet()));
-  }
-
-  /** A former primary with a stalled disk is {@code ok}, but has neither role. */
-  private static RouterPools.SetView view(List<BsonDocument> hosts) {
-    return new RouterPools.SetView(
-        hosts.stream().anyMatch(it -> Replies.flag(it, "ismaster")),
-        hosts.stream()
-            .filter(it -> !Replies.flag(it, "ismaster") && !Replies.flag(it, "secondary"))
-            .map(it -> HostPort.parse(text(it, "addr")))
-            .toList());
   }
 
   /**
@@ -289,6 +263,84 @@ public final class Router {
       return new CollectionSize.Part(
           Math.max(0, stats.getNumber("size").longValue() - Replies.integer(stats, "orphans", 0)),
           stats.getNumber("disk").longValue());
+    }
+  }
+
+  /**
+   * The reader of the members that a router's clients are waiting for.
+   *
+   * <p>A router has pools for the operations of clients, and one for its own reads of metadata.
+   * Such a read can go to any config server. While a reload of the shard list hangs there, the
+   * router blocks its clients' operations, and then fails them with an error that drivers do not
+   * retry. Other reads, such as that of the balancer's settings, block no client. The pool does not
+   * tell them apart, so it counts only while a test command that needs the shard list times out.
+   */
+  private static final class PoolsProbe {
+    private static final Pattern CLIENT_POOLS = Pattern.compile("TaskExecutorPool");
+
+    /** The metadata pool is ShardRegistry in MongoDB 5.0 to 8.0, and Sharding-Fixed in 8.3. */
+    private static final Pattern CLIENT_AND_METADATA_POOLS =
+        Pattern.compile(CLIENT_POOLS + "|ShardRegistry|Sharding-Fixed");
+
+    /** A command that needs the shard list, and contacts no other server. */
+    private static final String TEST_COMMAND =
+        """
+        {aggregate: 1, cursor: {}, maxTimeMS: 500,
+         pipeline: [{$currentOp: {localOps: true}}, {$limit: 1}]}
+        """;
+
+    /**
+     * Sends the test command only if the metadata pool waits for another unavailable member than
+     * the clients do.
+     *
+     * @throws MongoException if {@code connPoolStats} is refused, or a command is not answered
+     * @throws BsonInvalidOperationException if the answer has an unknown format
+     */
+    static RouterPools read(Commands mongos) {
+      BsonDocument stats =
+          mongos.askRaw("admin", new BsonDocument("connPoolStats", new BsonInt32(1)));
+      RouterPools ofClients = pools(stats, CLIENT_POOLS);
+      RouterPools all = pools(stats, CLIENT_AND_METADATA_POOLS);
+      return !all.stuckOn().equals(ofClients.stuckOn()) && isBlocked(mongos) ? all : ofClients;
+    }
+
+    private static boolean isBlocked(Commands mongos) {
+      try {
+        // Unlike ask, execute keeps the command's time limit.
+        var _ = mongos.execute("admin", BsonDocument.parse(TEST_COMMAND));
+        return false;
+      } catch (MongoException e) {
+        if (!Failures.answered(e)) {
+          throw e;
+        }
+        return e.getCode() == ErrorCodes.MAX_TIME_EXPIRED;
+      }
+    }
+
+    private static RouterPools pools(BsonDocument stats, Pattern names) {
+      return new RouterPools(
+          stats.getDocument("replicaSets").values().stream()
+              .map(set -> view(Replies.documents(set.asDocument(), "hosts").toList()))
+              .toList(),
+          stats.getDocument("pools").entrySet().stream()
+              .filter(pool -> names.matcher(pool.getKey()).find())
+              .flatMap(pool -> pool.getValue().asDocument().entrySet().stream())
+              .filter(
+                  it ->
+                      it.getValue() instanceof BsonDocument host
+                          && Replies.integer(host, "inUse", 0) > 0)
+              .map(host -> HostPort.parse(host.getKey()))
+              .collect(Collectors.toSet()));
+    }
+
+    /** A former primary with a stalled disk is {@code ok}, but has neither role. */
+    private static RouterPools.SetView view(List<BsonDocument> hosts) {
+      return new RouterPools.SetView(
+          hosts.stream().anyMatch(it -> Replies.flag(it, "ismaster")),
+          hosts.stream()
+              .filter(it -> !Replies.flag(it, "ismaster") && !Replies.flag(it, "secondary"))
+              .map(it -> HostPort.parse(text(it, "addr")))
+              .toList());
     }
   }
 }

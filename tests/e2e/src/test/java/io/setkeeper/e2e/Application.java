@@ -96,7 +96,8 @@ final class Application {
 
   /**
    * Waits for the result of the write in progress, which may fail: a driver retries a write only
-   * once, and a dead node with a router and the shard's primary can cause two errors.
+   * once, and a dead node that ran the shard's primary and also a router or a config server can
+   * cause two errors.
    */
   void awaitPendingWrite() {
     read(oldest());

@@ -304,7 +304,7 @@ class LifecycleIT {
         "dead node",
         () -> {
           NodeFailure failure = NodeFailure.ofThePrimary(nodes, set);
-          if (IS_SHARDED && hasRouter(failure.node())) {
+          if (IS_SHARDED) {
             application.awaitPendingWrite();
           }
           application.awaitWrites();
@@ -312,10 +312,6 @@ class LifecycleIT {
           assertThat(failure.isSurvived()).contains(NodeFailure.INITIAL_SYNC);
           awaitTheDeclaredOplogSize();
         });
-  }
-
-  private boolean hasRouter(String node) {
-    return set.beside("shop-router").pods().stream().map(nodes::nodeOf).anyMatch(node::equals);
   }
 
   @Test

@@ -1,8 +1,12 @@
 package io.setkeeper.integration;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
+import com.mongodb.MongoNodeIsRecoveringException;
+import com.mongodb.MongoSocketException;
+import com.mongodb.client.MongoClient;
 import io.setkeeper.fixture.Containers;
 import io.setkeeper.fixture.TestSet;
 import io.setkeeper.fixture.Writes;
@@ -20,15 +24,17 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
+import org.bson.Document;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Clients behind two routers, with authentication and TLS, while the shard's primary is frozen. As
- * on a dead node, no connection is closed.
+ * Clients behind two routers, with authentication and TLS, while a member is frozen. As on a dead
+ * node, no connection is closed.
  */
 @Needs(Need.MONGOD)
 class StuckRoutersIT {
@@ -70,6 +76,51 @@ class StuckRoutersIT {
       freeze(primaryOf(SHARD), primaryOf(CONFIG), "shop-router-0");
       assertResumes("a frozen shard primary, config primary and router", writer);
     }
+  }
+
+  /** Not for MongoDB 8.3, whose reload can time out before the restart. */
+  @Test
+  @Tag("long")
+  void writesThatWaitForTheShardListOfAFrozenConfigServerAreRetried() throws IOException {
+    String uri = throughTheLastRouter(up());
+    String secondary = CONFIG + (primaryOf(CONFIG).endsWith("-0") ? "-1" : "-0");
+    try (Writer writer = Writer.start(uri, "last");
+        MongoClient root = connectAsTheSidecarsUser()) {
+      assertThat(reloadTheShardList(root)).hasMessageContaining("ShardNotFound");
+      freeze(secondary);
+      // Each reload goes to a random config server, until the router notices that this one is
+      // frozen.
+      Throwable end =
+          await()
+              .pollInterval(Duration.ofMillis(10))
+              .atMost(Duration.ofMinutes(2))
+              .until(
+                  () -> reloadTheShardList(root),
+                  it -> !String.valueOf(it).contains("ShardNotFound"));
+      assertThat(end)
+          .as("the error of a restart")
+          .isInstanceOfAny(MongoNodeIsRecoveringException.class, MongoSocketException.class);
+      assertResumes("a frozen config server", writer);
+    }
+  }
+
+  private MongoClient connectAsTheSidecarsUser() {
+    Cli asRoot =
+        setkeeper.with(
+            Map.of(
+                "MONGODB_USERNAME", sandbox.secret("shop-auth", "username"),
+                "MONGODB_PASSWORD", sandbox.secret("shop-auth", "password")));
+    return sandbox.connect(
+        throughTheLastRouter(asRoot.ok("uri", "--login").lines().toList().getLast()));
+  }
+
+  /** A router reloads the list when a command names an unknown shard, and then refuses it. */
+  private static Throwable reloadTheShardList(MongoClient router) {
+    return catchThrowable(
+        () ->
+            router
+                .getDatabase("admin")
+                .runCommand(new Document("killOp", 1).append("op", "unknown:1")));
   }
 
   @Test
@@ -125,7 +176,6 @@ class StuckRoutersIT {
 
   /** The ID of a sandbox's container is that of its process. */
   private void freeze(String... pods) {
-
     Stream.of(pods)
         .map(sandbox::pod)
         .flatMap(Containers::statuses)
