@@ -139,11 +139,13 @@ public final class ClusterStatusReader implements DeploymentReader {
     List<Target> targets = new ArrayList<>();
     status.sets().forEach(it -> targets.addAll(reader(it.set()).targets()));
     for (RouterStatus router : status.routers()) {
-      if (router.version().isPresent() || router.failure().isPresent()) {
+      Optional<Mongod.Unknown> failure =
+          router.pod().isReady()
+              ? router.failure()
+              : Optional.of(new Mongod.Unknown("its pod is not ready", false));
+      if (router.version().isPresent() || failure.isPresent()) {
         routerPod(status.snapshot().layout(), router.pod().name())
-            .ifPresent(
-                pod ->
-                    targets.add(new Target(pod, router.failure(), false, connections::toRouter)));
+            .ifPresent(pod -> targets.add(new Target(pod, failure, false, connections::toRouter)));
       }
     }
     List<MongoSet> parts = status.cluster().parts().stream().map(ShardedCluster.Part::set).toList();

@@ -451,7 +451,13 @@ class LifecycleIT {
                               .build());
           set.delete(secondary);
 
-          String said = awaitStatus("TLS handshakes with %s fail".formatted(secondary));
+          // A shard member that can't reach the config servers opens no port.
+          String said =
+              awaitStatus(
+                  (IS_SHARDED
+                          ? "wrong files: kubectl delete pod %s"
+                          : "TLS handshakes with %s fail")
+                      .formatted(secondary));
           assertThat(said).contains("secret/shop-tls").doesNotContain("DOWN", "recover-from");
           application.awaitWrites();
           terminal.type(Printed.command(said, "setkeeper rotate certificates"));

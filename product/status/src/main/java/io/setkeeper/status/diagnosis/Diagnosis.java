@@ -19,9 +19,14 @@ import tools.jackson.databind.JsonNode;
  * healthy, and take effect when a pod restarts. Pure.
  *
  * @param templates the pod templates of the StatefulSets
+ * @param starting the pods whose server runs, but has neither become ready nor answered
  */
 record Diagnosis(
-    Subject subject, ObjectLookup objects, List<PodTemplate> templates, List<Server> servers) {
+    Subject subject,
+    ObjectLookup objects,
+    List<PodTemplate> templates,
+    List<Server> servers,
+    List<String> starting) {
   /** The problems, causes before their effects. */
   List<Diagnostic> problems(Instant now) {
     List<TlsProblems> tls =
@@ -32,7 +37,7 @@ record Diagnosis(
     List<Diagnostic> causes =
         Stream.of(
                 missing(tls),
-                tls.stream().flatMap(it -> it.problem(now).stream()),
+                tls.stream().flatMap(it -> it.problem(starting, now).stream()),
                 keyFile().stream(),
                 password().stream())
             .flatMap(it -> it)

@@ -32,6 +32,7 @@ public final class DiagnosisReader {
   private final Kube kube;
   private final RemedyCommands commands;
   private List<PodState> checked = List.of();
+  private List<String> wereSilent = List.of();
   private List<Diagnostic> problems = List.of();
   private CertificateStatus certificate = CertificateStatus.UNKNOWN;
   private Instant expiry = Instant.MIN;
@@ -50,9 +51,12 @@ public final class DiagnosisReader {
     List<Target> reachable = targets.stream().filter(Target::isReachable).toList();
     List<PodState> states =
         reachable.stream().map(it -> new PodState(it.pod().uid(), it.failedStep())).toList();
-    if (now.isAfter(expiry) || !states.equals(checked)) {
-      problems = diagnose(sets, reachable, now);
+    List<String> silent =
+        targets.stream().filter(Target::isSilent).map(it -> it.pod().name()).toList();
+    if (now.isAfter(expiry) || !states.equals(checked) || !silent.equals(wereSilent)) {
+      problems = diagnose(sets, reachable, silent, now);
       checked = states;
+      wereSilent = silent;
       expiry = now.plus(MAX_AGE);
     }
     return problems;
@@ -63,7 +67,8 @@ public final class DiagnosisReader {
     return certificate;
   }
 
-  private List<Diagnostic> diagnose(List<MongoSet> sets, List<Target> targets, Instant now) {
+  private List<Diagnostic> diagnose(
+      List<MongoSet> sets, List<Target> targets, List<String> silent, Instant now) {
     ObjectLookup objects =
         new ObjectLookup((kind, name) -> kube.find(Ref.to(kind, commands.namespace(), name)));
     ConfigMaps configMaps = name -> objects.find(Kind.CONFIG_MAP, name);
@@ -84,6 +89,16 @@ public final class DiagnosisReader {
             .stream()
             .flatMap(Optional::stream)
             .toList();
+    // A server that is only slow has a ready pod.
+    List<String> starting =
+        silent.stream()
+            .filter(
+                pod ->
+                    objects
+                        .find(Kind.POD, pod)
+                        .filter(it -> !new PodObject(it).isReady())
+                        .isPresent())
+            .toList();
     Diagnosis diagnosis =
         new Diagnosis(
             Subject.of(statefulSets.getFirst(), commands),
@@ -91,7 +106,8 @@ public final class DiagnosisReader {
             statefulSets.stream()
                 .map(it -> new StatefulSetObject(it).template(configMaps))
                 .toList(),
-            servers);
+            servers,
+            starting);
     certificate = diagnosis.certificate(statefulSets.getFirst(), now);
     return diagnosis.problems(now);
   }

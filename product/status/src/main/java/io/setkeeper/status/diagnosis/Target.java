@@ -62,6 +62,11 @@ public record Target(
     return pod.running() && !pod.terminating() && (failure.isEmpty() || failedStep().isPresent());
   }
 
+  /** Whether its container runs, but the server has not answered. */
+  boolean isSilent() {
+    return pod.running() && !pod.terminating() && !isReachable();
+  }
+
   /**
    * Reads its certificate, and tries the credentials in its Secrets. A secondary may not have the
    * latest password yet.

@@ -54,19 +54,30 @@ record TlsProblems(
             subject, objects, certificate.get(), ca.get(), ActiveTlsSecret.of(template), servers));
   }
 
-  Optional<Diagnostic> problem(Instant now) {
+  /**
+   * The first problem. A shard member or a router opens its port only after it has reached the
+   * config servers. With the wrong files it never does, and presents no certificate. So a remedy
+   * that repairs the Secret also restarts the pods that are starting.
+   */
+  Optional<Diagnostic> problem(List<String> starting, Instant now) {
+    String thenRestart =
+        starting.isEmpty()
+            ? ""
+            : "\nThen restart the pods that are still starting, because they may have loaded the wrong files: "
+                + subject.commands().deletePods(starting);
     return read(ca)
         .flatMap(
             trusted ->
                 read(certificate)
                     .flatMap(
                         next ->
-                            unusable(next, trusted)
-                                .or(() -> mismatch(trusted))
+                            unusable(next, trusted, thenRestart)
+                                .or(() -> mismatch(trusted, thenRestart))
                                 .or(() -> expired(next, trusted, now))));
   }
 
-  private Optional<Diagnostic> unusable(CertificateText next, CertificateText trusted) {
+  private Optional<Diagnostic> unusable(
+      CertificateText next, CertificateText trusted, String thenRestart) {
     return fault(next, trusted)
         .map(
             why ->
@@ -74,8 +85,9 @@ record TlsProblems(
                     object(certificate),
                     "a pod that restarts can't use TLS: " + why,
                     reissue()
-                        .orElse(
-                            "Restore the previous content of the Secret before any pod restarts")));
+                            .orElse(
+                                "Restore the previous content of the Secret before any pod restarts")
+                        + thenRestart));
   }
 
   /**
@@ -96,7 +108,7 @@ record TlsProblems(
   }
 
   /** The remedy restarts the smaller group, so that a working majority stays up. */
-  private Optional<Diagnostic> mismatch(CertificateText trusted) {
+  private Optional<Diagnostic> mismatch(CertificateText trusted, String thenRestart) {
     List<Server> others = notSignedBy(trusted);
     if (others.isEmpty()) {
       return Optional.empty();
@@ -123,9 +135,12 @@ record TlsProblems(
             cause,
             reissue()
                 .filter(_ -> ownCa().filter(own -> others.getFirst().isSignedBy(own)).isPresent())
+                .map(it -> it + thenRestart)
                 .orElseGet(
                     () ->
-                        "To avoid downtime, restore the previous content of the Secret, and run this command again\nOr switch to the new CA, which all clients then need. This causes a short downtime: "
+                        "To avoid downtime, restore the previous content of the Secret, and run this command again"
+                            + thenRestart
+                            + "\nOr switch to the new CA, which all clients then need. This causes a short downtime: "
                             + restart)));
   }
 

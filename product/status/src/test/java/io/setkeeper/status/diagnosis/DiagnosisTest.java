@@ -60,6 +60,7 @@ class DiagnosisTest {
 
   private final Map<String, ObjectNode> objects = new HashMap<>();
   private ContainerVariables.Sources api = (_, name) -> Optional.ofNullable(objects.get(name));
+  private List<String> starting = List.of();
 
   @BeforeEach
   void intactObjects() {
@@ -165,6 +166,22 @@ class DiagnosisTest {
   }
 
   @Test
+  void aRemedyThatRepairsTheSecretAlsoRestartsThePodsThatAreStarting() {
+    starting = List.of("db-2");
+    String restart = "kubectl delete pod db-2 -n shop";
+    assertThat(running(OWN, OWN)).isEmpty();
+
+    storeTls(OWN.pem(), OTHER.memberPem("db"));
+    assertThat(running(OWN, OWN)).containsSubsequence("rotate certificates", restart);
+
+    storeTls(OTHER.pem(), OTHER.memberPem("db"));
+    assertThat(running(OWN, OWN)).containsSubsequence("rotate certificates", restart);
+
+    objects.remove("db-ca");
+    assertThat(running(OWN, OWN)).containsSubsequence("restore the previous content", restart);
+  }
+
+  @Test
   void withoutTheOriginalCaARestartOfTheMajorityIsAnnouncedAsDowntime() {
     storeTls(OTHER.pem(), OTHER.memberPem("db"));
     objects.remove("db-ca");
@@ -246,7 +263,7 @@ class DiagnosisTest {
             false);
     Subject subject =
         new Subject("statefulset", "db", new RemedyCommands(new DirectoryTarget(), "shop"));
-    return new Diagnosis(subject, new ObjectLookup(api), List.of(POD), List.of(server))
+    return new Diagnosis(subject, new ObjectLookup(api), List.of(POD), List.of(server), starting)
         .certificate(statefulSet, end.minus(Duration.ofDays(days))).warnings().stream()
             .flatMap(it -> it.lines().stream())
             .collect(Collectors.joining("\n"));
@@ -283,7 +300,7 @@ class DiagnosisTest {
     Subject subject =
         new Subject("statefulset", "db", new RemedyCommands(new DirectoryTarget(), "shop"));
     return Problems.grouped(
-            new Diagnosis(subject, new ObjectLookup(api), List.of(POD), servers)
+            new Diagnosis(subject, new ObjectLookup(api), List.of(POD), servers, starting)
                 .problems(Instant.now()))
         .stream()
         .flatMap(it -> it.lines().stream())
