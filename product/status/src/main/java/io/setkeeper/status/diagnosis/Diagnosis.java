@@ -19,7 +19,7 @@ import tools.jackson.databind.JsonNode;
  * healthy, and take effect when a pod restarts. Pure.
  *
  * @param templates the pod templates of the StatefulSets
- * @param starting the pods whose server runs, but has neither become ready nor answered
+ * @param starting the pods whose server runs, but does not answer and fails its readiness probe
  */
 record Diagnosis(
     Subject subject,

@@ -89,15 +89,11 @@ public final class DiagnosisReader {
             .stream()
             .flatMap(Optional::stream)
             .toList();
-    // A server that is only slow has a ready pod.
     List<String> starting =
         silent.stream()
-            .filter(
-                pod ->
-                    objects
-                        .find(Kind.POD, pod)
-                        .filter(it -> !new PodObject(it).isReady())
-                        .isPresent())
+            .flatMap(pod -> objects.find(Kind.POD, pod).map(PodObject::new).stream())
+            .filter(pod -> hasUnreadyServer(pod, configMaps))
+            .map(PodObject::name)
             .toList();
     Diagnosis diagnosis =
         new Diagnosis(
@@ -110,5 +106,14 @@ public final class DiagnosisReader {
             starting);
     certificate = diagnosis.certificate(statefulSets.getFirst(), now);
     return diagnosis.problems(now);
+  }
+
+  /** The container of a server that is slow, or on a stalled disk or a dead node, stays ready. */
+  private static boolean hasUnreadyServer(PodObject pod, ConfigMaps configMaps) {
+    return pod.template(configMaps)
+        .server()
+        .flatMap(server -> pod.status(server.container().name()))
+        .filter(status -> !status.path("ready").asBoolean(false))
+        .isPresent();
   }
 }

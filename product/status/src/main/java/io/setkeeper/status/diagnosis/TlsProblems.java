@@ -56,8 +56,8 @@ record TlsProblems(
 
   /**
    * The first problem. A shard member or a router opens its port only after it has reached the
-   * config servers. With the wrong files it never does, and presents no certificate. So a remedy
-   * that repairs the Secret also restarts the pods that are starting.
+   * config servers. With the wrong files it never does, and presents no certificate. So the remedy
+   * also restarts the pods that are starting.
    */
   Optional<Diagnostic> problem(List<String> starting, Instant now) {
     String thenRestart =
@@ -127,7 +127,9 @@ record TlsProblems(
           StatusCode.CA_MISMATCH.error(
               object(ca),
               cause,
-              "Restart the pods that use a CA that is not in the Secret: " + restart));
+              "Restart the pods that use a CA that is not in the Secret: "
+                  + restart
+                  + thenRestart));
     }
     return Optional.of(
         StatusCode.CA_MISMATCH.error(
@@ -138,8 +140,8 @@ record TlsProblems(
                 .map(it -> it + thenRestart)
                 .orElseGet(
                     () ->
-                        "To avoid downtime, restore the previous content of the Secret, and run this command again"
-                            + thenRestart
+                        "To avoid downtime, restore the previous content of the Secret"
+                            + (thenRestart.isEmpty() ? ", and run this command again" : thenRestart)
                             + "\nOr switch to the new CA, which all clients then need. This causes a short downtime: "
                             + restart)));
   }
