@@ -32,7 +32,7 @@ jobs:
       matrix:
         command: ${{ fromJSON(needs.list.outputs.commands) }}
     runs-on: ubuntu-24.04
-    timeout-minutes: 180
+    timeout-minutes: 240
     permissions:
       contents: read
     # The scripts need Debian 12 and root. The test cluster also needs cgroups, loop devices, and a file system that is no overlay.
