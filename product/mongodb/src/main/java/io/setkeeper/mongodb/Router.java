@@ -272,8 +272,9 @@ public final class Router {
    * <p>A router has pools for the operations of clients, and one for its own reads of metadata.
    * Such a read can go to any config server. While a reload of the shard list hangs there, the
    * router blocks its clients' operations, and then fails them with an error that drivers do not
-   * retry. Other reads, such as that of the balancer's settings, block no client. The pool does not
-   * tell them apart, so it counts only while a test command that needs the shard list times out.
+   * retry. Many other reads, such as that of the balancer's settings, block no client. The pool
+   * does not tell them apart, so it counts only while a test command that needs the shard list
+   * times out.
    */
   private static final class PoolsProbe {
     private static final Pattern CLIENT_POOLS = Pattern.compile("TaskExecutorPool");

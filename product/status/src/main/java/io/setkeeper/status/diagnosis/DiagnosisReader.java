@@ -2,6 +2,7 @@ package io.setkeeper.status.diagnosis;
 
 import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.state.AccessFailure;
+import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.model.StatefulSetObject;
@@ -113,7 +114,7 @@ public final class DiagnosisReader {
     return pod.template(configMaps)
         .server()
         .flatMap(server -> pod.status(server.container().name()))
-        .filter(status -> !status.path("ready").asBoolean(false))
+        .filter(status -> !Fields.flag(status, "ready"))
         .isPresent();
   }
 }
