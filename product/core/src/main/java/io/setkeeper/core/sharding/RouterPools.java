@@ -8,7 +8,8 @@ import java.util.Set;
  * What a router reports about its connections to the replica sets ({@code connPoolStats}).
  *
  * @param sets its own view of the config servers and of each shard
- * @param inUse the members whose answer to an operation it is waiting for
+ * @param inUse the members whose answer its clients are waiting for: to an operation, or to a
+ *     reload of the shard list, which blocks all operations
  */
 public record RouterPools(List<SetView> sets, Set<HostPort> inUse) {
   /**
