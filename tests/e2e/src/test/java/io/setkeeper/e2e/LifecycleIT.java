@@ -458,7 +458,9 @@ class LifecycleIT {
                           ? "wrong files: kubectl delete pod %s"
                           : "TLS handshakes with %s fail")
                       .formatted(secondary));
-          assertThat(said).contains("secret/shop-tls").doesNotContain("DOWN", "recover-from");
+          assertThat(said)
+              .contains("secret/shop-tls", "its CA has not signed")
+              .doesNotContain("DOWN", "recover-from");
           application.awaitWrites();
           terminal.type(Printed.command(said, "setkeeper rotate certificates"));
           terminal.type(Printed.command(said, "kubectl delete pod"));

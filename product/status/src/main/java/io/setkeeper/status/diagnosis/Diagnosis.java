@@ -19,25 +19,24 @@ import tools.jackson.databind.JsonNode;
  * healthy, and take effect when a pod restarts. Pure.
  *
  * @param templates the pod templates of the StatefulSets
- * @param starting the pods whose server runs, but does not answer and fails its readiness probe
  */
 record Diagnosis(
     Subject subject,
     ObjectLookup objects,
     List<PodTemplate> templates,
     List<Server> servers,
-    List<String> starting) {
+    List<StartingPod> starting) {
   /** The problems, causes before their effects. */
   List<Diagnostic> problems(Instant now) {
     List<TlsProblems> tls =
         templates.stream()
-            .flatMap(it -> TlsProblems.of(subject, objects, it, servers).stream())
+            .flatMap(it -> TlsProblems.of(subject, objects, it, servers, starting).stream())
             .distinct()
             .toList();
     List<Diagnostic> causes =
         Stream.of(
                 missing(tls),
-                tls.stream().flatMap(it -> it.problem(starting, now).stream()),
+                tls.stream().flatMap(it -> it.problem(now).stream()),
                 keyFile().stream(),
                 password().stream())
             .flatMap(it -> it)
@@ -50,7 +49,8 @@ record Diagnosis(
 
   /** When the certificates expire, given the StatefulSet that has the maintenance policy. */
   CertificateStatus certificate(JsonNode statefulSet, Instant now) {
-    Optional<TlsProblems> tls = TlsProblems.of(subject, objects, templates.getFirst(), servers);
+    Optional<TlsProblems> tls =
+        TlsProblems.of(subject, objects, templates.getFirst(), servers, starting);
     CertificateStatus status =
         new CertificateExpiry(subject, statefulSet, tls, servers).status(now);
     Optional<Diagnostic> issuer =

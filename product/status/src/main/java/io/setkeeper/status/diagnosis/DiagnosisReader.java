@@ -2,7 +2,6 @@ package io.setkeeper.status.diagnosis;
 
 import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.state.AccessFailure;
-import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.model.StatefulSetObject;
@@ -90,11 +89,10 @@ public final class DiagnosisReader {
             .stream()
             .flatMap(Optional::stream)
             .toList();
-    List<String> starting =
+    List<StartingPod> starting =
         silent.stream()
             .flatMap(pod -> objects.find(Kind.POD, pod).map(PodObject::new).stream())
-            .filter(pod -> hasUnreadyServer(pod, configMaps))
-            .map(PodObject::name)
+            .flatMap(pod -> StartingPod.ofSilent(pod, configMaps).stream())
             .toList();
     Diagnosis diagnosis =
         new Diagnosis(
@@ -107,14 +105,5 @@ public final class DiagnosisReader {
             starting);
     certificate = diagnosis.certificate(statefulSets.getFirst(), now);
     return diagnosis.problems(now);
-  }
-
-  /** The container of a server that is slow, or on a stalled disk or a dead node, stays ready. */
-  private static boolean hasUnreadyServer(PodObject pod, ConfigMaps configMaps) {
-    return pod.template(configMaps)
-        .server()
-        .flatMap(server -> pod.status(server.container().name()))
-        .filter(status -> !Fields.flag(status, "ready"))
-        .isPresent();
   }
 }

@@ -12,12 +12,14 @@ import io.setkeeper.status.problem.StatusCode;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The comparison of a TLS Secret with the certificates in use. mongod keeps the files that it has
  * started with, so a wrong Secret does no harm until a pod restarts. Pure.
  *
  * @param servers those that take their files from these keys, and have presented a certificate
+ * @param starting the {@linkplain StartingPod starting pods} that take their files from these keys
  */
 record TlsProblems(
     Subject subject,
@@ -25,7 +27,8 @@ record TlsProblems(
     SecretEntry certificate,
     SecretEntry ca,
     Optional<ActiveTlsSecret> active,
-    List<Server> servers) {
+    List<Server> servers,
+    List<String> starting) {
   private static final String[] CERTIFICATE = {"--tlsCertificateKeyFile", "--sslPEMKeyFile"};
   private static final String[] CA = {"--tlsCAFile", "--sslCAFile"};
 
@@ -34,7 +37,11 @@ record TlsProblems(
    * Secrets.
    */
   static Optional<TlsProblems> of(
-      Subject subject, ObjectLookup objects, PodTemplate template, List<Server> all) {
+      Subject subject,
+      ObjectLookup objects,
+      PodTemplate template,
+      List<Server> all,
+      List<StartingPod> allStarting) {
     Optional<SecretEntry> certificate = template.serverFile(CERTIFICATE);
     Optional<SecretEntry> ca = template.serverFile(CA);
     if (certificate.isEmpty()
@@ -49,35 +56,35 @@ record TlsProblems(
         all.stream()
             .filter(it -> it.certificate().isPresent() && it.spec().serverFile(CA).equals(ca))
             .toList();
+    List<String> starting =
+        allStarting.stream()
+            .filter(it -> it.spec().serverFile(CA).equals(ca))
+            .map(StartingPod::name)
+            .toList();
     return Optional.of(
         new TlsProblems(
-            subject, objects, certificate.get(), ca.get(), ActiveTlsSecret.of(template), servers));
+            subject,
+            objects,
+            certificate.get(),
+            ca.get(),
+            ActiveTlsSecret.of(template),
+            servers,
+            starting));
   }
 
-  /**
-   * The first problem. A shard member or a router opens its port only after it has reached the
-   * config servers. With the wrong files it never does, and presents no certificate. So the remedy
-   * also restarts the pods that are starting.
-   */
-  Optional<Diagnostic> problem(List<String> starting, Instant now) {
-    String thenRestart =
-        starting.isEmpty()
-            ? ""
-            : "\nThen restart the pods that are still starting, because they may have loaded the wrong files: "
-                + subject.commands().deletePods(starting);
+  Optional<Diagnostic> problem(Instant now) {
     return read(ca)
         .flatMap(
             trusted ->
                 read(certificate)
                     .flatMap(
                         next ->
-                            unusable(next, trusted, thenRestart)
-                                .or(() -> mismatch(trusted, thenRestart))
+                            unusable(next, trusted)
+                                .or(() -> mismatch(trusted))
                                 .or(() -> expired(next, trusted, now))));
   }
 
-  private Optional<Diagnostic> unusable(
-      CertificateText next, CertificateText trusted, String thenRestart) {
+  private Optional<Diagnostic> unusable(CertificateText next, CertificateText trusted) {
     return fault(next, trusted)
         .map(
             why ->
@@ -85,9 +92,9 @@ record TlsProblems(
                     object(certificate),
                     "a pod that restarts can't use TLS: " + why,
                     reissue()
-                            .orElse(
-                                "Restore the previous content of the Secret before any pod restarts")
-                        + thenRestart));
+                        .orElse(
+                            "Restore the previous content of the Secret before any pod restarts"
+                                + thenRestart(List.of()))));
   }
 
   /**
@@ -108,7 +115,7 @@ record TlsProblems(
   }
 
   /** The remedy restarts the smaller group, so that a working majority stays up. */
-  private Optional<Diagnostic> mismatch(CertificateText trusted, String thenRestart) {
+  private Optional<Diagnostic> mismatch(CertificateText trusted) {
     List<Server> others = notSignedBy(trusted);
     if (others.isEmpty()) {
       return Optional.empty();
@@ -129,7 +136,7 @@ record TlsProblems(
               cause,
               "Restart the pods that use a CA that is not in the Secret: "
                   + restart
-                  + thenRestart));
+                  + thenRestart(List.of())));
     }
     return Optional.of(
         StatusCode.CA_MISMATCH.error(
@@ -137,11 +144,12 @@ record TlsProblems(
             cause,
             reissue()
                 .filter(_ -> ownCa().filter(own -> others.getFirst().isSignedBy(own)).isPresent())
-                .map(it -> it + thenRestart)
                 .orElseGet(
                     () ->
                         "To avoid downtime, restore the previous content of the Secret"
-                            + (thenRestart.isEmpty() ? ", and run this command again" : thenRestart)
+                            + (starting.isEmpty()
+                                ? ", and run this command again"
+                                : thenRestart(List.of()))
                             + "\nOr switch to the new CA, which all clients then need. This causes a short downtime: "
                             + restart)));
   }
@@ -173,10 +181,19 @@ record TlsProblems(
                     .formatted(
                         subject.name(),
                         subject.command("rotate certificates"),
-                        foreign.isEmpty()
-                            ? ""
-                            : "\nThen restart the pods that have loaded the other CA: "
-                                + subject.commands().deletePods(Server.pods(foreign))));
+                        thenRestart(foreign)));
+  }
+
+  /** The last line of a remedy that repairs the Secret; empty if no pod needs a restart. */
+  private String thenRestart(List<Server> foreign) {
+    List<String> pods = Stream.concat(Server.pods(foreign).stream(), starting.stream()).toList();
+    if (pods.isEmpty()) {
+      return "";
+    }
+    return "\nThen restart the pods that %s: %s"
+        .formatted(
+            starting.isEmpty() ? "have loaded the other CA" : "may have loaded the wrong files",
+            subject.commands().deletePods(pods));
   }
 
   /** The CA that {@code create}, {@code tls on} or the chart has generated for this Secret. */

@@ -9,6 +9,7 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.ContainerVariables;
 import io.setkeeper.manifests.model.MaintenanceAnnotations;
+import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.pod.PodEditor;
 import io.setkeeper.manifests.pod.PodTls;
 import io.setkeeper.manifests.template.ConfigMaps;
@@ -60,7 +61,7 @@ class DiagnosisTest {
 
   private final Map<String, ObjectNode> objects = new HashMap<>();
   private ContainerVariables.Sources api = (_, name) -> Optional.ofNullable(objects.get(name));
-  private List<String> starting = List.of();
+  private List<StartingPod> starting = List.of();
 
   @BeforeEach
   void intactObjects() {
@@ -167,7 +168,7 @@ class DiagnosisTest {
 
   @Test
   void aRemedyThatRepairsTheSecretAlsoRestartsThePodsThatAreStarting() {
-    starting = List.of("db-2");
+    starting = starting("db-2", POD, false);
     String restart = "kubectl delete pod db-2 -n shop";
     assertThat(running(OWN, OWN)).isEmpty();
 
@@ -179,6 +180,42 @@ class DiagnosisTest {
 
     objects.remove("db-ca");
     assertThat(running(OWN, OWN)).containsSubsequence("restore the previous content", restart);
+  }
+
+  @Test
+  void oneCommandRestartsThePodsWithTheOtherCaAndThoseThatAreStarting() {
+    storeTls(OTHER.pem(), OTHER.memberPem("db"));
+    starting = starting("db-3", POD, false);
+
+    assertThat(running(OWN, OWN, OTHER))
+        .containsOnlyOnce("kubectl delete pod")
+        .contains("kubectl delete pod db-2 db-3 -n shop");
+  }
+
+  @Test
+  void aSilentPodThatIsReadyOrUsesAnotherSecretIsNotRestarted() {
+    storeTls(OTHER.pem(), OTHER.memberPem("db"));
+
+    starting = starting("db-2", POD, true);
+    assertThat(running(OWN, OWN)).contains("rotate certificates").doesNotContain("db-2");
+
+    String spec = POD.spec().toString().replace("db-tls", "router-tls");
+    starting =
+        starting(
+            "db-2", new PodTemplate(JsonMapper.shared().readTree(spec), ConfigMaps.NONE), false);
+    assertThat(running(OWN, OWN)).contains("rotate certificates").doesNotContain("db-2");
+  }
+
+  private static List<StartingPod> starting(String name, PodTemplate template, boolean isReady) {
+    String pod =
+        """
+        {"metadata": {"name": "%s"}, "spec": %s,
+         "status": {"containerStatuses": [{"name": "mongo", "ready": %s}]}}
+        """
+            .formatted(name, template.spec(), isReady);
+    return StartingPod.ofSilent(new PodObject(JsonMapper.shared().readTree(pod)), ConfigMaps.NONE)
+        .stream()
+        .toList();
   }
 
   @Test
