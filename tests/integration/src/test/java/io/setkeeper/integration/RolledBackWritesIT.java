@@ -46,7 +46,10 @@ class RolledBackWritesIT {
     Status.awaitHealthy(setkeeper, it -> it.path("warnings").toString().contains(LOSS));
     Shell shell = new Shell(setkeeper, directory);
     shell.follow(setkeeper.ok("status"), "cp -R");
-    assertThat(shell.ok("grep -rao lost-order rollback-" + pod).lines()).hasSize(500);
+    // MongoDB 8.3 also saves the oplog entries, which have the documents a second time.
+    assertThat(
+            shell.ok("grep -rao --exclude-dir=local.oplog.rs lost-order rollback-" + pod).lines())
+        .hasSize(500);
     assertThat(setkeeper.ok("explain")).contains(LOSS);
     TestSet.patiently("the history")
         .atMost(TIMEOUT)
