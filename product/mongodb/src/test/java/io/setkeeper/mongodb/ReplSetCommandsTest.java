@@ -150,6 +150,16 @@ class ReplSetCommandsTest {
   }
 
   @Test
+  void aFenceHasNoTimeLimitButARecoveryHasOne() {
+    Script mongod = mongod();
+    ReplSetCommands.forceReconfig(
+        mongod, FROM, FROM.change(0, m -> m.with(1, 0)).change(1, m -> m.with(1, 1)));
+    ReplSetCommands.forceReconfig(mongod, FROM, FROM.without(m -> m.id() == 1));
+
+    assertThat(mongod.told).map(it -> it.containsKey("maxTimeMS")).containsExactly(false, true);
+  }
+
+  @Test
   void aForcedReconfigMatchesTheRecordedOne() {
     BsonDocument before = Recordings.line("majority_lost", 217).reply().getDocument("config");
     ReplicaSetConfig from = Replies.config(before, Set.of());

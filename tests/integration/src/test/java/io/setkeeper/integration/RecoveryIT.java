@@ -60,8 +60,11 @@ class RecoveryIT {
       Stream.of("mongo-1", "mongo-2").forEach(RecoveryIT::awaitHeld);
       await()
           .atMost(TIMEOUT)
+          .failFast(
+              "a second primary was elected",
+              () -> returned.stream().anyMatch(it -> says(it, "isWritablePrimary")))
           .during(TWO_ELECTIONS)
-          .until(() -> returned.stream().noneMatch(it -> says(it, "isWritablePrimary")));
+          .until(() -> returned.stream().allMatch(it -> says(it, "passive")));
     } finally {
       Signals.send("CONT", survivor);
     }
