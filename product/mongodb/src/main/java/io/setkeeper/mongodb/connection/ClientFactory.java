@@ -21,7 +21,7 @@ import java.util.Optional;
 
 /** The factory of the driver's clients for a single mongod. */
 public final class ClientFactory {
-  private static final Duration DONE = Timeouts.RECONFIG.plusSeconds(5);
+  private static final Duration DONE = Timeouts.RECONFIG.plusSeconds(2);
 
   private ClientFactory() {}
 

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  */
 final class Reconfiguration {
   /** The {@code maxTimeMS} of a reconfig (module mongodb, ReplSetCommands). */
-  private static final long MAX_TIME = 10_000;
+  private static final long MAX_TIME = 13_000;
 
   private static final long FORCED_STEP = 10_000;
 
