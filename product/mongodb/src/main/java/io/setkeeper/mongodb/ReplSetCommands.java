@@ -3,8 +3,6 @@ package io.setkeeper.mongodb;
 import com.mongodb.MongoException;
 import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.core.state.ConfigVersion;
-import io.setkeeper.core.state.HostPort;
-import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.mongodb.connection.Commands;
 import io.setkeeper.mongodb.connection.Connection;
@@ -13,7 +11,6 @@ import io.setkeeper.mongodb.connection.Failures;
 import io.setkeeper.mongodb.connection.Replies;
 import io.setkeeper.mongodb.connection.Timeouts;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.bson.BsonBoolean;
@@ -104,23 +101,18 @@ final class ReplSetCommands {
   }
 
   /**
-   * Whether a forced config keeps all members, and leaves only one of them electable. Such a config
-   * fences the others, and gets no time limit.
+   * Whether a forced config fences the members that a recovery left out. Only a recovery chooses a
+   * new version.
    *
-   * <p>MongoDB 5.0.3 first connects to every member of a new config, and waits 30 s for one that
-   * does not answer (measured). With a limit, the fence would fail after each wait, and mongod
-   * could win an election between two attempts. A late fence is safe: during a reconfig, mongod
-   * does not run for election and accepts no other config. A recovery keeps the limit, because a
-   * person may withdraw the request.
+   * <p>A fence has no {@code maxTimeMS}, so mongod continues after the sidecar has stopped waiting.
+   * MongoDB 5.0.3 first connects to every member of a new config, and waits 30 s for one that does
+   * not answer (measured). With a limit, the fence would fail after each wait, and mongod could win
+   * an election between two attempts. A late fence is safe: during a reconfig, mongod does not run
+   * for election and accepts no other config. A recovery keeps the limit, because a person may
+   * withdraw the request.
    */
   private static boolean isFence(ReplicaSetConfig from, ReplicaSetConfig to) {
-    return to.members().size() > 1
-        && hosts(to).equals(hosts(from))
-        && to.members().stream().filter(it -> it.priority() > 0).count() == 1;
-  }
-
-  private static List<HostPort> hosts(ReplicaSetConfig config) {
-    return config.members().stream().map(Member::host).toList();
+    return to.version().equals(from.version());
   }
 
   /**

@@ -154,7 +154,7 @@ class ReplSetCommandsTest {
     Script mongod = mongod();
     ReplSetCommands.forceReconfig(
         mongod, FROM, FROM.change(0, m -> m.with(1, 0)).change(1, m -> m.with(1, 1)));
-    ReplSetCommands.forceReconfig(mongod, FROM, FROM.without(m -> m.id() == 1));
+    ReplSetCommands.forceReconfig(mongod, FROM, FROM.withVersion(1_000_000));
 
     assertThat(mongod.told).map(it -> it.containsKey("maxTimeMS")).containsExactly(false, true);
   }

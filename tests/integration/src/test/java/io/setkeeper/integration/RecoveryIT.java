@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.awaitility.core.ConditionFactory;
 import org.bson.Document;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,7 +34,7 @@ import tools.jackson.databind.JsonNode;
  * survivor is unreachable.
  */
 @Tag("releases")
-@Needs(Need.KUBECTL)
+@Needs({Need.KUBECTL, Need.MONGOD})
 class RecoveryIT {
   /** Longer than two election timeouts of a real mongod. */
   private static final Duration TWO_ELECTIONS = Duration.ofSeconds(25);
@@ -58,13 +59,16 @@ class RecoveryIT {
       setkeeper.ok("scale", "statefulset/mongo", "--replicas=3");
       List<String> returned = List.of(address("mongo-1"), address("mongo-2"));
       Stream.of("mongo-1", "mongo-2").forEach(RecoveryIT::awaitHeld);
-      await()
-          .atMost(TIMEOUT)
-          .failFast(
-              "a second primary was elected",
-              () -> returned.stream().anyMatch(it -> says(it, "isWritablePrimary")))
+      ConditionFactory withoutPrimary =
+          await()
+              .atMost(TIMEOUT)
+              .failFast(
+                  "a second primary was elected",
+                  () -> returned.stream().anyMatch(it -> says(it, "isWritablePrimary")));
+      returned.forEach(it -> withoutPrimary.until(() -> says(it, "passive")));
+      withoutPrimary
           .during(TWO_ELECTIONS)
-          .until(() -> returned.stream().allMatch(it -> says(it, "passive")));
+          .until(() -> returned.stream().noneMatch(it -> says(it, "isWritablePrimary")));
     } finally {
       Signals.send("CONT", survivor);
     }

@@ -56,9 +56,9 @@ import java.util.stream.IntStream;
  *       request would no longer match the survivor's config. Until then the other members are
  *       frozen, as described below.
  *   <li>One sidecar is enough. Heartbeats carry the forced config to all members that are back,
- *       even if their sidecars don't run. It is on their volumes, so it survives restarts. (MongoDB
- *       5.0.3 installs it only after 30 s if the survivor does not answer. Until then, each member
- *       needs its own sidecar.)
+ *       even if their sidecars don't run. It is on their volumes, so it survives restarts. The
+ *       exception is MongoDB 5.0.3, where each silent member delays the config by 30 s. There, the
+ *       sidecars of all members that are back must run.
  *   <li>A sidecar is faster than mongod, which runs for election one election timeout after its
  *       start at the earliest. {@link QuickFailover} shortens that time, and names the limit.
  *   <li>A sidecar may not know of a request yet if it has just started, or if its member has had no

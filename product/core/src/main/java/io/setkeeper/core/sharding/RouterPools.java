@@ -8,8 +8,8 @@ import java.util.Set;
  * What a router reports about its connections to the replica sets ({@code connPoolStats}).
  *
  * @param sets its own view of the config servers and of each shard
- * @param inUse the members whose answer its clients are waiting for: to an operation, or to a
- *     reload of the shard list, which blocks all operations
+ * @param inUse the members that it is waiting for, in a client's operation or in a reload of the
+ *     shard list, which blocks all operations
  */
 public record RouterPools(List<SetView> sets, Set<HostPort> inUse) {
   /**

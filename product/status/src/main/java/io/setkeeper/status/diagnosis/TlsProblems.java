@@ -184,7 +184,7 @@ record TlsProblems(
                         thenRestart(foreign)));
   }
 
-  /** The last line of a remedy that repairs the Secret; empty if no pod needs a restart. */
+  /** The step that follows a repair of the Secret; empty if no pod needs a restart. */
   private String thenRestart(List<Server> foreign) {
     List<String> pods = Stream.concat(Server.pods(foreign).stream(), starting.stream()).toList();
     if (pods.isEmpty()) {
