@@ -741,6 +741,15 @@
                   </includes>
                 </configuration>
               </execution>
+              <execution>
+                <id>default-cli</id>
+                <configuration>
+                  <!-- setkeeper-junit has the program and its libraries among its resources. -->
+                  <excludes>
+                    <exclude>**/*.jar</exclude>
+                  </excludes>
+                </configuration>
+              </execution>
             </executions>
           </plugin>
         </plugins>
