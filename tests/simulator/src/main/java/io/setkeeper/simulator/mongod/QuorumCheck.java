@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
  * check_quorum_for_config_change.cpp). A first config needs all members. Any other config needs a
  * majority of its voters, one of them electable. A member whose own config is at least as new
  * vetoes.
+ *
+ * <p>Unless a member vetoes, the check waits for all members, even after a majority has answered.
+ * It waits for a silent member for the heartbeat timeout of the new config.
  */
 final class QuorumCheck {
   private final MongodContext self;
@@ -48,7 +51,7 @@ final class QuorumCheck {
     check();
     if (!over) {
       self.later(
-          self.configs.heartbeatTimeout(),
+          config.failover().heartbeatTimeout().toMillis(),
           () -> {
             waiting = 0;
             check();
@@ -98,10 +101,8 @@ final class QuorumCheck {
   private void check() {
     boolean enough =
         initial ? answered == config.members().size() : electable && voters >= config.majority();
-    if (enough) {
-      end(Reply.OK);
-    } else if (waiting == 0) {
-      end(refusal());
+    if (waiting == 0) {
+      end(enough ? Reply.OK : refusal());
     }
   }
 

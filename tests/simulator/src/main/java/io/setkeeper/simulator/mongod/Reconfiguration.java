@@ -132,6 +132,8 @@ final class Reconfiguration {
               busy = false;
               if (!reply.ok()) {
                 call.answer(reply);
+              } else if (self.now() >= until) {
+                call.answer(timedOut());
               } else if (!now.equals(self.config)
                   || !self.primacy.writable()
                   || self.term != term) {
@@ -152,8 +154,7 @@ final class Reconfiguration {
             call.answer(
                 switch (end) {
                   case COMMITTED -> Reply.OK;
-                  case TIMED_OUT ->
-                      new Reply(Reply.MAX_TIME_EXPIRED, "operation exceeded time limit");
+                  case TIMED_OUT -> timedOut();
                   case STEPPED_DOWN ->
                       new Reply(Reply.PRIMARY_STEPPED_DOWN, "primary stepped down");
                 }));
@@ -236,6 +237,10 @@ final class Reconfiguration {
     self.commitment.nextConfig();
     self.all.observers.forEach(o -> o.configWritten(self.mongod, from, to, forced));
     self.configs.install(to);
+  }
+
+  private static Reply timedOut() {
+    return new Reply(Reply.MAX_TIME_EXPIRED, "operation exceeded time limit");
   }
 
   private static Reply inProgress() {

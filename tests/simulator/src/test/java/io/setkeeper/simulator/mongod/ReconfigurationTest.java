@@ -3,13 +3,18 @@ package io.setkeeper.simulator.mongod;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.decision.Outcome;
+import io.setkeeper.core.state.FailoverSettings;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.ReplicaSetConfig;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ReconfigurationTest {
   private static Lab oneAndTwoMore() {
@@ -85,6 +90,25 @@ class ReconfigurationTest {
     assertThat(lab.reconfig(primary, c -> c.plus(List.of(newcomer(7)))))
         .isInstanceOf(Outcome.Refused.class);
     assertThat(lab.volumes.get(primary).config().orElseThrow().member(7)).isEmpty();
+  }
+
+  @ParameterizedTest(name = "{0} s")
+  @CsvSource({"1, true", "10, true", "20, false"})
+  void aSilentMemberDelaysAConfigByItsHeartbeatTimeout(int seconds, boolean isInTime) {
+    Lab lab = Lab.whole(3);
+    int primary = lab.primary().orElseThrow();
+    lab.mongod((primary + 1) % 3).freeze();
+    Duration timeout = Duration.ofSeconds(seconds);
+    FailoverSettings settings =
+        new FailoverSettings(
+            Duration.ofSeconds(30), Duration.ofSeconds(2), timeout, Optional.empty());
+    long sent = lab.timeline.now();
+
+    Outcome outcome = lab.reconfig(primary, c -> c.withFailover(settings));
+
+    assertThat(lab.timeline.now() - sent).isGreaterThanOrEqualTo(timeout.toMillis());
+    assertThat(outcome).isInstanceOf(isInTime ? Outcome.Done.class : Outcome.Unknown.class);
+    assertThat(lab.ask(primary).config().failover().equals(settings)).isEqualTo(isInTime);
   }
 
   @Test
