@@ -1,6 +1,7 @@
 package io.setkeeper.integration;
 
-import com.mongodb.client.MongoClient;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.setkeeper.fixture.Signals;
 import io.setkeeper.fixture.Status;
 import io.setkeeper.fixture.TestSet;
@@ -19,26 +20,37 @@ import tools.jackson.databind.JsonNode;
 class SilentMemberIT {
   @RegisterExtension private static final TestSet set = TestSet.inSandbox().build();
 
+  /**
+   * The quorum check uses the new config's heartbeat timeout, so the change must keep it. MongoDB
+   * 8.0 can end the check of a second attempt sooner, which would hide a limit that is too short.
+   */
   @Test
-  void theConfigChangesAlthoughTheQuorumCheckWaitsForTheSecondary() {
+  void theFirstReconfigSucceedsAlthoughTheQuorumCheckWaitsForTheSecondary() {
+    set.awaitWhole(3, 3);
     JsonNode status = Status.awaitMembers(set.cli(), 3);
-    String secondary = status.path("primary").asString().equals("mongo-2") ? "mongo-1" : "mongo-2";
-    long pid = Status.pid(status, secondary, "mongo");
-    try (MongoClient client = set.connect()) {
-      Signals.send("STOP", pid);
-      set.annotate("setkeeper.io/election-timeout", "5s");
+    int silent = status.path("primary").asString().equals("mongo-2") ? 1 : 2;
+    String pod = "mongo-" + silent;
+    long pid = Status.pid(status, pod, "mongo");
+    long failedBefore = failedReconfigs();
+    Signals.send("STOP", pid);
+    try {
+      set.annotate("setkeeper.io/member-" + silent, "{\"priority\": 0.5}");
 
-      TestSet.patiently("the new election timeout").until(() -> electionTimeout(client) == 5000);
+      TestSet.patiently("the new priority")
+          .until(() -> set.seen().member(pod).orElseThrow().priority() == 0.5);
     } finally {
       Signals.send("CONT", pid);
     }
+
+    assertThat(failedReconfigs()).as("failed reconfigs").isEqualTo(failedBefore);
+    Document reply = set.runOnPrimary(new Document("replSetGetConfig", 1));
+    assertThat(reply.getEmbedded(List.of("config", "settings"), Document.class))
+        .containsEntry("heartbeatTimeoutSecs", 10);
   }
 
-  private static long electionTimeout(MongoClient client) {
-    return client
-        .getDatabase("admin")
-        .runCommand(new Document("replSetGetConfig", 1))
-        .getEmbedded(List.of("config", "settings", "electionTimeoutMillis"), Number.class)
+  private static long failedReconfigs() {
+    return set.runOnPrimary(new Document("serverStatus", 1))
+        .getEmbedded(List.of("metrics", "commands", "replSetReconfig", "failed"), Number.class)
         .longValue();
   }
 }
