@@ -163,9 +163,11 @@ public final class StallFaults {
     primary().ifPresent(this::forbidActions);
     pass(40_000);
     long spread = Math.max(0, timeout() - PASS);
+    // A sidecar tests the other disks only after its own timeout, so they must still be stalled.
+    long together = timeout() + 5_000;
     invariants.sharedStall(true);
-    stall(List.copyOf(cluster.nodes().pods()), spread, 15_000);
-    pass(2 * spread + 20_000);
+    stall(List.copyOf(cluster.nodes().pods()), spread, together);
+    pass(2 * spread + together + 5_000);
     invariants.sharedStall(false);
     pass(10_000);
     primary().ifPresent(this::stallPrimary);

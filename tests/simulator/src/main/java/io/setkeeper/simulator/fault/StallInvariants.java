@@ -62,7 +62,10 @@ final class StallInvariants implements SidecarObserver, Observer {
     }
   }
 
-  /** Sets whether all disks stall and return within less than the stall timeout of each other. */
+  /**
+   * Sets whether all disks stall together for longer than the stall timeout, and return within less
+   * than that timeout of each other.
+   */
   void sharedStall(boolean isShared) {
     isStallShared = isShared;
   }
