@@ -23,6 +23,7 @@ class SilentMemberIT {
   /**
    * The quorum check uses the new config's heartbeat timeout, so the change must keep it. MongoDB
    * 8.0 can end the check of a second attempt sooner, which would hide a limit that is too short.
+   * The check leaves the first attempt 3 s for its other work.
    */
   @Test
   void theFirstReconfigSucceedsAlthoughTheQuorumCheckWaitsForTheSecondary() {

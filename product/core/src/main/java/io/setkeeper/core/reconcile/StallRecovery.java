@@ -48,6 +48,7 @@ import java.util.function.Supplier;
  *       member passes no such test, so two stalled members never count on each other.
  *   <li><b>A stall of shared storage is only reported.</b> The disks of a pool return one after the
  *       other. So after a pass without such a majority, this member gets the full timeout again.
+ *       The limit: if the other disks return before its first timeout ends, there is no such pass.
  *   <li><b>Nothing that is missing causes a restart.</b> The kubelet kills mongod only on the
  *       explicit answer of a running sidecar, and only once for each stall. A sidecar that has lost
  *       the API server does not give that answer, because the set may have been paused.

@@ -163,8 +163,9 @@ public final class StallFaults {
     primary().ifPresent(this::forbidActions);
     pass(40_000);
     long spread = Math.max(0, timeout() - PASS);
-    // A sidecar tests the other disks only after its own timeout, so they must still be stalled.
-    long together = timeout() + 5_000;
+    // The other disks must still be stalled when a sidecar first tests them. A secondary's timeout
+    // may start only with the test write that follows the primary's timeout.
+    long together = 2 * timeout() + 5_000;
     invariants.sharedStall(true);
     stall(List.copyOf(cluster.nodes().pods()), spread, together);
     pass(2 * spread + together + 5_000);

@@ -63,8 +63,8 @@ final class StallInvariants implements SidecarObserver, Observer {
   }
 
   /**
-   * Sets whether all disks stall together for longer than the stall timeout, and return within less
-   * than that timeout of each other.
+   * Sets whether all disks stall until every sidecar can have detected it, and return too close
+   * together for a sidecar to act.
    */
   void sharedStall(boolean isShared) {
     isStallShared = isShared;

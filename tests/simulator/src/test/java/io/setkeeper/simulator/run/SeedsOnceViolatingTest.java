@@ -53,6 +53,7 @@ class SeedsOnceViolatingTest {
     "881226026450, whole-in-the-end",
     "992226089620, departures-leave-a-majority",
     "268662408699511, voters-keep-their-volumes",
+    "10510, shared-stalls-are-reported",
   })
   void holdNow(long seed, String violated) {
     Result result = Simulation.runOwnSet(seed, KeeperMutation.NONE, Trace.silent());
