@@ -71,10 +71,13 @@ final class CommitPoint {
     return position.term() == at.term() && position.compareTo(at) >= 0;
   }
 
-  /** Moves the commit point to the last entry that a majority has. */
+  /**
+   * Moves the commit point to the last entry that a majority has. A primary that is stepping down
+   * does not, because that majority may have voted in a higher term (source: the same function).
+   */
   void advance() {
     OpTime first = firstOfTerm;
-    if (first == null || !self.disk.now().works()) {
+    if (first == null || !self.disk.now().works() || self.primacy.isSteppingDown()) {
       return;
     }
     OpTime reached = majorityHas();

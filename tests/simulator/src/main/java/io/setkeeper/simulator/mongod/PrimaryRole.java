@@ -15,6 +15,7 @@ final class PrimaryRole {
   private final MongodContext self;
   private boolean catchingUp;
   private boolean writable;
+  private boolean steppingDown;
   private int checks;
 
   PrimaryRole(MongodContext self) {
@@ -26,8 +27,14 @@ final class PrimaryRole {
     return writable;
   }
 
+  /** Returns whether this primary has begun to step down, and waits for its disk. */
+  boolean isSteppingDown() {
+    return steppingDown;
+  }
+
   /** Takes the role after a won election. */
   void begin() {
+    steppingDown = false;
     self.become(MemberState.PRIMARY);
     if (self.isTracing()) {
       self.trace(Trace.Kind.ELECTION, "is elected in term " + self.term);
@@ -142,6 +149,7 @@ final class PrimaryRole {
     }
     if (!self.disk.write()) {
       // Measured: it accepts no more writes, but stays PRIMARY.
+      steppingDown = true;
       writable = false;
       catchingUp = false;
       self.write(() -> end(why));

@@ -27,6 +27,24 @@ class ReplicationTest {
   }
 
   @Test
+  void aStalledPrimaryThatKnowsAHigherTermAcknowledgesNothingWhenItsDiskReturns() {
+    Lab lab = Lab.whole(3);
+    int old = lab.primary().orElseThrow();
+    Disk disk = lab.mongods.disk(Lab.place(old));
+    List<Ack> acks = new ArrayList<>();
+    lab.mongod(old).write(1, acks::add);
+    disk.set(Disk.State.STALLED);
+    lab.mongod(old).write(2, acks::add);
+    lab.pass(1_000);
+    var _ = lab.outcome(lab.mongod((old + 1) % 3)::stepUp);
+    lab.until(() -> !lab.mongod(old).writable());
+
+    disk.set(Disk.State.WORKS);
+
+    assertThat(acks).containsExactly(Ack.INTERRUPTED, Ack.INTERRUPTED);
+  }
+
+  @Test
   void aSecondaryTakesNoWrites() {
     Lab lab = Lab.whole(3);
 

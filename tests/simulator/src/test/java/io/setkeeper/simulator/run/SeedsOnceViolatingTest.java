@@ -54,6 +54,7 @@ class SeedsOnceViolatingTest {
     "992226089620, departures-leave-a-majority",
     "268662408699511, voters-keep-their-volumes",
     "10510, shared-stalls-are-reported",
+    "214497645662208, acknowledged-writes",
   })
   void holdNow(long seed, String violated) {
     Result result = Simulation.runOwnSet(seed, KeeperMutation.NONE, Trace.silent());
