@@ -124,7 +124,7 @@ class ReleaseIT {
         .contains("mongodb://127.0.0.1:");
     assertThat(
             shell(
-                "source %s/share/bash-completion/completions/setkeeper; COMP_LINE='setkeeper sta' COMP_WORDS=(setkeeper sta) COMP_CWORD=1; _complete_setkeeper; echo ${COMPREPLY[@]}"
+                "source %s/share/bash-completion/completions/setkeeper; COMP_LINE='setkeeper stat' COMP_WORDS=(setkeeper stat) COMP_CWORD=1; _complete_setkeeper; echo ${COMPREPLY[@]}"
                     .formatted(prefix)))
         .isEqualTo("status\n");
 
