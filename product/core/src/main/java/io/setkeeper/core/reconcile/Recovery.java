@@ -126,10 +126,15 @@ public final class Recovery {
    * has taken it back, or it no longer fits. Until then, {@link Fencing} keeps the other members
    * out of elections. Only this sidecar could carry out the request, so only this one knows that it
    * will not happen.
+   *
+   * <p>It does not know that while its member is stalled: mongod may have received the forced
+   * config, and installs it when its disk returns. The limit: a stall is known only after the stall
+   * timeout, which by default ends before the sidecar stops waiting for the command.
    */
   private static Optional<Decision> withdraw(Snapshot snapshot, StatefulSetView.Known wanted) {
     if (!(snapshot.record() instanceof PersistedState.Initiated record)
-        || record.lastOrder().filter(it -> awaits(it, snapshot)).isEmpty()) {
+        || record.lastOrder().filter(it -> awaits(it, snapshot)).isEmpty()
+        || snapshot.selfPod().filter(Pod::isStalled).isPresent()) {
       return Optional.empty();
     }
     return Optional.of(

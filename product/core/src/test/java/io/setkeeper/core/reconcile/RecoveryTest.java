@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.decision.Action;
 import io.setkeeper.core.decision.Decision;
+import io.setkeeper.core.decision.Policy;
+import io.setkeeper.core.stall.MemberCondition;
 import io.setkeeper.core.state.ConfigVersion;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Member;
@@ -13,6 +15,7 @@ import io.setkeeper.core.state.OpTime;
 import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.core.state.SiteRole;
+import io.setkeeper.core.state.Snapshot;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -70,6 +73,17 @@ class RecoveryTest {
   void anOrderThatWasTakenBackBeforeItWasCarriedOutCountsNoMore() {
     var write = Expect.action(survivor().record(noting(2, ORDER)), Action.WriteRecord.class);
     assertThat(write.to()).isEqualTo(noting(2));
+  }
+
+  @Test
+  void aWithdrawnRequestStaysRecordedWhileTheSurvivorIsStalled() {
+    Snapshot withdrawn = survivor().record(noting(2, ORDER)).snapshot();
+    var stall = Optional.of(new MemberCondition(MemberCondition.Kind.DISK_STALLED, Scene.NOW));
+    Snapshot stalled =
+        withdrawn.withPods(withdrawn.pods().stream().map(it -> it.withCondition(stall)).toList());
+
+    assertThat(Reconciler.decide(stalled, Policy.of("rs0"), Scene.NOW))
+        .isInstanceOf(Decision.Wait.class);
   }
 
   @Test

@@ -55,6 +55,7 @@ class SeedsOnceViolatingTest {
     "268662408699511, voters-keep-their-volumes",
     "10510, shared-stalls-are-reported",
     "214497645662208, acknowledged-writes",
+    "193326219460796, overlapping-majorities",
   })
   void holdNow(long seed, String violated) {
     Result result = Simulation.runOwnSet(seed, KeeperMutation.NONE, Trace.silent());
