@@ -128,8 +128,9 @@ public final class Recovery {
    * will not happen.
    *
    * <p>It does not know that while its member is stalled: mongod may have received the forced
-   * config, and installs it when its disk returns. The limit: a stall is known only after the stall
-   * timeout, which by default ends before the sidecar stops waiting for the command.
+   * config, and installs it when its disk returns. The limit: a stall counts only once this sidecar
+   * has detected it. That takes the stall timeout, again after the sidecar's restart, and longer
+   * during a checkpoint or an index build.
    */
   private static Optional<Decision> withdraw(Snapshot snapshot, StatefulSetView.Known wanted) {
     if (!(snapshot.record() instanceof PersistedState.Initiated record)
