@@ -78,7 +78,8 @@ final class ElectableSecondaries {
         .anyMatch(m -> !view.isSelf(m) && view.isElectable(m) && canStayPrimary(view, m));
   }
 
-  private static boolean canStayPrimary(PrimaryView view, Member member) {
+  /** Whether the member would keep its membership, its vote and a priority as the primary. */
+  static boolean canStayPrimary(PrimaryView view, Member member) {
     boolean goes = view.isScaledDown(member) || view.isRemovalOrdered(member);
     if (goes || !VoteAssignment.isManaged(view, member)) {
       return !goes;

@@ -44,7 +44,8 @@ final class PrimaryView {
   private final Optional<Sites> sites;
 
   /**
-   * @param own the writable primary
+   * @param own the writable primary. A secondary's answer is enough for questions about the config
+   *     and the StatefulSet, but not about health or lag.
    */
   PrimaryView(Snapshot snapshot, StatefulSetView.Known wanted, Mongod.InSet own, Policy policy) {
     this.snapshot = snapshot;

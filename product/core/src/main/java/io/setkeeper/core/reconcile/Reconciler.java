@@ -80,7 +80,7 @@ public final class Reconciler {
     }
     Decision decision =
         StallRecovery.decide(
-            snapshot, wanted, () -> withoutOrder(snapshot, wanted, policy, now), now);
+            snapshot, wanted, policy, () -> withoutOrder(snapshot, wanted, policy, now), now);
     return decision instanceof Decision.Act ? decision : byOrder.orElse(decision);
   }
 

@@ -2,6 +2,7 @@ package io.setkeeper.core.reconcile;
 
 import io.setkeeper.core.decision.Action;
 import io.setkeeper.core.decision.Decision;
+import io.setkeeper.core.decision.Policy;
 import io.setkeeper.core.decision.Reason;
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.quorum.RemainingVoters;
@@ -54,8 +55,9 @@ import java.util.function.Supplier;
  *       the API server does not give that answer, because the set may have been paused.
  *   <li><b>The primary does not move back and forth.</b> A member with a higher priority would take
  *       over again as soon as it has caught up. It stays frozen until its disk has worked for ten
- *       minutes, but only while another primary works. If a disk has become slow with its member's
- *       election, the load is the cause, and a step-down would only move it.
+ *       minutes, but only while another primary works and can stay primary. A slow primary steps
+ *       down only if a successor can stay. If a disk has become slow with its member's election,
+ *       the load is the cause, and a step-down would only move it.
  * </ol>
  */
 public final class StallRecovery {
@@ -141,13 +143,20 @@ public final class StallRecovery {
    * @param usual the decision of the other rules
    */
   static Decision decide(
-      Snapshot snapshot, StatefulSetView.Known set, Supplier<Decision> usual, Instant now) {
+      Snapshot snapshot,
+      StatefulSetView.Known set,
+      Policy policy,
+      Supplier<Decision> usual,
+      Instant now) {
     Decision next =
         fault(snapshot.selfPod())
             .flatMap(
-                it -> isSlow(it) ? slow(snapshot, set, it, now) : stalled(snapshot, set, it, now))
+                it ->
+                    isSlow(it)
+                        ? slow(snapshot, set, policy, it, now)
+                        : stalled(snapshot, set, it, now))
             .orElseGet(usual);
-    return probation(snapshot, set, next, now).orElse(next);
+    return probation(snapshot, set, policy, next, now).orElse(next);
   }
 
   private static Optional<Decision> stalled(
@@ -230,7 +239,11 @@ public final class StallRecovery {
   }
 
   private static Optional<Decision> slow(
-      Snapshot snapshot, StatefulSetView.Known set, MemberCondition slow, Instant now) {
+      Snapshot snapshot,
+      StatefulSetView.Known set,
+      Policy policy,
+      MemberCondition slow,
+      Instant now) {
     boolean cameWithTheLoad =
         snapshot
             .memory()
@@ -245,7 +258,8 @@ public final class StallRecovery {
             && set.annotations().stallTimeout().acts()
             && !cameWithTheLoad
             && !now.isBefore(slow.since().plus(SLOW_FOR))
-            && !wasNeededWithin(snapshot, OTHERS_FAST_FOR, now);
+            && !wasNeededWithin(snapshot, OTHERS_FAST_FOR, now)
+            && canStepDownForGood(new PrimaryView(snapshot, set, own, policy));
     return working(snapshot, slow)
         .filter(others -> isDue && others.isMajority() && others.successor(0).isPresent())
         .map(
@@ -261,7 +275,7 @@ public final class StallRecovery {
 
   /** Freezes or releases a secondary whose priority would make it primary again. */
   private static Optional<Decision> probation(
-      Snapshot snapshot, StatefulSetView.Known set, Decision next, Instant now) {
+      Snapshot snapshot, StatefulSetView.Known set, Policy policy, Decision next, Instant now) {
     if (!(snapshot.ownMongod() instanceof Mongod.InSet own)
         || own.state() != MemberState.SECONDARY) {
       return Optional.empty();
@@ -270,7 +284,8 @@ public final class StallRecovery {
     boolean isHeld =
         memory.replaceableAt().filter(it -> now.isBefore(it.plus(PROBATION_TIME))).isPresent()
             && set.annotations().stallTimeout().acts()
-            && own.primary().filter(it -> mayStayPrimary(snapshot, own, it)).isPresent();
+            && own.primary().filter(it -> mayStayPrimary(snapshot, own, it)).isPresent()
+            && !isNeededAsSuccessor(new PrimaryView(snapshot, set, own, policy));
     if (isHeld) {
       Reason reason =
           Reason.of(
@@ -302,6 +317,31 @@ public final class StallRecovery {
             .pod(primary.host())
             .filter(pod -> pod.terminating() || fault(Optional.of(pod)).isPresent())
             .isEmpty();
+  }
+
+  /**
+   * Whether the primary must step down, and this secondary could stay in its place. A frozen member
+   * can't take over, so each attempt to step down would block writes in vain.
+   */
+  private static boolean isNeededAsSuccessor(PrimaryView view) {
+    return view.own().primary().filter(it -> !isLasting(view, it)).isPresent()
+        && view.own().self().filter(it -> isLasting(view, it)).isPresent();
+  }
+
+  /** Whether this primary has a successor that would not return the role. */
+  private static boolean canStepDownForGood(PrimaryView view) {
+    return view.config().members().stream()
+        .anyMatch(it -> !view.isSelf(it) && view.isElectable(it) && isLasting(view, it));
+  }
+
+  /**
+   * Whether a member could stay primary. The members of a migration's source or of another site are
+   * electable beside these pods only while the votes move.
+   */
+  private static boolean isLasting(PrimaryView view, Member member) {
+    return !view.isOfOtherSite(member)
+        && !view.sourceMembers().contains(member)
+        && ElectableSecondaries.canStayPrimary(view, member);
   }
 
   /** The other voters whose test writes were fast enough to do without this member. */

@@ -15,22 +15,30 @@ import io.setkeeper.core.stall.MemberCondition;
 import io.setkeeper.core.stall.MemberCondition.Kind;
 import io.setkeeper.core.stall.StallTimeout;
 import io.setkeeper.core.state.AnnotationSpec;
+import io.setkeeper.core.state.HostPort;
+import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.MongodContainer;
 import io.setkeeper.core.state.OpTime;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.SidecarMemory;
+import io.setkeeper.core.state.SiteRole;
 import io.setkeeper.core.state.Snapshot;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class StallRecoveryTest {
+  private static final HostPort OUTSIDE = new HostPort("db.example.org", 27017);
   private static final Duration FAST = Duration.ofMillis(2);
 
   private final Map<String, MemberCondition> conditions = new HashMap<>();
@@ -185,6 +193,16 @@ class StallRecoveryTest {
   }
 
   @Test
+  void aSlowPrimaryRemovesItsScaledDownSuccessorsInsteadOfSteppingDown() {
+    has(0, Kind.DISK_SLOW);
+    syncs.put("mongo-0", Duration.ofMillis(200));
+    scene.annotations(Asked.size(1));
+
+    now = NOW.plusSeconds(120);
+    assertThat(pass().reason().what()).isEqualTo("Removing mongo-2");
+  }
+
+  @Test
   void oneFastTestOfEquallySlowDisksIsNotEnough() {
     has(0, Kind.DISK_SLOW);
     syncs.replaceAll((_, _) -> Duration.ofMillis(200));
@@ -229,6 +247,63 @@ class StallRecoveryTest {
     pass();
 
     scene.down(1);
+    assertThat(action()).contains(new Action.Freeze(Duration.ZERO, now));
+  }
+
+  static List<AnnotationSpec> demotionsOfThePrimary() {
+    return List.of(Asked.size(1), Asked.votes(1, 0), Asked.priority(1, 0), Asked.hidden(1, true));
+  }
+
+  @ParameterizedTest
+  @MethodSource("demotionsOfThePrimary")
+  void thatMemberMayRunAtOnceWhenThePrimaryMustStepDown(AnnotationSpec demotion) {
+    recoverWithPriority();
+    pass();
+
+    scene.annotations(demotion);
+    assertThat(action()).contains(new Action.Freeze(Duration.ZERO, now));
+  }
+
+  @Test
+  void thatMemberStaysFrozenIfItCouldNotStayPrimaryEither() {
+    recoverWithPriority();
+    scene.annotations(Asked.members(Map.of(0, Asked.priority(0), 1, Asked.priority(0))));
+
+    assertThat(action()).contains(new Action.Freeze(Duration.ofMinutes(1), now.plusSeconds(60)));
+  }
+
+  @Test
+  void thatMemberStaysFrozenWhenOnlyASecondaryIsScaledDown() {
+    recoverWithPriority();
+    scene.replicas(2);
+
+    assertThat(action()).contains(new Action.Freeze(Duration.ofMinutes(1), now.plusSeconds(60)));
+  }
+
+  @Test
+  void thatMemberMayTakeOverFromTheSourceOfAMigration() {
+    recoverWithPriority();
+    scene
+        .member(Member.voter(3, OUTSIDE))
+        .sees(1, MemberState.SECONDARY, HEAD)
+        .sees(3, MemberState.PRIMARY, HEAD);
+    assertThat(action()).contains(new Action.Freeze(Duration.ofMinutes(1), now.plusSeconds(60)));
+
+    Join migration = new Join(Join.Phase.TAKE_OVER, List.of(), List.of(), Set.of());
+    scene.record(new PersistedState.Initiated("1", Scene.SET_ID, 3).with(migration));
+    assertThat(action()).contains(new Action.Freeze(Duration.ZERO, now));
+  }
+
+  @Test
+  void thatMemberMayTakeOverFromAnotherSite() {
+    recoverWithPriority();
+    pass();
+
+    scene
+        .withRole(SiteRole.STANDBY)
+        .member(SiteRole.ACTIVE.assign(Member.voter(3, OUTSIDE)))
+        .sees(1, MemberState.SECONDARY, HEAD)
+        .sees(3, MemberState.PRIMARY, HEAD);
     assertThat(action()).contains(new Action.Freeze(Duration.ZERO, now));
   }
 

@@ -5,6 +5,7 @@ import io.setkeeper.core.decision.Decision;
 import io.setkeeper.core.invariant.Violation;
 import io.setkeeper.core.reconcile.StallRecovery;
 import io.setkeeper.core.state.Member;
+import io.setkeeper.core.state.MemberSpec;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.ReplicaSetConfig;
@@ -161,12 +162,31 @@ final class StallInvariants implements SidecarObserver, Observer {
             && cluster.api().wantedSince(now - REACT).stream().allMatch(this::allowsActions)
             && shownSince(from, now - REACT)
                 .filter(it -> !it.terminating() && it.condition().isEmpty())
+                .filter(
+                    it ->
+                        cluster.api().wantedSince(now - REACT).stream()
+                            .allMatch(set -> staysElectable(set, it)))
                 .isPresent();
     require(
         !isOnProbation,
         "no-flapping",
         "%s takes over from %s %d ms after its stall"
             .formatted(mongod.place(), from, now - replaced));
+  }
+
+  /** Returns whether neither a scale-down nor an annotation can make this primary step down. */
+  private boolean staysElectable(StatefulSetView.Known set, Pod primary) {
+    MemberSpec own = set.annotations().member(primary.ordinal());
+    boolean othersVoteFirst =
+        own.votes().isEmpty()
+            && set.annotations().members().entrySet().stream()
+                .anyMatch(it -> set.wants(it.getKey()) && it.getValue().votes().orElse(0) > 0);
+    return set.wants(primary.ordinal())
+        && !othersVoteFirst
+        && own.votes().orElse(1) > 0
+        && own.priority().orElse(1) > 0
+        && !own.hidden().orElse(false)
+        && own.delaySecs().orElse(0) == 0;
   }
 
   private boolean isShownStalled(Snapshot snapshot, Member member, long moment) {

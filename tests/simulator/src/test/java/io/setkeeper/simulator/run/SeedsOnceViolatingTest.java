@@ -56,6 +56,7 @@ class SeedsOnceViolatingTest {
     "10510, shared-stalls-are-reported",
     "214497645662208, acknowledged-writes",
     "193326219460796, overlapping-majorities",
+    "259024091184420, whole-in-the-end",
   })
   void holdNow(long seed, String violated) {
     Result result = Simulation.runOwnSet(seed, KeeperMutation.NONE, Trace.silent());
