@@ -13,6 +13,10 @@
   <name>Setkeeper: web</name>
   <description>The web UI: its HTTP server, its API, and its scripts and styles.</description>
 
+  <properties>
+    <testJar.skip>false</testJar.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.setkeeper</groupId>

@@ -5,18 +5,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.setkeeper.core.vitals.DiskUse;
 import io.setkeeper.core.vitals.OplogWindow;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.server.control.LatencyWriter;
+import io.setkeeper.server.control.SandboxPlayground;
 import io.setkeeper.status.problem.StatusCode;
 import io.setkeeper.status.vitals.CertificateStatus;
 import io.setkeeper.status.vitals.MemberVitals;
 import io.setkeeper.status.vitals.SetVitals;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
+import io.setkeeper.web.MadeUpSet;
+import io.setkeeper.web.PageState;
 import io.setkeeper.web.WebServer;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -46,7 +51,7 @@ class PageStatesIT {
               "GET api/cluster",
               _ -> answer,
               "GET api/playground",
-              _ -> PageState.playground()));
+              _ -> playground()));
 
   @BeforeAll
   static void startBrowser() {
@@ -83,7 +88,7 @@ class PageStatesIT {
   }
 
   @ParameterizedTest
-  @MethodSource("io.setkeeper.integration.page.PageState#all")
+  @MethodSource("io.setkeeper.web.PageState#all")
   void eachStateIsNamedAndFitsTheWindow(PageState state) throws IOException {
     show(state.answer());
 
@@ -177,5 +182,21 @@ class PageStatesIT {
     assertThat(browser.texts(".events strong"))
         .containsExactly("orders-1 · Elected primary", "Warningorders-0 · mongod ended");
     fitsBothWidths("history-zoom");
+  }
+
+  /** A playground whose writer waits for a primary. */
+  private static ObjectNode playground() {
+    List<LatencyWriter.Write> writes =
+        IntStream.range(0, 400)
+            .mapToObj(
+                i ->
+                    new LatencyWriter.Write(
+                        MadeUpSet.NOW.minusMillis(42_400 - 100L * i),
+                        Duration.ofMillis(6 + i * i % 13 / 4)))
+            .toList();
+    return SandboxPlayground.json(
+        MadeUpSet.NOW,
+        List.of(),
+        Optional.of(new LatencyWriter.Report(writes, 400, Duration.ofMillis(2400), "")));
   }
 }

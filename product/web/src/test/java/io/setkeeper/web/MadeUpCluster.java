@@ -1,6 +1,6 @@
-package io.setkeeper.integration.page;
+package io.setkeeper.web;
 
-import static io.setkeeper.integration.page.MadeUpSet.NOW;
+import static io.setkeeper.web.MadeUpSet.NOW;
 
 import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.keys.Annotations;
@@ -37,8 +37,6 @@ import io.setkeeper.status.Routing;
 import io.setkeeper.status.StatusSnapshot;
 import io.setkeeper.status.history.DeploymentHistory;
 import io.setkeeper.status.overview.ClusterRow;
-import io.setkeeper.web.ClusterDetail;
-import io.setkeeper.web.WebJson;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package io.setkeeper.integration.page;
+package io.setkeeper.web;
 
 import io.setkeeper.status.ClusterJson;
 import io.setkeeper.status.ClusterStatus;

@@ -1,4 +1,4 @@
-package io.setkeeper.integration.page;
+package io.setkeeper.web;
 
 import io.setkeeper.core.decision.Policy;
 import io.setkeeper.core.diagnostic.Diagnostic;
@@ -48,8 +48,6 @@ import io.setkeeper.status.standby.StandbyStatus;
 import io.setkeeper.status.vitals.SetVitals;
 import io.setkeeper.testkit.FakeApi;
 import io.setkeeper.testkit.TempDirectory;
-import io.setkeeper.web.SetDetail;
-import io.setkeeper.web.WebJson;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -67,8 +65,8 @@ import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
 /** A set that no cluster has. The product's own code judges its snapshot. */
-final class MadeUpSet {
-  static final Instant NOW = Instant.parse("2026-12-10T08:30:00Z");
+public final class MadeUpSet {
+  public static final Instant NOW = Instant.parse("2026-12-10T08:30:00Z");
 
   private final String namespace;
   private final String name;
@@ -107,13 +105,13 @@ final class MadeUpSet {
     return this;
   }
 
-  MadeUpSet with(SetVitals read) {
+  public MadeUpSet with(SetVitals read) {
     vitals = read;
     return this;
   }
 
   /** This is the active site, and its standby has one member, which is ten minutes behind. */
-  MadeUpSet withLaggingStandby() {
+  public MadeUpSet withLaggingStandby() {
     standby =
         List.of(
             SiteRole.STANDBY.assign(

@@ -1,4 +1,4 @@
-package io.setkeeper.integration.page;
+package io.setkeeper.web;
 
 import io.setkeeper.core.plan.OperationKind;
 import io.setkeeper.core.plan.RollOutReason;
@@ -10,14 +10,9 @@ import io.setkeeper.engine.progress.OperationProgress;
 import io.setkeeper.engine.progress.ProgressReason;
 import io.setkeeper.kubernetes.exit.ExitReason;
 import io.setkeeper.remote.CommandException;
-import io.setkeeper.server.control.LatencyWriter;
-import io.setkeeper.server.control.SandboxPlayground;
 import io.setkeeper.status.overview.ClusterRow;
 import io.setkeeper.status.overview.SetRow;
 import io.setkeeper.status.problem.StatusCode;
-import io.setkeeper.web.SetList;
-import io.setkeeper.web.WebJson;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -29,11 +24,11 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param selector an element that has the text in this state
  */
-record PageState(String name, String selector, String text, ObjectNode answer) {
+public record PageState(String name, String selector, String text, ObjectNode answer) {
   private static final WebJson CLUSTER = new WebJson(MadeUpSet.NOW, false);
   private static final WebJson SANDBOX = new WebJson(MadeUpSet.NOW, true);
 
-  static List<PageState> all() {
+  public static List<PageState> all() {
     CommandException unreachable =
         new CommandException(
             "The API server can't be reached: connect timed out",
@@ -133,11 +128,11 @@ record PageState(String name, String selector, String text, ObjectNode answer) {
                 "pod/orders-router-1", "the TLS handshake fails", "Fix secret/orders-tls first"));
   }
 
-  static MadeUpSet orders(int members) {
+  public static MadeUpSet orders(int members) {
     return new MadeUpSet("shop", "orders", members);
   }
 
-  static MadeUpSet troubled() {
+  public static MadeUpSet troubled() {
     return orders(5)
         .with(2, MemberState.DOWN)
         .with(3, MemberState.STARTUP2)
@@ -157,7 +152,7 @@ record PageState(String name, String selector, String text, ObjectNode answer) {
                 .untilSolved());
   }
 
-  static ObjectNode set(MadeUpSet set) {
+  public static ObjectNode set(MadeUpSet set) {
     return CLUSTER.set(Optional.of(set.detail()), Optional.empty());
   }
 
@@ -175,11 +170,11 @@ record PageState(String name, String selector, String text, ObjectNode answer) {
         List.of(cluster));
   }
 
-  static ObjectNode sets(SetList.Known... places) {
+  public static ObjectNode sets(SetList.Known... places) {
     return CLUSTER.sets(List.of("prod", "staging"), List.of(places));
   }
 
-  static SetList.Known prod(int sets) {
+  public static SetList.Known prod(int sets) {
     List<String> names =
         List.of(
             "accounts",
@@ -211,22 +206,6 @@ record PageState(String name, String selector, String text, ObjectNode answer) {
             .map(MadeUpSet::row)
             .toList();
     return new SetList.Known("prod", false, Optional.empty(), "", rows, List.of());
-  }
-
-  /** A playground whose writer waits for a primary. */
-  static ObjectNode playground() {
-    List<LatencyWriter.Write> writes =
-        IntStream.range(0, 400)
-            .mapToObj(
-                i ->
-                    new LatencyWriter.Write(
-                        MadeUpSet.NOW.minusMillis(42_400 - 100L * i),
-                        Duration.ofMillis(6 + i * i % 13 / 4)))
-            .toList();
-    return SandboxPlayground.json(
-        MadeUpSet.NOW,
-        List.of(),
-        Optional.of(new LatencyWriter.Report(writes, 400, Duration.ofMillis(2400), "")));
   }
 
   @Override

@@ -1,4 +1,4 @@
-package io.setkeeper.integration.page;
+package io.setkeeper.web;
 
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.history.History;

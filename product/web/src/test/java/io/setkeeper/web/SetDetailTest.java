@@ -1,4 +1,4 @@
-package io.setkeeper.integration.page;
+package io.setkeeper.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
