@@ -13,6 +13,11 @@
   <name>Setkeeper: restore</name>
   <description>Restores backups as a new set, into collections, or in place.</description>
 
+  <properties>
+    <!-- Many modules wait for this one, so its tests run in two JVMs. -->
+    <forkCount>2</forkCount>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.soabase.record-builder</groupId>

@@ -15,6 +15,7 @@ import io.setkeeper.remote.cluster.KubeContext;
 import io.setkeeper.remote.cluster.KubernetesTarget;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.remote.cluster.RuntimeTarget;
+import io.setkeeper.system.FileTree;
 import io.setkeeper.testkit.FakeApi;
 import io.setkeeper.testkit.Run;
 import java.io.IOException;
@@ -38,7 +39,8 @@ public final class AppliedFiles implements AutoCloseable {
   private final Kube kube;
   private final Map<String, ObjectNode> objects = new TreeMap<>();
 
-  public AppliedFiles(Path temporary, String... options) throws IOException {
+  /** Applies a copy of the files that {@link #create} has written, which a class's tests share. */
+  public AppliedFiles(Path created, Path temporary) throws IOException {
     directory = temporary.resolve("shop");
     kubeconfig = api.kubeconfig(temporary);
     kube = Kube.open(kubeconfig);
@@ -48,6 +50,15 @@ public final class AppliedFiles implements AutoCloseable {
         {"items": [{"metadata": {"name": "standard",
           "annotations": {"storageclass.kubernetes.io/is-default-class": "true"}}}]}
         """);
+    FileTree.copy(created, directory);
+    for (Item item : ManifestFiles.read(paths(), "shop", true).objects().items()) {
+      objects.put(item.toString(), (ObjectNode) item.tree());
+      change(item.toString(), _ -> {});
+    }
+  }
+
+  /** Runs {@code create --backup} into an empty directory. */
+  public static void create(Path directory, String... options) {
     Run created =
         plain(
             Stream.concat(
@@ -65,10 +76,6 @@ public final class AppliedFiles implements AutoCloseable {
                     directory.toString()),
                 Stream.of(options)));
     assertThat(created.exitCode()).as(created.err()).isZero();
-    for (Item item : ManifestFiles.read(paths(), "shop", true).objects().items()) {
-      objects.put(item.toString(), (ObjectNode) item.tree());
-      change(item.toString(), _ -> {});
-    }
   }
 
   public List<String> paths() {

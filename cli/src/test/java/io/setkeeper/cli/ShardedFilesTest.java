@@ -8,6 +8,7 @@ import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.text.ParsedFile;
 import io.setkeeper.manifests.users.UserObjects;
+import io.setkeeper.system.FileTree;
 import io.setkeeper.testkit.FakeApi;
 import io.setkeeper.testkit.Run;
 import java.io.IOException;
@@ -40,11 +41,7 @@ class ShardedFilesTest {
 
   @BeforeEach
   void copy() throws IOException {
-    try (Stream<Path> all = Files.walk(created)) {
-      for (Path file : all.skip(1).toList()) {
-        Files.copy(file, directory.resolve(created.relativize(file)));
-      }
-    }
+    FileTree.copy(created, directory);
   }
 
   private static Run run(String command, Path last) {

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,11 +22,18 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The files and the Helm values of a sharded cluster follow its changes. */
 class ShardedManifestsTest {
+  @TempDir private static Path created = Path.of("");
+
   @AutoClose private AppliedFiles shop;
 
+  @BeforeAll
+  static void create() {
+    AppliedFiles.create(created, "--shards", "2");
+  }
+
   @BeforeEach
-  void create(@TempDir Path directory) throws IOException {
-    shop = new AppliedFiles(directory, "--shards", "2");
+  void apply(@TempDir Path directory) throws IOException {
+    shop = new AppliedFiles(created, directory);
   }
 
   @Test

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,11 +43,18 @@ class ManifestOptionTest {
   private static final String SECRETS = "private/secrets.yaml";
   private static final String IMAGE = "mongo:8.0.23";
 
+  @TempDir private static Path created = Path.of("");
+
   @AutoClose private AppliedFiles shop;
 
+  @BeforeAll
+  static void create() {
+    AppliedFiles.create(created);
+  }
+
   @BeforeEach
-  void create(@TempDir Path directory) throws IOException {
-    shop = new AppliedFiles(directory);
+  void apply(@TempDir Path directory) throws IOException {
+    shop = new AppliedFiles(created, directory);
   }
 
   private EditedFiles files(Aspect aspect) {

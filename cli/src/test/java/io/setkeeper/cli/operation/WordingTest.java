@@ -27,7 +27,7 @@ import java.util.ResourceBundle;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.FieldSource;
 
 class WordingTest {
   static final Wording WORDING =
@@ -47,21 +47,21 @@ class WordingTest {
               false,
               List.of()));
 
-  static Stream<Class<?>> enumsOfCodes() {
-    return new ClassFileImporter()
-            .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-            .importPackages(
-                "io.setkeeper.core",
-                "io.setkeeper.engine",
-                "io.setkeeper.operations",
-                "io.setkeeper.restore")
-            .stream()
-            .filter(type -> type.isEnum() && type.isAssignableTo(StepReason.Code.class))
-            .map(JavaClass::reflect);
-  }
+  static final List<Class<?>> ENUMS_OF_CODES =
+      new ClassFileImporter()
+              .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+              .importPackages(
+                  "io.setkeeper.core",
+                  "io.setkeeper.engine",
+                  "io.setkeeper.operations",
+                  "io.setkeeper.restore")
+              .stream()
+              .filter(type -> type.isEnum() && type.isAssignableTo(StepReason.Code.class))
+              .<Class<?>>map(JavaClass::reflect)
+              .toList();
 
   @ParameterizedTest
-  @MethodSource("enumsOfCodes")
+  @FieldSource("ENUMS_OF_CODES")
   void everyCodeHasASentenceThatNamesOnlyItsFacts(Class<?> type) {
     List<StepReason.Code> codes =
         Stream.of(type.getEnumConstants()).map(StepReason.Code.class::cast).toList();
@@ -84,7 +84,7 @@ class WordingTest {
   }
 
   @ParameterizedTest
-  @MethodSource("enumsOfCodes")
+  @FieldSource("ENUMS_OF_CODES")
   void aCommandForKubectlNamesTheCluster(Class<?> type) {
     ResourceBundle sentences = Wording.sentences((StepReason.Code) type.getEnumConstants()[0]);
 
@@ -129,7 +129,7 @@ class WordingTest {
    * Maintenance reports its findings as Events, and {@code NO_ACCESS} has the text of any error.
    */
   @ParameterizedTest
-  @MethodSource("enumsOfCodes")
+  @FieldSource("ENUMS_OF_CODES")
   void everyObstacleWithARemedyHasADiagnosticCode(Class<?> type) {
     assertThat(Stream.of(type.getEnumConstants()).map(StepReason.Code.class::cast))
         .filteredOn(it -> Wording.code(new StepReason(it, Map.of())).isEmpty())
