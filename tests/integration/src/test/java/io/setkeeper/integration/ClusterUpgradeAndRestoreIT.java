@@ -7,6 +7,7 @@ import com.mongodb.ConnectionString;
 import com.mongodb.MongoClientSettings;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
+import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Bank;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Need;
@@ -17,10 +18,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bson.Document;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * The upgrade and the restore of the smallest sharded clusters. {@link ClusterDayTwoIT}, {@link
@@ -30,18 +30,10 @@ import org.junit.jupiter.api.io.TempDir;
 class ClusterUpgradeAndRestoreIT {
   private static final String TIMEOUT = "--timeout=10m";
 
-  private final Path directory;
-  private final Cli setkeeper;
+  @RegisterExtension private final TestSet set = TestSet.inSandbox().stopped().build();
 
-  ClusterUpgradeAndRestoreIT(@TempDir Path directory) {
-    this.directory = directory;
-    this.setkeeper = Cli.sandbox(directory, directory.resolve("state"));
-  }
-
-  @AfterEach
-  void down() {
-    setkeeper.run("down", "--volumes");
-  }
+  private final Cli setkeeper = set.cli();
+  private final Path directory = set.directory();
 
   @Test
   void anUpgradedClusterKeepsItsDataAndChangesItsAuthenticationMode() {

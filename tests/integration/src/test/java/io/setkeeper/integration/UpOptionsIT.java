@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.mongodb.client.ClientSession;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
+import io.setkeeper.fixture.TestSet;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.remote.cluster.Kube;
@@ -26,10 +27,9 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.bson.Document;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The options of {@code up} that give an application the connection string that it needs. */
 @Needs(Need.MONGOD)
@@ -65,16 +65,10 @@ class UpOptionsIT {
               env: [{name: MONGO_SIDECAR_POD_LABELS, value: app=shop}, VARIABLES]
       """;
 
-  @TempDir private Path directory = Path.of("");
+  @RegisterExtension private final TestSet set = TestSet.inSandbox().stopped().build();
 
-  private Cli setkeeper() {
-    return Cli.sandbox(directory, directory.resolve("state"));
-  }
-
-  @AfterEach
-  void down() {
-    setkeeper().run("down", "--volumes");
-  }
+  private final Cli setkeeper = set.cli();
+  private final Path directory = set.directory();
 
   private String file(String variables) throws IOException {
     return Files.writeString(directory.resolve("set.yaml"), SET.replace("VARIABLES", variables))
@@ -113,7 +107,7 @@ class UpOptionsIT {
   @Test
   void aCreatedSetRunsWithoutCertManagerAndWithoutItsBackupsAndTheCommandIsItsApplication() {
     String shop = directory.resolve("shop").toString();
-    setkeeper()
+    setkeeper
         .bare()
         .ok(
             "create",
@@ -125,37 +119,36 @@ class UpOptionsIT {
             "--cert-manager",
             "--backup=s3:http://127.0.0.1:1/shop");
 
-    assertThat(setkeeper().up("-f", shop, "--replicas=1"))
+    assertThat(setkeeper.up("-f", shop, "--replicas=1"))
         .contains("runs without its backups")
         .doesNotContain("Warning");
 
-    String uri = variable(setkeeper(), "MONGODB_URI", "-f", shop);
+    String uri = variable(setkeeper, "MONGODB_URI", "-f", shop);
     assertThat(uri)
         .matches("mongodb://shop-app:.+/shop\\?replicaSet=shop&authSource=shop")
-        .isEqualTo(setkeeper().ok("uri", "--login"));
+        .isEqualTo(setkeeper.ok("uri", "--login"));
     writeInATransaction(uri);
   }
 
   @Test
   void theCommandGetsCredentialsPortAndDatabaseInItsOwnVariable() {
-    String said = setkeeper().up("--replicas=1", "--auth", "--port=26310", "--database=shop");
+    String said = setkeeper.up("--replicas=1", "--auth", "--port=26310", "--database=shop");
 
     String uri =
-        variable(
-            setkeeper(), "DATABASE_URL", "--auth", "--database=shop", "--uri-env=DATABASE_URL");
+        variable(setkeeper, "DATABASE_URL", "--auth", "--database=shop", "--uri-env=DATABASE_URL");
 
     assertThat(uri)
         .matches("mongodb://root:\\w{32}@127.0.0.1:26310/shop\\?replicaSet=rs0&authSource=admin")
-        .isEqualTo(setkeeper().ok("uri", "--login", "--database=shop"));
+        .isEqualTo(setkeeper.ok("uri", "--login", "--database=shop"));
     assertThat(said).contains("mongodb://127.0.0.1:26310/shop?").doesNotContain("root:");
     writeInATransaction(uri);
   }
 
   @Test
   void aShardedClusterCommitsATransactionThroughItsRouter() {
-    setkeeper().up("--shards=1", "--replicas=1", "--routers=1");
+    setkeeper.up("--shards=1", "--replicas=1", "--routers=1");
 
-    String uri = setkeeper().ok("uri");
+    String uri = setkeeper.ok("uri");
     assertThat(uri).doesNotContain("replicaSet=");
     writeInATransaction(uri);
   }
@@ -163,8 +156,8 @@ class UpOptionsIT {
   @Test
   @Tag("long")
   void explainSeesWithTheKeyFileThatANewPodIsEmpty() {
-    setkeeper().up("--replicas=1", "--auth");
-    try (Kube kube = Kube.open(setkeeper().state().resolve("kubeconfig"))) {
+    setkeeper.up("--replicas=1", "--auth");
+    try (Kube kube = Kube.open(setkeeper.state().resolve("kubeconfig"))) {
       kube.patch(
           Ref.to(Kind.STATEFUL_SET, "default", "mongo"),
           Json.parse(
@@ -176,16 +169,16 @@ class UpOptionsIT {
     Awaitility.await()
         .atMost(Duration.ofMinutes(2))
         .untilAsserted(
-            () -> assertThat(setkeeper().ok("explain")).contains("no config yet, and empty"));
+            () -> assertThat(setkeeper.ok("explain")).contains("no config yet, and empty"));
   }
 
   @Test
   @Tag("long")
   void theUserOfTheFilesIsUsedUnlessTheEnvironmentHasOne() throws IOException {
     String file = file(USER);
-    setkeeper().up("-f", file);
+    setkeeper.up("-f", file);
 
-    String uri = variable(setkeeper(), "MONGODB_URI", "-f", file);
+    String uri = variable(setkeeper, "MONGODB_URI", "-f", file);
 
     assertThat(uri).startsWith("mongodb://ann:a%20b%40c%3A%2F%2B@");
     try (MongoClient client = MongoClients.create(uri)) {
@@ -193,33 +186,33 @@ class UpOptionsIT {
           .getDatabase("admin")
           .runCommand(Document.parse("{createUser: 'bob', pwd: 'his', roles: ['root']}"));
     }
-    Cli asBob = setkeeper().with(Map.of("MONGODB_USERNAME", "bob", "MONGODB_PASSWORD", "his"));
+    Cli asBob = setkeeper.with(Map.of("MONGODB_USERNAME", "bob", "MONGODB_PASSWORD", "his"));
     assertThat(variable(asBob, "MONGODB_URI", "-f", file)).startsWith("mongodb://bob:his@");
   }
 
   @Test
   @Tag("long")
   void aKeyFileIsEnoughToAuthenticate() throws IOException {
-    setkeeper().up("-f", file(KEY));
+    setkeeper.up("-f", file(KEY));
 
-    assertThat(setkeeper().run("status").exitCode()).isZero();
-    writeInATransaction(setkeeper().ok("uri", "--login"));
+    assertThat(setkeeper.run("status").exitCode()).isZero();
+    writeInATransaction(setkeeper.ok("uri", "--login"));
   }
 
   @Test
   @Tag("long")
   void missingCredentialsStopUpBeforeAnythingIsCreated() throws IOException {
-    assertThat(refusal(setkeeper(), "-f", file("")))
+    assertThat(refusal(setkeeper, "-f", file("")))
         .contains("container sidecar has no credentials")
         .doesNotContain(" created");
-    assertThat(refusal(setkeeper(), "-f", file(USER.replace("shop", "vault"))))
+    assertThat(refusal(setkeeper, "-f", file(USER.replace("shop", "vault"))))
         .contains("Secret vault, which is missing");
   }
 
   @Test
   @Tag("long")
   void credentialsThatAreMeantForAnotherSetAreNamed() throws IOException {
-    Cli asBob = setkeeper().with(Map.of("MONGODB_USERNAME", "bob", "MONGODB_PASSWORD", "sesame"));
+    Cli asBob = setkeeper.with(Map.of("MONGODB_USERNAME", "bob", "MONGODB_PASSWORD", "sesame"));
 
     assertThat(refusal(asBob, "-f", file(USER)))
         .contains("rejects the credentials of bob@admin")
@@ -229,16 +222,16 @@ class UpOptionsIT {
   @Test
   @Tag("long")
   void anExistingSetMovesToOtherPortsButKeepsItsOptions() throws IOException {
-    assertThat(setkeeper().up("--replicas=2", "--port=26320")).contains(":26320,127.0.0.1:26321/");
-    assertThat(setkeeper().up("--port=26321")).contains(":26321,127.0.0.1:26322/");
+    assertThat(setkeeper.up("--replicas=2", "--port=26320")).contains(":26320,127.0.0.1:26321/");
+    assertThat(setkeeper.up("--port=26321")).contains(":26321,127.0.0.1:26322/");
     writeInATransaction("mongodb://127.0.0.1:26322/?replicaSet=rs0");
 
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      assertThat(refusal(setkeeper(), "--port=" + taken.getLocalPort()))
+      assertThat(refusal(setkeeper, "--port=" + taken.getLocalPort()))
           .contains(taken.getLocalPort() + " can't be used");
     }
-    assertThat(refusal(setkeeper(), "--auth")).contains("already, without --auth");
-    assertThat(refusal(setkeeper(), "--mongod-option=notablescan"))
+    assertThat(refusal(setkeeper, "--auth")).contains("already, without --auth");
+    assertThat(refusal(setkeeper, "--mongod-option=notablescan"))
         .contains("already, without this --notablescan");
   }
 
@@ -249,19 +242,19 @@ class UpOptionsIT {
         Files.writeString(
             directory.resolve("open.yaml"),
             SET.replace("VARIABLES", "").replaceFirst("command: .*", "args: [--replSet, rs0]"));
-    setkeeper()
+    setkeeper
         .with(Map.of("MONGODB_USERNAME", "bob", "MONGODB_PASSWORD", "his"))
         .up("-f", file.toString(), "--auth");
 
-    assertThat(setkeeper().ok("uri", "--login")).startsWith("mongodb://bob:his@");
-    assertThatThrownBy(() -> writeInATransaction(setkeeper().ok("uri")))
+    assertThat(setkeeper.ok("uri", "--login")).startsWith("mongodb://bob:his@");
+    assertThatThrownBy(() -> writeInATransaction(setkeeper.ok("uri")))
         .hasMessageContaining("Unauthorized");
   }
 
   @Test
   @Tag("long")
   void aParameterThatMongodRefusesEndsUp() {
-    assertThat(refusal(setkeeper(), "--replicas=1", "--set-parameter=nosuch=1"))
+    assertThat(refusal(setkeeper, "--replicas=1", "--set-parameter=nosuch=1"))
         .contains("'nosuch'", "Correct --set-parameter");
   }
 }

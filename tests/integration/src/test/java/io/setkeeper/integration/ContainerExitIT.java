@@ -1,6 +1,7 @@
 package io.setkeeper.integration;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.mongodb.client.MongoClient;
 import io.setkeeper.fixture.Manifests;
@@ -10,17 +11,25 @@ import io.setkeeper.fixture.Writes;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Writer;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.bson.Document;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
-/** The end of a primary, announced or not. The mongod's preStop hook calls its sidecar. */
-@Tag("releases")
-class SwitchoverIT {
+/**
+ * The exit of a sidecar, and of a primary with or without its preStop hook. The tests of the
+ * sidecars run first, because they need a set in which no mongod has restarted.
+ */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class ContainerExitIT {
+  private static final String SIDECAR = "mongo-sidecar";
   private static final String HOOK =
       """
               lifecycle:
@@ -29,7 +38,8 @@ class SwitchoverIT {
       """;
 
   @RegisterExtension
-  private static final TestSet set = TestSet.inSandbox().files(SwitchoverIT::withTheHook).build();
+  private static final TestSet set =
+      TestSet.inSandbox().files(ContainerExitIT::withTheHook).build();
 
   private static final Cli setkeeper = set.cli();
 
@@ -41,6 +51,37 @@ class SwitchoverIT {
   }
 
   @Test
+  @Order(1)
+  void eachSidecarHasItsOwnLogAlthoughAllShareAProcess() {
+    assertThat(setkeeper.ok("logs", "mongo-0", "-c", SIDECAR))
+        .contains("rs0 mongo-0 - Initiating rs0")
+        .doesNotContain("mongo-1 - ", "mongo-2 - ");
+    assertThat(setkeeper.state().resolve("server.log"))
+        .content()
+        .contains("Started container")
+        .doesNotContain("Initiating");
+  }
+
+  @Test
+  @Order(1)
+  void aKilledSidecarStartsAgainOnItsPortAndNoOtherContainerEnds() {
+    long pid = Status.pid(before, "mongo-1", SIDECAR);
+
+    ProcessHandle.of(pid).orElseThrow().destroyForcibly();
+
+    Status.awaitHealthy(
+        setkeeper, now -> Status.process(now, "mongo-1", SIDECAR).orElse(pid) != pid);
+    Path log = setkeeper.state().resolve("pods/default/mongo-1", SIDECAR, "log");
+    await()
+        .atMost(Duration.ofMinutes(2))
+        .untilAsserted(() -> assertThat(log).content().contains("Listening on", " is primary"));
+    JsonNode processes = Status.of(setkeeper).path("processes");
+    assertThat(processes.valueStream().map(it -> it.path("restarts").asInt()))
+        .containsExactlyInAnyOrder(0, 0, 0, 0, 0, 1);
+  }
+
+  @Test
+  @Tag("releases")
   @Tag("long")
   void noRetryableWriteFailsWhenThePrimarysPodIsDeleted() throws Exception {
     String primary = before.path("primary").asString();
@@ -53,6 +94,7 @@ class SwitchoverIT {
   }
 
   @Test
+  @Tag("releases")
   void aKilledPrimaryIsReplacedByRequestNotAfterATimeout() throws Exception {
     long pid = Status.pid(before, before.path("primary").asString(), "mongo");
     try (Writer writer = Writer.start(setkeeper.ok("uri"), "killed")) {
