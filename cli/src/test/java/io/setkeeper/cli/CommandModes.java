@@ -21,17 +21,18 @@ final class CommandModes {
   static final Set<String> FILE_WRITERS = Set.of("check", "create", "modernize");
 
   /** The modes that need cert-manager's controller, which the tests only simulate. */
-  static final Set<String> UNTESTABLE =
-      Set.of("at --new-ca", "restore --new-ca", "tls on --cert-manager");
+  static final Set<String> UNTESTABLE = Set.of("tls on --cert-manager");
 
-  /** The options that change what is printed, checked or asked, but not what is done. */
+  /**
+   * The options that change what is printed, checked or asked, or where pods may run, but not the
+   * procedure. An entry without a command applies to all commands.
+   */
   static final Set<String> NO_MODES =
       Set.of(
           "--accept-double-writes",
           "--all",
           "--allow-blocked-writes",
           "--any-node",
-          "--clients-without-certificates",
           "--discard-volume",
           "--dry-run",
           "--force",
@@ -47,20 +48,28 @@ final class CommandModes {
           "--suspended",
           "--verbose",
           "--version",
-          "--yes");
+          "--yes",
+          "at --new-ca",
+          "restore --new-ca");
 
   /** The other options that choose a procedure. */
   static final Set<String> MORE_MODES =
       Set.of(
+          "at --from",
           "backup list --from",
           "create --auto-rebuild",
           "create --backup",
           "create --backup-snapshots",
+          "create --join",
           "create --max-storage",
           "create --shards",
+          "create --standby-of",
+          "restore --as",
           "restore --collection",
           "restore --from",
+          "rotate certificates --certificate",
           "rotate password --user",
+          "tls on --secret",
           "up --backup",
           "up --join",
           "up --seed",
@@ -98,6 +107,7 @@ final class CommandModes {
     boolean isExcepted =
         FILE_WRITERS.contains(name(command))
             || NO_MODES.contains(name(option))
+            || NO_MODES.contains(name(command, option))
             || UNTESTABLE.contains(name(command, option));
     return (isSwitch && !isExcepted) || MORE_MODES.contains(name(command, option));
   }

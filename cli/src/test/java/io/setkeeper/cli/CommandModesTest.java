@@ -11,8 +11,13 @@ class CommandModesTest {
   @Test
   void commandsAndTheirSwitchesAreModes() {
     assertThat(modes.all())
-        .contains("shard", "auth off", "resize --new-volumes", "restore --collection")
-        .doesNotContain("auth", "version", "resize --storage", "resize --dry-run");
+        .contains(
+            "shard",
+            "auth off",
+            "resize --new-volumes",
+            "restore --collection",
+            "rotate certificates --new-ca")
+        .doesNotContain("auth", "version", "resize --storage", "resize --dry-run", "at --new-ca");
   }
 
   @Test
@@ -24,7 +29,9 @@ class CommandModesTest {
         .containsAll(CommandModes.FILE_WRITERS)
         .containsAll(CommandModes.UNTESTABLE)
         .containsAll(CommandModes.MORE_MODES);
-    assertThat(known).map(it -> it.replaceFirst(".* ", "")).containsAll(CommandModes.NO_MODES);
+    assertThat(known)
+        .flatMap(it -> List.of(it, it.replaceFirst(".* ", "")))
+        .containsAll(CommandModes.NO_MODES);
   }
 
   @Test

@@ -97,7 +97,11 @@ class MigrationRehearsalIT {
   @Test
   void anAbortedMigrationLeavesTheSourceWithItsOwnMember() throws IOException {
     try (Background _ = startInitiated()) {
-      setkeeper.up("--join=mongodb://" + source, "--replicas=1");
+      String files = directory.resolve("shop").toString();
+      setkeeper
+          .bare()
+          .ok("create", "shop", "--join=mongodb://" + source, "--replicas=1", "-o", files);
+      setkeeper.up("-f", files);
       assertThat(members(direct())).hasSize(2);
 
       setkeeper.ok("migrate", "--abort", "--timeout=3m");

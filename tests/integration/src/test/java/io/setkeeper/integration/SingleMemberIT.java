@@ -16,9 +16,12 @@ import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
 import io.setkeeper.testkit.Run;
+import io.setkeeper.testkit.TestCertificate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.bson.Document;
@@ -37,6 +40,8 @@ import tools.jackson.databind.node.ObjectNode;
 @Needs({Need.MONGOD, Need.FORMER_MONGOD, Need.KUBECTL})
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SingleMemberIT {
+  private static final String MEMBER_NAMES = "*.shop.default.svc.cluster.local";
+
   @RegisterExtension private static final TestSet set = TestSet.inSandbox().stopped().build();
 
   private static final Cli setkeeper = set.cli();
@@ -224,11 +229,33 @@ class SingleMemberIT {
         Map.of("ca.crt", other.pem(), "tls-combined.pem", other.memberPem("db.example.com")));
 
     assertThat(set.refused("tls", "on", "--secret", "other").all())
-        .contains("lacks the name *.shop.default.svc.cluster.local");
+        .contains("lacks the name " + MEMBER_NAMES);
   }
 
   @Test
   @Order(9)
+  void aGivenCertificateEnablesTlsAndIsRenewedWithoutARestart() {
+    Authority issuer = Authority.named("issuer");
+    TestCertificate first = issuer.issue("member", MEMBER_NAMES);
+    set.putSecret("given", Map.of("ca.crt", issuer.pem(), "tls-combined.pem", first.combinedPem()));
+
+    setkeeper.ok("tls", "on", "--secret=given", "--clients-without-certificates");
+    assertThat(mongodCommand()).contains("preferTLS", "--tlsAllowConnectionsWithoutCertificates");
+    assertThat(certificateExpiry()).isEqualTo(first.certificate().getNotAfter().toInstant());
+
+    List<String> pods = set.uids();
+    TestCertificate next =
+        issuer.issue("member", MEMBER_NAMES, Instant.now().plus(Duration.ofDays(200)));
+    setkeeper.ok(
+        "rotate",
+        "certificates",
+        "--certificate=" + next.write(set.directory().resolve("next.pem")));
+    assertThat(certificateExpiry()).isEqualTo(next.certificate().getNotAfter().toInstant());
+    assertThat(set.uids()).isEqualTo(pods);
+  }
+
+  @Test
+  @Order(10)
   void tlsIsEnabledWithANewCa() {
     setkeeper.ok("tls", "off");
     set.kubectl().ok("delete", "secret", "shop-tls", "shop-ca", "--ignore-not-found");
@@ -245,6 +272,20 @@ class SingleMemberIT {
 
     assertThat(Run.of(new ProcessBuilder("ps", "-o", "sid=", "-p", pid), Run.SHORT).out().strip())
         .isEqualTo(pid);
+  }
+
+  /** The expiry of the certificate that mongod has loaded. */
+  private static Instant certificateExpiry() {
+    String credentials =
+        set.secret("shop-auth", "username") + ":" + set.secret("shop-auth", "password");
+    try (MongoClient client = set.as(credentials).connect()) {
+      return client
+          .getDatabase("admin")
+          .runCommand(new Document("serverStatus", 1))
+          .get("security", Document.class)
+          .getDate("SSLServerCertificateExpirationDate")
+          .toInstant();
+    }
   }
 
   /** The command of mongod's container in the running pod. */

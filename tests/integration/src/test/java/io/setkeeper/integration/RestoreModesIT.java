@@ -1,0 +1,94 @@
+package io.setkeeper.integration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.mongodb.client.MongoClient;
+import io.setkeeper.fixture.Connected;
+import io.setkeeper.fixture.Orders;
+import io.setkeeper.fixture.SandboxSetup.BackupsBy;
+import io.setkeeper.fixture.TestSet;
+import io.setkeeper.testkit.Cli;
+import io.setkeeper.testkit.Need;
+import io.setkeeper.testkit.Needs;
+import java.time.Instant;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** The ways back to the time before an accident, in a sandbox. */
+@Needs({Need.MONGOD, Need.RESTIC, Need.KUBECTL})
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class RestoreModesIT {
+  @RegisterExtension
+  private static final TestSet set =
+      TestSet.inSandbox().secured().backups(BackupsBy.MODERNIZE).build();
+
+  private static final Cli setkeeper = set.cli();
+  private static final Orders orders = set.orders().in("default");
+
+  private static Instant time = Instant.EPOCH;
+
+  @BeforeAll
+  static void anAccidentFollowsAWantedWrite() {
+    time = orders.add("wanted");
+    var _ = orders.add("accident");
+  }
+
+  /** It runs first, because it does not need the next report of the backups. */
+  @Test
+  @Order(1)
+  void aCollectionIsRestoredUnderAnotherNameBesideTheOriginal() {
+    setkeeper.ok("restore", "--collection=shop.orders", "--as=shop.before", "--to=" + time);
+
+    try (MongoClient client = set.connect()) {
+      assertThat(client.getDatabase("shop").getCollection("before").distinct("_id", String.class))
+          .containsExactly("wanted");
+      assertThat(Orders.of(client).distinct("_id", String.class))
+          .containsExactlyInAnyOrder("wanted", "accident");
+    }
+  }
+
+  @Test
+  void thePastIsListedAndReadWithOnlyTheRepositoryAndItsPassword() {
+    set.backups().awaitArchived(time);
+    assertThat(setkeeper.ok("backup", "list")).contains("can be restored");
+    Cli elsewhere =
+        setkeeper
+            .bare()
+            .with(
+                Map.of("RESTIC_PASSWORD", set.secret("mongo-backup-password", "RESTIC_PASSWORD")));
+    String from = "--from=" + set.backups().repository();
+    assertThat(elsewhere.ok("backup", "list", from)).contains("mongo");
+
+    try (Connected past = Connected.of(elsewhere, "at", time.toString(), from, "--login")) {
+      assertThat(Orders.of(past.client()).distinct("_id", String.class)).containsExactly("wanted");
+    }
+  }
+
+  /** It runs last, because it restarts the members and their oplog archive. */
+  @Test
+  @Order(Integer.MAX_VALUE)
+  void anAbortedInPlaceRestoreLeavesNothingAndTheNextOneSwitchesToThePastAndBack() {
+    String[] restore = {"restore", "--in-place", "--to=" + time, "--yes", "--timeout=90s"};
+
+    setkeeper.killAt("Created the staging StatefulSet", restore);
+    setkeeper.ok("restore", "--in-place", "--abort");
+    TestSet.patiently("only the members' PVCs").until(() -> set.pvcs().size() == 3);
+
+    setkeeper.ok(restore);
+    assertThat(orders.ids()).containsExactly("wanted");
+    assertThat(setkeeper.ok("status")).contains("--in-place --finish", "--in-place --back");
+
+    assertThat(setkeeper.ok("restore", "--in-place", "--back", "--timeout=90s"))
+        .doesNotContain("Restart your applications");
+    assertThat(orders.ids()).containsExactlyInAnyOrder("wanted", "accident");
+
+    assertThat(setkeeper.ok("restore", "--in-place", "--finish"))
+        .contains("mongo-2-restored-")
+        .doesNotContain("-previous-");
+  }
+}
