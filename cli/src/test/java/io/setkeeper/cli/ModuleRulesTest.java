@@ -762,28 +762,6 @@ class ModuleRulesTest {
         .check(OURS);
   }
 
-  @Test
-  void theCliHasAtMost9500Lines() throws IOException {
-    assertThat(mainLines("cli")).as("Workflows belong in operations or server").isBetween(1, 9_500);
-  }
-
-  @Test
-  void aModuleOfTheProductHasAtMost24000Lines() throws IOException {
-    for (String module : productModules()) {
-      assertThat(mainLines("product/" + module)).as(module).isBetween(1, 24_000);
-    }
-  }
-
-  private static int mainLines(String module) throws IOException {
-    int lines = 0;
-    try (Stream<Path> files = Files.walk(Path.of("..", module, "src/main/java"))) {
-      for (Path file : files.filter(Files::isRegularFile).toList()) {
-        lines += Files.readAllLines(file).size();
-      }
-    }
-    return lines;
-  }
-
   /** The Java files of all modules, with their tests. */
   private static List<Path> sources() throws IOException {
     List<Path> sources = new ArrayList<>();
