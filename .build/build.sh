@@ -15,7 +15,7 @@ up_to_date() {
   local newer
   [ -f "$dist/built" ] || return 1
   newer=$(cd "$here" && find pom.xml {cli,product/*,sandbox/*,tests/simulator}/{pom.xml,src/main} examples/mongo deploy/chart/monitoring \
-    -newer "$dist/built" -print 2>/dev/null | head -n 1)
+    deploy/admission-policy.yaml -newer "$dist/built" -print 2>/dev/null | head -n 1)
   [ -z "$newer" ]
 }
 

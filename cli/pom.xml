@@ -92,6 +92,13 @@
           <include>board.json</include>
         </includes>
       </resource>
+      <resource>
+        <directory>${project.basedir}/../deploy</directory>
+        <targetPath>io/setkeeper/cli/create</targetPath>
+        <includes>
+          <include>admission-policy.yaml</include>
+        </includes>
+      </resource>
     </resources>
     <plugins>
       <!-- target/dist has everything that the command needs: lib/ (every jar), jvm/ (flags), examples/, aot/ (caches). -->

@@ -14,11 +14,10 @@ rules:
   resources: [statefulsets]
   resourceNames: [mongo]
   verbs: [get, list, watch]
-# Finds the pods. On its own pod, the sidecar writes the label with its member's role and the latest decision.
-# The rule names no pods, because Kustomize would not rename them with the StatefulSet.
+# Finds the pods.
 - apiGroups: [""]
   resources: [pods]
-  verbs: [get, list, watch, patch]
+  verbs: [get, list, watch]
 # Finds volumes that may hold a config. Until that is known, no set is initiated.
 - apiGroups: [""]
   resources: [persistentvolumeclaims]
@@ -44,6 +43,17 @@ rules:
 - apiGroups: [""]
   resources: [events]
   verbs: [get, create, patch]
+# On its own pod, the sidecar writes the label with its member's role and the latest decision. The names cover every size of the
+# set. Kustomize does not rename them with the StatefulSet: see docs/deploy/kustomize.md#rename-the-set.
+- apiGroups: [""]
+  resources: [pods]
+  resourceNames: [
+    mongo-0, mongo-1, mongo-2, mongo-3, mongo-4, mongo-5, mongo-6, mongo-7, mongo-8, mongo-9,
+    mongo-10, mongo-11, mongo-12, mongo-13, mongo-14, mongo-15, mongo-16, mongo-17, mongo-18, mongo-19,
+    mongo-20, mongo-21, mongo-22, mongo-23, mongo-24, mongo-25, mongo-26, mongo-27, mongo-28, mongo-29,
+    mongo-30, mongo-31, mongo-32, mongo-33, mongo-34, mongo-35, mongo-36, mongo-37, mongo-38, mongo-39,
+    mongo-40, mongo-41, mongo-42, mongo-43, mongo-44, mongo-45, mongo-46, mongo-47, mongo-48, mongo-49]
+  verbs: [patch]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding

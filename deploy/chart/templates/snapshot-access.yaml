@@ -4,8 +4,8 @@
 {{- $name := printf "%s-snapshot" (include "setkeeper.name" .) | quote }}
 {{- $labels := dict "setkeeper.io/snapshot-of" (include "setkeeper.name" .) }}
 ---
-# The permissions with which the sidecar takes a VolumeSnapshot for a backup, and starts a pod that saves it. Whoever may create pods
-# can read every Secret of the namespace.
+# The permissions with which the sidecar takes a VolumeSnapshot for a backup, and starts a pod that saves it. Without the admission
+# policy (docs/security/rbac.md#admission-policy), whoever may create pods can read every Secret of the namespace.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:

@@ -17,6 +17,7 @@ import io.setkeeper.cli.change.UpgradeCommand;
 import io.setkeeper.cli.connect.ConnectCommand;
 import io.setkeeper.cli.connect.UriCommand;
 import io.setkeeper.cli.create.AddCommand;
+import io.setkeeper.cli.create.AdmissionPolicyCommand;
 import io.setkeeper.cli.create.CheckCommand;
 import io.setkeeper.cli.create.CreateCommand;
 import io.setkeeper.cli.create.ModernizeCommand;
@@ -97,6 +98,7 @@ final class Setkeeper {
           AddCommand.class,
           CheckCommand.class,
           ModernizeCommand.class,
+          AdmissionPolicyCommand.class,
           SimulateCommand.class,
           GlusterfsCommand.class,
           InstallCommand.class,

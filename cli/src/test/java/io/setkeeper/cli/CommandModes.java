@@ -15,7 +15,15 @@ import picocli.CommandLine.Model.OptionSpec;
 final class CommandModes {
   /** The commands that never meet a mongod. Unit tests cover them and their options. */
   static final Set<String> WITHOUT_MONGOD =
-      Set.of("completion", "glusterfs hook", "help", "install", "simulate", "uninstall", "version");
+      Set.of(
+          "admission-policy",
+          "completion",
+          "glusterfs hook",
+          "help",
+          "install",
+          "simulate",
+          "uninstall",
+          "version");
 
   /** The commands whose options only change the files that they write. */
   static final Set<String> FILE_WRITERS = Set.of("check", "create", "modernize");

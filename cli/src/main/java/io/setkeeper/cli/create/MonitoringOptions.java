@@ -2,13 +2,8 @@ package io.setkeeper.cli.create;
 
 import io.setkeeper.authoring.create.Monitoring;
 import io.setkeeper.remote.CommandException;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
@@ -54,16 +49,8 @@ final class MonitoringOptions {
                 "a Kubernetes label, such as release=stack"));
     return enabled
         ? Optional.of(
-            new Monitoring(from, labels, chartFile("rules.yaml"), chartFile("board.json")))
+            new Monitoring(
+                from, labels, DeployFiles.text("rules.yaml"), DeployFiles.text("board.json")))
         : Optional.empty();
-  }
-
-  /** The build copies these files from deploy/chart/monitoring. */
-  private static String chartFile(String name) {
-    try (InputStream in = MonitoringOptions.class.getResourceAsStream(name)) {
-      return new String(Objects.requireNonNull(in, name).readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 }

@@ -12,13 +12,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The test that the chart renders the same objects as deploy/manifests and its overlays. */
@@ -51,26 +51,26 @@ class KustomizeIT {
     return Kustomize.render(own.toString());
   }
 
-  /** Returns those objects in a namespace, and with the chart's rule that names the pods. */
+  /**
+   * Returns those objects in a namespace, and with the rule for the set's pods where the chart has
+   * it.
+   */
   private Map<String, ObjectNode> kustomized(String directory) {
     Map<String, ObjectNode> objects = Documents.objects(withSidecarToken(directory));
     objects.values().forEach(object -> object.withObject("metadata").put("namespace", "default"));
     ObjectNode role = objects.getOrDefault("Role mongo-setkeeper", Documents.empty());
-    role.withArray("/rules/1/verbs").removeIf(command -> command.asString().equals("patch"));
-    role.withArray("/rules")
-        .insert(
-            2,
-            Documents.parse(
-                "{apiGroups: [''], resources: [pods], resourceNames: %s, verbs: [patch]}"
-                    .formatted(IntStream.range(0, 50).mapToObj(i -> "mongo-" + i).toList())));
+    ArrayNode rules = role.withArray("/rules");
+    if (!rules.isEmpty()) {
+      rules.insert(2, rules.remove(rules.size() - 1));
+    }
     return objects;
   }
 
-  /** A user's overlay may replace the volumes, or rename the StatefulSet. */
+  /** A user's overlay may replace the volumes. */
   @Test
-  void theBaseDependsNeitherOnATokenVolumeNorOnPodNames() {
+  void theBaseDoesNotDependOnATokenVolume() {
     assertThat(Kustomize.render("manifests"))
-        .doesNotContain("automountServiceAccountToken", "keeper-token", "mongo-0");
+        .doesNotContain("automountServiceAccountToken", "keeper-token");
   }
 
   @Test

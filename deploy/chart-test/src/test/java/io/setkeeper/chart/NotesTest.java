@@ -33,6 +33,11 @@ class NotesTest {
   }
 
   @Test
+  void itSaysHowToInstallTheAdmissionPolicy() {
+    assertThat(Chart.notes()).contains("\n  setkeeper admission-policy | kubectl apply -f -\n");
+  }
+
+  @Test
   void itHasTheClustersDomain() {
     assertThat(line(Chart.notes("clusterDomain=example.org")))
         .contains("mongo-0.mongo.shop.svc.example.org:27017,");

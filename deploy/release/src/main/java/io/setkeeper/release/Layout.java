@@ -24,6 +24,7 @@ record Layout(ReleaseOptions order, Path root) {
   static final List<String> FROM_CHECKOUT =
       List.of(
           "LICENSE",
+          "deploy/admission-policy.yaml",
           CHART,
           "deploy/components",
           "deploy/glusterfs",

@@ -6,6 +6,7 @@ import io.setkeeper.core.diagnostic.DiagnosticCode;
 
 /** The codes of the findings in manifests. */
 public enum CheckCode implements DiagnosticCode {
+  ADMISSION_POLICY("The Kubernetes cluster lacks the admission policy for the sidecars' tokens"),
   API_VERSION("The `apiVersion` has never existed for this kind"),
   APPLY_AUTHENTICATION("An apply would change the authentication mode or settings"),
   APPLY_BACKUP("An apply would remove the backup container, or change its repositories"),

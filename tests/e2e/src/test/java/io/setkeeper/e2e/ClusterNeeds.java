@@ -60,6 +60,8 @@ import org.junit.jupiter.api.extension.ExtensionContext;
     PERMISSIONS,
     /** An API server that enforces the Pod Security Standards, and knows native sidecars. */
     POD_SECURITY,
+    /** The admission policy, which the fixture installs. */
+    ADMISSION_POLICY,
     /** Pods whose IPs and names may both be in one config. A sandbox's IPs are loopback's. */
     ADDRESSES,
     /** The real kubectl, used with a real API server. */
@@ -97,6 +99,10 @@ import org.junit.jupiter.api.extension.ExtensionContext;
                 "Kubernetes 1.22 or later, to fill a volume in memory");
         case POD_SECURITY ->
             unless(!isSandbox && target.minorVersion() >= 29, "Kubernetes 1.29 or later");
+        case ADMISSION_POLICY ->
+            unless(
+                hasNode && target.minorVersion() >= 30,
+                "e2e/cluster, with Kubernetes 1.30 or later");
         case NODE, TARBALLS -> unless(hasNode, "the node of e2e/cluster");
         case WORKERS ->
             unless(

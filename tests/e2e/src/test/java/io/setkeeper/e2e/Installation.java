@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.fixture.Target;
 import io.setkeeper.testkit.Checkout;
+import io.setkeeper.testkit.Printed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import java.util.stream.Collectors;
 sealed interface Installation {
   Page DISASTER = new Page("docs/backup/disaster-recovery.md");
   long OPLOG_MEBIBYTES = 1100;
+  String POLICY = "setkeeper admission-policy";
   String SCHEDULING =
       """
       nodeSelector: {e2e.setkeeper/worker: "true"}
@@ -61,8 +63,8 @@ sealed interface Installation {
       String create = "setkeeper create shop";
       assertThat(new Page("README.zh-CN.md").block("sh", create))
           .isEqualTo(README.block("sh", create));
-      assertThat(write(terminal, README.command(create), target))
-          .contains(ApplicationPod.documented().indent(2));
+      String said = write(terminal, README.command(create), target);
+      assertThat(said).contains(ApplicationPod.documented().indent(2));
       try (var manifests =
           Files.newDirectoryStream(terminal.shell().directory().resolve(files()), "*.yaml")) {
         for (Path file : manifests) {
@@ -70,7 +72,8 @@ sealed interface Installation {
         }
       }
       terminal.type(README.command("kubectl create -f"));
-      terminal.type(README.command("kubectl apply"));
+      terminal.type(README.command("kubectl apply -f shop"));
+      terminal.type(Printed.command(said, POLICY));
     }
 
     /** Types a documented {@code create} command, adapts its files, and returns its output. */
@@ -110,7 +113,7 @@ sealed interface Installation {
               terminal.type(
                   new Page("docs/deploy/gitops.md").command("setkeeper check shop .*--context")))
           .contains("No faults found");
-      assertThat(terminal.type(README.command("kubectl apply")))
+      assertThat(terminal.type(README.command("kubectl apply -f shop")))
           .doesNotContain("secret/shop-auth", "secret/shop-tls");
     }
 
@@ -145,7 +148,7 @@ sealed interface Installation {
               + "storage: {className: %s}\noplog: {size: %dMi}\n"
                   .formatted(DiskFault.STORAGE_CLASS, OPLOG_MEBIBYTES));
       createSecrets();
-      terminal.type(HELM.command("helm install shop"));
+      terminal.type(Printed.command(terminal.type(HELM.command("helm install shop")), POLICY));
     }
 
     @Override

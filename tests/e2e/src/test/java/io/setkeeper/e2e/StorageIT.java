@@ -2,6 +2,9 @@ package io.setkeeper.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.setkeeper.fixture.Target;
 import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Cli;
@@ -83,6 +86,68 @@ class StorageIT {
     try (Bucket _ = bucket;
         TestSet _ = set) {
       System.out.println(setkeeper.run("history").all());
+    }
+  }
+
+  /** The set has formed under the policy, and the later tests change it under the policy. */
+  @Test
+  @Order(0)
+  @ClusterNeeds(ClusterNeeds.Thing.ADMISSION_POLICY)
+  void theSidecarsTokenCanChangeNoImageAndNoForeignLabelOrAnnotation() {
+    String own = set.name() + "-1";
+    String status = "{'metadata': {'annotations': {'setkeeper.io/reason': 'a test'}}}";
+    try (SidecarToken token = SidecarToken.of(set, own)) {
+      assertThat(token.patch(own, status)).isEqualTo(SidecarToken.ADMITTED);
+      assertThat(token.patch(set.name() + "-0", status)).contains("only its own pod");
+      assertThat(token.patch(own, "{'spec': {'containers': [{'name': 'mongo', 'image': 'x'}]}}"))
+          .contains("may not change the spec");
+      assertThat(token.patch(own, "{'metadata': {'labels': {'app': 'web'}}}"))
+          .contains("labels or annotations: app");
+      assertThat(
+              token.patch(own, "{'metadata': {'labels': {'app': 'web'}, 'managedFields': [{}]}}"))
+          .contains("labels or annotations: app");
+      assertThat(token.patch(own, "{'metadata': {'labels': {'app.kubernetes.io/name': null}}}"))
+          .contains("labels or annotations: app.kubernetes.io/name");
+      assertThat(token.patch(own, status.replace("reason", "paused")))
+          .contains("labels or annotations: setkeeper.io/paused");
+      assertThat(token.patch(own, "{'metadata': {'finalizers': ['example.org/stay']}}"))
+          .contains("may not change finalizers");
+      assertThat(
+              token.create(
+                  new ConfigMapBuilder().withNewMetadata().withName("web").endMetadata().build()))
+          .contains("only the ConfigMap and the Lease " + set.name() + "-setkeeper");
+    }
+  }
+
+  /** Admission comes before the check for an existing name, so a running backup does no harm. */
+  @Test
+  @Order(0)
+  @ClusterNeeds(ClusterNeeds.Thing.ADMISSION_POLICY)
+  void theSidecarsTokenCanStartNoPodWithAnotherImageSecretOrServiceAccount() {
+    try (SidecarToken token = SidecarToken.of(set, set.name() + "-1")) {
+      Pod image = token.snapshotPod().build();
+      image.getSpec().getContainers().getFirst().setImage("other");
+      Pod secret = token.snapshotPod().build();
+      secret
+          .getSpec()
+          .getVolumes()
+          .add(
+              new VolumeBuilder()
+                  .withName("ca")
+                  .withNewSecret()
+                  .withSecretName(set.name() + "-ca")
+                  .endSecret()
+                  .build());
+      Pod account = token.snapshotPod().build();
+      account.getSpec().setServiceAccountName(set.name() + "-maintain");
+      Pod named = token.snapshotPod().editMetadata().withName("web").endMetadata().build();
+
+      assertThat(token.create(token.snapshotPod().build()))
+          .containsAnyOf(SidecarToken.ADMITTED, "already exists");
+      assertThat(token.create(image)).contains("must have the image");
+      assertThat(token.create(secret)).contains("only the volumes of the member's pod");
+      assertThat(token.create(account)).contains("must have the ServiceAccount");
+      assertThat(token.create(named)).contains("may create and delete only");
     }
   }
 

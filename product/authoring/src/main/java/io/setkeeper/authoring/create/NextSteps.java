@@ -73,7 +73,7 @@ public record NextSteps(NewSet set, ManifestDirectory directory, String cluster)
                 join.isStandby() ? "as the standby of" : "to join",
                 join.setName(),
                 paths(files) + (cluster.isEmpty() ? "\n" + takenNames() : ""),
-                String.join("\n", commands).indent(2),
+                String.join("\n", commands).indent(2) + admissionPolicy(),
                 afterSync())
         + listed(Stream.concat(join.notes().stream(), notes.stream()));
   }
@@ -141,7 +141,12 @@ public record NextSteps(NewSet set, ManifestDirectory directory, String cluster)
     return "Try it on this machine:\n  setkeeper up -f %s\n\n%s\nRun it on the cluster:\n"
             .formatted(path, takenNames())
         + commands.stream().map(it -> "  " + it + cluster + "\n").collect(Collectors.joining())
-        + "  %s\n".formatted(onCluster("status"));
+        + "  %s\n".formatted(onCluster("status"))
+        + admissionPolicy();
+  }
+
+  private String admissionPolicy() {
+    return AdmissionPolicy.advice(set.options().kubernetes(), cluster);
   }
 
   /** An application of the same name often has these, and kubectl apply would overwrite them. */

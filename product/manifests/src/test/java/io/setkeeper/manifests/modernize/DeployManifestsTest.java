@@ -63,12 +63,10 @@ class DeployManifestsTest {
   }
 
   @Test
-  void modernizeOnlyNarrowsTheirApiAccess() throws IOException {
+  void modernizeOnlyTakesTheTokenFromMongod() throws IOException {
     assertThat(deployed().changes())
         .map(Object::toString)
-        .satisfiesExactlyInAnyOrder(
-            it -> assertThat(it).contains("token"),
-            it -> assertThat(it).contains("may patch only the pods of mongo"));
+        .satisfiesExactly(it -> assertThat(it).contains("token"));
   }
 
   @Test
@@ -114,7 +112,7 @@ class DeployManifestsTest {
 
   /**
    * Each object without the parts that may differ: the names of ports and of the sidecar's
-   * container, and the StorageClass.
+   * container, the StorageClass, and the order of a Role's rules.
    */
   private static Map<String, JsonNode> byName(Result result) {
     Map<String, JsonNode> objects = new TreeMap<>();
@@ -130,6 +128,7 @@ class DeployManifestsTest {
               ((ObjectNode) c)
                   .put("name", c.path("name").asString().replace("mongo-sidecar", "setkeeper")));
       sort(object.at("/spec/template/spec/containers/1/env"));
+      sort(object.path("rules"));
       objects.put(
           object.path("kind").asString() + " " + object.at("/metadata/name").asString(), object);
     }

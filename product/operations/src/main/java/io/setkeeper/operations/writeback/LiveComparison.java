@@ -1,5 +1,6 @@
 package io.setkeeper.operations.writeback;
 
+import io.setkeeper.authoring.create.AdmissionPolicy;
 import io.setkeeper.authoring.create.PlatformCheck;
 import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.manifests.drift.ApplyCheck;
@@ -22,12 +23,14 @@ public record LiveComparison(KubeSession at, List<String> paths) {
   public static final String PERMISSIONS =
       "get on statefulsets.apps, and on the secrets and configmaps that the files declare or mount";
 
-  /** What an apply of the files would undo or break. */
+  /** What an apply of the files would undo or break, and what the cluster lacks for them. */
   public List<Diagnostic> findings(Bundle files) {
     String fix = EditedFiles.fixCommand(paths, at.runtime().options(at.namespace()));
-    return Stream.concat(
+    return Stream.of(
             new ApplyCheck(files, this::namespace, fix).findings().stream(),
-            new PlatformCheck(at.kube()).findings(files).stream())
+            new PlatformCheck(at.kube()).findings(files).stream(),
+            AdmissionPolicy.finding(at.kube(), files, at.runtime().kubectlOptions()).stream())
+        .flatMap(findings -> findings)
         .toList();
   }
 
