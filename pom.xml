@@ -819,6 +819,8 @@
               <SETKEEPER_MONGOD>standin</SETKEEPER_MONGOD>
               <!-- A test never reaches the developer's cluster through the current context. -->
               <KUBECONFIG>${project.build.directory}/no-kubeconfig</KUBECONFIG>
+              <!-- No test fails because the support of a MongoDB version has ended. -->
+              <SETKEEPER_TODAY>2027-01-03</SETKEEPER_TODAY>
             </environmentVariables>
             <argLine>${test.jvm} @{jacoco.agent}</argLine>
             <trimStackTrace>false</trimStackTrace>
@@ -836,6 +838,8 @@
               <SETKEEPER_MONGOD>${integration.mongod}</SETKEEPER_MONGOD>
               <!-- A test never reaches the developer's cluster through the current context. -->
               <KUBECONFIG>${project.build.directory}/no-kubeconfig</KUBECONFIG>
+              <!-- No test fails because the support of a MongoDB version has ended. -->
+              <SETKEEPER_TODAY>2027-01-03</SETKEEPER_TODAY>
             </environmentVariables>
             <groups>${tags}</groups>
             <reportsDirectory>${reports}</reportsDirectory>

@@ -68,7 +68,7 @@ sharding:
   converted: false
 
 mongod:
-  # MongoDB 5.0 or later; 4.4 for an existing set. Upgrade it in a separate step. Empty: docker.io/library/mongo:8.0.32 for a
+  # MongoDB 5.0 or later; 4.4 for an existing set. Upgrade it in a separate step. Empty: docker.io/library/mongo:8.0.40 for a
   # new set, and a running set keeps its image. Argo CD needs a value, and `helm template` gives mongo.
   image: ""
   # Empty: Kubernetes chooses by the tag.

@@ -7,4 +7,4 @@ bases:
 - ../manifests
 images:
 - name: mongo
-  newTag: 8.0.32
+  newTag: 8.0.40

@@ -550,6 +550,20 @@ groups:
         kubectl rollout restart -n {{ $labels.namespace }} statefulset/{{ $labels.statefulset }} --field-manager=flux-client-side-apply
         (docs/operate/monitoring.md, SetkeeperCertificateExpires)
 
+  # An acknowledged advisory has the value 0. The parts of a sharded cluster share one alert.
+  - alert: SetkeeperVersionUnsafe
+    expr: |-
+      max by (cluster, namespace, upgrade_object, version, advisory, upgrade_to, table_date) (setkeeper_version_advisory) == 1
+    for: 1h
+    labels:
+      severity: warning
+    annotations:
+      summary: MongoDB {{ $labels.version }} in {{ $labels.namespace }}/{{ $labels.upgrade_object }} is unsafe ({{ $labels.advisory }})
+      description: >-
+        Setkeeper's version table of {{ $labels.table_date }} lists it. Acknowledge the risk (docs/security/versions.md), or upgrade:
+        setkeeper upgrade --context CONTEXT -n {{ $labels.namespace }} {{ $labels.upgrade_object }} --to {{ $labels.upgrade_to }}
+        (docs/operate/monitoring.md, SetkeeperVersionUnsafe)
+
   # cert-manager renews a CA when a third of its life is left.
   - alert: SetkeeperCaExpires
     expr: |-

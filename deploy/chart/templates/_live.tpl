@@ -89,7 +89,7 @@ that has failed counts as a part of the next one. Takes the root and the new app
 {{- end }}
 
 {{/* The image of a new set. */}}
-{{- define "setkeeper.newImage" }}docker.io/library/mongo:8.0.32{{ end }}
+{{- define "setkeeper.newImage" }}docker.io/library/mongo:8.0.40{{ end }}
 
 {{/*
 mongod's image. Only a set that is known to be new gets a pinned release. Without the cluster, the manifests may be for a set

@@ -5,4 +5,4 @@ bases:
 - ../../overlays/ipv6
 images:
 - name: mongo
-  newTag: 8.0.32
+  newTag: 8.0.40

@@ -5,4 +5,4 @@ bases:
 - ../../overlays/parallel
 images:
 - name: mongo
-  newTag: 8.0.32
+  newTag: 8.0.40

@@ -589,3 +589,16 @@ tests:
     exp_samples:
     - {labels: 'ALERTS{alertname="SetkeeperCaExpires", alertstate="firing", severity="warning", namespace="shop", statefulset="old"}', value: 1}
     - {labels: 'ALERTS{alertname="SetkeeperCertificateExpires", alertstate="firing", severity="warning", namespace="shop", statefulset="late"}', value: 1}
+
+- name: an unsafe version has one alert for each advisory that is not acknowledged, with its upgrade
+  interval: 1m
+  input_series:
+  - {series: 'setkeeper_version_advisory{namespace="shop", pod="a-config-0", upgrade_object="cluster/a", advisory="CVE-2", version="8.0.4", upgrade_to="8.0.21", table_date="2020-05-01"}', values: '1x70'}
+  - {series: 'setkeeper_version_advisory{namespace="shop", pod="a-shard-0-0", upgrade_object="cluster/a", advisory="CVE-2", version="8.0.4", upgrade_to="8.0.21", table_date="2020-05-01"}', values: '1x70'}
+  - {series: 'setkeeper_version_advisory{namespace="shop", pod="a-config-0", upgrade_object="cluster/a", advisory="CVE-1", version="8.0.4", upgrade_to="8.0.21", table_date="2020-05-01"}', values: '0x70'}
+  promql_expr_test:
+  - {expr: 'ALERTS{alertstate="firing"}', eval_time: 59m, exp_samples: []}
+  - expr: ALERTS{alertstate="firing"}
+    eval_time: 70m
+    exp_samples:
+    - {labels: 'ALERTS{alertname="SetkeeperVersionUnsafe", alertstate="firing", severity="warning", namespace="shop", upgrade_object="cluster/a", advisory="CVE-2", version="8.0.4", upgrade_to="8.0.21", table_date="2020-05-01"}', value: 1}

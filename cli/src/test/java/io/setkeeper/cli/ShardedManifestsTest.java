@@ -38,7 +38,7 @@ class ShardedManifestsTest {
 
   @Test
   void anUpgradeEditsEveryPart() throws IOException {
-    shop.replace("mongo:8.0.23", "mongo:8.2.1");
+    shop.replace("mongo:8.0.123", "mongo:8.3.101");
     assertThat(shop.check().out().lines()).filteredOn(it -> it.contains("downgrade")).hasSize(4);
 
     assertThat(
@@ -47,7 +47,7 @@ class ShardedManifestsTest {
                 .finish())
         .hasSize(4);
 
-    assertThat(shop.text("shop-router.yaml")).doesNotContain("8.0.23");
+    assertThat(shop.text("shop-router.yaml")).doesNotContain("8.0.123");
     assertThat(shop.check().out()).startsWith("No ");
   }
 
@@ -96,7 +96,7 @@ class ShardedManifestsTest {
     "shop-config, STORAGE, sharding.configServers.storage.size=20Gi",
     "shop-shard-0, STORAGE, storage.size=20Gi",
     "shop-router, REPLICAS, sharding.routers.replicas=2",
-    "shop, VERSION, mongod.image=mongo:8.0.23"
+    "shop, VERSION, mongod.image=mongo:8.0.123"
   })
   void eachPartHasItsValuesInTheChart(String part, Aspect aspect, String value) throws IOException {
     var _ = shop.asRelease("");

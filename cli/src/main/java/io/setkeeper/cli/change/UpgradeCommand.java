@@ -7,6 +7,7 @@ import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.manifests.drift.Aspect;
 import io.setkeeper.manifests.template.ImageVersion;
+import io.setkeeper.manifests.version.VersionTable;
 import io.setkeeper.operations.upgrade.TargetVersion;
 import io.setkeeper.operations.upgrade.UpgradeOperation;
 import io.setkeeper.operations.upgrade.UpgradeRequest;
@@ -38,7 +39,8 @@ public final class UpgradeCommand implements Callable<Integer> {
   @Option(
       names = "--to",
       paramLabel = "VERSION",
-      description = "The target MongoDB version, such as 8.0 or 8.0.10.")
+      description =
+          "The target MongoDB version: a series such as 8.0, or one of its patch versions.")
   private Optional<String> to = Optional.empty();
 
   @Option(
@@ -112,7 +114,7 @@ public final class UpgradeCommand implements Callable<Integer> {
             () ->
                 new CommandException(
                     "'%s' is not a MongoDB version".formatted(version),
-                    "Use a version such as 8.0 or 8.0.10"));
+                    "Use a version such as 8.0 or " + VersionTable.BUILT_IN.defaultVersion()));
   }
 
   private Map<MongoVersion, String> imagesBefore(MongoVersion last) {

@@ -11,21 +11,27 @@ import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.manifests.check.Checks;
 import io.setkeeper.manifests.check.FindingText;
 import io.setkeeper.manifests.check.Scope;
+import io.setkeeper.manifests.check.UnsafeVersionCheck;
 import io.setkeeper.manifests.check.rbac.PrivilegeCheck;
 import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.KubernetesVersion;
 import io.setkeeper.manifests.modernize.Requirements;
+import io.setkeeper.manifests.version.VersionTable;
 import io.setkeeper.operations.writeback.LiveComparison;
 import io.setkeeper.operations.writeback.ManifestFiles;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.KubeSession;
 import io.setkeeper.server.manifest.Manifests;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -83,8 +89,9 @@ public final class CheckCommand implements Callable<Integer> {
       throw new CommandException(
           "--fix needs a Kubernetes cluster to copy from", "Add --context CONTEXT");
     }
-    return report(
-        read(runtime.givenNamespace().orElse(Manifests.DEFAULT_NAMESPACE)), List.of(), Set.of());
+    Bundle objects = read(runtime.givenNamespace().orElse(Manifests.DEFAULT_NAMESPACE));
+    UnsafeVersionCheck versions = UnsafeVersionCheck.withoutContext(today(), fileOptions(paths));
+    return report(objects, versions.findings(objects), Set.of());
   }
 
   private int compare(KubeSession at) {
@@ -93,7 +100,26 @@ public final class CheckCommand implements Callable<Integer> {
       live.fix().forEach(streams.err()::println);
     }
     Bundle objects = read(at.namespace());
-    return report(objects, live.findings(objects), live.storageClasses(objects));
+    List<Diagnostic> found = new ArrayList<>(live.findings(objects));
+    if (!at.runtime().isLocal()) {
+      found.addAll(
+          new UnsafeVersionCheck(today(), it -> at.runtime().options(it) + fileOptions(paths))
+              .findings(objects));
+    }
+    return report(objects, found, live.storageClasses(objects));
+  }
+
+  private static LocalDate today() {
+    return VersionTable.today(Instant.now());
+  }
+
+  /** The options with which another command edits these files, quoted for a shell. */
+  static String fileOptions(List<String> paths) {
+    return paths.stream()
+        .filter(it -> !it.equals("-"))
+        .map(it -> it.matches("[\\w./+-]+") ? it : "'" + it.replace("'", "'\\''") + "'")
+        .map(" -f "::concat)
+        .collect(Collectors.joining());
   }
 
   private Bundle read(String namespace) {
@@ -115,11 +141,11 @@ public final class CheckCommand implements Callable<Integer> {
     return objects;
   }
 
-  private int report(Bundle objects, List<Diagnostic> ofApply, Set<String> storageClasses) {
+  private int report(Bundle objects, List<Diagnostic> others, Set<String> storageClasses) {
     Scope files =
         new Scope(objects, Set.of(), kubernetes.map(KubernetesVersion::parse), storageClasses);
     List<Diagnostic> findings =
-        Stream.of(ofApply, Checks.run(files), PrivilegeCheck.findings(objects))
+        Stream.of(others, Checks.run(files), PrivilegeCheck.findings(objects))
             .flatMap(List::stream)
             .sorted(Comparator.comparing(Diagnostic::severity))
             .toList();

@@ -14,8 +14,12 @@ import io.setkeeper.cli.option.ExitCode;
 import io.setkeeper.cli.option.Streams;
 import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.manifests.check.FindingText;
+import io.setkeeper.manifests.check.UnsafeVersionCheck;
+import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.modernize.Source;
 import io.setkeeper.manifests.template.KnownImages;
+import io.setkeeper.manifests.text.ParsedFile;
+import io.setkeeper.manifests.version.VersionTable;
 import io.setkeeper.remote.CommandException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -143,7 +147,8 @@ public final class CreateCommand implements Callable<Integer> {
           first.remedy());
     }
     requireFreeNames(set, files);
-    List<Diagnostic> warnings = rules.warnings(files.manifests(), set.namespace());
+    List<Diagnostic> warnings = new ArrayList<>(rules.warnings(files.manifests(), set.namespace()));
+    warnings.addAll(unsafeVersion(set, files));
     if (writesValues) {
       JoinValues values = new JoinValues(set, set.join().orElseThrow());
       SetFiles written = values.files(Instant.now());
@@ -156,6 +161,21 @@ public final class CreateCommand implements Callable<Integer> {
     }
     warnings.forEach(it -> FindingText.lines(it).forEach(streams.err()::println));
     return ExitCode.OK;
+  }
+
+  private static List<Diagnostic> unsafeVersion(NewSet set, SetFiles files) {
+    Bundle objects =
+        new Bundle(
+            files.manifests().stream().map(it -> ParsedFile.of(it.name(), it.text())).toList(),
+            set.namespace());
+    String remedy =
+        "Unless you need this version, create the set again with --mongodb-image %s"
+            .formatted(KnownImages.DEFAULT_MONGOD);
+    return UnsafeVersionCheck.withoutContext(VersionTable.today(Instant.now()), "")
+        .findings(objects)
+        .stream()
+        .map(it -> it.withRemedy(remedy))
+        .toList();
   }
 
   private NewSet request() {

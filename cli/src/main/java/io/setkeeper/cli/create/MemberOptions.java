@@ -28,9 +28,7 @@ final class MemberOptions {
       names = {"--mongodb-image", "--mongodb"},
       paramLabel = "VERSION|IMAGE",
       description =
-          "A version of the image mongo, or another image. The default is "
-              + KnownImages.DEFAULT_MONGOD
-              + ".")
+          "A version of the image mongo, or another image. The default is ${DEFAULT-VALUE}.")
   private String mongodb = KnownImages.DEFAULT_MONGOD;
 
   @Option(

@@ -60,7 +60,9 @@ public final class StatusCommand implements Callable<Integer> {
               + " health, version and last restore test. Exits with 0 if all of them are healthy.")
   private boolean all;
 
-  @Option(names = "--strict", description = "Also exits with 1 if there is a warning.")
+  @Option(
+      names = "--strict",
+      description = "Also exits with 1 if there is a warning, except about the MongoDB version.")
   private boolean strict;
 
   @Option(names = "--direct", description = "Queries the mongods instead of their sidecars.")
@@ -161,6 +163,7 @@ public final class StatusCommand implements Callable<Integer> {
     } else {
       OverviewTable.render(listing, Instant.now()).forEach(streams::println);
       listing.remedies().forEach(streams.err()::println);
+      listing.versionRemedies().forEach(streams.err()::println);
     }
     if (watch) {
       streams.println("");

@@ -69,9 +69,9 @@ class CreateCommandTest {
         "shop",
         "shop --openshift --mongod-env=TZ=UTC --mongod-env=N=1 " + BACKUP,
         "no -n 123 --database=true --user=007 --cpu=2 --cert-manager",
-        "backup --replicas=1 --mongodb-image=5.0.31 --kubernetes=1.20 --issuer=ca --ipv6",
+        "backup --replicas=1 --mongodb-image=7.0 --kubernetes=1.20 --issuer=ca --ipv6",
         "shop --storage-class=ssd --image-pull-secret=a" + " --cert-manager",
-        "shop --mongodb-image=percona/percona-server-mongodb:8.0.4 --cluster-issuer=ca " + BACKUP,
+        "shop --mongodb-image=percona/percona-server-mongodb:8.0 --cluster-issuer=ca " + BACKUP,
         "shop --kubernetes=1.34 --backup-snapshots=csi --backup-ca=s3 --issuer=ca " + BACKUP,
         "shop --members=5 --external=shop-{ordinal}.example.org:27017 --cert-manager",
         "shop --external=db.example.org:{30000+ordinal} --roles=dbOwner,read@other --issuer=ca"

@@ -20,10 +20,11 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class DefaultImageTest {
   private static final Pattern VERSION =
-      Pattern.compile("(?<=docker\\.io/library/mongo:|newTag: )8\\.0\\.\\d+");
+      Pattern.compile(
+          "(?<=docker\\.io/library/mongo:|newTag: |--to |patch version, such as `)8\\.0\\.\\d+");
 
   @ParameterizedTest
-  @ValueSource(strings = {"deploy/chart", "deploy/mongodb-8.0", "docs/deploy", "docs/security"})
+  @ValueSource(strings = {"deploy/chart", "deploy/mongodb-8.0", "docs"})
   void everyCopyHasTheDefaultVersion(String directory) throws IOException {
     String version = ImageName.tag(KnownImages.DEFAULT_MONGOD);
     List<String> found = new ArrayList<>();

@@ -41,7 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ManifestOptionTest {
   private static final String FILE = "statefulset.yaml";
   private static final String SECRETS = "private/secrets.yaml";
-  private static final String IMAGE = "mongo:8.0.23";
+  private static final String IMAGE = "mongo:8.0.123";
 
   @TempDir private static Path created = Path.of("");
 
@@ -98,7 +98,7 @@ class ManifestOptionTest {
   @Test
   void aResumedUpgradeEditsAllThreeImagesAndKeepsAnEditMadeMeanwhile() throws IOException {
     String before = shop.text(FILE);
-    shop.replace(IMAGE, "mongo:8.2.1");
+    shop.replace(IMAGE, "mongo:8.3.101");
 
     EditedFiles files = files(Aspect.VERSION);
     assertThat(shop.text(FILE)).isEqualTo(before);
@@ -106,7 +106,7 @@ class ManifestOptionTest {
     files.changed();
 
     assertThat(shop.text(FILE))
-        .isEqualTo(before.replace(IMAGE, "mongo:8.2.1").replace("replicas: 3", "replicas: 7"));
+        .isEqualTo(before.replace(IMAGE, "mongo:8.3.101").replace("replicas: 3", "replicas: 7"));
   }
 
   @Test
@@ -121,7 +121,7 @@ class ManifestOptionTest {
 
   @Test
   void withoutFilesAResumedUpgradePrintsEveryContainer() {
-    shop.replace(IMAGE, "mongo:8.2.1");
+    shop.replace(IMAGE, "mongo:8.3.101");
 
     assertThat(new PrintedChange(shop.live("shop", Aspect.VERSION)).finish().get(1))
         .endsWith(
@@ -131,12 +131,12 @@ class ManifestOptionTest {
                 spec:
                   containers:
                   - name: mongo
-                    image: mongo:8.2.1
+                    image: mongo:8.3.101
                   - name: backup
-                    image: mongo:8.2.1
+                    image: mongo:8.3.101
                   initContainers:
                   - name: key
-                    image: mongo:8.2.1\
+                    image: mongo:8.3.101\
             """);
   }
 
@@ -155,9 +155,9 @@ class ManifestOptionTest {
           """
           replicas: 3  | replicas: 1  | 1 | scale it from 3 to 1 replicas [apply-replicas]
           replicas: 3  | replicas: 5  | 0 | scale it from 3 to 5
-          mongo:8.0.23 | mongo:7.0.1  | 1 | downgrade MongoDB from mongo:8.0.23 to mongo:7.0.1
-          mongo:8.0.23 | mongo:8.0.4  | 1 | downgrade MongoDB
-          mongo:8.0.23 | mongo:8.0.30 | 0 | change the image
+          mongo:8.0.123 | mongo:7.0.1  | 1 | downgrade MongoDB from mongo:8.0.123 to mongo:7.0.1
+          mongo:8.0.123 | mongo:8.0.4  | 1 | downgrade MongoDB
+          mongo:8.0.123 | mongo:8.0.130 | 0 | change the image
           20Gi         | 10Gi         | 1 | the file has 10Gi, and the live StatefulSet has 20Gi
           requireTLS   | disabled     | 1 | change TLS from requireTLS to disabled
           --keyFile    | --noauth     | 1 | change authentication from required to off
@@ -478,7 +478,7 @@ class ManifestOptionTest {
               size: "20Gi"
             mongod:
               args: []
-              image: mongo:8.0.23
+              image: mongo:8.0.123
             tls:
               secret: shop-tls
               generate: false

@@ -21,6 +21,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -131,6 +133,50 @@ class ViewerStatusTest {
             "MongoDB 8.0.23",
             "what their sidecars last reported");
     assertThat(Json.text(Json.parse(status(0, "-o json")), "source")).isEqualTo("annotations");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"db", "db -o json", "-A", "-A -o json"})
+  void anUnsafeVersionIsAWarningUntilItIsAcknowledged(String arguments) {
+    String warned = status(0, arguments);
+    assertThat(warned)
+        .contains("MongoDB 8.0.23 is vulnerable", "CVE-2026-118383", "version table of 20")
+        .containsPattern("setkeeper upgrade --to [\\d.]+ statefulset/db .*--kubeconfig");
+
+    ObjectNode set = api.objects().get(SETS + "/db");
+    Json.with(set, "metadata", "annotations")
+        .put(Annotations.ACKNOWLEDGED, warned.replaceFirst(".*/acknowledged=([\\w,.-]+).*", "$1"));
+    reports.values().forEach(it -> it.put("specHash", MemberReport.hashOf(set)));
+    assertThat(status(0, arguments)).contains("8.0.23").doesNotContain("CVE-");
+  }
+
+  @Test
+  void anUnsafeVersionIsNoReasonForAStrictStatusToFail() {
+    assertThat(status(1, "-A --strict"))
+        .contains("CVE-", "Warning: shop/db: TLS is disabled")
+        .doesNotContain("shop/db: MongoDB");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"orders", "orders -o json", "-A", "-A -o json"})
+  void unsafeRoutersBesideSafeMembersAreAWarningOfTheCluster(String arguments) {
+    String label = "\"setkeeper.io/cluster\": \"orders\"";
+    add("orders-config", label, "mongod --replSet config --configsvr");
+    add("orders-shard-0", label, "mongod --replSet shard-0 --shardsvr");
+    add("orders-router", label, "mongos");
+    api.objects()
+        .get(SETS + "/orders-router")
+        .withObject("/spec/template/spec/containers/0")
+        .put("image", "mongo:8.0.4");
+    reports.values().forEach(it -> it.put("version", "8.0.999"));
+    ObjectNode coordinator =
+        report("orders-config-0").putObject("coordinator").put("kind", "rest").put("listed", 1);
+    coordinator.putObject("shards").put("orders-shard-0", "ACTIVE");
+
+    assertThat(status(0, arguments))
+        .containsOnlyOnce("MongoDB 8.0.4 is vulnerable")
+        .contains(
+            "upgrade --to 8.0.999 cluster/orders", "statefulset -l setkeeper.io/cluster=orders");
   }
 
   @Test

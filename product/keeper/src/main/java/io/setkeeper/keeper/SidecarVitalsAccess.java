@@ -7,6 +7,7 @@ import io.setkeeper.kubernetes.DiskGrowth;
 import io.setkeeper.kubernetes.InformerCache;
 import io.setkeeper.kubernetes.OwnPod;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.mongodb.Mongods;
 import io.setkeeper.mongodb.tls.CertificateText;
 import io.setkeeper.mongodb.tls.Validity;
@@ -14,6 +15,8 @@ import io.setkeeper.mongodb.vitals.VitalsProbe;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -44,6 +47,20 @@ record SidecarVitalsAccess(
     }
   }
 
+  /** A sandbox's pods have loopback addresses. */
+  @Override
+  public Optional<String> exposedVersion() {
+    boolean isExposed =
+        ownPod()
+            .flatMap(it -> new PodObject(it).ip().stream())
+            .anyMatch(it -> !it.startsWith("127."));
+    return isExposed ? mongods.version(settings.ownMongod()) : Optional.empty();
+  }
+
+  private Stream<? extends JsonNode> ownPod() {
+    return cluster.objects().pods().stream().filter(it -> Json.name(it).equals(settings.pod()));
+  }
+
   @Override
   public Optional<ObjectNode> statefulSet() {
     return cluster.statefulSet();
@@ -51,10 +68,7 @@ record SidecarVitalsAccess(
 
   @Override
   public OptionalLong publishedGrowth() {
-    return cluster.objects().pods().stream()
-        .filter(it -> Json.name(it).equals(settings.pod()))
-        .flatMapToLong(it -> DiskGrowth.of(it).stream())
-        .findFirst();
+    return ownPod().flatMapToLong(it -> DiskGrowth.of(it).stream()).findFirst();
   }
 
   @Override

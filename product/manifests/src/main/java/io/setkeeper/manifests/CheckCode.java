@@ -75,6 +75,7 @@ public enum CheckCode implements DiagnosticCode {
   UNKNOWN_OPTIONS("Options of `mongod` are outside the manifests, and can't be checked"),
   UNKNOWN_VARIABLE("An environment variable resembles a setting, but has no effect"),
   UNQUOTED_VALUE("A string is written as a number or boolean"),
+  UNSAFE_VERSION("The MongoDB version has a serious vulnerability, or its support has ended"),
   USERS("A declared user or role is invalid, or can't be applied");
 
   private final String meaning;

@@ -46,7 +46,11 @@ public final class ClusterJson {
     ClusterWarnings warnings = new ClusterWarnings(status);
     json.putArray("warnings")
         .addAll(
-            Stream.concat(warnings.risks().stream(), status.vitalWarnings().stream())
+            Stream.of(
+                    warnings.risks().stream(),
+                    status.vitalWarnings().stream(),
+                    warnings.version().stream())
+                .flatMap(it -> it)
                 .map(Problems::json)
                 .toList());
     json.putArray("open").addAll(warnings.open().stream().map(MissingSafeguards::json).toList());

@@ -2,7 +2,10 @@ package io.setkeeper.status;
 
 import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.sharding.ClusterRole;
+import io.setkeeper.manifests.template.ImageVersion;
 import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.manifests.version.PatchVersion;
+import io.setkeeper.manifests.version.VersionAssessment.Servers;
 import io.setkeeper.remote.cluster.ShardedCluster;
 import io.setkeeper.status.problem.StatusCode;
 import io.setkeeper.status.risk.MissingSafeguards;
@@ -45,6 +48,35 @@ public record ClusterWarnings(ClusterStatus status) {
     return isEverywhere
         ? lack
         : lack.withCause(lack.cause() + " in " + String.join(" and ", parts));
+  }
+
+  /** The warning about an unsafe or unsupported version of its mongods or routers. */
+  public Optional<Diagnostic> version() {
+    return version(status.routing(), status.needed().map(ClusterSet::status).toList());
+  }
+
+  /** The same for the status of its sets. */
+  public static Optional<Diagnostic> version(Routing routing, List<SetStatus> sets) {
+    List<Servers> routers =
+        routing.cluster().parts(ClusterRole.ROUTER).stream()
+            .flatMap(part -> versions(routing, part).map(it -> Servers.of(it, part.statefulSet())))
+            .toList();
+    return sets.stream()
+        .flatMap(it -> it.versionRisk().stream())
+        .reduce((one, other) -> one.and(other.assessment().servers()))
+        .flatMap(it -> it.and(routers).warning());
+  }
+
+  /** A router has no sidecar that reports for it. Unless it is queried, its image's tag counts. */
+  private static Stream<PatchVersion> versions(Routing routing, ShardedCluster.Part routers) {
+    Optional<PatchVersion> inTag =
+        PodTemplate.of(routers.statefulSet())
+            .router()
+            .flatMap(it -> ImageVersion.withPatch(it.container().image()));
+    return routing.routers().stream()
+        .filter(it -> routers.set().owns(it.pod().name()))
+        .flatMap(
+            it -> (it.isQueried() ? it.version().flatMap(PatchVersion::parse) : inTag).stream());
   }
 
   /** Its single points of failure, and a balancer that is off, each with its remedy. */

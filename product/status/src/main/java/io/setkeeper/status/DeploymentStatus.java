@@ -15,7 +15,7 @@ public sealed interface DeploymentStatus permits StatusSnapshot, ClusterStatus {
   /** Its problems, causes before their effects. */
   List<Diagnostic> problems();
 
-  /** Everything that needs attention even if it is healthy, in a sentence each. */
+  /** Everything that fails {@code status --strict} even if it is healthy, in a sentence each. */
   List<String> warnings();
 
   /** Its declared users and roles. */
@@ -24,7 +24,7 @@ public sealed interface DeploymentStatus permits StatusSnapshot, ClusterStatus {
   /** The JSON output of {@code status}. Each kind of deployment has its own format. */
   default ObjectNode json() {
     return switch (this) {
-      case StatusSnapshot set -> set.vitals().addTo(StatusJson.of(set.status()));
+      case StatusSnapshot set -> StatusJson.of(set);
       case ClusterStatus cluster -> ClusterJson.of(cluster);
     };
   }

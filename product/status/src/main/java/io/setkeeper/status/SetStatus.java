@@ -8,6 +8,7 @@ import io.setkeeper.kubernetes.exit.ExitReason;
 import io.setkeeper.status.migration.MigrationStatus;
 import io.setkeeper.status.problem.StatusCode;
 import io.setkeeper.status.risk.Risks;
+import io.setkeeper.status.risk.VersionRisk;
 import io.setkeeper.status.standby.StandbyStatus;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
@@ -29,6 +30,7 @@ import java.util.OptionalLong;
  * @param backup empty if the set has no backups
  * @param risks its single points of failure
  * @param open the protections that it lacks
+ * @param versionRisk empty in a sandbox
  * @param users its declared users and roles
  * @param cluster the sharded cluster whose label it has
  * @param migration empty if the set is not being migrated, and never was
@@ -49,6 +51,7 @@ public record SetStatus(
     Optional<BackupStatus> backup,
     Risks risks,
     List<Diagnostic> open,
+    Optional<VersionRisk> versionRisk,
     List<UserStatus> users,
     Optional<String> cluster,
     Optional<MigrationStatus> migration,
@@ -91,6 +94,7 @@ public record SetStatus(
         backup,
         Risks.NONE,
         List.of(),
+        Optional.empty(),
         List.of(),
         Optional.empty(),
         Optional.empty(),
@@ -147,6 +151,11 @@ public record SetStatus(
   /** What is wrong between the sites. */
   public List<Diagnostic> standbyWarnings() {
     return standby.map(StandbyStatus::warnings).orElse(List.of());
+  }
+
+  /** The warning about an unsafe or unsupported version. */
+  public Optional<Diagnostic> versionWarning() {
+    return versionRisk.flatMap(VersionRisk::warning);
   }
 
   /** Whether this site is a standby that gets no writes from the active site. */

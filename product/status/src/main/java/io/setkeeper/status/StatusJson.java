@@ -22,6 +22,14 @@ import tools.jackson.databind.node.ObjectNode;
 public final class StatusJson {
   private StatusJson() {}
 
+  static ObjectNode of(StatusSnapshot set) {
+    ObjectNode json = set.vitals().addTo(of(set.status()));
+    set.status()
+        .versionWarning()
+        .ifPresent(it -> Json.list(json, "warnings").add(Problems.json(it)));
+    return json;
+  }
+
   /** The object for a status. */
   public static ObjectNode of(SetStatus status) {
     ObjectNode json = Json.object();

@@ -41,6 +41,7 @@ import io.setkeeper.status.problem.StatusCode;
 import io.setkeeper.status.risk.MissingSafeguards;
 import io.setkeeper.status.risk.NodeZones;
 import io.setkeeper.status.risk.Risks;
+import io.setkeeper.status.risk.VersionRisk;
 import io.setkeeper.status.standby.StandbyStatus;
 import io.setkeeper.status.vitals.CertificateStatus;
 import io.setkeeper.status.vitals.SetVitals;
@@ -135,11 +136,10 @@ public final class StatusReader implements DeploymentReader {
     Snapshot snapshot = reader.snapshot();
     last = Optional.of(snapshot);
     SetStatus status =
-        assess(snapshot, pods)
+        withVersions(assess(snapshot, pods), statefulSet, own, snapshot)
             .withOpen(statefulSet.map(it -> missingSafeguards(it, own, snapshot)).orElse(List.of()))
             .withUsers(UserStatus.of(snapshot.users()))
             .withCluster(statefulSet.flatMap(it -> new StatefulSetObject(it).cluster()))
-            .withMongodb(MongodVersion.of(set, own, pod -> versions.of(snapshot, pod)))
             .withBackup(
                 statefulSet
                     .filter(it -> BackupContainer.in(it).isPresent())
@@ -172,9 +172,8 @@ public final class StatusReader implements DeploymentReader {
     Snapshot snapshot = reader.snapshot();
     last = Optional.of(snapshot);
     SetStatus status =
-        assess(snapshot, pods)
-            .withUsers(UserStatus.of(snapshot.users()))
-            .withMongodb(MongodVersion.of(set, own, pod -> versions.of(snapshot, pod)));
+        withVersions(assess(snapshot, pods), kube.find(set.ref()), own, snapshot)
+            .withUsers(UserStatus.of(snapshot.users()));
     return diagnosed(
         new StatusSnapshot(
             set.replicas(), pods, Map.of(), withProblems(status, snapshot), Optional.empty()));
@@ -186,6 +185,17 @@ public final class StatusReader implements DeploymentReader {
         .withStandby(
             StandbyStatus.of(
                 run.snapshot(), run.decision(), new RemedyCommands(runtime, set.namespace())));
+  }
+
+  private SetStatus withVersions(
+      SetStatus status, Optional<ObjectNode> statefulSet, List<JsonNode> own, Snapshot snapshot) {
+    MongodVersion mongodb = MongodVersion.of(set, own, pod -> versions.of(snapshot, pod));
+    return status
+        .withMongodb(mongodb)
+        .withVersionRisk(
+            statefulSet
+                .filter(_ -> !mongodb.standIn())
+                .flatMap(it -> VersionRisk.of(runtime, it, mongodb.versions(), clock.instant())));
   }
 
   private StatusSnapshot diagnosed(StatusSnapshot state) {

@@ -45,7 +45,9 @@ record ClusterConcerns(ClusterStatus status) {
   /** What could go wrong. */
   List<Diagnostic> warnings() {
     ClusterWarnings all = new ClusterWarnings(status);
-    return Stream.concat(all.risks().stream(), all.open().stream()).toList();
+    return Stream.of(all.version().stream(), all.risks().stream(), all.open().stream())
+        .flatMap(it -> it)
+        .toList();
   }
 
   /** The sets that are not healthy, although their objects show no cause. */

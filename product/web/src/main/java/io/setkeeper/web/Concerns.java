@@ -47,6 +47,7 @@ record Concerns(SetDetail detail) {
             + " (docs/deploy/scheduling.md#single-points-of-failure). See where they run: "
             + detail.kubectl("get pods -o wide");
     return Stream.of(
+            status.versionWarning().stream(),
             status.risks().known().stream()
                 .map(it -> StatusCode.SINGLE_POINT_OF_FAILURE.warning(it.cause(), spread)),
             status.risks().external().stream()

@@ -44,6 +44,7 @@ import io.setkeeper.status.overview.SetSummary;
 import io.setkeeper.status.problem.CredentialsProblem;
 import io.setkeeper.status.problem.RemedyCommands;
 import io.setkeeper.status.problem.StatusCode;
+import io.setkeeper.status.risk.VersionRisk;
 import io.setkeeper.status.standby.StandbyStatus;
 import io.setkeeper.status.vitals.SetVitals;
 import io.setkeeper.testkit.FakeApi;
@@ -73,6 +74,7 @@ public final class MadeUpSet {
   private final List<MemberState> states;
   private final Map<Integer, Integer> sources = new HashMap<>();
   private final ObjectNode statefulSet = Json.object();
+  private Optional<VersionRisk> versionRisk = Optional.empty();
   private SetVitals vitals = SetVitals.UNKNOWN;
   private List<Diagnostic> problems = List.of();
   private List<Member> standby = List.of();
@@ -131,6 +133,13 @@ public final class MadeUpSet {
     return this;
   }
 
+  /** The version table judges this version. */
+  MadeUpSet running(String version) {
+    Json.with(statefulSet, "metadata").put("name", name).put("namespace", namespace);
+    versionRisk = VersionRisk.of(prod(), statefulSet, List.of(version), NOW);
+    return this;
+  }
+
   MadeUpSet withoutAuth() {
     unreadable = Optional.of(CredentialsProblem.of(set()));
     return this;
@@ -154,6 +163,7 @@ public final class MadeUpSet {
             .withStandby(
                 StandbyStatus.of(snapshot(), run.decision(), new RemedyCommands(prod(), namespace)))
             .withMongodb(new MongodVersion(List.of("8.0.23"), false))
+            .withVersionRisk(versionRisk)
             .withProblems(problems);
     SetSummary.Health health =
         status.healthy() ? SetSummary.Health.HEALTHY : SetSummary.Health.UNHEALTHY;

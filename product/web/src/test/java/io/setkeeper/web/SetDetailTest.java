@@ -46,6 +46,18 @@ class SetDetailTest {
   }
 
   @Test
+  void anUnsafeVersionIsAWarningWithTwoCommandsAndIsNamedInItsRow() {
+    MadeUpSet set = PageState.orders(3).running("8.0.4");
+
+    assertThat(set.detail().at("/warnings/0/cause").asString()).contains("CVE-2025-14847");
+    assertThat(set.detail().at("/warnings/0").findValuesAsString("command"))
+        .satisfiesExactly(
+            it -> assertThat(it).matches("setkeeper upgrade --to [\\d.]+ statefulset/orders .*"),
+            it -> assertThat(it).matches("kubectl annotate .*CVE-2025-14847,CVE-.*"));
+    assertThat(Json.text(set.row().json(MadeUpSet.NOW), "reason")).contains("8.0.4 is vulnerable");
+  }
+
+  @Test
   void backupsThatNeverReportNeedAPersonOnceThePodsHaveRunForAWhile() {
     SetRow row = PageState.orders(3).with(Optional.of(BackupReport.NONE)).row();
 

@@ -9,6 +9,7 @@ import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Authority;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
+import io.setkeeper.testkit.Printed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,8 +59,7 @@ class NewCaIT {
       terminal.type("kubectl apply -f shop");
       String status = terminal.type("setkeeper status -n shop");
       assertThat(status).contains("switch to a new CA at");
-      terminal.type(
-          status.substring(status.indexOf("kubectl annotate")).lines().findFirst().orElseThrow());
+      terminal.type(Printed.command(status, "kubectl annotate", "tls.setkeeper.io/switch-at"));
 
       TestSet.patiently("the new certificate")
           .until(() -> shop.secret("shop-tls-active", "tls-combined.pem").equals(certificate));

@@ -51,6 +51,13 @@ class PrometheusIT {
       await(
           "three members",
           () -> assertThat(prometheus.query("setkeeper_oplog_full == 0")).hasSize(3));
+      await(
+          "the advisories",
+          () -> assertThat(prometheus.query("setkeeper_version_advisory == 1")).isNotEmpty());
+      terminal.shell().follow(terminal.type(STATUS), "kubectl annotate");
+      await(
+          "their acknowledgement",
+          () -> assertThat(prometheus.query("setkeeper_version_advisory == 1")).isEmpty());
       awaitRestoreTest(terminal, prometheus);
       awaitNoWarning(terminal);
       assertThat(prometheus.query(DISK_ALERT)).isEmpty();

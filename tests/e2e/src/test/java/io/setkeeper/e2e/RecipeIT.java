@@ -11,6 +11,7 @@ import io.setkeeper.fixture.TestSet;
 import io.setkeeper.fixture.Writes;
 import io.setkeeper.testkit.Background;
 import io.setkeeper.testkit.Cli;
+import io.setkeeper.testkit.Printed;
 import io.setkeeper.testkit.Writer;
 import java.io.IOException;
 import java.io.InputStream;
@@ -92,6 +93,21 @@ class RecipeIT {
                 .collect(Collectors.joining(",", "mongodb://", "/?replicaSet=rs0")));
     assertThat(setkeeper.ok("logs", "mongo-0", "-c", "mongo-sidecar")).contains("mongo-0");
     assertThat(set.awaitWhole(3, 3).version()).isEqualTo(before.version());
+  }
+
+  /** The tests' mongods are older than any safe patch. */
+  @Test
+  @Tag("cluster")
+  @ClusterNeeds({ClusterNeeds.Thing.MONGOD, ClusterNeeds.Thing.KUBECTL})
+  void statusNamesTheUnsafeVersionOfMongodUntilThePrintedCommandAcknowledgesIt() {
+    Cli setkeeper = set.clusterCli();
+    String warned = setkeeper.ok("status", "--wait");
+    assertThat(warned).contains("is vulnerable", "CVE-2026-118383", "setkeeper upgrade --to");
+
+    String annotate = Printed.command(warned, "kubectl annotate", "acknowledged");
+    set.kubectl().ok(annotate.substring("kubectl ".length()).split(" ", -1));
+
+    assertThat(setkeeper.ok("status", "--wait")).contains("MongoDB ").doesNotContain("CVE-");
   }
 
   @Test

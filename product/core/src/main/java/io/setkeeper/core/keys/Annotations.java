@@ -62,6 +62,12 @@ public final class Annotations {
    */
   public static final String STALL_TIMEOUT = "failover.setkeeper.io/stall-timeout";
 
+  /**
+   * The advisories about the MongoDB version whose risk the user accepts, separated by commas, such
+   * as {@code CVE-2025-14847,end-of-support-6.0}.
+   */
+  public static final String ACKNOWLEDGED = "security.setkeeper.io/acknowledged";
+
   public static final String OPLOG_PREFIX = "oplog.setkeeper.io/";
 
   /** The size of each member's oplog, such as {@code 50Gi}. */

@@ -4,16 +4,23 @@ import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
 import io.setkeeper.core.vitals.DiskUse;
 import io.setkeeper.core.vitals.MaintenanceDeadline;
 import io.setkeeper.core.vitals.OplogWindow;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.MaintenanceAnnotations;
+import io.setkeeper.manifests.model.StatefulSetObject;
+import io.setkeeper.manifests.version.PatchVersion;
+import io.setkeeper.manifests.version.VersionAssessment;
+import io.setkeeper.manifests.version.VersionAssessment.Servers;
+import io.setkeeper.manifests.version.VersionTable;
 import io.setkeeper.mongodb.tls.Validity;
 import io.setkeeper.mongodb.vitals.ServerLoad;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -21,7 +28,10 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import tools.jackson.databind.JsonNode;
 
-/** The metrics of mongod's vital signs, of its CA, and of the set's scheduled maintenance. */
+/**
+ * The metrics of mongod's vital signs and version, of its CA, and of the set's scheduled
+ * maintenance.
+ */
 final class VitalMetrics {
   private final OptionalSeries disk;
   private final OptionalSeries oplog;
@@ -29,6 +39,8 @@ final class VitalMetrics {
   private final OptionalSeries sync;
   private final OptionalSeries authority;
   private final OptionalSeries maintenance;
+  private final MultiGauge advisories;
+  private Optional<VersionAssessment> shownAssessment = Optional.empty();
   private Optional<Instant> scheduledSince = Optional.empty();
 
   /** Metrics that do not exist yet. */
@@ -39,6 +51,10 @@ final class VitalMetrics {
     sync = new OptionalSeries(registry);
     authority = new OptionalSeries(registry);
     maintenance = new OptionalSeries(registry);
+    advisories =
+        MultiGauge.builder("setkeeper.version.advisory")
+            .description("1 for a vulnerability or the end of support of mongod; 0 if acknowledged")
+            .register(registry);
   }
 
   /** These series are never removed, so their alert outlasts a crash on a full volume. */
@@ -102,6 +118,28 @@ final class VitalMetrics {
               "ca.expiry.timestamp.seconds", it.until().getEpochSecond(), "When the CA expires");
           authority.gauge("ca.lifetime.seconds", it.lifetime().toSeconds(), "Lifetime of the CA");
         });
+  }
+
+  /** The labels have all that the alert needs for its {@code upgrade} command. */
+  void showAdvisories(PatchVersion version, JsonNode statefulSet, Instant now) {
+    VersionAssessment found =
+        VersionAssessment.of(VersionTable.today(now), List.of(Servers.of(version, statefulSet)));
+    if (shownAssessment.equals(Optional.of(found))) {
+      return;
+    }
+    shownAssessment = Optional.of(found);
+    Tags common =
+        Tags.of("version", version.toString())
+            .and("upgrade_to", found.upgradeTarget().map(PatchVersion::toString).orElse("VERSION"))
+            .and("upgrade_object", new StatefulSetObject(statefulSet).deployment())
+            .and("table_date", found.table().date().toString());
+    advisories.register(
+        found.advisories().stream()
+            .<MultiGauge.Row<?>>map(
+                id ->
+                    MultiGauge.Row.of(common.and("advisory", id), found.isAcknowledged(id) ? 0 : 1))
+            .toList(),
+        true);
   }
 
   /** The first run is expected from the moment at which this sidecar first sees the schedule. */

@@ -8,6 +8,7 @@ import io.setkeeper.core.vitals.DiskUse;
 import io.setkeeper.core.vitals.OplogWindow;
 import io.setkeeper.keeper.loop.ControlLoop;
 import io.setkeeper.kubernetes.DiskGrowth;
+import io.setkeeper.manifests.version.PatchVersion;
 import io.setkeeper.mongodb.tls.Validity;
 import io.setkeeper.mongodb.vitals.SyncProgress;
 import io.setkeeper.mongodb.vitals.VitalsProbe;
@@ -43,6 +44,9 @@ public final class VitalsMonitor implements ControlLoop.Listener {
 
     Optional<Validity> authority();
 
+    /** The version that mongod reports; empty if it does not, or if no other host can reach it. */
+    Optional<String> exposedVersion();
+
     Optional<? extends JsonNode> statefulSet();
 
     /** The value of the pod's {@link DiskGrowth} annotation. */
@@ -58,6 +62,7 @@ public final class VitalsMonitor implements ControlLoop.Listener {
   private final ReentrantLock scraping = new ReentrantLock();
   private volatile MemberState state = MemberState.UNKNOWN;
   private volatile long bytesPerDay;
+  private Optional<PatchVersion> version = Optional.empty();
   private DiskTrend trend = DiskTrend.EMPTY;
   private Instant nextReading = Instant.MIN;
   private Instant nextSlowReading = Instant.MIN;
@@ -102,6 +107,7 @@ public final class VitalsMonitor implements ControlLoop.Listener {
 
   private void read(MemberState member, Instant now) {
     access.statefulSet().ifPresent(it -> metrics.showMaintenance(it, clock.instant()));
+    readVersion(member);
     Optional<VitalsProbe> mongod =
         member == MemberState.UNKNOWN ? Optional.empty() : Optional.of(access.mongod());
     mongod.flatMap(VitalsProbe::disk).ifPresent(it -> metrics.showDisk(it, bytesPerDay));
@@ -119,6 +125,18 @@ public final class VitalsMonitor implements ControlLoop.Listener {
       metrics.showAuthority(access.authority());
       nextSlowReading = oplog.isPresent() ? now.plus(SLOW_INTERVAL) : now;
     }
+  }
+
+  /** The last known version stays while mongod is silent, so that its alert does not start over. */
+  private void readVersion(MemberState member) {
+    if (member != MemberState.UNKNOWN) {
+      version = access.exposedVersion().flatMap(PatchVersion::parse).or(() -> version);
+    }
+    version.ifPresent(
+        known ->
+            access
+                .statefulSet()
+                .ifPresent(it -> metrics.showAdvisories(known, it, clock.instant())));
   }
 
   /** Starts the thread that samples the disk use. It runs until it is interrupted. */

@@ -27,6 +27,7 @@ final class FakeVitals implements VitalsMonitor.Access, Commands {
   final Set<String> forbidden = new HashSet<>();
   long usedBytes = 4000;
   int collections = 10;
+  Optional<String> version = Optional.of("8.0.4");
 
   @Override
   public BsonDocument ask(String database, BsonDocument command) {
@@ -65,6 +66,11 @@ final class FakeVitals implements VitalsMonitor.Access, Commands {
   @Override
   public Optional<Validity> authority() {
     return Optional.of(new Validity(Instant.EPOCH, Instant.ofEpochSecond(9000)));
+  }
+
+  @Override
+  public Optional<String> exposedVersion() {
+    return version;
   }
 
   @Override

@@ -4,12 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.vitals.DiskTrend;
 import io.setkeeper.keeper.Sets;
 import io.setkeeper.manifests.model.MaintenanceAnnotations;
+import io.setkeeper.manifests.version.VersionTable;
 import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -42,6 +46,37 @@ class VitalsMonitorTest {
       pod.usedBytes += bytesEach;
       monitor.sampleDisk();
     }
+  }
+
+  private List<String> advisories() {
+    return scrape().lines().filter(it -> it.startsWith("setkeeper_version_advisory")).toList();
+  }
+
+  @Test
+  void anUnsafeVersionHasASeriesForEachAdvisoryWhichIsZeroOnceAcknowledged() {
+    pod.object.withObject("/metadata").put("name", "db");
+    assertThat(advisories())
+        .isNotEmpty()
+        .allMatch(
+            it ->
+                it.endsWith(
+                    "upgrade_object=\"statefulset/db\",upgrade_to=\"%s\",version=\"8.0.4\"} 1.0"
+                        .formatted(VersionTable.BUILT_IN.defaultVersion())));
+
+    pod.annotations.put(Annotations.ACKNOWLEDGED, "CVE-2000-1, CVE-2025-14847");
+    assertThat(advisories())
+        .hasSizeGreaterThan(1)
+        .allMatch(it -> it.endsWith(it.contains("CVE-2025-14847") ? " 0.0" : " 1.0"));
+  }
+
+  @Test
+  void theAdvisoriesStayWhileMongodIsSilentAndGoWithASafeVersion() {
+    List<String> before = advisories();
+    pod.version = Optional.empty();
+    assertThat(advisories()).isNotEmpty().isEqualTo(before);
+
+    pod.version = Optional.of(VersionTable.BUILT_IN.defaultVersion().toString());
+    assertThat(advisories()).isEmpty();
   }
 
   @Test

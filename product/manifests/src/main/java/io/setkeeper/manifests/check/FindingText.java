@@ -10,7 +10,7 @@ import tools.jackson.databind.node.ObjectNode;
 public final class FindingText {
   private FindingText() {}
 
-  /** Two lines: the problem, which stands out, and its remedy. */
+  /** The problem, which stands out, and its remedy. */
   public static List<String> lines(Diagnostic finding) {
     return List.of(
         "%s %s: %s: %s [%s]"
@@ -20,7 +20,7 @@ public final class FindingText {
                 finding.object(),
                 finding.cause(),
                 finding.code().label()),
-        "  " + finding.remedy());
+        "  " + finding.remedy().replace("\n", "\n  "));
   }
 
   /** The finding as a JSON object. */

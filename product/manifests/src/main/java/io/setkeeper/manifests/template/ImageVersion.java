@@ -1,6 +1,7 @@
 package io.setkeeper.manifests.template;
 
 import io.setkeeper.core.state.MongoVersion;
+import io.setkeeper.manifests.version.PatchVersion;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -30,6 +31,11 @@ public final class ImageVersion {
    */
   public static Optional<MongoVersion> of(String image) {
     return hasMongoVersions(image) ? inTag(image) : Optional.empty();
+  }
+
+  /** The same with the patch number, if the tag has one. */
+  public static Optional<PatchVersion> withPatch(String image) {
+    return of(image).map(series -> PatchVersion.in(series, ImageName.tag(image)));
   }
 
   /** The release that an image's tag names, provided that its numbers are MongoDB's. */

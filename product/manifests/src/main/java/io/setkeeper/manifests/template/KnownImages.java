@@ -1,5 +1,6 @@
 package io.setkeeper.manifests.template;
 
+import io.setkeeper.manifests.version.VersionTable;
 import java.util.Set;
 
 /** The container images that are known to run mongod or a sidecar, from any registry. */
@@ -8,7 +9,8 @@ public final class KnownImages {
   public static final String OFFICIAL = "docker.io/library/mongo";
 
   /** The image of a new set. DefaultImageTest copies its version to the chart and the docs. */
-  public static final String DEFAULT_MONGOD = OFFICIAL + ":8.0.32";
+  public static final String DEFAULT_MONGOD =
+      OFFICIAL + ":" + VersionTable.BUILT_IN.defaultVersion();
 
   private static final Set<String> MONGODS =
       Set.of(

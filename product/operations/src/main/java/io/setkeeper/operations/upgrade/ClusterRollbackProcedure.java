@@ -44,7 +44,7 @@ record ClusterRollbackProcedure(ClusterUpgradeClient cluster, Optional<String> n
     List<ObservedSet> left =
         cluster.parts().reversed().stream().filter(it -> !it.image().equals(image)).toList();
     return new Plan(
-        List.of(),
+        procedure(cluster.config()).unsafeTarget(rollback(cluster.config()), left),
         List.of(),
         Stream.concat(
                 new ClusterUpgradeChecks(cluster.parts())

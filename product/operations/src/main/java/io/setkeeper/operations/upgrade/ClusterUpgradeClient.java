@@ -110,6 +110,7 @@ final class ClusterUpgradeClient implements AutoCloseable {
     return new UpgradeClient(
         () -> part,
         set -> UpgradeChecks.read(target, set, client.warnings(set)),
+        UnsafeTargets.of(target),
         patches(part),
         () -> {});
   }

@@ -71,8 +71,10 @@ final class ClusterUpgradeProcedure implements SetProcedure {
             .map(it -> UpgradeReason.PRESENT_RELEASE.with(it.release(), it.features()))
             .stream()
             .toList();
+    List<StepReason> unsafe =
+        procedure(cluster.config()).unsafeTarget(upgrade.left(), cluster.parts());
     return new Plan(
-        state,
+        Stream.concat(state.stream(), unsafe.stream()).toList(),
         steps,
         obstacles,
         cluster.leftOut(),

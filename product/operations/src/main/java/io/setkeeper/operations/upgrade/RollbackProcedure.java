@@ -14,7 +14,9 @@ import io.setkeeper.engine.RollOutChecks;
 import io.setkeeper.engine.SetProcedure;
 import io.setkeeper.engine.SiteReason;
 import io.setkeeper.engine.StepResult;
+import io.setkeeper.manifests.template.ImageName;
 import io.setkeeper.manifests.template.ImageVersion;
+import io.setkeeper.manifests.version.PatchVersion;
 import java.util.List;
 import java.util.Optional;
 
@@ -35,7 +37,16 @@ record RollbackProcedure(UpgradeClient client, Optional<String> named) implement
     BlockedException.throwIfPresent(rollback.refusal(set.forPlan()));
     List<StepReason> closing = List.of(UpgradeReason.WILL_RETURN.with(rollback.image()));
     List<StepReason> obstacles = obstacle(rollback, set).stream().toList();
-    return new Plan(List.of(), List.of(), obstacles, List.of(), closing);
+    return new Plan(unsafeTarget(rollback, List.of(set)), List.of(), obstacles, List.of(), closing);
+  }
+
+  /** The warning if parts are about to return to an unsafe version. */
+  List<StepReason> unsafeTarget(Rollback rollback, List<ObservedSet> parts) {
+    return client
+        .unsafe()
+        .warnings(
+            PatchVersion.in(rollback.release(), ImageName.tag(rollback.image())),
+            parts.stream().filter(it -> !it.image().equals(rollback.image())).toList());
   }
 
   @Override

@@ -1,6 +1,8 @@
 package io.setkeeper.operations.upgrade;
 
 import io.setkeeper.core.state.MongoVersion;
+import io.setkeeper.manifests.template.ImageName;
+import io.setkeeper.manifests.version.PatchVersion;
 import java.util.Map;
 import java.util.Optional;
 
@@ -31,6 +33,14 @@ public record TargetVersion(
   String image(MongoVersion of, String present) {
     return named(of)
         .orElseGet(() -> VersionedImage.like(present, of.equals(release) ? tag : of.toString()));
+  }
+
+  /** The version in which the upgrade ends. The tag of a named image counts before the option. */
+  PatchVersion version() {
+    return image
+        .map(it -> PatchVersion.in(release, ImageName.tag(it)))
+        .filter(it -> it.patch().isPresent())
+        .orElseGet(() -> PatchVersion.in(release, tag));
   }
 
   /** The image that the user has named for a release. */

@@ -16,6 +16,7 @@ import java.util.function.Supplier;
 record UpgradeClient(
     Supplier<ObservedSet> reader,
     Function<ObservedSet, UpgradeChecks> preconditions,
+    UnsafeTargets unsafe,
     StatefulSetPatches patches,
     Runnable closer) {
 
@@ -25,6 +26,7 @@ record UpgradeClient(
     return new UpgradeClient(
         client::read,
         set -> UpgradeChecks.read(target, set, client.warnings(set)),
+        UnsafeTargets.of(target),
         target.patches(),
         client::close);
   }

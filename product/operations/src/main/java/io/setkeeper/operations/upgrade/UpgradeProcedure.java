@@ -55,12 +55,26 @@ final class UpgradeProcedure implements SetProcedure {
     Compatibility now = versions(set);
     List<UpgradeStep> left = upgrade(set).left(set.forPlan());
     StepReason stops = UpgradeReason.STOPS_AT_FAILURE.with();
+    List<Lockstep.Turn<UpgradeStep>> turns =
+        left.stream().map(it -> new Lockstep.Turn<>(0, it)).toList();
+    List<StepReason> state = new ArrayList<>();
+    state.add(UpgradeReason.PRESENT_RELEASE.with(now.release(), now.features()));
+    state.addAll(unsafeTarget(turns, List.of(set)));
     return new Plan(
-        List.of(UpgradeReason.PRESENT_RELEASE.with(now.release(), now.features())),
-        describe(left.stream().map(it -> new Lockstep.Turn<>(0, it)).toList(), List.of(set)),
+        state,
+        describe(turns, List.of(set)),
         List.of(),
         List.of(),
         left.isEmpty() ? List.of(OperationReason.NOTHING_TO_DO.with(), stops) : List.of(stops));
+  }
+
+  /** The warning belongs to a plan's state, which is printed before any change. */
+  List<StepReason> unsafeTarget(List<Lockstep.Turn<UpgradeStep>> left, List<ObservedSet> parts) {
+    boolean replacesPods =
+        left.stream().anyMatch(it -> it.step() instanceof UpgradeStep.ReplacePods);
+    return replacesPods
+        ? client.unsafe().warnings(target(parts.getFirst()).version(), parts)
+        : List.of();
   }
 
   /** Each image follows from the one before it, as it will when the steps are made. */

@@ -19,6 +19,8 @@ public enum UpgradeReason implements StepReason.Code {
   NEW_KERNEL("kernel"),
   GUESSED_IMAGE("image present release"),
   OPTIONS_NOT_CHECKED("gap release"),
+  UNSAFE_TARGET("cause"),
+  UNSAFE_TARGET_BEFORE("cause safe"),
 
   PRESENT_RELEASE("release features"),
   WILL_REPLACE_PODS("pods image time"),

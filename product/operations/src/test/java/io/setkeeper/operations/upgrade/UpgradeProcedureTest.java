@@ -19,6 +19,7 @@ import io.setkeeper.engine.Plan;
 import io.setkeeper.engine.ProcedureFixture;
 import io.setkeeper.engine.SiteReason;
 import io.setkeeper.engine.StepResult;
+import io.setkeeper.manifests.version.VersionTable;
 import io.setkeeper.status.SetStatus;
 import java.util.List;
 import java.util.Map;
@@ -58,6 +59,30 @@ class UpgradeProcedureTest {
 
   private static StepResult refused(StepReason why) {
     return StepResult.Blocked.refused(why);
+  }
+
+  private String state(String to) {
+    return procedure(to, false).plan(set.read()).state().toString();
+  }
+
+  @Test
+  void thePlanWarnsOfAnUnsafeTargetUnlessItIsAcknowledged() {
+    mongods.today = Optional.of(VersionTable.BUILT_IN.date());
+    assertThat(state("8.0.16")).contains("MongoDB 8.0.16 is vulnerable", "CVE-2025-14847");
+    assertThat(state(VersionTable.BUILT_IN.defaultVersion().toString())).doesNotContain("UNSAFE");
+    assertThat(state("6.0")).contains("MongoDB 6.0 is unsupported");
+
+    set.annotations().put(Annotations.ACKNOWLEDGED, "end-of-support-6.0");
+    assertThat(state("6.0")).doesNotContain("UNSAFE");
+  }
+
+  @Test
+  void theWayBackWarnsOfAnUnsafeVersionToo() {
+    mongods.today = Optional.of(VersionTable.BUILT_IN.date());
+    RollbackProcedure back =
+        new RollbackProcedure(mongods.client(reader), Optional.of(MONGO + "5.0.3"));
+
+    assertThat(back.plan(set.read()).state().toString()).contains("5.0.3", "CVE-2025-14847");
   }
 
   @Test

@@ -10,8 +10,10 @@ import io.setkeeper.engine.ProcedureFixture;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.ImageVersion;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import tools.jackson.databind.JsonNode;
 
@@ -26,6 +28,9 @@ final class UpgradingSet {
 
   /** Whatever the tags say, the images have MongoDB 5.0. */
   boolean hasWrongImages;
+
+  /** Empty as in a sandbox, which warns of no version. */
+  Optional<LocalDate> today = Optional.empty();
 
   private final ProcedureFixture fixture;
   private boolean isShard;
@@ -58,6 +63,7 @@ final class UpgradingSet {
                 false,
                 List.of(),
                 new NodeKernels(List.of("6.8.0"))),
+        new UnsafeTargets(today),
         fixture.patches(),
         () -> {});
   }

@@ -1,11 +1,15 @@
 package io.setkeeper.status.overview;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.ShardedCluster;
 import io.setkeeper.status.ClusterSet;
 import io.setkeeper.status.ClusterStatus;
+import io.setkeeper.status.ClusterWarnings;
 import io.setkeeper.status.Routing;
+import io.setkeeper.status.SetStatus;
+import io.setkeeper.status.StatusSnapshot;
 import io.setkeeper.status.overview.SetSummary.Health;
 import java.time.Instant;
 import java.util.List;
@@ -88,6 +92,17 @@ public record ClusterSummary(
     return cluster.parts().stream()
         .mapToInt(it -> Fields.number(it.statefulSet(), 0, "status", "readyReplicas"))
         .sum();
+  }
+
+  /** The warning about an unsafe or unsupported version of its mongods or routers. */
+  public Optional<Diagnostic> versionWarning() {
+    List<SetStatus> read =
+        sets.stream()
+            .filter(this::needs)
+            .flatMap(it -> it.state().stream())
+            .map(StatusSnapshot::status)
+            .toList();
+    return routing.flatMap(it -> ClusterWarnings.version(it, read));
   }
 
   /** The versions of its mongods and routers. */

@@ -81,6 +81,15 @@ public record Overview(
           .distinct();
     }
 
+    /** The lines of the remedies for unsafe versions. A cluster answers for its sets. */
+    public Stream<String> versionRemedies() {
+      return Stream.concat(
+              sets.stream().filter(it -> clusterOf(it).isEmpty()).map(SetSummary::versionWarning),
+              clusters.stream().map(ClusterSummary::versionWarning))
+          .flatMap(Optional::stream)
+          .flatMap(it -> it.remedy().lines());
+    }
+
     /** The cluster that a set is a part of. */
     public Optional<ShardedCluster> clusterOf(SetSummary set) {
       return clusters.stream()

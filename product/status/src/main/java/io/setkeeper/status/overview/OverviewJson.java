@@ -26,6 +26,7 @@ public final class OverviewJson {
       ObjectNode entry = list.addObject();
       put(entry, set);
       set.warnings().forEach(it -> Json.list(entry, "warnings").add(Problems.json(it)));
+      set.versionWarning().ifPresent(it -> Json.list(entry, "warnings").add(Problems.json(it)));
       all.clusterOf(set).ifPresent(it -> entry.put("cluster", it.name()));
     }
     all.clusters().forEach(it -> Json.list(json, "clusters").add(of(it)));
@@ -41,6 +42,7 @@ public final class OverviewJson {
     json.put("health", summary.health().toString()).put("reason", summary.reason());
     json.put("remedy", summary.failure().map(CommandException::remedy).orElse(""));
     summary.versions().forEach(json.putArray("versions")::add);
+    summary.versionWarning().ifPresent(it -> Json.list(json, "warnings").add(Problems.json(it)));
     return json;
   }
 

@@ -134,7 +134,10 @@ public record SetRow(
     json.put(
         "reason",
         summary.reason().isEmpty()
-            ? problem().or(() -> backupFault(now)).orElse("")
+            ? problem()
+                .or(() -> backupFault(now))
+                .or(() -> summary.versionWarning().map(Diagnostic::cause))
+                .orElse("")
             : summary.reason());
     summary.standby().ifPresent(it -> json.put("site", it.summary()));
     json.put("hasReport", summary.backups().isPresent());

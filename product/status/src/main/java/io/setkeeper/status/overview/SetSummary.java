@@ -68,6 +68,11 @@ public record SetSummary(
     return state.map(StatusSnapshot::operationalWarnings).orElse(List.of());
   }
 
+  /** The warning about an unsafe or unsupported version. */
+  public Optional<Diagnostic> versionWarning() {
+    return state.flatMap(it -> it.status().versionWarning());
+  }
+
   public Optional<StandbyStatus> standby() {
     return state.flatMap(it -> it.status().standby());
   }

@@ -55,6 +55,7 @@ public final class ClusterTable {
     ClusterWarnings warnings = new ClusterWarnings(status);
     lines.addAll(SetTable.warnings(status.vitalWarnings(), colours));
     lines.addAll(SetTable.warnings(status.backupWarnings(), colours));
+    lines.addAll(SetTable.warnings(warnings.version().stream().toList(), colours));
     lines.addAll(SetTable.warnings(warnings.risks(), colours));
     MissingSafeguards.line(warnings.open()).ifPresent(lines::add);
     lines.addAll(UserOutput.lines(status.users()));

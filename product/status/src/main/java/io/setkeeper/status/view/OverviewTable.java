@@ -1,5 +1,6 @@
 package io.setkeeper.status.view;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.mongodb.backup.RestoreTestResult;
 import io.setkeeper.status.overview.ClusterSummary;
 import io.setkeeper.status.overview.Overview;
@@ -9,6 +10,7 @@ import io.setkeeper.system.Columns;
 import io.setkeeper.system.DurationText;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -46,7 +48,7 @@ public final class OverviewTable {
             summary.health().toString(),
             summary.versions().isEmpty() ? NONE : String.join(",", summary.versions()),
             NONE,
-            oneLine(summary.reason()));
+            withVersion(summary.reason(), summary.versionWarning()));
     return Stream.concat(Stream.of(own), summary.sets().stream().map(set -> row(set, now)));
   }
 
@@ -58,7 +60,7 @@ public final class OverviewTable {
         set.health().toString(),
         set.versions().isEmpty() ? NONE : String.join(",", set.versions()),
         restoreTest(set, now),
-        oneLine(reason(set)));
+        withVersion(reason(set), set.versionWarning()));
   }
 
   private static String reason(SetSummary set) {
@@ -68,6 +70,12 @@ public final class OverviewTable {
     return set.warnings().isEmpty()
         ? set.standby().map(StandbyStatus::title).orElse("")
         : "Warning: " + set.warnings().getFirst().cause();
+  }
+
+  /** No other reason hides an unsafe version, whose remedy follows the table. */
+  private static String withVersion(String reason, Optional<Diagnostic> unsafe) {
+    String start = reason.isEmpty() ? "Warning: " : reason + "; ";
+    return oneLine(unsafe.map(it -> start + it.cause()).orElse(reason));
   }
 
   private static String oneLine(String text) {

@@ -65,6 +65,7 @@ public final class SetTable {
     lines.addAll(warnings(snapshot.status().standbyWarnings(), colours));
     lines.addAll(warnings(vitals.warnings(), colours));
     snapshot.status().backup().ifPresent(it -> lines.addAll(warnings(it.warnings(), colours)));
+    lines.addAll(warnings(snapshot.status().versionWarning().stream().toList(), colours));
     snapshot.status().risks().lines().forEach(line -> lines.add(colours.waiting(line)));
     MissingSafeguards.line(snapshot.status().open()).ifPresent(lines::add);
     lines.addAll(UserOutput.lines(snapshot.status().users()));
