@@ -6,9 +6,8 @@ import com.mongodb.client.model.Filters;
 import io.setkeeper.backup.mongod.CacheSize;
 import io.setkeeper.backup.mongod.CloneMongod;
 import io.setkeeper.backup.mongod.RecoveryLog;
+import io.setkeeper.backup.mongod.ServerLauncher;
 import io.setkeeper.core.state.HostPort;
-import io.setkeeper.mongodb.connection.DirectClient;
-import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.repository.collection.CollectionName;
 import io.setkeeper.system.DurationText;
@@ -27,12 +26,13 @@ import org.bson.Document;
 
 /**
  * The mongods, and for a sharded cluster the router, that serve restored files to this process.
- * They listen only on loopback, and delete no expired documents. Closing kills them.
+ * Only it can use them: see {@link ServerLauncher}. Closing kills them.
  */
 final class LoopbackServers implements AutoCloseable {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
   private static final Duration TIMEOUT = Duration.ofMinutes(30);
 
+  private final ServerLauncher launcher = new ServerLauncher();
   private final List<Server> servers = new ArrayList<>();
 
   private record Server(Process process, MongoClient client, RecoveryLog log) {}
@@ -61,15 +61,10 @@ final class LoopbackServers implements AutoCloseable {
   /** Starts a mongod, and returns its client without waiting. */
   MongoClient mongod(Path program, Path files, HostPort address, String... options)
       throws IOException {
-    List<String> command =
-        new ArrayList<>(
-            List.of(
-                program.toString(),
-                "--dbpath=" + files,
-                CacheSize.SMALLEST.option(),
-                "--setParameter=ttlMonitorEnabled=false"));
-    command.addAll(List.of(options));
-    return start(command, address);
+    checkFree(address);
+    return add(
+        launcher.mongod(program, files, address.port(), CacheSize.SMALLEST, List.of(options)),
+        address);
   }
 
   /** Starts the mongos that belongs to a mongod program. */
@@ -78,27 +73,20 @@ final class LoopbackServers implements AutoCloseable {
     if (mongod.isAbsolute() && !Files.exists(mongos)) {
       mongos = mongod.toRealPath().resolveSibling("mongos");
     }
-    return start(List.of(mongos.toString(), "--configdb=" + configServers), address);
+    checkFree(address);
+    return add(launcher.router(mongos, configServers, address.port()), address);
   }
 
-  private MongoClient start(List<String> program, HostPort address) throws IOException {
-    // The client would otherwise read from whatever listens there.
+  private static void checkFree(HostPort address) {
     if (!isFree(address.port())) {
       throw new BackupFailure("another process uses the port " + address.port());
     }
-    List<String> command = new ArrayList<>(program);
-    command.addAll(
-        List.of(
-            "--bind_ip=" + address.host(),
-            "--port=" + address.port(),
-            "--nounixsocket",
-            "--setParameter=disableLogicalSessionCacheRefresh=true",
-            "--setParameter=diagnosticDataCollectionEnabled=false"));
-    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+  }
+
+  private MongoClient add(Process process, HostPort address) {
     RecoveryLog log = new RecoveryLog();
     Thread.ofPlatform().daemon().name("mongod-log").start(() -> CloneMongod.read(process, log));
-    MongoClient client =
-        DirectClient.open(address, MongodAccess.OPEN, "setkeeper-restore", Duration.ofSeconds(10));
+    MongoClient client = launcher.client(address.port(), Duration.ofSeconds(10));
     servers.add(new Server(process, client, log));
     return client;
   }

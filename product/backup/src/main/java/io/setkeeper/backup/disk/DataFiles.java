@@ -5,22 +5,33 @@ import io.setkeeper.system.FileTree;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The files in the data directory of a mongod. */
 public final class DataFiles {
+  /** What a new volume can have. */
+  public static final Set<String> OF_THE_FILE_SYSTEM =
+      Set.of("lost+found", ".snapshot", ".trashcan", ".zfs");
+
   /**
    * What a base backup of a locked mongod does not need. The lock comes after a checkpoint, so the
    * journal has nothing that the other files lack (measured).
    */
   private static final Set<String> LEFT_OUT =
       Set.of("journal", "diagnostic.data", "mongod.lock", "lost+found");
+
+  /** WiredTiger reads options from them, which can name a library to load. mongod needs neither. */
+  private static final Set<String> CONFIGURATION =
+      Set.of("WiredTiger.config", "WiredTiger.basecfg");
 
   /**
    * What a base backup can't do without. Anything else is left out if this process may not read it.
@@ -64,7 +75,40 @@ public final class DataFiles {
     String name = String.valueOf(file.getFileName());
     return from.equals(file.getParent())
         && (LEFT_OUT.contains(name)
+            || CONFIGURATION.contains(name)
             || (!OF_MONGOD.matcher(name).matches() && !Files.isReadable(file)));
+  }
+
+  /**
+   * Deletes what would let copied files control the mongod that opens them: its configuration,
+   * links to files outside, and pipes or devices. A backup of another version, a forged one or a
+   * VolumeSnapshot can contain these.
+   */
+  public static void disarm(Path files) throws IOException {
+    for (Path file : list(files)) {
+      String name = String.valueOf(file.getFileName());
+      if (CONFIGURATION.contains(name)) {
+        FileTree.delete(file);
+      } else if (!OF_THE_FILE_SYSTEM.contains(name)) {
+        deleteSpecialFiles(file);
+      }
+    }
+  }
+
+  private static void deleteSpecialFiles(Path file) throws IOException {
+    if (Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)) {
+      for (Path inside : list(file)) {
+        deleteSpecialFiles(inside);
+      }
+    } else if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+      Files.deleteIfExists(file);
+    }
+  }
+
+  private static List<Path> list(Path directory) throws IOException {
+    try (Stream<Path> files = Files.list(directory)) {
+      return files.toList();
+    }
   }
 
   /** Makes an empty directory, whatever was there. */

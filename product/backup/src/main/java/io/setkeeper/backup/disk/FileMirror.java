@@ -4,6 +4,7 @@ import io.setkeeper.repository.BackupFailure;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -134,7 +135,7 @@ public final class FileMirror {
   private boolean copy(Path name, Progress progress) throws IOException {
     Path copy = to.resolve(name);
     Files.createDirectories(copy.getParent());
-    try (FileChannel in = FileChannel.open(from.resolve(name));
+    try (FileChannel in = FileChannel.open(from.resolve(name), LinkOption.NOFOLLOW_LINKS);
         FileChannel out =
             FileChannel.open(
                 copy,

@@ -21,7 +21,7 @@ public final class SnapshotFiles {
    * @return the new directory
    */
   public static Path gather(Path data) {
-    Path files = DataFiles.empty(data.resolve(OWN).resolve("copy"));
+    Path files = DataFiles.empty(DataFiles.empty(data.resolve(OWN)).resolve("copy"));
     try (Stream<Path> all = Files.list(data)) {
       for (Path file : all.toList()) {
         if (!DataFiles.isLeftOut(data, file) && !file.endsWith(OWN)) {

@@ -5,10 +5,8 @@ import com.mongodb.ReadConcern;
 import com.mongodb.WriteConcern;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoCollection;
+import io.setkeeper.backup.mongod.ServerLauncher.Access;
 import io.setkeeper.backup.task.AbortedException;
-import io.setkeeper.core.state.HostPort;
-import io.setkeeper.mongodb.connection.DirectClient;
-import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.system.DurationText;
 import io.setkeeper.system.Poll;
@@ -28,8 +26,7 @@ import org.bson.BsonDocument;
 import org.bson.BsonInt32;
 
 /**
- * A mongod on a copy of a member's files. Only this machine reaches it, and it requires no
- * authentication. It deletes no expired documents, which a comparison would miss.
+ * A mongod on a copy of a member's files. Only this process can use it: see {@link ServerLauncher}.
  *
  * <p>It never gets the member's options. Without a role, it does not contact the cluster that the
  * files of a shard or of a config server name.
@@ -37,8 +34,6 @@ import org.bson.BsonInt32;
  * <p>A {@link Watchdog} limits every wait for it.
  */
 public final class CloneMongod implements AutoCloseable {
-  static final String HOST = "127.0.0.1";
-
   private static final Duration PAUSE = Duration.ofMillis(100);
   private static final Duration CLIENT_TIMEOUT = Duration.ofSeconds(1);
 
@@ -47,71 +42,56 @@ public final class CloneMongod implements AutoCloseable {
   private final MongoClient client;
   private final Thread reader;
 
-  private final int port;
   private final Duration patience;
   private final Watchdog watchdog;
 
-  private CloneMongod(Process process, Path files, int port, Duration patience) {
+  private CloneMongod(Process process, MongoClient client, Path files, Duration patience) {
     RecoveryLog lines = new RecoveryLog();
     this.process = process;
-    this.port = port;
     this.patience = patience;
     this.log = lines;
     this.reader = Thread.ofPlatform().daemon().name("mongod-log").start(() -> read(process, lines));
-    this.client =
-        DirectClient.open(
-            new HostPort(HOST, port), MongodAccess.OPEN, "setkeeper-restore", CLIENT_TIMEOUT);
+    this.client = client;
     this.watchdog = new Watchdog(process, log, client, files, patience);
   }
 
   /**
-   * Starts the mongod and waits until it answers. As a member of a set, it first applies its oplog.
+   * Starts a mongod that is in no set, and so applies no oplog, and waits until it answers.
    *
    * @param files the directory of its data
-   * @param more further options
    * @throws BackupFailure if it ends instead
    */
-  static CloneMongod start(Path program, Path files, int port, List<String> more)
-      throws InterruptedException {
-    return launch(program, files, port, more, CacheSize.SMALLEST, Supervision.logging())
-        .answering();
-  }
-
-  /** The same for a mongod that is in no set, and so applies nothing. */
   public static CloneMongod alone(Path program, Path files, Supervision supervision)
       throws InterruptedException {
-    return launch(program, files, freePort(), List.of(), CacheSize.SMALLEST, supervision)
+    return launch(
+            program, files, freePort(), List.of(), CacheSize.SMALLEST, supervision, Access.KEY_ONLY)
         .answering();
   }
 
   /** Starts the mongod, and does not wait. */
   static CloneMongod launch(
-      Path program, Path files, int port, List<String> more, CacheSize cache, Supervision limits) {
-    List<String> command =
-        new ArrayList<>(
-            List.of(
-                program.toString(),
-                "--dbpath=" + files,
-                "--port=" + port,
-                "--bind_ip=" + HOST,
-                "--nounixsocket",
-                cache.option(),
-                "--setParameter=ttlMonitorEnabled=false",
-                "--setParameter=skipShardingConfigurationChecks=true",
-                "--setParameter=disableLogicalSessionCacheRefresh=true",
-                "--setParameter=diagnosticDataCollectionEnabled=false",
-                "--setParameter=shutdownTimeoutMillisForSignaledShutdown=0"));
-    command.addAll(more);
+      Path program,
+      Path files,
+      int port,
+      List<String> more,
+      CacheSize cache,
+      Supervision limits,
+      Access access) {
+    List<String> options = new ArrayList<>(more);
+    options.add("--setParameter=skipShardingConfigurationChecks=true");
+    options.add("--setParameter=shutdownTimeoutMillisForSignaledShutdown=0");
+    ServerLauncher launcher = new ServerLauncher(access);
     try {
-      Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-      process.getOutputStream().close();
-      return new CloneMongod(process, files, port, limits.patience());
+      Process process = launcher.mongod(program, files, port, cache, options);
+      return new CloneMongod(
+          process, launcher.client(port, CLIENT_TIMEOUT), files, limits.patience());
     } catch (IOException e) {
       throw new BackupFailure("mongod can't be started: " + e.getMessage(), e);
     }
   }
 
-  private CloneMongod answering() throws InterruptedException {
+  /** Waits until the mongod answers, and closes it if it does not. */
+  CloneMongod answering() throws InterruptedException {
     boolean answers = false;
     try {
       await(() -> isTrue("ping", "ok"));
@@ -207,10 +187,6 @@ public final class CloneMongod implements AutoCloseable {
           "the temporary mongod has made no progress for %s. Check the disk and the memory limit of the container"
               .formatted(DurationText.exact(patience)));
     }
-  }
-
-  int port() {
-    return port;
   }
 
   RecoveryLog log() {

@@ -6,6 +6,7 @@ import com.mongodb.client.model.Filters;
 import com.mongodb.client.model.Sorts;
 import com.mongodb.client.model.UpdateOptions;
 import com.mongodb.client.model.Updates;
+import io.setkeeper.backup.mongod.ServerLauncher.Access;
 import io.setkeeper.backup.oplog.Entries;
 import io.setkeeper.backup.oplog.LaterEntries;
 import io.setkeeper.core.state.HostPort;
@@ -64,7 +65,7 @@ public record MemberRecovery(
    */
   public void first(OpTime copied, LaterEntries later, Optional<Credentials> sidecar)
       throws InterruptedException {
-    HostPort self = new HostPort(CloneMongod.HOST, CloneMongod.freePort());
+    HostPort self = new HostPort(ServerLauncher.HOST, CloneMongod.freePort());
     Replay replay =
         restoration.prepare(
             copied,
@@ -77,7 +78,9 @@ public record MemberRecovery(
             });
     BsonDocument config = set.config(replay.original(), replay.last());
     boolean isFinished;
-    try (CloneMongod primary = replay.run(Replay.Role.PRIMARY)) {
+    boolean needsUsers = set.use() != RestoredSet.Use.INTERNAL;
+    try (CloneMongod primary =
+        replay.run(Replay.Role.PRIMARY, needsUsers ? Access.ALSO_STORED_USERS : Access.KEY_ONLY)) {
       try {
         checkKind(primary);
         // In a sharded cluster, another shard may have committed a prepared transaction.
@@ -86,7 +89,7 @@ public record MemberRecovery(
           new WriteConcernCheck(replay.original(), config, set.hosts().size())
               .run(primary, this::tell);
         }
-        if (set.use() != RestoredSet.Use.INTERNAL) {
+        if (needsUsers) {
           new RestoredSidecarUser(primary).admit(sidecar).ifPresent(this::tell);
         }
         // A prepared transaction blocks index builds and validation. The member itself then
@@ -130,7 +133,7 @@ public record MemberRecovery(
     // The port of the absent voter is reserved, and refuses connections.
     try (Socket voter = new Socket()) {
       voter.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-      HostPort self = new HostPort(CloneMongod.HOST, CloneMongod.freePort());
+      HostPort self = new HostPort(ServerLauncher.HOST, CloneMongod.freePort());
       Replay replay =
           restoration.prepare(
               copied,
@@ -140,7 +143,7 @@ public record MemberRecovery(
                 checkKind(alone);
                 return SingleMemberConfig.withAbsentVoter(old, self, voter.getLocalPort());
               });
-      try (CloneMongod secondary = replay.run(Replay.Role.SECONDARY)) {
+      try (CloneMongod secondary = replay.run(Replay.Role.SECONDARY, Access.KEY_ONLY)) {
         if (!PreparedTransactions.of(secondary).isEmpty()) {
           throw new InitialSyncNeeded("a transaction was prepared at the target time");
         }

@@ -1,6 +1,7 @@
 package io.setkeeper.backup.mongod;
 
 import com.mongodb.MongoException;
+import io.setkeeper.backup.mongod.ServerLauncher.Access;
 import io.setkeeper.backup.oplog.Entries;
 import io.setkeeper.backup.task.AbortedException;
 import io.setkeeper.core.state.OpTime;
@@ -62,11 +63,11 @@ record Replay(
    *
    * @throws AbortedException if the memory is not enough, or the mongod makes no progress
    */
-  CloneMongod run(Role role) throws InterruptedException {
+  CloneMongod run(Role role, Access access) throws InterruptedException {
     CacheSize cache =
         of.mode() == ReplayMode.FAST ? CacheSize.within(memory.spare()) : CacheSize.SMALLEST;
     while (true) {
-      Optional<CloneMongod> member = attempt(role, cache);
+      Optional<CloneMongod> member = attempt(role, access, cache);
       if (member.isPresent()) {
         return member.get();
       }
@@ -91,7 +92,8 @@ record Replay(
   }
 
   /** The mongod; empty if the cache is too small. */
-  private Optional<CloneMongod> attempt(Role role, CacheSize cache) throws InterruptedException {
+  private Optional<CloneMongod> attempt(Role role, Access access, CacheSize cache)
+      throws InterruptedException {
     List<String> options = new ArrayList<>(List.of("--replSet=" + set(), RecoveryLog.VERBOSITY));
     if (role == Role.SECONDARY) {
       options.add(KEEP_UNCOMMITTED);
@@ -100,7 +102,8 @@ record Replay(
       options.addAll(List.of(DISCARD_HISTORY, KEEP_DIRTY_PAGES));
     }
     CloneMongod member =
-        CloneMongod.launch(of.program(), of.files(), port, options, cache, of.supervision());
+        CloneMongod.launch(
+            of.program(), of.files(), port, options, cache, of.supervision(), access);
     BooleanSupplier hasRole = role == Role.PRIMARY ? member::isPrimary : member::isSecondary;
     boolean succeeded = false;
     try {

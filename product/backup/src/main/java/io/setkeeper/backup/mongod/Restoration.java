@@ -1,6 +1,7 @@
 package io.setkeeper.backup.mongod;
 
 import com.mongodb.MongoException;
+import io.setkeeper.backup.mongod.ServerLauncher.Access;
 import io.setkeeper.backup.oplog.Entries;
 import io.setkeeper.backup.oplog.LaterEntries;
 import io.setkeeper.backup.oplog.RestoreScope;
@@ -53,8 +54,8 @@ public record Restoration(
             copied,
             later,
             port,
-            (_, old) -> SingleMemberConfig.after(old, new HostPort(CloneMongod.HOST, port)));
-    CloneMongod primary = replay.run(Replay.Role.PRIMARY);
+            (_, old) -> SingleMemberConfig.after(old, new HostPort(ServerLauncher.HOST, port)));
+    CloneMongod primary = replay.run(Replay.Role.PRIMARY, Access.KEY_ONLY);
     try {
       PreparedTransactions.abort(primary);
       return primary;

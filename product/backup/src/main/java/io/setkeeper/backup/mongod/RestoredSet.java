@@ -36,7 +36,7 @@ public record RestoredSet(
     SERVICE,
     /** Its only member never becomes primary. */
     READ_ONLY,
-    /** Only this process opens it, without authentication. */
+    /** Only this process opens it, so it needs no user. */
     INTERNAL,
     /** It is part of a read-only sharded cluster, or its size is unknown. */
     OTHER

@@ -25,7 +25,7 @@ import org.bson.BsonValue;
  * <p>The key file and the members' certificates are not in the data. Neither are the keys in {@code
  * admin.system.keys} derived from them: they sign the cluster time, and a primary makes new ones.
  *
- * @param recovered a primary that requires no authentication
+ * @param recovered a primary that accepts the users in its files
  */
 public record RestoredSidecarUser(CloneMongod recovered) {
   private static final String EXTERNAL = "$external";

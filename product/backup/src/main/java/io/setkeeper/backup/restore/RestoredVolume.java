@@ -1,5 +1,6 @@
 package io.setkeeper.backup.restore;
 
+import io.setkeeper.backup.disk.DataFiles;
 import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.repository.BackupSettings;
 import io.setkeeper.repository.RestoreFailure;
@@ -9,7 +10,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -24,10 +24,6 @@ import java.util.stream.Stream;
  */
 public record RestoredVolume(BackupSettings settings) {
   private static final String MARK = "setkeeper-restore";
-
-  /** What a new volume can have. */
-  private static final Set<String> OF_THE_FILE_SYSTEM =
-      Set.of("lost+found", ".snapshot", ".trashcan", ".zfs");
 
   /** The file that says that the volume was empty when this restore got it. */
   Optional<Path> ownFile() {
@@ -77,7 +73,7 @@ public record RestoredVolume(BackupSettings settings) {
       for (Path file : files.toList()) {
         if (!file.equals(mark())
             && !ownFile().equals(Optional.of(file))
-            && !OF_THE_FILE_SYSTEM.contains(name(file))) {
+            && !DataFiles.OF_THE_FILE_SYSTEM.contains(name(file))) {
           FileTree.delete(file);
         }
       }
@@ -93,7 +89,7 @@ public record RestoredVolume(BackupSettings settings) {
     try (Stream<Path> files = Files.list(data)) {
       return files
           .map(RestoredVolume::name)
-          .allMatch(it -> OF_THE_FILE_SYSTEM.contains(it) || it.startsWith(MARK));
+          .allMatch(it -> DataFiles.OF_THE_FILE_SYSTEM.contains(it) || it.startsWith(MARK));
     }
   }
 

@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.bson.BsonBinary;
 import org.bson.BsonDocument;
 import org.bson.BsonTimestamp;
 import org.bson.Document;
@@ -71,7 +72,8 @@ public final class BackedUpMongod implements AutoCloseable {
             port,
             options,
             new CacheSize(2048),
-            Supervision.logging());
+            Supervision.logging(),
+            ServerLauncher.Access.KEY_ONLY);
     boolean isPrimary = false;
     try {
       mongod.await(this::answers);
@@ -113,33 +115,47 @@ public final class BackedUpMongod implements AutoCloseable {
 
   /** Prepares a transaction that inserts an order, and returns its commit. */
   public Runnable prepare(String order) {
-    String session =
-        "lsid: {id: {$uuid: '%s'}}, txnNumber: {$numberLong: '1'}, autocommit: false"
-            .formatted(UUID.randomUUID());
+    // It is the session of another user.
+    BsonDocument id =
+        new BsonDocument("id", new BsonBinary(UUID.randomUUID()))
+            .append("uid", new BsonBinary(new byte[32]));
+    String session = "txnNumber: {$numberLong: '1'}, autocommit: false";
     var _ =
         send(
+            id,
             "shop",
             "{insert: 'orders', documents: [{_id: '%s'}], startTransaction: true, %s}"
                 .formatted(order, session));
     String majority = session + ", writeConcern: {w: 'majority'}";
     BsonTimestamp at =
-        send("admin", "{prepareTransaction: 1, %s}".formatted(majority))
+        send(id, "admin", "{prepareTransaction: 1, %s}".formatted(majority))
             .getTimestamp("prepareTimestamp");
     return () -> {
       var _ = insert("shop", "ticks", "{}");
       var _ =
           send(
+              id,
               "admin",
               "{commitTransaction: 1, commitTimestamp: Timestamp(%d, %d), %s}"
                   .formatted(at.getTime(), at.getInc(), majority));
     };
   }
 
-  private BsonDocument send(String database, String command) {
-    BsonDocument reply =
-        PreparedTransactions.send(mongod.port(), database, BsonDocument.parse(command));
-    assertThat(reply.getNumber("ok").intValue()).as(reply.toJson()).isOne();
-    return reply;
+  private BsonDocument send(BsonDocument session, String database, String command) {
+    return PreparedTransactions.runIn(session, mongod, database, BsonDocument.parse(command));
+  }
+
+  /** Starts a mongod with any options, which accepts the users in its files. */
+  static CloneMongod open(Path files, int port, String... options) throws InterruptedException {
+    return CloneMongod.launch(
+            Need.MONGOD.program(),
+            files,
+            port,
+            List.of(options),
+            CacheSize.SMALLEST,
+            Supervision.logging(),
+            ServerLauncher.Access.ALSO_STORED_USERS)
+        .answering();
   }
 
   /** Drops {@code shop.orders} in files that no mongod has open. The oplog gets no entry. */
@@ -264,8 +280,7 @@ public final class BackedUpMongod implements AutoCloseable {
   /** The {@code _id} of each document in {@code shop.orders}, in files that no mongod has open. */
   public static List<String> orders(Path files, String... options)
       throws IOException, InterruptedException {
-    try (CloneMongod alone =
-        CloneMongod.start(Need.MONGOD.program(), files, ClosedPort.free(), List.of(options))) {
+    try (CloneMongod alone = open(files, ClosedPort.free(), options)) {
       return alone
           .client()
           .getDatabase("shop")

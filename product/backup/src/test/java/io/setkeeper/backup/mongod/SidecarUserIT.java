@@ -9,7 +9,6 @@ import io.setkeeper.testkit.ClosedPort;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import org.bson.BsonDocument;
 import org.junit.jupiter.api.Test;
@@ -23,8 +22,7 @@ class SidecarUserIT {
   @Test
   void onlyTheSidecarsUserIsChangedAndOnlyAsFarAsItNeeds(@TempDir Path files) throws Exception {
     HostPort host = new HostPort("127.0.0.1", ClosedPort.free());
-    try (CloneMongod mongod =
-        CloneMongod.start(Need.MONGOD.program(), files, host.port(), List.of("--replSet=rs0"))) {
+    try (CloneMongod mongod = BackedUpMongod.open(files, host.port(), "--replSet=rs0")) {
       run(mongod, BareMongod.initiation("rs0", host.port()));
       mongod.awaitPrimary();
       RestoredSidecarUser user = new RestoredSidecarUser(mongod);
