@@ -57,11 +57,10 @@ public final class Main {
     Machine machine = order.machine();
     return switch (given.optional("restic").orElse("pinned")) {
       case "pinned" ->
-          PinnedRestic.fetch(
+          Optional.of(
+              PinnedRestic.fetch(
                   PinnedRestic.sources(
-                      machine.architecture(), order.work().toAbsolutePath().resolve("restic")),
-                  System.out::println)
-              .or(machine::restic);
+                      machine.architecture(), order.work().toAbsolutePath().resolve("restic"))));
       case "installed" -> machine.restic();
       default ->
           throw new Unbuildable(

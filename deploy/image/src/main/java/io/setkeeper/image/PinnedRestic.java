@@ -13,8 +13,6 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.function.Consumer;
 import org.apache.commons.compress.compressors.bzip2.BZip2CompressorInputStream;
 
 /**
@@ -89,12 +87,11 @@ final class PinnedRestic {
   }
 
   /**
-   * The binary from the first source that is available; empty if none is. An earlier download is
-   * reused.
+   * The binary from the first source that is available. An earlier download is reused.
    *
-   * @throws Unbuildable a download has another checksum
+   * @throws Unbuildable no source is available, or a download has another checksum
    */
-  static Optional<Path> fetch(List<Source> sources, Consumer<String> out) throws IOException {
+  static Path fetch(List<Source> sources) throws IOException {
     List<String> failures = new ArrayList<>();
     for (Source source : sources) {
       try {
@@ -110,12 +107,13 @@ final class PinnedRestic {
             "%s does not have the SHA-256 %s: check your proxy or mirror, or use the restic on the PATH with -Dimage.restic=installed"
                 .formatted(source.file(), source.sha256()));
       }
-      return Optional.of(unpacked(source.file()));
+      return unpacked(source.file());
     }
-    out.accept(
-        "Warning: restic %s can't be downloaded, so an installed one is used:%n%s"
-            .formatted(VERSION, String.join("\n", failures)));
-    return Optional.empty();
+    throw new Unbuildable(
+        ("restic %s can't be downloaded for the backup image: check your network or proxy, or accept"
+                + " an unverified restic with -Dimage.restic=installed (docs/deploy/images.md#restic)%n%s")
+            .formatted(VERSION, String.join("\n", failures))
+            .strip());
   }
 
   private static boolean isVerified(Source source) throws IOException {

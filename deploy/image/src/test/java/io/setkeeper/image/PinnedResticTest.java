@@ -6,14 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.apache.commons.compress.compressors.bzip2.BZip2CompressorOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class PinnedResticTest {
-  private final List<String> said = new ArrayList<>();
   private final Path published;
   private final PinnedRestic.Source release;
   private final PinnedRestic.Source unavailable;
@@ -34,25 +32,25 @@ class PinnedResticTest {
 
   @Test
   void theFirstAvailableSourceIsUnpackedAndLaterReused() throws IOException {
-    Path restic = PinnedRestic.fetch(List.of(unavailable, release), said::add).orElseThrow();
+    Path restic = PinnedRestic.fetch(List.of(unavailable, release));
     Files.delete(published);
 
     assertThat(restic).hasContent("r").isExecutable();
-    assertThat(PinnedRestic.fetch(List.of(release), said::add)).contains(restic);
-    assertThat(said).isEmpty();
+    assertThat(PinnedRestic.fetch(List.of(release))).isEqualTo(restic);
   }
 
   @Test
   void aDownloadWithAnotherChecksumFailsTheBuild() throws IOException {
     Files.writeString(published, "other");
 
-    assertThatThrownBy(() -> PinnedRestic.fetch(List.of(release), said::add))
+    assertThatThrownBy(() -> PinnedRestic.fetch(List.of(release)))
         .hasMessageContaining("does not have the SHA-256");
   }
 
   @Test
-  void anOfflineBuildGetsAWarning() throws IOException {
-    assertThat(PinnedRestic.fetch(List.of(unavailable), said::add)).isEmpty();
-    assertThat(said).singleElement().asString().contains("can't be downloaded");
+  void anOfflineBuildFailsAndNamesTheOptionForAnotherRestic() {
+    assertThatThrownBy(() -> PinnedRestic.fetch(List.of(unavailable)))
+        .isInstanceOf(Unbuildable.class)
+        .hasMessageContainingAll("can't be downloaded", "-Dimage.restic=installed");
   }
 }

@@ -20,7 +20,8 @@ class PublishOptionsIT {
     "1.2.0 localhost/Db, in lower case",
     "--url=files, --url needs a URL",
     "--jdk docs, with release and jmods/",
-    "-Dimage.tag=other, omit -Dimage.tag=other"
+    "-Dimage.tag=other, omit -Dimage.tag=other",
+    "1.2.0 registry.invalid/db -Dimage.restic=installed, a release always has the pinned restic"
   })
   void aMistakeIsRefusedBeforeTheBuild(String arguments, String message) {
     List<String> command = List.of(("deploy/release/publish " + arguments).split(" ", -1));
