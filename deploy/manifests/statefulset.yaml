@@ -70,18 +70,14 @@ spec:
             port: 27017
           periodSeconds: 2
           timeoutSeconds: 5
-        # Lets the sidecar have a stalled or hung mongod restarted. The probe waits for the sidecar's answer, and fails only
-        # on status 410: not if the sidecar is missing, and not while mongod recovers after a crash. The image needs bash.
+        # Lets the sidecar have a stalled or hung mongod restarted. The probe waits on a pipe, and fails only on the
+        # sidecar's request: not if the sidecar is missing, and not while mongod recovers after a crash. The image needs bash.
         livenessProbe:
           exec:
             command:
             - bash
             - "-c"
-            - |
-              trap '' PIPE
-              { printf 'POST /restart-probe HTTP/1.0\r\nContent-Length: 0\r\n\r\n' >&0
-                read -t 90 _ code _; } 2>/dev/null <>/dev/tcp/127.0.0.1/8427
-              if [ "$code" = 410 ]; then echo 'the sidecar requested a restart'; exit 1; fi
+            - "if read -r -t 60 2>/dev/null <>/run/setkeeper/restart/pipe; then echo 'the sidecar requested a restart'; exit 1; fi"
           initialDelaySeconds: 10
           periodSeconds: 1
           timeoutSeconds: 300
@@ -112,6 +108,9 @@ spec:
         volumeMounts:
         - name: mongo-persistent-storage
           mountPath: /data/db
+        - name: setkeeper-restart
+          mountPath: /run/setkeeper
+          readOnly: true
       - name: setkeeper
         image: setkeeper/keeper:0.1.0-SNAPSHOT
         env:
@@ -146,6 +145,15 @@ spec:
             - ALL
           seccompProfile:
             type: RuntimeDefault
+        volumeMounts:
+        - name: setkeeper-restart
+          mountPath: /run/setkeeper
+      volumes:
+      # Holds the pipe of mongod's liveness probe.
+      - name: setkeeper-restart
+        emptyDir:
+          medium: Memory
+          sizeLimit: 1Mi
   volumeClaimTemplates:
   - metadata:
       name: mongo-persistent-storage

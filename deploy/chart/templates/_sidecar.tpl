@@ -19,6 +19,11 @@ resources:
 {{- end }}
 {{- end }}
 
+{{/* "true" if mongod gets the restart probe. With --reuse-values, an older release has no such value. */}}
+{{- define "setkeeper.restartProbe" -}}
+{{- if and (ne (include "setkeeper.role" .) "router") (ne (toString .Values.mongod.restartProbe) "false") }}true{{ end -}}
+{{- end }}
+
 {{/* The sidecar's container. */}}
 {{- define "setkeeper.keeper" -}}
 - name: setkeeper
@@ -58,12 +63,16 @@ resources:
     initialDelaySeconds: 300
     periodSeconds: 10
     timeoutSeconds: 5
-  {{- if or (include "setkeeper.authSecret" .) (include "setkeeper.tlsSecret" .) (include "setkeeper.sidecarOnlyToken" .) }}
+  {{- if or (include "setkeeper.authSecret" .) (include "setkeeper.tlsSecret" .) (include "setkeeper.sidecarOnlyToken" .) (include "setkeeper.restartProbe" .) }}
   volumeMounts:
   {{- if include "setkeeper.sidecarOnlyToken" . }}
   - name: keeper-token
     mountPath: /var/run/secrets/kubernetes.io/serviceaccount
     readOnly: true
+  {{- end }}
+  {{- if include "setkeeper.restartProbe" . }}
+  - name: setkeeper-restart
+    mountPath: /run/setkeeper
   {{- end }}
   {{- with include "setkeeper.accessMounts" . | trim }}
   {{- . | nindent 2 }}

@@ -3,6 +3,7 @@
 {{- define "setkeeper.statefulSet" }}
 {{- $isMember := ne (include "setkeeper.role" .) "router" }}
 {{- $labels := include "setkeeper.labels" . }}
+{{- $hasRestartProbe := include "setkeeper.restartProbe" . }}
 {{- $hasTokenVolume := include "setkeeper.sidecarOnlyToken" . }}
 ---
 apiVersion: apps/v1
@@ -119,21 +120,15 @@ spec:
           periodSeconds: 2
           timeoutSeconds: 5
         {{- if $isMember }}
-        {{- /* With --reuse-values, an older release has no such value. */}}
-        {{- $port := get (.Values.keeper.env | default dict) "SETKEEPER_HTTP_PORT" | toString | default "8427" }}
-        {{- if and (ne (toString .Values.mongod.restartProbe) "false") (ne $port "0") }}
-        # Lets the sidecar have a stalled or hung mongod restarted. The probe waits for the sidecar's answer, and fails only
-        # on status 410: not if the sidecar is missing, and not while mongod recovers after a crash. The image needs bash.
+        {{- if $hasRestartProbe }}
+        # Lets the sidecar have a stalled or hung mongod restarted. The probe waits on a pipe, and fails only on the
+        # sidecar's request: not if the sidecar is missing, and not while mongod recovers after a crash. The image needs bash.
         livenessProbe:
           exec:
             command:
             - bash
             - "-c"
-            - |
-              trap '' PIPE
-              { printf 'POST /restart-probe HTTP/1.0\r\nContent-Length: 0\r\n\r\n' >&0
-                read -t 90 _ code _; } 2>/dev/null <>/dev/tcp/127.0.0.1/{{ $port }}
-              if [ "$code" = 410 ]; then echo 'the sidecar requested a restart'; exit 1; fi
+            - "if read -r -t 60 2>/dev/null <>/run/setkeeper/restart/pipe; then echo 'the sidecar requested a restart'; exit 1; fi"
           initialDelaySeconds: 10
           periodSeconds: 1
           timeoutSeconds: 300
@@ -169,6 +164,11 @@ spec:
         - name: mongo-persistent-storage
           mountPath: /data/db
         {{- end }}
+        {{- if $hasRestartProbe }}
+        - name: setkeeper-restart
+          mountPath: /run/setkeeper
+          readOnly: true
+        {{- end }}
         {{- if include "setkeeper.authSecret" . }}
         - name: key
           mountPath: /etc/mongod/key
@@ -186,10 +186,17 @@ spec:
       {{- if (.Values.backup).secret }}
       {{- include "setkeeper.backup" . | nindent 6 }}
       {{- end }}
-      {{- if or (include "setkeeper.authSecret" .) (include "setkeeper.tlsSecret" .) (.Values.backup).secret $hasTokenVolume }}
+      {{- if or (include "setkeeper.authSecret" .) (include "setkeeper.tlsSecret" .) (.Values.backup).secret $hasTokenVolume $hasRestartProbe }}
       volumes:
       {{- if $hasTokenVolume }}
       {{- include "setkeeper.tokenVolume" . | nindent 6 }}
+      {{- end }}
+      {{- if $hasRestartProbe }}
+      # Holds the pipe of mongod's liveness probe.
+      - name: setkeeper-restart
+        emptyDir:
+          medium: Memory
+          sizeLimit: 1Mi
       {{- end }}
       {{- with include "setkeeper.authSecret" . }}
       # mongod refuses a key file that others can read, so the sidecar has its own. 256 is 0400, and 292 is 0444.

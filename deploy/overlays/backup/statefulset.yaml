@@ -69,12 +69,15 @@
     - name: backup-work
       mountPath: /work
 - op: add
-  path: /spec/template/spec/volumes
+  path: /spec/template/spec/volumes/-
   value:
-  - name: backup-program
+    name: backup-program
     emptyDir: {}
-  # For large data, use a volume of its own: docs/backup/configure.md.
-  - name: backup-work
+# For large data, use a volume of its own: docs/backup/configure.md.
+- op: add
+  path: /spec/template/spec/volumes/-
+  value:
+    name: backup-work
     emptyDir: {}
 # The cluster autoscaler would keep a node for the temporary files of the backups.
 - op: add

@@ -679,6 +679,8 @@ spec:
         - name: keeper-token
           mountPath: "/var/run/secrets/kubernetes.io/serviceaccount"
           readOnly: true
+        - name: setkeeper-restart
+          mountPath: "/run/setkeeper"
         - name: keeper-key
           mountPath: /etc/setkeeper/key
           readOnly: true
@@ -778,11 +780,7 @@ spec:
             command:
             - bash
             - "-c"
-            - |
-              trap '' PIPE
-              { printf 'POST /restart-probe HTTP/1.0\r\nContent-Length: 0\r\n\r\n' >&0
-                read -t 90 _ code _; } 2>/dev/null <>/dev/tcp/127.0.0.1/8427
-              if [ "$code" = 410 ]; then echo 'the sidecar requested a restart'; exit 1; fi
+            - "if read -r -t 60 2>/dev/null <>/run/setkeeper/restart/pipe; then echo 'the sidecar requested a restart'; exit 1; fi"
           initialDelaySeconds: 10
           periodSeconds: 1
           timeoutSeconds: 300
@@ -808,6 +806,9 @@ spec:
         volumeMounts:
         - name: data
           mountPath: /data/db
+        - name: setkeeper-restart
+          mountPath: "/run/setkeeper"
+          readOnly: true
         - name: key
           mountPath: /etc/mongod/key
           readOnly: true
@@ -913,6 +914,10 @@ spec:
               - path: namespace
                 fieldRef:
                   fieldPath: metadata.namespace
+      - name: setkeeper-restart
+        emptyDir:
+          medium: Memory
+          sizeLimit: "1Mi"
       - name: key
         emptyDir:
           medium: Memory

@@ -652,7 +652,7 @@ spec:
             command:
             - bash
             - "-c"
-            - "trap '' PIPE\n{ printf 'POST /restart-probe HTTP/1.0\\r\\nContent-Length: 0\\r\\n\\r\\n' >&0\n  read -t 90 _ code _; } 2>/dev/null <>/dev/tcp/127.0.0.1/8427\nif [ \"$code\" = 410 ]; then echo 'the sidecar requested a restart'; exit 1; fi\n"
+            - "if read -r -t 60 2>/dev/null <>/run/setkeeper/restart/pipe; then echo 'the sidecar requested a restart'; exit 1; fi"
           initialDelaySeconds: 10
           periodSeconds: 1
           timeoutSeconds: 300
@@ -676,6 +676,9 @@ spec:
         volumeMounts:
         - name: data
           mountPath: "/data/db"
+        - name: setkeeper-restart
+          mountPath: "/run/setkeeper"
+          readOnly: true
         - name: key
           mountPath: "/etc/mongod/key"
           readOnly: true
@@ -721,6 +724,8 @@ spec:
         - name: keeper-token
           mountPath: "/var/run/secrets/kubernetes.io/serviceaccount"
           readOnly: true
+        - name: setkeeper-restart
+          mountPath: "/run/setkeeper"
         - name: keeper-key
           mountPath: "/etc/setkeeper/key"
           readOnly: true
@@ -842,6 +847,10 @@ spec:
               - path: namespace
                 fieldRef:
                   fieldPath: metadata.namespace
+      - name: setkeeper-restart
+        emptyDir:
+          medium: Memory
+          sizeLimit: "1Mi"
       - name: key
         emptyDir:
           medium: Memory
@@ -1499,7 +1508,7 @@ spec:
             command:
             - bash
             - "-c"
-            - "trap '' PIPE\n{ printf 'POST /restart-probe HTTP/1.0\\r\\nContent-Length: 0\\r\\n\\r\\n' >&0\n  read -t 90 _ code _; } 2>/dev/null <>/dev/tcp/127.0.0.1/8427\nif [ \"$code\" = 410 ]; then echo 'the sidecar requested a restart'; exit 1; fi\n"
+            - "if read -r -t 60 2>/dev/null <>/run/setkeeper/restart/pipe; then echo 'the sidecar requested a restart'; exit 1; fi"
           initialDelaySeconds: 10
           periodSeconds: 1
           timeoutSeconds: 300
@@ -1523,6 +1532,9 @@ spec:
         volumeMounts:
         - name: data
           mountPath: "/data/db"
+        - name: setkeeper-restart
+          mountPath: "/run/setkeeper"
+          readOnly: true
         - name: key
           mountPath: "/etc/mongod/key"
           readOnly: true
@@ -1566,6 +1578,8 @@ spec:
         - name: keeper-token
           mountPath: "/var/run/secrets/kubernetes.io/serviceaccount"
           readOnly: true
+        - name: setkeeper-restart
+          mountPath: "/run/setkeeper"
         - name: keeper-key
           mountPath: "/etc/setkeeper/key"
           readOnly: true
@@ -1687,6 +1701,10 @@ spec:
               - path: namespace
                 fieldRef:
                   fieldPath: metadata.namespace
+      - name: setkeeper-restart
+        emptyDir:
+          medium: Memory
+          sizeLimit: "1Mi"
       - name: key
         emptyDir:
           medium: Memory

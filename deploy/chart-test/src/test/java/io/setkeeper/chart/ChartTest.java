@@ -92,19 +92,19 @@ class ChartTest {
   /** A null removes the value, which a release from an older chart lacks too. */
   @ParameterizedTest
   @CsvSource({
-    "replicas: 3, 8427",
-    "mongod: {restartProbe: null}, 8427",
-    "keeper: {env: {SETKEEPER_HTTP_PORT: \"9000\"}}, 9000",
-    "keeper: {env: {SETKEEPER_HTTP_PORT: \"0\"}}, ''",
-    "mongod: {restartProbe: false}, ''"
+    "replicas: 3, true",
+    "mongod: {restartProbe: null}, true",
+    "mongod: {restartProbe: false}, false"
   })
-  void theRestartProbeCallsTheSidecarUnlessItIsDisabled(
-      String values, String port, @TempDir Path directory) throws IOException {
-    String script =
-        Documents.pod(Chart.render(Files.writeString(directory.resolve("values.yaml"), values)))
-            .at("/containers/0/livenessProbe/exec/command/2")
-            .asString("");
-    assertThat(script.replaceFirst("(?s).*/127.0.0.1/(\\d+).*", "$1")).isEqualTo(port);
+  void mongodHasTheRestartProbeAndItsVolumeUnlessItIsDisabled(
+      String values, boolean isEnabled, @TempDir Path directory) throws IOException {
+    var pod =
+        Documents.pod(Chart.render(Files.writeString(directory.resolve("values.yaml"), values)));
+    assertThat(pod.at("/containers/0").has("livenessProbe")).isEqualTo(isEnabled);
+    assertThat(pod.findValuesAsString("name"))
+        .as("the volume, and the mounts of mongod and the sidecar")
+        .filteredOn("setkeeper-restart"::equals)
+        .hasSize(isEnabled ? 3 : 0);
   }
 
   @ParameterizedTest
@@ -198,14 +198,17 @@ class ChartTest {
         .containsExactly(
             "keeper-token",
             "kube-root-ca.crt",
+            "setkeeper-restart",
             "key",
             "keeper-key",
             "tls",
             "backup-program",
             "backup-work");
     assertMounted(pod.at("/initContainers/0"), "keeper-key", "key");
-    assertMounted(pod.at("/initContainers/2"), "keeper-token", "keeper-key", "tls");
-    assertMounted(pod.at("/containers/0"), "mongo-persistent-storage", "key", "tls");
+    assertMounted(
+        pod.at("/initContainers/2"), "keeper-token", "setkeeper-restart", "keeper-key", "tls");
+    assertMounted(
+        pod.at("/containers/0"), "mongo-persistent-storage", "setkeeper-restart", "key", "tls");
     assertMounted(
         pod.at("/containers/1"),
         "mongo-persistent-storage",

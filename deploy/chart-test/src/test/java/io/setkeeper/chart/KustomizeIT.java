@@ -66,7 +66,7 @@ class KustomizeIT {
     return objects;
   }
 
-  /** A user's overlay may replace the volumes. */
+  /** A user's overlay may replace the sidecar's mounts. */
   @Test
   void theBaseDoesNotDependOnATokenVolume() {
     assertThat(Kustomize.render("manifests"))

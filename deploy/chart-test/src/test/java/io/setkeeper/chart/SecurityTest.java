@@ -20,7 +20,7 @@ class SecurityTest {
     assertThat(pod.at("/initContainers/0/securityContext"))
         .isEqualTo(pod.at("/containers/0/securityContext"));
     assertThat(pod.at("/containers/0/securityContext/runAsUser").asInt()).isEqualTo(1001);
-    assertThat(pod.at("/volumes/1").has("emptyDir")).isTrue();
+    assertThat(pod.at("/volumes/2").has("emptyDir")).isTrue();
   }
 
   @Test
@@ -30,7 +30,7 @@ class SecurityTest {
     assertThat(pod.has("securityContext")).isFalse();
     assertThat(pod.has("initContainers")).isFalse();
     assertThat(pod.at("/containers/0").has("securityContext")).isFalse();
-    assertThat(pod.at("/volumes/1/secret/defaultMode").asInt()).isEqualTo(0400);
+    assertThat(pod.at("/volumes/2/secret/defaultMode").asInt()).isEqualTo(0400);
   }
 
   @Test

@@ -119,6 +119,7 @@ final class Sidecar {
     settings.notes().forEach(log::info);
     shutdown.onHalt(podEvents.start()::interrupt);
     log.info("Managing the replica set of pod {}/{}", settings.namespace(), settings.pod());
+    restarts.createPipeIn(settings.restartDirectory());
     if (settings.http().isEmpty()) {
       log.info("HTTP is off (SETKEEPER_HTTP_PORT is 0): mongod's preStop hook gets no answer");
       return begin();
@@ -172,7 +173,7 @@ final class Sidecar {
             entry(
                 PeerRequirement.PATH,
                 text -> foreignMembers.testOtherSite(text, settings.access())),
-            entry(RestartProbe.PATH, restarts),
+            entry(RestartProbe.HTTP_PATH, restarts),
             entry(MemberReport.PATH, text -> reports.receive(text)),
             entry(
                 ConnectedClient.PATH,

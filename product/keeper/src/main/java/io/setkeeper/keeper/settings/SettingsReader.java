@@ -66,6 +66,7 @@ public final class SettingsReader {
         value(Variables.CONFIG_SERVER),
         new HostPort(api.isEmpty() ? "nowhere" : api, value(Variables.API_PORT)),
         serviceAccount,
+        value(Variables.RESTART_DIRECTORY),
         http(),
         value(Variables.STUCK),
         new LogSettings(value(Variables.LOG_FORMAT).equals("json"), value(Variables.LOG_LEVEL)),

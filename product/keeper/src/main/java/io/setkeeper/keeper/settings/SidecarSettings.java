@@ -25,6 +25,7 @@ import java.util.Optional;
  * @param configServer whether a set is initiated with {@code configsvr: true}
  * @param api the address of the API server
  * @param serviceAccount the directory with {@code token}, {@code ca.crt} and {@code namespace}
+ * @param restartDirectory the volume for the restart probe's pipe, which a pod may lack
  * @param http the address for health, metrics and the preStop hook; empty to serve none of them
  * @param stuckAfter the time without a pass after which the sidecar counts as stuck
  * @param notes what a person should know about how the settings were understood
@@ -42,6 +43,7 @@ public record SidecarSettings(
     boolean configServer,
     HostPort api,
     Path serviceAccount,
+    Path restartDirectory,
     Optional<HostPort> http,
     Duration stuckAfter,
     LogSettings log,

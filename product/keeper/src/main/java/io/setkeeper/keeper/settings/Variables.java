@@ -3,6 +3,7 @@ package io.setkeeper.keeper.settings;
 import static io.setkeeper.mongodb.settings.Variable.variable;
 
 import io.setkeeper.core.state.HostPort;
+import io.setkeeper.manifests.template.RestartProbe;
 import io.setkeeper.mongodb.settings.AccessVariables;
 import io.setkeeper.mongodb.settings.Values;
 import io.setkeeper.mongodb.settings.Variable;
@@ -127,6 +128,13 @@ final class Variables {
               Path.of("/var/run/secrets/kubernetes.io/serviceaccount"),
               "/var/run/secrets/kubernetes.io/serviceaccount");
 
+  static final Variable<Path> RESTART_DIRECTORY =
+      variable(
+              Values.DIRECTORY,
+              "the volume in which the sidecar creates the restart probe's pipe",
+              RestartProbe.DIRECTORY_VARIABLE)
+          .or(Path.of(RestartProbe.DIRECTORY), RestartProbe.DIRECTORY);
+
   static final Variable<String> POD =
       variable(Values.TEXT, "the pod's name; Kubernetes sets it", "HOSTNAME").required();
 
@@ -162,6 +170,7 @@ final class Variables {
                   LOG_LEVEL,
                   MONGOD_HOST,
                   SERVICE_ACCOUNT,
+                  RESTART_DIRECTORY,
                   POD,
                   API_HOST,
                   API_PORT))

@@ -4,18 +4,27 @@ import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.keeper.http.EndpointResponse;
 import io.setkeeper.keeper.http.Endpoints;
 import io.setkeeper.manifests.template.RestartProbe;
+import java.io.IOException;
+import java.nio.channels.ClosedByInterruptException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * The sidecar's side of the {@link RestartProbe}. It holds each probe until mongod is to be
- * restarted, or until its time is up.
+ * The sidecar's side of the {@link RestartProbe}. It writes a request to the {@link RestartPipe}.
+ * The older probe asks over HTTP, and is held until there is a request, or until its time is up.
  *
  * <p>A request is valid for less than the probe's initial delay, so it never reaches the probe of
  * the next container.
  */
 public final class RestartRequests implements Endpoints.Receiver {
+  private static final Logger log = LoggerFactory.getLogger(RestartRequests.class);
   private static final Duration HOLD = Duration.ofMinutes(1);
   private static final Duration VALID = Duration.ofSeconds(5);
 
@@ -33,16 +42,36 @@ public final class RestartRequests implements Endpoints.Receiver {
 
   private final Duration hold;
   private final Duration delivery;
+  private final Duration valid;
   private volatile Request request = new Request(System.nanoTime(), new CountDownLatch(0));
   private volatile CountDownLatch nextRequest = new CountDownLatch(1);
+  private volatile Optional<RestartPipe> pipe = Optional.empty();
+  private Optional<Thread> writer = Optional.empty();
 
   public RestartRequests() {
-    this(HOLD, DELIVERY);
+    this(HOLD, DELIVERY, VALID);
   }
 
-  RestartRequests(Duration hold, Duration delivery) {
+  RestartRequests(Duration hold, Duration delivery, Duration valid) {
     this.hold = hold;
     this.delivery = delivery;
+    this.valid = valid;
+  }
+
+  /** Creates the pipe, if the pod has the volume for it. The sidecar also works without it. */
+  public void createPipeIn(Path volume) {
+    if (!Files.isDirectory(volume)) {
+      return;
+    }
+    try {
+      pipe = Optional.of(RestartPipe.createIn(volume));
+    } catch (IOException e) {
+      log.warn(
+          "Can't create the restart probe's pipe ({}), so a stalled mongod is not restarted. Mount a"
+              + " writable emptyDir at {}.",
+          e.toString(),
+          volume);
+    }
   }
 
   @Override
@@ -57,7 +86,8 @@ public final class RestartRequests implements Endpoints.Receiver {
       return EndpointResponse.unavailable("the sidecar is shutting down");
     }
     request.delivered().countDown();
-    return EndpointResponse.text(RestartProbe.RESTART, "mongod has stalled, and must be restarted");
+    return EndpointResponse.text(
+        RestartProbe.HTTP_RESTART, "mongod has stalled, and must be restarted");
   }
 
   /** Whether mongod's container is being restarted, so that its preStop hook need not wait. */
@@ -67,18 +97,48 @@ public final class RestartRequests implements Endpoints.Receiver {
 
   /** Fails the probe until the kubelet kills mongod. Only the control loop calls this. */
   public Outcome restart() {
-    Request made = new Request(System.nanoTime() + VALID.toNanos(), new CountDownLatch(FAILURES));
+    Request made = new Request(System.nanoTime() + valid.toNanos(), new CountDownLatch(FAILURES));
     CountDownLatch waiting = nextRequest;
     request = made;
     nextRequest = new CountDownLatch(1);
     waiting.countDown();
     try {
+      stopWriter();
+      writer = pipe.map(it -> startWriter(it, made));
       return made.delivered().await(delivery.toMillis(), TimeUnit.MILLISECONDS)
           ? new Outcome.Done()
-          : new Outcome.Unknown("the restart probe did not ask; it needs bash in mongod's image");
+          : new Outcome.Unknown(
+              "the restart probe did not take the request; it needs bash in mongod's image, and the"
+                  + " volume that setkeeper modernize adds");
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       return new Outcome.Unknown("the sidecar is shutting down");
+    }
+  }
+
+  /** Two writers could leave two lines in the pipe. */
+  private void stopWriter() throws InterruptedException {
+    if (writer.isPresent()) {
+      writer.get().interrupt();
+      var _ = writer.get().join(delivery);
+    }
+  }
+
+  /** A platform thread, because a write to a full pipe would block a virtual thread's carrier. */
+  private Thread startWriter(RestartPipe to, Request made) {
+    Thread thread = Thread.ofPlatform().daemon().name("restart-pipe").start(() -> write(to, made));
+    CompletableFuture.delayedExecutor(valid.toMillis(), TimeUnit.MILLISECONDS, Runnable::run)
+        .execute(thread::interrupt);
+    return thread;
+  }
+
+  private static void write(RestartPipe to, Request made) {
+    try {
+      to.failProbes(made::isValid, made.delivered()::countDown);
+    } catch (InterruptedException | ClosedByInterruptException _) {
+      // The request has expired, or a new one replaces it.
+    } catch (IOException e) {
+      log.warn("Can't write to the restart probe's pipe: {}", e.toString());
     }
   }
 }

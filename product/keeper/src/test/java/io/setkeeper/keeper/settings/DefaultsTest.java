@@ -31,6 +31,7 @@ class DefaultsTest {
     DEFAULTS.put("SETKEEPER_MONGOD_HOST", "127.0.0.1");
     DEFAULTS.put(
         "SETKEEPER_SERVICE_ACCOUNT_DIR", Path.of("/var/run/secrets/kubernetes.io/serviceaccount"));
+    DEFAULTS.put("SETKEEPER_RESTART_DIR", Path.of("/run/setkeeper"));
     DEFAULTS.put("KUBERNETES_SERVICE_PORT", 443);
   }
 

@@ -9,13 +9,14 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
+/** The older probe, which asks over HTTP. */
 class RestartRequestsTest {
   private static final Duration LONG = Duration.ofMinutes(1);
   private static final Duration SHORT = Duration.ofMillis(10);
 
   @Test
   void aProbeSucceedsWhenItsTimeIsUp() {
-    RestartRequests requests = new RestartRequests(SHORT, LONG);
+    RestartRequests requests = new RestartRequests(SHORT, LONG, LONG);
 
     assertThat(requests.receive("").status()).isEqualTo(200);
     assertThat(requests.isRestarting()).isFalse();
@@ -23,17 +24,18 @@ class RestartRequestsTest {
 
   @Test
   void aRestartIsDoneWhenTheWaitingProbeAndTheNextHaveFailed() {
-    RestartRequests requests = new RestartRequests(LONG, LONG);
+    RestartRequests requests = new RestartRequests(LONG, LONG, LONG);
     CompletableFuture<List<Integer>> kubelet =
         CompletableFuture.supplyAsync(
             () -> List.of(requests.receive("").status(), requests.receive("").status()));
 
     assertThat(requests.restart()).isEqualTo(new Outcome.Done());
-    assertThat(kubelet.join()).containsExactly(RestartProbe.RESTART, RestartProbe.RESTART);
+    assertThat(kubelet.join())
+        .containsExactly(RestartProbe.HTTP_RESTART, RestartProbe.HTTP_RESTART);
   }
 
   @Test
   void aRestartWithoutAProbeSaysWhatTheProbeNeeds() {
-    assertThat(new RestartRequests(LONG, SHORT).restart().toString()).contains("needs bash");
+    assertThat(new RestartRequests(LONG, SHORT, LONG).restart().toString()).contains("needs bash");
   }
 }

@@ -29,6 +29,7 @@ public final class Checks {
           new AccessCheck.OfCaChange(),
           new UserCheck(),
           new ShellCheck(),
+          new RestartProbeCheck(),
           new StorageClassCheck(),
           new VolumeCheck(),
           new BackupCheck(),

@@ -75,9 +75,7 @@ final class Notes {
   }
 
   private static Optional<Note> liveness(DeclaredSet set) {
-    return set.mongod().tree().has("livenessProbe")
-            && !RestartProbe.isIn(set.mongod())
-            && set.keeperPort() != 0
+    return set.mongod().tree().has("livenessProbe") && !RestartProbe.isIn(set.mongod())
         ? Optional.of(
             Note.of(
                 set.item(),

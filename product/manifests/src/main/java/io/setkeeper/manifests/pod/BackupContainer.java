@@ -205,6 +205,7 @@ public final class BackupContainer {
     put(container, DATA, member.dataDirectory());
     addAccess(container, sidecar);
     Map<String, ObjectNode> mounts = mountsByPath(member.container().tree());
+    mounts.values().removeIf(RestartVolume::isMount);
     copies(sidecar, PodPaths.MOUNTS)
         .forEach(it -> mounts.putIfAbsent(Json.text(it, "mountPath"), it));
     mounts.values().forEach(mount -> PodEditor.mounts(container).add(mount.put("readOnly", true)));
@@ -242,7 +243,7 @@ public final class BackupContainer {
   private static List<ObjectNode> copies(Optional<Container> sidecar, String list) {
     return sidecar.stream()
         .flatMap(it -> Fields.objects(it.tree(), list).stream())
-        .filter(it -> !ServiceAccountToken.isMount(it))
+        .filter(it -> !ServiceAccountToken.isMount(it) && !RestartVolume.isMount(it))
         .map(ObjectNode::deepCopy)
         .toList();
   }

@@ -32,7 +32,7 @@ public record PodAuthentication(String secret, KeyDelivery delivery) {
   /** The Secret's entry, the server's volume, and the init container that fills that volume. */
   public static final String KEY = "key";
 
-  private static final String CLIENT_KEY = "keeper-key";
+  static final String CLIENT_KEY = "keeper-key";
   public static final Set<String> VOLUMES = Set.of(KEY, CLIENT_KEY);
 
   private static final String SERVER_DIRECTORY = "/etc/mongod/key";

@@ -8,16 +8,18 @@ import io.setkeeper.manifests.model.KubernetesVersion;
 import io.setkeeper.manifests.model.ModernizeOptions;
 import io.setkeeper.manifests.model.Step;
 import io.setkeeper.manifests.pod.PodEditor;
+import io.setkeeper.manifests.pod.RestartVolume;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.RestartProbe;
 import io.setkeeper.manifests.text.Edit;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import tools.jackson.core.JsonPointer;
 
 /**
- * The rule that gives mongod the {@link RestartProbe}, unless it has a liveness probe of the
- * user's, or the set has turned restarts off.
+ * The rule that gives mongod the {@link RestartProbe} and its volume, unless it has a liveness
+ * probe of the user's, or the set has turned restarts off.
  *
  * <p>A stalled mongod can't shut down, so the probe has a grace period of its own. Kubernetes 1.20
  * rejects that field, and versions before 1.25 drop it by default. The pod's grace period applies
@@ -33,21 +35,44 @@ final class MongodLiveness implements Rule.OfSet {
   @Override
   public Stream<Step> due(DeclaredSet set, Bundle bundle, ModernizeOptions options) {
     Container mongod = set.mongod();
+    if (RestartProbe.httpPortIn(mongod).isPresent()) {
+      return Stream.of(replacement(set));
+    }
+    if (RestartVolume.isMissing(set.template())) {
+      return Stream.of(
+          PodEditor.step(
+              set,
+              RestartVolume::addTo,
+              "volume %s, in memory, for mongod and the sidecar".formatted(RestartVolume.NAME),
+              "the sidecar sends its request to the livenessProbe through a pipe in it"));
+    }
     if (RestartProbe.isIn(mongod)) {
       return gracePeriod(set, options).stream();
     }
     boolean isOff = Meta.annotation(set.item().tree(), Annotations.STALL_TIMEOUT).equals("off");
-    if (mongod.tree().has(PROBE) || set.keeperPort() == 0 || isOff) {
+    if (mongod.tree().has(PROBE) || isOff) {
       return Stream.empty();
     }
     String grace = options.isBefore(GRACE_ENABLED) ? "" : SHORT_GRACE.indent(2);
     return Stream.of(
         Step.of(
             set.item(),
-            PodEditor.addFields(mongod, RestartProbe.yaml(set.keeperPort()) + grace),
-            "mongod's livenessProbe: the sidecar's %s, called with bash"
-                .formatted(RestartProbe.PATH),
+            PodEditor.addFields(mongod, RestartProbe.YAML + grace),
+            "mongod's livenessProbe: bash waits for the sidecar's request",
             "a stalled or hung mongod is restarted, but only when the sidecar requests it"));
+  }
+
+  /** Replaces the command of the older probe. Its times stay. */
+  private static Step replacement(DeclaredSet set) {
+    JsonPointer probe = set.mongod().at().appendProperty(PROBE);
+    return new Step(
+        set.item(),
+        List.of(
+            new Edit.Remove(probe.appendProperty("exec")),
+            new Edit.Put(probe, RestartProbe.ACTION, Optional.of("initialDelaySeconds"))),
+        "mongod's livenessProbe: a pipe in place of /dev/tcp",
+        "runtime security tools take that for a reverse shell; the pipe needs a current sidecar,"
+            + " so update an older one with --sidecar-image");
   }
 
   /** Adapts a probe that was written for another version of Kubernetes. */

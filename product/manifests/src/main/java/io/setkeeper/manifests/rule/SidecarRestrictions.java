@@ -36,6 +36,6 @@ final class SidecarRestrictions implements Rule.OfSet {
                     set.item(),
                     new Edit.Put(sidecar.at(), CONTEXT, Optional.empty()),
                     "container %s: securityContext with no privileges".formatted(sidecar.name()),
-                    "it does not run as root, writes no files and needs no capabilities"));
+                    "it does not run as root, writes only to volumes and needs no capabilities"));
   }
 }

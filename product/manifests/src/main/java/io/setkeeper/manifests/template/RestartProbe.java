@@ -1,6 +1,7 @@
 package io.setkeeper.manifests.template;
 
 import io.setkeeper.manifests.json.Fields;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -8,74 +9,101 @@ import java.util.regex.Pattern;
  * The liveness probe of the mongod container, through which the sidecar has the kubelet restart a
  * stalled or hung mongod.
  *
- * <p>The probe sends a request to the sidecar, which answers it after a minute, or as soon as it
- * decides on a restart. The probe fails only on that explicit answer. It succeeds if the sidecar is
- * missing, stuck or too old, which an {@code httpGet} probe would not. It never contacts mongod, so
- * a long startup recovery does not fail it.
+ * <p>The probe waits for a minute on a named pipe, which the sidecar creates in a shared volume. It
+ * fails only if it reads a line there. It succeeds if the sidecar is missing, stuck or too old,
+ * which an {@code httpGet} probe would not. It never contacts mongod, so a long startup recovery
+ * does not fail it. It opens no socket, because runtime security tools take a shell whose input is
+ * a socket for a reverse shell.
  *
  * <p>This needs no permission in Kubernetes, no capability and no shared process namespace, which
  * would show the ServiceAccount's token and the backups' credentials to mongod.
+ *
+ * <p>Older manifests have a probe that asks over HTTP instead. The sidecar serves both.
  */
 public final class RestartProbe {
-  /** The sidecar's path. It accepts only POST requests from inside the pod. */
-  public static final String PATH = "/restart-probe";
+  /** The path at which mongod and the sidecar mount the shared volume. */
+  public static final String DIRECTORY = "/run/setkeeper";
 
-  /** The HTTP status with which the sidecar requests the restart. */
-  public static final int RESTART = 410;
+  /** The sidecar's variable for another path. */
+  public static final String DIRECTORY_VARIABLE = "SETKEEPER_RESTART_DIR";
+
+  /**
+   * The pipe, within the volume. The volume's root has the sticky bit, and with {@code
+   * fs.protected_fifos}, Linux does not let bash open another user's pipe there.
+   */
+  public static final String PIPE = "restart/pipe";
+
+  /** The time for which one probe waits on the pipe. */
+  public static final int WAIT_SECONDS = 60;
 
   /** The probe's output when it fails, which the kubelet puts into an Event. */
   public static final String MESSAGE = "the sidecar requested a restart";
+
+  /**
+   * The probe's script. It uses only builtins, so it does not fork. It opens the pipe for writing
+   * too, because opening it only for reading would wait for the sidecar without a time limit.
+   */
+  public static final String SCRIPT =
+      "if read -r -t %d 2>/dev/null <>%s/%s; then echo '%s'; exit 1; fi"
+          .formatted(WAIT_SECONDS, DIRECTORY, PIPE, MESSAGE);
+
+  /** The probe's action. */
+  public static final String ACTION =
+      """
+      exec:
+        command:
+        - bash
+        - "-c"
+        - "%s"
+      """
+          .formatted(SCRIPT);
+
+  /**
+   * The container's field, without a grace period of its own. The kubelet counts a timeout as a
+   * failure, so the timeout far exceeds the wait. A single failure is not enough for a restart,
+   * because something else may have killed the script.
+   */
+  public static final String YAML =
+      """
+      livenessProbe:
+      %s  initialDelaySeconds: 10
+        periodSeconds: 1
+        timeoutSeconds: 300
+        failureThreshold: 2
+      """
+          .formatted(ACTION.indent(2));
+
+  /** The sidecar's path for the older probe. It accepts only POST requests from inside the pod. */
+  public static final String HTTP_PATH = "/restart-probe";
+
+  /** The status with which the sidecar requests the restart there. */
+  public static final int HTTP_RESTART = 410;
 
   private static final Pattern PORT = Pattern.compile("/dev/tcp/[^/]+/(\\d{1,5})");
 
   private RestartProbe() {}
 
-  /**
-   * The container's field, without a grace period of its own.
-   *
-   * <p>The script uses only builtins, so it does not fork. It ignores SIGPIPE, because bash sends
-   * the request line by line, and the sidecar may exit meanwhile. The kubelet counts a timeout as a
-   * failure, so the timeout exceeds the longest run: Linux tries to connect for about 130 s, and
-   * the script waits 90 s for the answer. A single failure is not enough for a restart, because
-   * something else may have killed the script.
-   *
-   * @param port the sidecar's HTTP port
-   */
-  public static String yaml(int port) {
-    return """
-    livenessProbe:
-      exec:
-        command:
-        - bash
-        - "-c"
-        - |
-          trap '' PIPE
-          { printf 'POST %s HTTP/1.0\\r\\nContent-Length: 0\\r\\n\\r\\n' >&0
-            read -t 90 _ code _; } 2>/dev/null <>/dev/tcp/127.0.0.1/%d
-          if [ "$code" = %d ]; then echo '%s'; exit 1; fi
-      initialDelaySeconds: 10
-      periodSeconds: 1
-      timeoutSeconds: 300
-      failureThreshold: 2
-    """
-        .formatted(PATH, port, RESTART, MESSAGE);
+  /** Whether a container has this probe, in either form. */
+  public static boolean isIn(Container container) {
+    return usesPipe(container)
+        || command(container).stream().anyMatch(it -> it.contains(HTTP_PATH));
   }
 
-  /** The port that a container's probe calls. Empty if the container does not have this probe. */
-  public static Optional<Integer> portIn(Container container) {
-    return Fields.texts(container.tree(), "livenessProbe", "exec", "command").stream()
-        .filter(word -> word.contains(PATH))
+  /** Whether a container has the probe that waits on the pipe. */
+  public static boolean usesPipe(Container container) {
+    return command(container).stream().anyMatch(it -> it.contains(DIRECTORY + "/" + PIPE));
+  }
+
+  /** The port that a container's older probe calls. Empty if it does not have that probe. */
+  public static Optional<Integer> httpPortIn(Container container) {
+    return command(container).stream()
+        .filter(word -> word.contains(HTTP_PATH))
         .flatMap(script -> PORT.matcher(script).results())
         .map(found -> Integer.valueOf(found.group(1)))
         .findFirst();
   }
 
-  /** Whether a container has this probe. */
-  public static boolean isIn(Container container) {
-    return container
-        .tree()
-        .at("/livenessProbe/exec/command")
-        .valueStream()
-        .anyMatch(word -> word.asString("").contains(PATH));
+  private static List<String> command(Container container) {
+    return Fields.texts(container.tree(), "livenessProbe", "exec", "command");
   }
 }

@@ -94,6 +94,7 @@ public final class SidecarContract {
                   "SETKEEPER_LOG_LEVEL",
                   "SETKEEPER_MONGOD_HOST",
                   "SETKEEPER_SERVICE_ACCOUNT_DIR",
+                  RestartProbe.DIRECTORY_VARIABLE,
                   "HOSTNAME",
                   "KUBERNETES_SERVICE_HOST",
                   "KUBERNETES_SERVICE_PORT"))

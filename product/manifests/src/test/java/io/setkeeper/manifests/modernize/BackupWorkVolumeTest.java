@@ -51,7 +51,7 @@ class BackupWorkVolumeTest {
     List<Source> onNode = Modernizer.modernize(Runs.recipe(), Runs.backup()).files();
 
     assertThat(text(withVolume(withVolume(onNode, Runs.PLAIN, "37Gi"), Runs.PLAIN, "73Gi")))
-        .containsOnlyOnce("emptyDir")
+        .containsOnlyOnce("emptyDir: {}")
         .contains("73Gi")
         .doesNotContain("37Gi", BackupDisk.LIMIT);
   }

@@ -2,10 +2,20 @@ package io.setkeeper.manifests.modernize;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
+import io.setkeeper.manifests.CheckCode;
 import io.setkeeper.manifests.backup.KeptStatefulSet;
+import io.setkeeper.manifests.check.Checks;
+import io.setkeeper.manifests.check.Scope;
+import io.setkeeper.manifests.model.Bundle;
+import io.setkeeper.manifests.pod.RestartVolume;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.RestartProbe;
+import io.setkeeper.manifests.text.ParsedFile;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,6 +34,24 @@ class MongodLivenessTest {
             - {name: SETKEEPER_HTTP_PORT, value: "9000"}
           """);
 
+  private static final String OLDER =
+      """
+      livenessProbe:
+        exec:
+          command:
+          - bash
+          - "-c"
+          - |
+            trap '' PIPE
+            { printf 'POST /restart-probe HTTP/1.0\\r\\nContent-Length: 0\\r\\n\\r\\n' >&0
+              read -t 90 _ code _; } 2>/dev/null <>/dev/tcp/127.0.0.1/9000
+            if [ "$code" = 410 ]; then echo 'the sidecar requested a restart'; exit 1; fi
+        initialDelaySeconds: 20
+        periodSeconds: 1
+        timeoutSeconds: 300
+        failureThreshold: 2
+      """;
+
   private static Container mongod(Result result) {
     return PodTemplate.of(Runs.statefulSet(result)).containers().getFirst();
   }
@@ -32,14 +60,66 @@ class MongodLivenessTest {
     return SET.replaceFirst("( +)args:", "$1livenessProbe: " + probe + "\n$0");
   }
 
-  @Test
-  void theProbeCallsTheSidecarsPort() {
-    assertThat(RestartProbe.portIn(mongod(Runs.of(SET)))).contains(9000);
+  private static PodTemplate pod(Result result) {
+    return PodTemplate.of(Runs.statefulSet(result));
+  }
+
+  /** The findings for a text as it is. */
+  private static List<Diagnostic> findings(String text) {
+    Bundle files = new Bundle(List.of(ParsedFile.of("db.yaml", text)), "default");
+    return Checks.run(Scope.ofFiles(files, Optional.empty()));
   }
 
   @Test
-  void aSidecarWithoutHttpGetsNoProbe() {
-    assertThat(mongod(Runs.of(SET.replace("9000", "0"))).tree().has("livenessProbe")).isFalse();
+  void theProbeUsesNoNetwork() {
+    Container mongod = mongod(Runs.of(SET));
+
+    assertThat(RestartProbe.usesPipe(mongod)).isTrue();
+    assertThat(mongod.tree().path("livenessProbe").toString()).doesNotContain("/dev/tcp");
+  }
+
+  @Test
+  void onlyTheSidecarCanChangeTheVolumeWithThePipe() {
+    PodTemplate pod = pod(Runs.of(SET, Runs.backup()));
+
+    assertThat(pod.volume(RestartVolume.NAME).orElseThrow().at("/emptyDir/medium").asString())
+        .isEqualTo("Memory");
+    assertThat(pod.backup()).isPresent();
+    assertThat(
+            pod.allContainers().stream()
+                .flatMap(
+                    container ->
+                        container.mounts().stream()
+                            .filter(it -> it.path("name").asString().equals(RestartVolume.NAME))
+                            .map(it -> container.isSidecar() + " " + it.has("readOnly"))))
+        .as("is the sidecar, is read-only")
+        .containsExactlyInAnyOrder("false true", "true false");
+  }
+
+  @Test
+  void theOlderProbeIsAWarningAndIsReplacedWithItsTimesKept() {
+    String older = SET.replaceFirst("( +)args:", Matcher.quoteReplacement(OLDER.indent(8)) + "$0");
+    assertThat(findings(older))
+        .filteredOn(it -> it.is(CheckCode.RESTART_PROBE))
+        .singleElement()
+        .matches(it -> !it.isError() && it.cause().contains("reverse shell"));
+
+    Result result = Runs.of(older);
+
+    assertThat(result.files().getFirst().text()).doesNotContain("/dev/tcp");
+    assertThat(RestartProbe.usesPipe(mongod(result))).isTrue();
+    assertThat(RestartVolume.isMissing(pod(result))).isFalse();
+    assertThat(mongod(result).tree().at("/livenessProbe/initialDelaySeconds").asInt())
+        .isEqualTo(20);
+    assertThat(result.findings()).noneMatch(it -> it.is(CheckCode.RESTART_PROBE));
+  }
+
+  @Test
+  void aProbeWithoutItsVolumeIsAWarningAndGetsIt() {
+    String without = SET.replaceFirst("( +)args:", RestartProbe.YAML.indent(8) + "$0");
+
+    assertThat(findings(without)).anyMatch(it -> it.is(CheckCode.RESTART_PROBE));
+    assertThat(Runs.of(without).findings()).noneMatch(it -> it.is(CheckCode.RESTART_PROBE));
   }
 
   @Test
@@ -49,6 +129,7 @@ class MongodLivenessTest {
             "{name: db}", "{name: db, annotations: {failover.setkeeper.io/stall-timeout: 'off'}}");
 
     assertThat(mongod(Runs.of(off)).tree().has("livenessProbe")).isFalse();
+    assertThat(pod(Runs.of(off)).volume(RestartVolume.NAME)).isEmpty();
   }
 
   @Test
@@ -88,5 +169,6 @@ class MongodLivenessTest {
     JsonNode kept = KeptStatefulSet.of(Runs.statefulSet(Runs.of(SET))).orElseThrow();
 
     assertThat(RestartProbe.isIn(PodTemplate.of(kept).containers().getFirst())).isTrue();
+    assertThat(RestartVolume.isMissing(PodTemplate.of(kept))).isFalse();
   }
 }

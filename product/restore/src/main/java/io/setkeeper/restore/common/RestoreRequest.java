@@ -4,6 +4,7 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.pod.PodEditor;
+import io.setkeeper.manifests.pod.RestartVolume;
 import io.setkeeper.manifests.template.Container;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
@@ -122,6 +123,7 @@ public record RestoreRequest(
       Json.with(statefulSet, "spec").put("replicas", 1);
       // These may ask the sidecar.
       mongod.remove(List.of("lifecycle", "startupProbe", "readinessProbe", "livenessProbe"));
+      RestartVolume.removeFrom(editor);
     }
   }
 }

@@ -1,7 +1,10 @@
 package io.setkeeper.sandbox.image;
 
 import io.setkeeper.manifests.template.Container;
+import io.setkeeper.manifests.template.RestartProbe;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -57,7 +60,10 @@ public record SidecarImage(List<String> command, Optional<SharedProgram> program
                 "the command of image "
                     + request.image()
                     + " is ignored: the sandbox runs Setkeeper's sidecar instead");
-    return new Launch(
-        Launch.Kind.JVM, words, request.environmentHere(), List.of(request.directory()), warnings);
+    Map<String, String> environment = new HashMap<>(request.environmentHere());
+    request
+        .mounted(RestartProbe.DIRECTORY)
+        .ifPresent(it -> environment.putIfAbsent(RestartProbe.DIRECTORY_VARIABLE, it.toString()));
+    return new Launch(Launch.Kind.JVM, words, environment, List.of(request.directory()), warnings);
   }
 }

@@ -1,5 +1,8 @@
 package io.setkeeper.sandbox.node;
 
+import static java.nio.file.StandardOpenOption.READ;
+import static java.nio.file.StandardOpenOption.WRITE;
+
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.template.RestartProbe;
@@ -13,14 +16,20 @@ import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
@@ -37,9 +46,12 @@ sealed interface Action {
       implements Action {}
 
   /**
-   * Does what the script of the {@link RestartProbe} does. The script can't run here: a sidecar
-   * listens on its pod's address instead of 127.0.0.1, and the machine may have no bash.
+   * Does what the script of the {@link RestartProbe} does. The script can't run here: its volume
+   * has another path, and the machine may have no bash.
    */
+  record AwaitRestart() implements Action {}
+
+  /** The same for the older probe. A sidecar listens on its pod's address instead of 127.0.0.1. */
   record AskSidecar(int port) implements Action {}
 
   /** Opens a TCP connection. An empty host means the pod. */
@@ -96,6 +108,8 @@ sealed interface Action {
     return switch (this) {
       case Exec exec -> Execution.run(exec.command(), target, timeout);
       case HttpGet get -> Http.get(get, target.address(), timeout);
+      case AwaitRestart _ ->
+          target.restartPipe().filter(Action::hasLine).map(_ -> RestartProbe.MESSAGE);
       case AskSidecar ask ->
           Http.requestsRestart(new InetSocketAddress(target.address(), ask.port()))
               ? Optional.of(RestartProbe.MESSAGE)
@@ -107,6 +121,22 @@ sealed interface Action {
               "the sandbox supports only exec, httpGet, tcpSocket and sleep, not "
                   + unknown.what());
     };
+  }
+
+  /**
+   * Waits for a line. Closing the pipe ends the read, which would block a virtual thread's carrier.
+   */
+  private static boolean hasLine(Path pipe) {
+    try (FileChannel channel = FileChannel.open(pipe, READ, WRITE)) {
+      FutureTask<Integer> read = new FutureTask<>(() -> channel.read(ByteBuffer.allocate(1)));
+      Thread.ofPlatform().daemon().name("restart-probe").start(read);
+      return read.get(RestartProbe.WAIT_SECONDS, TimeUnit.SECONDS) > 0;
+    } catch (IOException | ExecutionException | TimeoutException _) {
+      return false;
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
   }
 
   private static Optional<String> connect(TcpSocket to, String address, Duration timeout) {
@@ -143,7 +173,7 @@ sealed interface Action {
      * has the pod's address at both ends, because the sidecar refuses requests from other pods.
      */
     static boolean requestsRestart(InetSocketAddress sidecar) {
-      String request = "POST " + RestartProbe.PATH + " HTTP/1.0\r\nContent-Length: 0\r\n\r\n";
+      String request = "POST " + RestartProbe.HTTP_PATH + " HTTP/1.0\r\nContent-Length: 0\r\n\r\n";
       try (Socket socket = new Socket()) {
         socket.bind(new InetSocketAddress(sidecar.getAddress(), 0));
         socket.connect(sidecar, SIDECAR_TIMEOUT_MILLIS);
@@ -153,7 +183,7 @@ sealed interface Action {
             new BufferedReader(
                     new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII))
                 .readLine();
-        return status != null && status.matches("\\S+ " + RestartProbe.RESTART + "( .*)?");
+        return status != null && status.matches("\\S+ " + RestartProbe.HTTP_RESTART + "( .*)?");
       } catch (IOException _) {
         return false;
       }

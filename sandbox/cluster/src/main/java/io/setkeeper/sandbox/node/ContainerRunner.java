@@ -3,6 +3,7 @@ package io.setkeeper.sandbox.node;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.template.Container;
+import io.setkeeper.manifests.template.RestartProbe;
 import io.setkeeper.sandbox.controller.Note;
 import io.setkeeper.sandbox.controller.Signal;
 import io.setkeeper.sandbox.controller.Threads;
@@ -57,6 +58,7 @@ final class ContainerRunner {
   private boolean stopping;
   private volatile Optional<ImageLauncher.Archiver> archiver = Optional.empty();
   private Map<String, String> environment = Map.of();
+  private volatile Optional<Path> restartPipe = Optional.empty();
 
   /**
    * A runner that has not started its container yet.
@@ -196,7 +198,8 @@ final class ContainerRunner {
   }
 
   private ActionTarget target() {
-    return new ActionTarget(pod.pod(), pod.address(), environment, workDirectory(), pod.context());
+    return new ActionTarget(
+        pod.pod(), pod.address(), environment, workDirectory(), restartPipe, pod.context());
   }
 
   private void observed(boolean started, boolean ready) {
@@ -232,6 +235,7 @@ final class ContainerRunner {
       Launch launch = pod.context().lookup().apply(plain, pod.context().names().files());
       launch.warnings().forEach(w -> say(Note.Type.Warning, "NotAsGiven", w));
       environment = launch.environment();
+      restartPipe = request.mounted(RestartProbe.DIRECTORY + "/" + RestartProbe.PIPE);
       return start(launch, known.get().shared(request));
     } catch (ConfigMissingException e) {
       failed("CreateContainerConfigError", e);

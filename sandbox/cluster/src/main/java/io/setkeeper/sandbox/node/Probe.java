@@ -36,9 +36,8 @@ record Probe(
       return Optional.empty();
     }
     Action action =
-        RestartProbe.portIn(Container.of(container))
+        restartAction(Container.of(container))
             .filter(_ -> field.equals("livenessProbe"))
-            .<Action>map(Action.AskSidecar::new)
             .orElseGet(() -> Action.of(probe, container));
     return Optional.of(
         new Probe(
@@ -50,6 +49,12 @@ record Probe(
             Fields.number(probe, 3, "failureThreshold"),
             Optional.of(seconds(probe, 0, "terminationGracePeriodSeconds"))
                 .filter(Duration::isPositive)));
+  }
+
+  private static Optional<Action> restartAction(Container container) {
+    return RestartProbe.usesPipe(container)
+        ? Optional.of(new Action.AwaitRestart())
+        : RestartProbe.httpPortIn(container).map(Action.AskSidecar::new);
   }
 
   private static Duration seconds(ObjectNode probe, int otherwise, String field) {

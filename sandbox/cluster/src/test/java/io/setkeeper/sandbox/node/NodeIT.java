@@ -329,7 +329,7 @@ class NodeIT {
     HttpServer sidecar =
         HttpServer.create(new InetSocketAddress(TestNode.BLOCK + ".10", 18_427), 0);
     sidecar.createContext(
-        RestartProbe.PATH,
+        RestartProbe.HTTP_PATH,
         exchange -> {
           try (exchange) {
             boolean isOfPod =
@@ -346,11 +346,11 @@ class NodeIT {
       node.pod(
           "terminationGracePeriodSeconds: 600",
           "test -f stopped && exec sleep 600; touch stopped; trap '' TERM; kill -STOP $$$$",
-          restartProbe());
+          olderRestartProbe());
       soon().until(() -> requests.get() >= 3);
       assertThat(node.events("Unhealthy")).isEmpty();
 
-      status.set(RestartProbe.RESTART);
+      status.set(RestartProbe.HTTP_RESTART);
       soon().until(() -> node.container("/restartCount").equals("1"));
       assertThat(node.container("/lastState/terminated/exitCode")).isEqualTo("137");
       assertThat(node.events("Unhealthy")).anyMatch(it -> it.contains(RestartProbe.MESSAGE));
@@ -364,19 +364,43 @@ class NodeIT {
     try (ServerSocket sidecar =
         new ServerSocket(18_427, 1, InetAddress.ofLiteral(TestNode.BLOCK + ".10"))) {
       sidecar.setSoTimeout(20_000);
-      node.run("sleep 600", restartProbe());
+      node.run("sleep 600", olderRestartProbe());
       try (Socket probe = sidecar.accept()) {
         probe.setSoTimeout(20_000);
         assertThat(probe.getInputStream().read()).isEqualTo('P');
         node.delete();
-        assertThat(probe.getInputStream().readAllBytes()).asString().contains(RestartProbe.PATH);
+        assertThat(probe.getInputStream().readAllBytes())
+            .asString()
+            .contains(RestartProbe.HTTP_PATH);
       }
     }
     soon().until(() -> node.pod().isEmpty());
   }
 
-  private static String restartProbe() {
-    ObjectNode probe = Yaml.parse(RestartProbe.yaml(18_427)).withObject("livenessProbe");
+  @Test
+  void aStoppedProcessIsKilledAfterTwoLinesInTheRestartPipe() {
+    String pipe = "../volumes/restart/" + RestartProbe.PIPE;
+    node.pod(
+        "terminationGracePeriodSeconds: 600, volumes: [{name: restart, emptyDir: {}}]",
+        ("test -f stopped && exec sleep 600; touch stopped; trap '' TERM; mkdir $$(dirname %1$s);"
+                + " mkfifo %1$s; exec 3<>%1$s; echo >&3; echo >&3; kill -STOP $$$$")
+            .formatted(pipe),
+        restartProbe(RestartProbe.YAML)
+            + ", volumeMounts: [{name: restart, mountPath: %s}]".formatted(RestartProbe.DIRECTORY));
+
+    soon().until(() -> node.container("/restartCount").equals("1"));
+    assertThat(node.container("/lastState/terminated/exitCode")).isEqualTo("137");
+    assertThat(node.events("Unhealthy")).anyMatch(it -> it.contains(RestartProbe.MESSAGE));
+  }
+
+  private static String olderRestartProbe() {
+    return restartProbe(
+        RestartProbe.YAML.replaceFirst(
+            "if read.*fi", "echo POST /restart-probe >/dev/tcp/127.0.0.1/18427"));
+  }
+
+  private static String restartProbe(String yaml) {
+    ObjectNode probe = Yaml.parse(yaml).withObject("livenessProbe");
     return "livenessProbe: "
         + probe.put("initialDelaySeconds", 0).put("terminationGracePeriodSeconds", 1);
   }

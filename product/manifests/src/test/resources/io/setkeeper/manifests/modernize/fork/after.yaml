@@ -213,11 +213,7 @@ spec:
               command:
               - bash
               - "-c"
-              - |
-                trap '' PIPE
-                { printf 'POST /restart-probe HTTP/1.0\r\nContent-Length: 0\r\n\r\n' >&0
-                  read -t 90 _ code _; } 2>/dev/null <>/dev/tcp/127.0.0.1/8427
-                if [ "$code" = 410 ]; then echo 'the sidecar requested a restart'; exit 1; fi
+              - "if read -r -t 60 2>/dev/null <>/run/setkeeper/restart/pipe; then echo 'the sidecar requested a restart'; exit 1; fi"
             initialDelaySeconds: 10
             periodSeconds: 1
             timeoutSeconds: 300
@@ -233,6 +229,9 @@ spec:
           volumeMounts:
             - name: data
               mountPath: /data/db
+            - name: setkeeper-restart
+              mountPath: "/run/setkeeper"
+              readOnly: true
         # Keeps the members.
         - name: keeps-members
           image: setkeeper/keeper:1.0
@@ -268,9 +267,17 @@ spec:
               - ALL
             seccompProfile:
               type: RuntimeDefault
+          volumeMounts:
+          - name: setkeeper-restart
+            mountPath: "/run/setkeeper"
         - name: metrics # somebody else's
           image: exporter:1.0
           args: [--port, "9216"]
+      volumes:
+      - name: setkeeper-restart
+        emptyDir:
+          medium: Memory
+          sizeLimit: "1Mi"
   volumeClaimTemplates:
     - metadata:
         name: data

@@ -191,11 +191,7 @@ spec:
             command:
             - bash
             - "-c"
-            - |
-              trap '' PIPE
-              { printf 'POST /restart-probe HTTP/1.0\r\nContent-Length: 0\r\n\r\n' >&0
-                read -t 90 _ code _; } 2>/dev/null <>/dev/tcp/127.0.0.1/8427
-              if [ "$code" = 410 ]; then echo 'the sidecar requested a restart'; exit 1; fi
+            - "if read -r -t 60 2>/dev/null <>/run/setkeeper/restart/pipe; then echo 'the sidecar requested a restart'; exit 1; fi"
           initialDelaySeconds: 10
           periodSeconds: 1
           timeoutSeconds: 300
@@ -211,6 +207,9 @@ spec:
         volumeMounts:
         - name: mongo-persistent-storage
           mountPath: /data/db
+        - name: setkeeper-restart
+          mountPath: "/run/setkeeper"
+          readOnly: true
       - name: mongo-sidecar
         image: setkeeper/keeper:1.0
         env:
@@ -247,7 +246,8 @@ spec:
         - name: keeper-token
           mountPath: "/var/run/secrets/kubernetes.io/serviceaccount"
           readOnly: true
-      automountServiceAccountToken: false
+        - name: setkeeper-restart
+          mountPath: "/run/setkeeper"
       volumes:
       - name: keeper-token
         projected:
@@ -265,6 +265,11 @@ spec:
               - path: namespace
                 fieldRef:
                   fieldPath: metadata.namespace
+      - name: setkeeper-restart
+        emptyDir:
+          medium: Memory
+          sizeLimit: "1Mi"
+      automountServiceAccountToken: false
   volumeClaimTemplates:
   - metadata:
       name: mongo-persistent-storage

@@ -1,0 +1,33 @@
+package io.setkeeper.manifests.check;
+
+import io.setkeeper.core.diagnostic.Diagnostic;
+import io.setkeeper.manifests.CheckCode;
+import io.setkeeper.manifests.model.DeclaredSet;
+import io.setkeeper.manifests.pod.RestartVolume;
+import io.setkeeper.manifests.template.RestartProbe;
+import java.util.stream.Stream;
+
+/** The check that the restart probe uses the pipe, and has the volume with it. */
+final class RestartProbeCheck implements Check {
+  @Override
+  public Stream<Diagnostic> findings(DeclaredSet set, Scope scope) {
+    if (RestartProbe.httpPortIn(set.mongod()).isPresent()) {
+      return Stream.of(
+          CheckCode.RESTART_PROBE.warning(
+              set.item(),
+              ("the livenessProbe of container %s connects bash to a socket, which runtime security"
+                      + " tools such as Falco report as a reverse shell")
+                  .formatted(set.mongod().name()),
+              "Update the sidecar's image, and replace the probe: setkeeper modernize"));
+    }
+    if (RestartVolume.isMissing(set.template())) {
+      return Stream.of(
+          CheckCode.RESTART_PROBE.warning(
+              set.item(),
+              "mongod and the sidecar do not share the volume %s, so a stalled mongod is not restarted"
+                  .formatted(RestartVolume.NAME),
+              "Add the volume and its mounts: setkeeper modernize"));
+    }
+    return Stream.empty();
+  }
+}
