@@ -289,6 +289,9 @@ networkPolicy:
   # Empty: {setkeeper.io/client: "true"}. null: no other namespace. In a parent chart's values.yaml write
   # false instead, because Helm 4 ignores null there.
   clientNamespaces: {}
+  # Whether those clients may also read the sidecars' metrics on port 8427. Prometheus does not need this: see `monitoring`.
+  # Empty: false for a new release, and an upgrade keeps what the release has.
+  metricsForClients:
   # Further TCP ports of the pods that the same clients may use, such as [9216].
   extraPorts: []
   # Further rules, as in a NetworkPolicy's `ingress`. In a sharded cluster, only the routers get them.

@@ -1,7 +1,8 @@
 # Limits the connections to the pods. Allowed are the pods of this namespace (members, sidecars, clients), and those of
 # namespaces with the label:
 #   kubectl label namespace shop setkeeper.io/client=true --field-manager=flux-client-side-apply
-# The kubelet's probes and hooks always pass. docs/deploy/networking.md says how to allow further ports.
+# The kubelet's probes and hooks always pass. The sidecar's port is closed to pods: the overlay `monitoring` opens it to Prometheus.
+# docs/deploy/networking.md says how to allow further ports.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -21,8 +22,6 @@ spec:
           setkeeper.io/client: "true"
     ports:
     - port: 27017
-    # Health and metrics. Nothing on this port changes anything.
-    - port: 8427
     # In Istio's ambient mode, every connection from the mesh arrives at this port.
     - port: 15008
   # In Istio's ambient mode, the kubelet's probes and hooks come from this address.

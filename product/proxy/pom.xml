@@ -15,6 +15,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>io.setkeeper</groupId>
+      <artifactId>setkeeper-system</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.mongodb</groupId>
       <artifactId>bson</artifactId>
     </dependency>

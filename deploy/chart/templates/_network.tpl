@@ -30,3 +30,22 @@ into the user's labels, and a namespace would need both.
 {{- with $labels }}{{ toYaml . }}{{ end -}}
 {{- end -}}
 {{- end }}
+
+{{/*
+"true" if the clients may reach the sidecars' port. Without the value, a release keeps what its NetworkPolicy has, because its
+Prometheus may come that way. A further shard follows the config servers.
+*/}}
+{{- define "setkeeper.metricsForClients" -}}
+{{- if kindIs "bool" .Values.networkPolicy.metricsForClients -}}
+{{- if .Values.networkPolicy.metricsForClients }}true{{ end -}}
+{{- else if include "setkeeper.isTemplate" . -}}
+{{- if .Release.IsUpgrade }}true{{ end -}}
+{{- else if .Release.IsUpgrade -}}
+{{- $ports := list -}}
+{{- range list (include "setkeeper.name" .) (print (include "setkeeper.sharedName" .) (include "setkeeper.isCluster" . | empty | ternary "" "-config")) | uniq -}}
+{{- $rules := dig "spec" "ingress" list (lookup "networking.k8s.io/v1" "NetworkPolicy" $.Release.Namespace .) -}}
+{{- range first $rules | default dict | dig "ports" list }}{{ $ports = append $ports (toString .port) }}{{ end -}}
+{{- end -}}
+{{- if has "8427" $ports }}true{{ end -}}
+{{- end -}}
+{{- end }}

@@ -16,6 +16,11 @@ spec:
   policyTypes:
   - Ingress
   ingress:
+  {{- $role := (.Part).role | default "" }}
+  {{- $isInner := has $role (list "config" "shard") }}
+  {{- $metrics := and (ne $role "router") (include "setkeeper.metricsForClients" .) }}
+  {{- /* A rule without ports would open all of them. */}}
+  {{- if or (not $isInner) $metrics .Values.networkPolicy.extraPorts }}
   - from:
     - podSelector: {}
     {{- with include "setkeeper.clientNamespaces" . }}
@@ -24,10 +29,11 @@ spec:
           {{- . | nindent 10 }}
     {{- end }}
     ports:
-    {{- $role := (.Part).role | default "" }}
-    {{- $isInner := has $role (list "config" "shard") }}
+  {{- end }}
     {{- if $isInner }}
+    {{- if $metrics }}
     - port: 8427
+    {{- end }}
     {{- range .Values.networkPolicy.extraPorts }}
     - port: {{ int . }}
     {{- end }}
@@ -39,7 +45,7 @@ spec:
     ports:
     {{- end }}
     - port: 27017
-    {{- if ne $role "router" }}
+    {{- if $metrics }}
     - port: 8427
     {{- end }}
     {{- $ambient := ne (toString .Values.networkPolicy.istioAmbient) "false" }}

@@ -204,7 +204,7 @@ class ModuleRulesTest {
                       "io.netty.",
                       "org.bson.",
                       "org.slf4j.")),
-              Map.entry("proxy", List.of("org.bson.", "org.slf4j.")),
+              Map.entry("proxy", List.of("io.setkeeper.system.", "org.bson.", "org.slf4j.")),
               Map.entry(
                   "sandbox",
                   List.of(
@@ -279,6 +279,7 @@ class ModuleRulesTest {
               Map.entry(
                   "web",
                   List.of(
+                      "io.setkeeper.system.",
                       "io.setkeeper.history.",
                       "io.setkeeper.core.",
                       "io.setkeeper.manifests.",

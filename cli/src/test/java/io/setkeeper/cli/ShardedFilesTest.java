@@ -111,6 +111,35 @@ class ShardedFilesTest {
   }
 
   @Test
+  void noPodReachesTheSidecars() throws IOException {
+    for (String name : List.of("config", "shard-1", "router")) {
+      assertThat(
+              ParsedFile.of(name, part(name)).trees().stream()
+                  .flatMap(it -> Fields.objects(it, "spec", "ingress").stream())
+                  .filter(rule -> rule.findValue("ipBlock") == null))
+          .singleElement()
+          .satisfies(
+              rule ->
+                  assertThat(rule.findValuesAsString("port")).containsExactly("27017", "15008"));
+    }
+  }
+
+  @Test
+  void aFurtherShardOpensTheSidecarsPortIfItsClusterDoes() throws IOException {
+    run("modernize --in-place --allow-port=8427", directory).succeeded();
+    run("modernize --in-place --allow-port=9216", directory).succeeded();
+    run("add shard -f", directory).succeeded();
+
+    assertThat(
+            ParsedFile.of("", part("shard-2")).trees().stream()
+                .flatMap(it -> Fields.objects(it, "spec", "ingress").stream())
+                .filter(rule -> rule.toString().contains("setkeeper.io/client"))
+                .map(rule -> rule.findValuesAsString("port")))
+        .containsExactly(List.of("8427", "9216"));
+    assertThat(part("shard-2")).isEqualTo(part("shard-1").replace("shard-1", "shard-2"));
+  }
+
+  @Test
   void anAllowedPortIsOpenForClientsAlsoOnAFurtherShardUnlessItLeadsToMongod() throws IOException {
     run("modernize --in-place --allow-port=9216 --allow-port=4143 --allow-port=27017", directory)
         .succeeded();
@@ -121,7 +150,7 @@ class ShardedFilesTest {
                 .flatMap(it -> Fields.objects(it, "spec", "ingress").stream())
                 .filter(rule -> rule.toString().contains("setkeeper.io/client"))
                 .flatMap(rule -> rule.findValuesAsString("port").stream()))
-        .containsExactly("8427", "9216");
+        .containsExactly("9216");
     assertThat(part("shard-2")).isEqualTo(part("shard-1").replace("shard-1", "shard-2"));
   }
 

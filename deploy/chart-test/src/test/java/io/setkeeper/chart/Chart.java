@@ -74,8 +74,8 @@ final class Chart {
   }
 
   /**
-   * Copies the chart. The library prints only the notes, so these get the StatefulSet and the
-   * generated Secrets.
+   * Copies the chart. The library prints only the notes, so these get the StatefulSet, the
+   * NetworkPolicy and the generated Secrets.
    */
   private static Path printingCopy() throws IOException {
     Path copy = Path.of("target/printing-chart");
@@ -91,6 +91,7 @@ final class Chart {
         copy.resolve("templates/NOTES.txt"),
         MANIFEST
             + "{{ include (print .Template.BasePath \"/statefulset.yaml\") . }}\n"
+            + "{{ include (print .Template.BasePath \"/network-policy.yaml\") . }}\n"
             + "{{ include (print .Template.BasePath \"/secrets.yaml\") . }}",
         StandardOpenOption.APPEND);
     return copy;

@@ -2,6 +2,7 @@ package io.setkeeper.chart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,14 +56,70 @@ class NetworkValuesTest {
         .containsExactly("IPv6 " + policy, "IPv6 " + policy);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"replicas=3", "sharding.shards=1"})
+  void aNewReleaseOpensTheSidecarsPortOnlyToPrometheus(String values) {
+    Release release = Release.installed(values, "monitoring.metrics=true");
+
+    assertThat(openingSidecars(release)).isNotEmpty().allMatch(name -> name.endsWith("-metrics"));
+    assertThat(release.objects().values())
+        .filteredOn(it -> it.path("kind").asString().equals("Service"))
+        .isNotEmpty()
+        .allSatisfy(
+            it ->
+                assertThat(it.at("/spec/ports").toString())
+                    .contains("27017")
+                    .doesNotContain("8427", "setkeeper"));
+  }
+
+  @Test
+  void anUpgradeKeepsTheSidecarsPortOpenAndSaysHowToCloseIt() {
+    String value = "networkPolicy.metricsForClients";
+    Release kept = Release.ofOlderChart(value + "=true").upgrade();
+
+    assertThat(openingSidecars(kept)).containsExactly("NetworkPolicy mongo");
+    assertThat(kept.notes()).contains(value + "=false");
+    Release closed = kept.upgrade(value + "=false").upgrade();
+    assertThat(openingSidecars(closed)).isEmpty();
+    assertThat(closed.notes()).doesNotContain(value);
+  }
+
+  @Test
+  void aFurtherShardOpensTheSidecarsPortIfItsClusterDoes() {
+    Release grown =
+        Release.ofOlderChart("sharding.shards=1", "networkPolicy.metricsForClients=true")
+            .upgrade("sharding.shards=2");
+
+    assertThat(openingSidecars(grown))
+        .containsExactly(
+            "NetworkPolicy mongo-config",
+            "NetworkPolicy mongo-shard-0",
+            "NetworkPolicy mongo-shard-1");
+  }
+
+  /** The policies that name the sidecars' port, or have a rule for pods without any port. */
+  private static List<String> openingSidecars(Release release) {
+    return release.objects().keySet().stream()
+        .filter(name -> name.startsWith("NetworkPolicy "))
+        .filter(
+            name ->
+                release
+                    .object(name)
+                    .at("/spec/ingress")
+                    .valueStream()
+                    .filter(rule -> rule.findValue("ipBlock") == null)
+                    .map(rule -> rule.findValuesAsString("port"))
+                    .anyMatch(ports -> ports.isEmpty() || ports.contains("8427")))
+        .toList();
+  }
+
   @Test
   void thePolicyTakesFurtherPortsAndRules() {
     JsonNode rules =
         ingress(
             "networkPolicy.extraPorts[0]=9216", "networkPolicy.extraIngress[0].ports[0].port=4191");
 
-    assertThat(rules.path(0).findValuesAsString("port"))
-        .containsExactly("27017", "8427", "15008", "9216");
+    assertThat(rules.path(0).findValuesAsString("port")).containsExactly("27017", "15008", "9216");
     assertThat(rules.path(2).findValuesAsString("port")).containsExactly("4191");
   }
 

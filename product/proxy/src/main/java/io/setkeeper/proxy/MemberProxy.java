@@ -1,5 +1,6 @@
 package io.setkeeper.proxy;
 
+import io.setkeeper.system.ConnectionLimit;
 import java.io.IOException;
 import java.io.PushbackInputStream;
 import java.net.ServerSocket;
@@ -19,10 +20,17 @@ final class MemberProxy {
   private static final Duration AFTER_A_FAILED_ACCEPT = Duration.ofMillis(100);
   private static final int TLS_PREFIX = 3;
 
+  /** Ten drivers with full pools. Each connection holds at most two edited messages. */
+  static final int MOST_CLIENTS = 1024;
+
+  /** It includes the time for opening the connection to the member. */
+  private static final Duration FIRST_MESSAGE = Duration.ofSeconds(30);
+
   private final MemberAddress member;
   private final ServerSocket listener;
   private final UnaryOperator<String> outside;
   private final Set<ByteConnection> clients = ConcurrentHashMap.newKeySet();
+  private final ConnectionLimit limit = new ConnectionLimit(MOST_CLIENTS, FIRST_MESSAGE);
   private final AtomicBoolean reachable = new AtomicBoolean(true);
   private final Thread acceptor;
   private volatile Upstream upstream;
@@ -80,7 +88,8 @@ final class MemberProxy {
     while (!listener.isClosed()) {
       try {
         Socket socket = listener.accept();
-        Thread.ofVirtual().name("proxy-requests-" + member).start(() -> admit(socket));
+        Thread.Builder thread = Thread.ofVirtual().name("proxy-requests-" + member);
+        limit.admit(socket).ifPresent(slot -> thread.start(() -> admit(socket, slot)));
       } catch (IOException e) {
         if (!listener.isClosed()) {
           LOG.warn("Proxy for {}: cannot accept a connection: {}", member, e.getMessage());
@@ -90,13 +99,14 @@ final class MemberProxy {
     }
   }
 
-  private void admit(Socket socket) {
-    try (socket) {
+  private void admit(Socket socket, ConnectionLimit.Slot slot) {
+    try (socket;
+        slot) {
       SocketConnection client = SocketConnection.of(socket);
       clients.add(client);
       try {
         if (!listener.isClosed()) {
-          serve(client);
+          serve(client, slot);
         }
       } finally {
         clients.remove(client);
@@ -109,9 +119,10 @@ final class MemberProxy {
     }
   }
 
-  private void serve(SocketConnection client) throws IOException, InterruptedException {
+  private void serve(SocketConnection client, ConnectionLimit.Slot slot)
+      throws IOException, InterruptedException {
     if (!(upstream instanceof Upstream.Routable routable)) {
-      new ProxyConnection(member, client, open(upstream), outside).run();
+      new ProxyConnection(member, client, open(upstream), outside).run(slot::establish);
       return;
     }
     PushbackInputStream in = new PushbackInputStream(client.in(), TLS_PREFIX);
@@ -119,9 +130,10 @@ final class MemberProxy {
     in.unread(start);
     ByteConnection whole = new SocketConnection(client.socket(), in, client.out());
     if (isTls(start)) {
+      slot.establish();
       new ProxyConnection(member, whole, open(routable.direct()), outside).runUnchanged();
     } else {
-      new ProxyConnection(member, whole, open(routable), outside).run();
+      new ProxyConnection(member, whole, open(routable), outside).run(slot::establish);
     }
   }
 

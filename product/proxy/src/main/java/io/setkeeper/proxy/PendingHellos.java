@@ -16,6 +16,9 @@ import java.util.Optional;
  * <p>Both threads of a connection use this class.
  */
 final class PendingHellos {
+  /** A driver has one at a time. The reply to a forgotten request passes unchanged. */
+  private static final int MOST = 256;
+
   private final List<Exchange> open = new ArrayList<>();
 
   /**
@@ -32,6 +35,9 @@ final class PendingHellos {
   synchronized void requested(int requestId) {
     superseded(requestId);
     open.add(new Exchange(requestId, requestId));
+    if (open.size() > MOST) {
+      open.removeFirst();
+    }
   }
 
   /**

@@ -13,7 +13,7 @@ final class Ports {
   static final String ADDRESS = "127.0.0.1";
 
   private static final int LAST = 65535;
-  private static final int BACKLOG = 128;
+  private static final int BACKLOG = 1024;
 
   private Ports() {}
 

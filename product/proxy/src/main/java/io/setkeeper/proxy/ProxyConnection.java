@@ -14,10 +14,14 @@ record ProxyConnection(
     MemberAddress to, ByteConnection client, ByteConnection member, UnaryOperator<String> outside) {
   private static final Logger LOG = LoggerFactory.getLogger(ProxyConnection.class);
 
-  /** Blocks until both directions have ended, then closes both connections. */
-  void run() throws InterruptedException {
+  /**
+   * Blocks until both directions have ended, then closes both connections.
+   *
+   * @param onRequest runs whenever a valid message of the client begins
+   */
+  void run(Runnable onRequest) throws InterruptedException {
     PendingHellos exchanges = new PendingHellos();
-    MessageRewriter requests = new RequestRewriter(exchanges);
+    MessageRewriter requests = new RequestRewriter(exchanges, onRequest);
     MessageRewriter replies = new ReplyRewriter(exchanges, outside);
     relay(
         (in, out) -> new MessagePump(in, out, requests).run(),

@@ -5,8 +5,10 @@ import java.util.Set;
 /**
  * The rewriter for requests. It records the client's hello requests and removes {@code compression}
  * from them.
+ *
+ * @param onRequest runs for each header
  */
-record RequestRewriter(PendingHellos exchanges) implements MessageRewriter {
+record RequestRewriter(PendingHellos exchanges, Runnable onRequest) implements MessageRewriter {
   /** All names under which mongod accepts the command. */
   private static final Set<String> HELLO = Set.of("hello", "isMaster", "ismaster");
 
@@ -14,6 +16,7 @@ record RequestRewriter(PendingHellos exchanges) implements MessageRewriter {
 
   @Override
   public boolean wants(MessageHeader header) {
+    onRequest.run();
     boolean wanted =
         header.length() <= LARGEST_EDITED
             && (header.opCode() == MessageHeader.OP_MSG

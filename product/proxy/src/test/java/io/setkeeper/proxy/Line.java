@@ -22,7 +22,7 @@ final class Line {
   }
 
   byte[] request(byte[]... messages) throws IOException {
-    return pump(new RequestRewriter(exchanges), messages);
+    return pump(new RequestRewriter(exchanges, () -> {}), messages);
   }
 
   byte[] reply(byte[]... messages) throws IOException {

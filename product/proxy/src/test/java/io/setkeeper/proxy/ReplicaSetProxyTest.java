@@ -2,7 +2,9 @@ package io.setkeeper.proxy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
+import io.setkeeper.testkit.Strangers;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.ConnectException;
@@ -32,6 +34,25 @@ class ReplicaSetProxyTest {
   void close() {
     proxies.close();
     member.close();
+  }
+
+  @Test
+  void silentClientsAreLimitedAndDisplaceNoDriver() throws IOException {
+    proxies.update(Map.of(member(0), new Upstream.Routable(member.upstream(), member.upstream())));
+    try (Socket driver = connect(0)) {
+      driver.getOutputStream().write(PING);
+      greeted(driver);
+      assertThat(driver.getInputStream().readNBytes(PING.length)).isEqualTo(PING);
+      try (Strangers strangers = new Strangers(port(0), MemberProxy.MOST_CLIENTS + 10, "")) {
+        await().until(() -> strangers.open() == MemberProxy.MOST_CLIENTS - 1);
+        driver.getOutputStream().write(PING);
+        assertThat(driver.getInputStream().readNBytes(PING.length)).isEqualTo(PING);
+        try (Socket next = connect(0)) {
+          next.getOutputStream().write(PING);
+          greeted(next);
+        }
+      }
+    }
   }
 
   @Test

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.eclipse.jetty.http.HttpHeader;
@@ -25,8 +26,14 @@ final class RequestHandler extends Handler.Abstract {
 
   private final Guard guard;
   private final Map<String, Function<Query, JsonNode>> routes;
+  private final Consumer<Request> onToken;
 
-  RequestHandler(Guard guard, Map<String, Function<Query, JsonNode>> routes) {
+  /**
+   * @param onToken is told of each request that has the token
+   */
+  RequestHandler(
+      Guard guard, Map<String, Function<Query, JsonNode>> routes, Consumer<Request> onToken) {
+    this.onToken = onToken;
     this.guard = guard;
     this.routes = routes;
   }
@@ -56,6 +63,7 @@ final class RequestHandler extends Handler.Abstract {
           ? file(HttpStatus.OK_200, path)
           : file(HttpStatus.FORBIDDEN_403, "refused.html");
     }
+    onToken.accept(request);
     if (parts.length == 1) {
       response.getHeaders().put(HttpHeader.LOCATION, "/" + guard.token() + "/");
       return text(HttpStatus.FOUND_302, "");

@@ -1,16 +1,23 @@
 package io.setkeeper.web;
 
 import io.setkeeper.remote.CommandException;
+import io.setkeeper.system.ConnectionLimit;
 import java.io.IOException;
 import java.net.URI;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Function;
+import org.eclipse.jetty.io.Connection;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.HttpConnectionFactory;
+import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
+import org.eclipse.jetty.server.handler.SizeLimitHandler;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
 import tools.jackson.databind.JsonNode;
 
@@ -18,6 +25,12 @@ import tools.jackson.databind.JsonNode;
 public final class WebServer implements AutoCloseable {
   private static final String LOOPBACK = "127.0.0.1";
   private static final int THREADS = 32;
+  static final int MOST_CLIENTS = 256;
+  private static final Duration FIRST_REQUEST = Duration.ofSeconds(10);
+  private static final Duration IDLE = Duration.ofSeconds(30);
+
+  /** For the headers, and for the body, which no request needs. */
+  private static final int LONGEST = 8 * 1024;
 
   private final Server server;
   private final URI address;
@@ -39,12 +52,19 @@ public final class WebServer implements AutoCloseable {
     Server server = new Server(new QueuedThreadPool(THREADS, 2, new LinkedBlockingQueue<>()));
     HttpConfiguration http = new HttpConfiguration();
     http.setSendServerVersion(false);
+    http.setRequestHeaderSize(LONGEST);
     ServerConnector connector = new ServerConnector(server, 1, 1, new HttpConnectionFactory(http));
     connector.setHost(LOOPBACK);
     connector.setPort(port);
+    connector.setAcceptQueueSize(MOST_CLIENTS);
+    connector.setIdleTimeout(IDLE.toMillis());
+    Clients clients = new Clients();
+    connector.addEventListener(clients);
     server.addConnector(connector);
     Guard guard = Guard.create();
-    server.setHandler(new RequestHandler(guard, routes));
+    SizeLimitHandler bodies = new SizeLimitHandler(LONGEST, -1);
+    bodies.setHandler(new RequestHandler(guard, routes, clients::establish));
+    server.setHandler(bodies);
     try {
       connector.open();
       server.start();
@@ -78,6 +98,33 @@ public final class WebServer implements AutoCloseable {
       server.stop();
     } catch (Exception e) {
       throw new IllegalStateException("the web server failed to stop", e);
+    }
+  }
+
+  /**
+   * The open connections. Only one that has shown the token may stay. With Jetty's own limit, any
+   * process on this machine could lock the user out.
+   */
+  private static final class Clients implements Connection.Listener {
+    private final ConnectionLimit limit = new ConnectionLimit(MOST_CLIENTS, FIRST_REQUEST);
+    private final Map<Connection, ConnectionLimit.Slot> slots = new ConcurrentHashMap<>();
+
+    @Override
+    public void onOpened(Connection connection) {
+      limit.admit(connection.getEndPoint()).ifPresent(slot -> slots.put(connection, slot));
+      if (!connection.getEndPoint().isOpen()) {
+        onClosed(connection);
+      }
+    }
+
+    void establish(Request request) {
+      Optional.ofNullable(slots.get(request.getConnectionMetaData().getConnection()))
+          .ifPresent(ConnectionLimit.Slot::establish);
+    }
+
+    @Override
+    public void onClosed(Connection connection) {
+      Optional.ofNullable(slots.remove(connection)).ifPresent(ConnectionLimit.Slot::close);
     }
   }
 }

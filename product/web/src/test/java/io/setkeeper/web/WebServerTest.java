@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.testkit.FakeApi;
+import io.setkeeper.testkit.Strangers;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -83,6 +84,28 @@ class WebServerTest {
     return await()
         .atMost(Duration.ofMinutes(1))
         .until(() -> send("GET", path, LOCAL), it -> it.contains(text));
+  }
+
+  @Test
+  void clientsWithoutTheTokenAreLimitedAndLockNobodyOut() throws IOException {
+    int port = server.address().getPort();
+    String rest = " HTTP/1.1\r\n" + LOCAL + "\r\n\r\n";
+    try (Socket browser = new Socket(server.address().getHost(), port)) {
+      browser
+          .getOutputStream()
+          .write(("GET " + server.address().getPath() + rest).getBytes(StandardCharsets.UTF_8));
+      assertThat(browser.getInputStream().read()).isEqualTo('H');
+      try (Strangers strangers = new Strangers(port, 300, "GET /" + rest)) {
+        await().until(() -> strangers.open() == WebServer.MOST_CLIENTS - 1);
+        assertThat(send("GET", "", LOCAL)).contains(" 200 ");
+      }
+    }
+  }
+
+  @Test
+  void aRequestThatIsTooLargeIsRefused() throws IOException {
+    assertThat(send("GET", "", LOCAL, "Cookie: " + "x".repeat(8200))).contains(" 431 ");
+    assertThat(send("POST", "", LOCAL, "Content-Length: 9000")).contains(" 413 ");
   }
 
   @Test

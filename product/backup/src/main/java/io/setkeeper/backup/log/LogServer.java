@@ -8,6 +8,8 @@ import io.setkeeper.repository.log.LogProtocol;
 import io.setkeeper.repository.log.OplogScan;
 import io.setkeeper.repository.restic.Repository;
 import io.setkeeper.repository.restic.RepositoryVariables;
+import io.setkeeper.system.ConnectionLimit;
+import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -29,20 +31,22 @@ import org.slf4j.LoggerFactory;
 /**
  * The server of {@link LogProtocol}. It searches the oplog in the pod, so that only the events
  * travel to the user's machine. One search runs at a time, because it shares the memory of the
- * backups. It also carries out each {@link KeyRequest}.
+ * backups. It also carries out each {@link KeyRequest}. Only a client that knows the password can
+ * keep a connection.
  */
 public final class LogServer {
   private static final Logger LOG = LoggerFactory.getLogger(LogServer.class);
   private static final int LONGEST_REQUEST = 16 * 1024;
   private static final int REQUEST_TIMEOUT_MILLIS = 10_000;
-  private static final int MOST_CLIENTS = 8;
+  static final int MOST_CLIENTS = 128;
   private static final Duration AFTER_FAILURE = Duration.ofMinutes(10);
 
   private final BackupSettings settings;
   private final Path cache;
   private final Repository repository;
   private final OplogScan.Recent recent;
-  private final Semaphore clients = new Semaphore(MOST_CLIENTS);
+  private final ConnectionLimit clients =
+      new ConnectionLimit(MOST_CLIENTS, Duration.ofMillis(REQUEST_TIMEOUT_MILLIS));
   private final Semaphore turn = new Semaphore(1, true);
 
   /**
@@ -61,7 +65,7 @@ public final class LogServer {
    * Serves until this virtual thread is interrupted. If it can't listen, it returns after a pause.
    */
   public void run() throws InterruptedException {
-    try (ServerSocket listener = new ServerSocket(LogProtocol.PORT, 0, loopback())) {
+    try (ServerSocket listener = new ServerSocket(LogProtocol.PORT, MOST_CLIENTS, loopback())) {
       serve(listener);
     } catch (IOException e) {
       Interruption.check();
@@ -83,9 +87,8 @@ public final class LogServer {
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       try {
         while (true) {
-          clients.acquire();
           Socket client = listener.accept();
-          threads.execute(() -> answer(client));
+          clients.admit(client).ifPresent(slot -> threads.execute(() -> answer(client, slot)));
         }
       } finally {
         threads.shutdownNow();
@@ -93,13 +96,14 @@ public final class LogServer {
     }
   }
 
-  private void answer(Socket client) {
-    try (client) {
-      client.setSoTimeout(REQUEST_TIMEOUT_MILLIS);
+  private void answer(Socket client, ConnectionLimit.Slot slot) {
+    try (client;
+        slot) {
       PrintWriter out = new PrintWriter(client.getOutputStream(), true, StandardCharsets.UTF_8);
       LogProtocol.Answer answer = new LogProtocol.Answer(out::println);
-      Optional<Job> job = job(line(client.getInputStream()), answer);
+      Optional<Job> job = job(line(new BufferedInputStream(client.getInputStream())), answer);
       if (job.isPresent()) {
+        slot.establish();
         answer.heartbeat();
         Thread search =
             Thread.ofPlatform().daemon().name("log").start(() -> work(job.get(), answer));
@@ -114,14 +118,12 @@ public final class LogServer {
         answer.failed(LogProtocol.REFUSED);
       }
       // The client closes first, because a forwarded port may drop what it has not delivered yet.
-      client.setSoTimeout(job.isPresent() ? 6 * REQUEST_TIMEOUT_MILLIS : REQUEST_TIMEOUT_MILLIS);
+      client.setSoTimeout(6 * REQUEST_TIMEOUT_MILLIS);
       var _ = client.getInputStream().read();
     } catch (IOException e) {
       LOG.debug("A request of setkeeper backup log has failed", e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-    } finally {
-      clients.release();
     }
   }
 

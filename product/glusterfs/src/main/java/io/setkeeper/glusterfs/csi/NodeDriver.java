@@ -4,8 +4,12 @@ import io.grpc.BindableService;
 import io.grpc.Server;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.ServerChannel;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerDomainSocketChannel;
 import io.setkeeper.glusterfs.grpc.GetPluginCapabilitiesRequest;
@@ -30,12 +34,16 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The CSI node driver: its socket, and the socket by which the kubelet finds it. */
 public final class NodeDriver implements AutoCloseable {
+  /** The kubelet opens one for each call, and makes a call for each volume at the same time. */
+  static final int MOST_CONNECTIONS = 512;
+
   /** The name of the driver, in CSIDriver and PersistentVolumes. */
   public static final String NAME = "glusterfs.setkeeper.io";
 
@@ -189,6 +197,9 @@ public final class NodeDriver implements AutoCloseable {
   /** A gRPC server on a Unix socket. It needs no native library. */
   private record SocketServer(Path socket, EventLoopGroup loop, Server server)
       implements AutoCloseable {
+    private static final int MOST_CALLS = 16;
+    private static final int LARGEST_MESSAGE = 256 * 1024;
+
     /**
      * Starts a server. A socket that an earlier one has left is replaced.
      *
@@ -200,7 +211,11 @@ public final class NodeDriver implements AutoCloseable {
       EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
       NettyServerBuilder builder =
           NettyServerBuilder.forAddress(UnixDomainSocketAddress.of(socket))
-              .channelType(NioServerDomainSocketChannel.class)
+              .channelFactory(SocketServer::limitedChannel)
+              .maxConcurrentCallsPerConnection(MOST_CALLS)
+              .maxInboundMessageSize(LARGEST_MESSAGE)
+              .handshakeTimeout(10, TimeUnit.SECONDS)
+              .maxConnectionIdle(1, TimeUnit.MINUTES)
               .bossEventLoopGroup(loop)
               .workerEventLoopGroup(loop)
               .executor(Executors.newVirtualThreadPerTaskExecutor());
@@ -211,6 +226,28 @@ public final class NodeDriver implements AutoCloseable {
         var _ = loop.shutdownGracefully();
         throw new IOException("%s can't be opened: %s".formatted(socket, e.getMessage()), e);
       }
+    }
+
+    /** gRPC has no limit on the number of connections. */
+    private static ServerChannel limitedChannel() {
+      Semaphore free = new Semaphore(MOST_CONNECTIONS);
+      ServerChannel channel = new NioServerDomainSocketChannel();
+      channel
+          .pipeline()
+          .addLast(
+              new ChannelInboundHandlerAdapter() {
+                @Override
+                public void channelRead(ChannelHandlerContext context, Object accepted) {
+                  Channel connection = (Channel) accepted;
+                  if (!free.tryAcquire()) {
+                    connection.unsafe().closeForcibly();
+                    return;
+                  }
+                  var _ = connection.closeFuture().addListener(_ -> free.release());
+                  context.fireChannelRead(connection);
+                }
+              });
+      return channel;
     }
 
     /** Lets calls that are in progress finish for a short time. */

@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,6 +25,10 @@ import org.slf4j.LoggerFactory;
  */
 public final class VolumeService implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(VolumeService.class);
+  static final int MOST_CONNECTIONS = 1000;
+
+  /** The requests that are answered at the same time. Most of them run {@code gluster}. */
+  private static final int MOST_AT_ONCE = 16;
 
   private final ServiceSettings settings;
   private final HttpServer server;
@@ -54,7 +59,7 @@ public final class VolumeService implements AutoCloseable {
     limitRequests();
     HttpServer server;
     try {
-      server = HttpServer.create(settings.listen(), 0);
+      server = HttpServer.create(settings.listen(), MOST_CONNECTIONS);
     } catch (IOException e) {
       throw new UnusableSettings(
           "The service can't listen on %s (%s)".formatted(settings.listen(), e.getMessage()),
@@ -70,7 +75,9 @@ public final class VolumeService implements AutoCloseable {
     Api api = new Api(gluster, reader, operations, creation, removal, settings.copies());
     ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     server.setExecutor(threads);
-    server.createContext("/", new HttpEndpoint(api, settings.key().map(TokenCheck::new), clock));
+    Semaphore turns = new Semaphore(MOST_AT_ONCE, true);
+    server.createContext(
+        "/", new HttpEndpoint(api, settings.key().map(TokenCheck::new), clock, turns));
     server.start();
     return new VolumeService(settings, server, operations, threads);
   }
@@ -94,7 +101,7 @@ public final class VolumeService implements AutoCloseable {
     System.setProperty("sun.net.httpserver.maxReqTime", "60");
     System.setProperty("sun.net.httpserver.maxRspTime", "600");
     System.setProperty("sun.net.httpserver.maxReqHeaderSize", "65536");
-    System.setProperty("jdk.httpserver.maxConnections", "1000");
+    System.setProperty("jdk.httpserver.maxConnections", Integer.toString(MOST_CONNECTIONS));
   }
 
   private static void tidy(ServiceSettings settings, Removal removal)
@@ -126,7 +133,7 @@ public final class VolumeService implements AutoCloseable {
    * The way from an HTTP request to the {@link Api} and back. It checks the token and the size, and
    * logs the reason of every refusal: Kubernetes' events do not show it.
    */
-  private record HttpEndpoint(Api api, Optional<TokenCheck> tokens, Clock clock)
+  private record HttpEndpoint(Api api, Optional<TokenCheck> tokens, Clock clock, Semaphore turns)
       implements HttpHandler {
 
     /** Kubernetes sends less than 1 KiB. */
@@ -166,7 +173,12 @@ public final class VolumeService implements AutoCloseable {
             CONTENT_TOO_LARGE, "A request has at most %d bytes".formatted(LARGEST_BODY));
       }
       try {
-        return api.answer(method, path, new String(body, StandardCharsets.UTF_8));
+        turns.acquire();
+        try {
+          return api.answer(method, path, new String(body, StandardCharsets.UTF_8));
+        } finally {
+          turns.release();
+        }
       } catch (RefusedRequest e) {
         return Reply.text(e.status(), e.reason());
       } catch (GlusterFailure e) {

@@ -2,6 +2,7 @@ package io.setkeeper.glusterfs.csi;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -10,13 +11,19 @@ import io.setkeeper.glusterfs.grpc.GetPluginInfoRequest;
 import io.setkeeper.glusterfs.grpc.InfoRequest;
 import io.setkeeper.glusterfs.grpc.NodeGetCapabilitiesRequest;
 import io.setkeeper.glusterfs.grpc.NodeGetInfoRequest;
+import io.setkeeper.glusterfs.grpc.NodeUnpublishVolumeRequest;
 import io.setkeeper.glusterfs.grpc.PluginInfo;
 import io.setkeeper.glusterfs.grpc.ProbeRequest;
 import io.setkeeper.glusterfs.grpc.RegistrationStatus;
 import java.io.IOException;
+import java.net.UnixDomainSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -48,6 +55,35 @@ class NodeDriverTest {
   void stop() throws IOException {
     client.close();
     driver.close();
+  }
+
+  @Test
+  void aMessageThatIsTooLargeIsRefused() {
+    NodeUnpublishVolumeRequest request =
+        NodeUnpublishVolumeRequest.newBuilder().setVolumeId("x".repeat(300_000)).build();
+
+    assertThatThrownBy(() -> client.node().nodeUnpublishVolume(request))
+        .hasMessageContaining("RESOURCE_EXHAUSTED");
+  }
+
+  @Test
+  void connectionsBeyondTheLimitAreClosedUntilOthersHaveLeft() throws IOException {
+    UnixDomainSocketAddress socket =
+        UnixDomainSocketAddress.of(directory.resolve("plugins/glusterfs.setkeeper.io/csi.sock"));
+    List<SocketChannel> connections = new ArrayList<>();
+    for (int i = 0; i <= NodeDriver.MOST_CONNECTIONS; i++) {
+      connections.add(SocketChannel.open(socket));
+    }
+
+    assertThat(connections.getLast().read(ByteBuffer.allocate(1))).isNegative();
+    for (SocketChannel connection : connections) {
+      connection.close();
+    }
+    await()
+        .ignoreExceptions()
+        .until(
+            () -> client.node().nodeGetInfo(NodeGetInfoRequest.getDefaultInstance()).getNodeId(),
+            "node-1"::equals);
   }
 
   @Test

@@ -3,10 +3,13 @@ package io.setkeeper.glusterfs.service;
 import static io.setkeeper.glusterfs.service.RunningService.ID;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.setkeeper.glusterfs.provisioner.VolumeServiceClient;
 import io.setkeeper.glusterfs.volume.Volume;
+import io.setkeeper.testkit.Strangers;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,6 +58,17 @@ class RefusedRequestsTest {
 
     assertThat(answer.statusCode()).isEqualTo(status);
     assertThat(answer.body()).contains(reason);
+  }
+
+  /** It has its own process, because a JVM reads these limits only with its first HTTP server. */
+  @Test
+  void connectionsBeyondTheLimitAreClosed(@TempDir Path bricks) throws Exception {
+    int most = VolumeService.MOST_CONNECTIONS;
+    try (ServiceProcess process = ServiceProcess.start("127.0.0.1", bricks, bricks.resolve("no"));
+        Strangers strangers =
+            new Strangers(URI.create(process.url()).getPort(), most + 10, "GET /hello HTTP/1.1")) {
+      await().until(() -> strangers.open() == most);
+    }
   }
 
   @Test

@@ -21,6 +21,10 @@ final class ServiceProcess implements AutoCloseable {
   }
 
   static ServiceProcess start(GlusterPool pool) throws IOException {
+    return start(GlusterPool.host(0), pool.bricks(), pool.socket(0));
+  }
+
+  static ServiceProcess start(String host, Path bricks, Path socket) throws IOException {
     Process process =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -28,9 +32,9 @@ final class ServiceProcess implements AutoCloseable {
                 System.getProperty(
                     "surefire.test.class.path", System.getProperty("java.class.path")),
                 ServiceProcess.class.getName(),
-                GlusterPool.host(0),
-                pool.bricks().toString(),
-                pool.socket(0).toString())
+                host,
+                bricks.toString(),
+                socket.toString())
             .redirectError(ProcessBuilder.Redirect.INHERIT)
             .start();
     BufferedReader output = process.inputReader(StandardCharsets.UTF_8);

@@ -3,112 +3,171 @@ package io.setkeeper.keeper.http;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
+import java.net.StandardSocketOptions;
+import java.nio.ByteBuffer;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
 import java.time.Duration;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.ThreadPoolExecutor;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A listening socket whose connections never wait for each other. One worker thread serves them,
- * because that is cheapest for a probe each second. While the worker is busy, each further
- * connection gets a virtual thread.
+ * A listening socket, and the one thread that reads and writes all its connections. That thread
+ * never blocks on a client, and runs no handler. {@link Endpoints} explains the limits.
  */
-final class Acceptor implements AutoCloseable {
+final class Acceptor implements Executor, AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(Acceptor.class);
   private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
 
-  private final ServerSocket socket;
-  private final Handler handler;
-  private final Thread accepting;
-  private final Set<Socket> connections = ConcurrentHashMap.newKeySet();
-  private final ExecutorService overflow = Executors.newVirtualThreadPerTaskExecutor();
-  private final ExecutorService worker =
-      new ThreadPoolExecutor(
-          1,
-          1,
-          0,
-          TimeUnit.SECONDS,
-          new SynchronousQueue<>(),
-          Thread.ofPlatform().name("http-worker").daemon().factory(),
-          (task, _) -> overflow.execute(task));
+  static final int MOST_UNFINISHED = 1024;
+  static final int MOST_ANSWERED = 128;
 
-  /** The handler of a connection, which is closed when it returns. It may block. */
-  @FunctionalInterface
-  interface Handler {
-    void handle(Socket connection) throws IOException;
-  }
+  /** The time for which no new connection displaces an unfinished request. */
+  private static final Duration PROTECTED = Duration.ofMillis(100);
+
+  private static final int BACKLOG = 4096;
+  private static final int ACCEPTS_IN_A_ROW = 32;
+
+  /** The kernel's buffers count against the container's memory limit. */
+  private static final int SOCKET_BUFFER = 64 * 1024;
+
+  private final Selector selector = Selector.open();
+  private final ServerSocketChannel socket = ServerSocketChannel.open();
+  private final SelectionKey accepting;
+  private final InetSocketAddress address;
+  private final SlowClients unfinished;
+  private final SlowClients answered;
+  private final Consumer<Exchange> router;
+  private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
+  private final ByteBuffer buffer = ByteBuffer.allocate(16 * 1024);
+  private final Thread thread = Thread.ofPlatform().name("http").daemon().unstarted(this::run);
+  private long retryNanos = System.nanoTime();
+  private volatile boolean isClosed;
 
   /**
-   * Starts to listen.
+   * Binds the address. Connections wait until {@link #start}.
    *
+   * @param timeout the time in which a client must send its request, and then read the answer
+   * @param router is called whenever more has arrived of a request whose head is complete
    * @throws IOException if it can't listen on the address
    */
-  Acceptor(InetSocketAddress address, Handler handler) throws IOException {
-    this.handler = handler;
-    this.socket = new ServerSocket();
+  Acceptor(InetSocketAddress address, Duration timeout, Consumer<Exchange> router)
+      throws IOException {
+    this.router = router;
+    this.unfinished = new SlowClients(MOST_UNFINISHED, timeout);
+    this.answered = new SlowClients(MOST_ANSWERED, timeout);
     try {
-      socket.bind(address);
+      socket.setOption(StandardSocketOptions.SO_RCVBUF, SOCKET_BUFFER);
+      socket.socket().bind(address, BACKLOG);
+      this.accepting = socket.configureBlocking(false).register(selector, 0);
+      this.address = new InetSocketAddress(address.getAddress(), socket.socket().getLocalPort());
     } catch (IOException e) {
-      socket.close();
+      closeQuietly(socket);
+      closeQuietly(selector);
       throw e;
     }
-    this.accepting = Thread.ofPlatform().name("http-acceptor").daemon().start(this::accept);
+  }
+
+  void start() {
+    thread.start();
   }
 
   InetSocketAddress address() {
-    return new InetSocketAddress(socket.getInetAddress(), socket.getLocalPort());
+    return address;
   }
 
-  private void accept() {
-    while (!socket.isClosed()) {
+  /** Runs a task on the thread that owns the connections. It must not block. */
+  @Override
+  public void execute(Runnable task) {
+    tasks.add(task);
+    selector.wakeup();
+  }
+
+  private void run() {
+    while (!isClosed) {
       try {
-        Socket connection = socket.accept();
-        connections.add(connection);
-        worker.execute(() -> serve(connection));
-      } catch (IOException | RejectedExecutionException e) {
-        if (!socket.isClosed()) {
-          log.warn("Can't accept a connection on {}: {}", address(), e.getMessage());
-          LockSupport.parkNanos(RETRY_INTERVAL.toNanos());
+        awaitEvents();
+        for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
+          task.run();
         }
+        serveReady();
+        if (selector.selectedKeys().contains(accepting)) {
+          accept();
+        }
+      } catch (IOException e) {
+        log.warn("Can't accept a connection on {}: {}", address, e.getMessage());
+        retryNanos = System.nanoTime() + RETRY_INTERVAL.toNanos();
+      } catch (RuntimeException e) {
+        log.error("Unexpected error in the HTTP server", e);
+      }
+    }
+    selector.keys().forEach(key -> closeQuietly(key.channel()));
+    closeQuietly(selector);
+  }
+
+  private void awaitEvents() throws IOException {
+    long next = Math.min(unfinished.closeOverdue(), answered.closeOverdue());
+    long pause = nanosUntilAccept();
+    accepting.interestOps(pause > 0 ? 0 : SelectionKey.OP_ACCEPT);
+    selector.selectedKeys().clear();
+    selector.select(TimeUnit.NANOSECONDS.toMillis(pause > 0 ? Math.min(pause, next) : next) + 1);
+  }
+
+  private long nanosUntilAccept() {
+    return Math.max(retryNanos - System.nanoTime(), unfinished.nanosUntilRoom(PROTECTED));
+  }
+
+  private void serveReady() {
+    for (SelectionKey key : selector.selectedKeys()) {
+      if (key.isValid() && key.attachment() instanceof Exchange exchange) {
+        exchange.proceed(buffer, router);
       }
     }
   }
 
-  private void serve(Socket connection) {
-    try (connection) {
-      handler.handle(connection);
-    } catch (IOException e) {
-      log.debug("A connection from {} has ended: {}", connection.getInetAddress(), e.toString());
-    } finally {
-      connections.remove(connection);
+  private void accept() throws IOException {
+    for (int i = 0; i < ACCEPTS_IN_A_ROW && nanosUntilAccept() <= 0; i++) {
+      SocketChannel connection = socket.accept();
+      if (connection == null) {
+        return;
+      }
+      try {
+        connection.setOption(StandardSocketOptions.SO_SNDBUF, SOCKET_BUFFER);
+        SelectionKey key =
+            connection.configureBlocking(false).register(selector, SelectionKey.OP_READ);
+        Exchange exchange = new Exchange(key, unfinished, answered);
+        key.attach(exchange);
+        exchange.proceed(buffer, router);
+      } catch (IOException _) {
+        closeQuietly(connection);
+      }
     }
   }
 
-  /** Frees the address, closes all connections, and interrupts their handlers. */
+  /** Frees the address, and closes all connections. */
   @Override
   public void close() {
-    closeQuietly(socket);
+    isClosed = true;
+    selector.wakeup();
+    boolean isInterrupted = Thread.interrupted();
     try {
-      accepting.join();
-    } catch (InterruptedException e) {
+      thread.join();
+    } catch (InterruptedException _) {
+      isInterrupted = true;
+    }
+    if (isInterrupted) {
       Thread.currentThread().interrupt();
     }
-    connections.forEach(Acceptor::closeQuietly);
-    worker.shutdownNow();
-    overflow.shutdownNow();
   }
 
-  private static void closeQuietly(Closeable open) {
+  static void closeQuietly(Closeable open) {
     try {
       open.close();
     } catch (IOException e) {

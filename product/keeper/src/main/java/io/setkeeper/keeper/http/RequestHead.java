@@ -12,11 +12,14 @@ import java.util.OptionalInt;
  *
  * @param path decoded, and without the query
  * @param bodyLength in bytes; empty if the body comes in chunks
+ * @param namesKubelet whether the User-Agent is that of a kubelet's probe or hook. Anybody can send
+ *     it
  */
-record RequestHead(String method, String path, OptionalInt bodyLength) {
+record RequestHead(String method, String path, OptionalInt bodyLength, boolean namesKubelet) {
   private static final String CRLF = "\r\n";
   private static final String CONTENT_LENGTH = CRLF + "content-length:";
   private static final String TRANSFER_ENCODING = CRLF + "transfer-encoding:";
+  private static final String KUBELET = CRLF + "user-agent: kube-";
 
   /**
    * Parses a request up to and including its empty line.
@@ -28,7 +31,9 @@ record RequestHead(String method, String path, OptionalInt bodyLength) {
     if (line.length != 3 || !line[2].startsWith("HTTP/1.")) {
       throw new ProtocolException("the request does not begin like GET /healthz HTTP/1.1");
     }
-    return new RequestHead(line[0], pathOf(line[1]), bodyLengthOf(text.toLowerCase(Locale.ROOT)));
+    String headers = text.toLowerCase(Locale.ROOT);
+    return new RequestHead(
+        line[0], pathOf(line[1]), bodyLengthOf(headers), headers.contains(KUBELET));
   }
 
   boolean hasBody() {

@@ -70,9 +70,14 @@ public final class PodTermination implements ControlLoop.Listener {
     }
     long now = System.nanoTime();
     Fate fate = api.get();
-    return !(fate instanceof Fate.Ends) && arrivesInTime(other, now)
-        ? new Fate.Ends(PreStopCheck.GRACE_BY_KUBELET)
-        : fate;
+    if (fate instanceof Fate.Ends || !arrivesInTime(other, now)) {
+      return fate;
+    }
+    // Anybody can call the hook's path, also just before the pod is deleted with its own grace
+    // period.
+    return fate instanceof Fate.Stays && api.get() instanceof Fate.Ends deleted
+        ? deleted
+        : new Fate.Ends(PreStopCheck.GRACE_BY_KUBELET);
   }
 
   private synchronized Optional<Duration> grace() {

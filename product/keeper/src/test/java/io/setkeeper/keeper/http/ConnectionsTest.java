@@ -120,7 +120,8 @@ class ConnectionsTest {
   void closingEndsTheWaitingHooksAndFreesTheAddress() throws IOException {
     try (Socket first = send(HOOK);
         Socket second = send(HOOK)) {
-      await().until(() -> mayEnd.getQueueLength() == 2);
+      await().until(mayEnd::hasQueuedThreads);
+      assertThat(ask(PROBE)).endsWith("ready\n"); // so both hooks have been read
       endpoints.close();
       endpoints = listen(endpoints.address());
       assertThat(answer(first) + answer(second)).isEmpty();

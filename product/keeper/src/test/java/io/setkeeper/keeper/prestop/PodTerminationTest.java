@@ -1,6 +1,7 @@
 package io.setkeeper.keeper.prestop;
 
 import static io.setkeeper.core.state.MemberState.PRIMARY;
+import static java.util.Objects.requireNonNullElse;
 import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -11,7 +12,9 @@ import io.setkeeper.kubernetes.OwnPod.Fate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 
@@ -41,6 +44,20 @@ class PodTerminationTest {
     FutureTask<Fate> hook = begin(end::hookAsks);
     assertThat(answer(signal)).isEqualTo(BY_NODE);
     assertThat(answer(hook)).isEqualTo(BY_NODE);
+  }
+
+  @Test
+  void aRequestJustBeforeTheDeletionDoesNotShortenTheGracePeriod() throws InterruptedException {
+    Fate deleted = new Fate.Ends(Duration.ofSeconds(60));
+    Queue<Fate> answers = new ConcurrentLinkedQueue<>(List.of(new Fate.Stays()));
+    PodTermination end =
+        new PodTermination(
+            () -> requireNonNullElse(answers.poll(), deleted), Duration.ofMinutes(1));
+    FutureTask<Fate> stranger = begin(end::hookAsks);
+    await().until(answers::isEmpty);
+
+    assertThat(end.signalled()).isEqualTo(deleted);
+    assertThat(answer(stranger)).isEqualTo(deleted);
   }
 
   @Test

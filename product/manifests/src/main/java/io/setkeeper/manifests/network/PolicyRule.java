@@ -102,6 +102,13 @@ public record PolicyRule(DeclaredSet set, Item policy, Direction direction, Json
             .anyMatch(wanted -> Fields.matches(wanted, set.labels()));
   }
 
+  /** Whether it is for the namespaces that are labeled as clients. */
+  public boolean isForClientNamespaces() {
+    return peers()
+        .anyMatch(
+            peer -> Json.has(peer, "namespaceSelector", "matchLabels", "setkeeper.io/client"));
+  }
+
   /** Whether it may be for clients outside the cluster. Their addresses are not known. */
   public boolean mayBeForOutside() {
     return isForAll() || peers().anyMatch(peer -> peer.has("ipBlock") && !isProbe(peer));

@@ -15,12 +15,16 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * The NetworkPolicy of a set. Once a pod has one, it accepts only the connections that the policy
  * lists. So none is added if the files show clients from outside the cluster, which a policy can't
  * name, and the ports of other containers, such as an exporter's, stay open for all.
+ *
+ * <p>The sidecar's port stays closed. No pod calls it: the kubelet and port forwarding pass every
+ * policy, and Prometheus gets a policy of its own.
  *
  * <p>It always has the rules for Istio's ambient mode. A label of the namespace switches that mode
  * on, also later and for pods that run. Without the mesh, nothing uses these rules.
@@ -117,21 +121,21 @@ public final class ClientAccess {
     return set.isBehindRouters() && set.labels().containsKey(Labels.CLUSTER);
   }
 
-  /** The first rules. Their text ends with mongod's port, so that more ports can follow. */
-  private static String rules(DeclaredSet set) {
+  /** A rule that allows these ports for the clients, as an item of {@code ingress}. */
+  static String clientRule(List<Integer> ports) {
+    String list = ports.stream().map(String::valueOf).collect(Collectors.joining("\n    - port: "));
+    return CLIENTS.replace("PORT", list).replaceFirst("-", " ").indent(-4);
+  }
+
+  /** The first rule. Its text ends with mongod's port, so that more ports can follow. */
+  private static String firstRule(DeclaredSet set) {
     String port = Integer.toString(set.port());
     if (!isForClusterOnly(set)) {
       return CLIENTS.replace("PORT", port);
     }
-    String metrics =
-        set.keeperPort() == 0
-            ? ""
-            : "  # The sidecar's metrics.\n"
-                + CLIENTS.replace("PORT", Integer.toString(set.keeperPort()));
-    return metrics
-        + CLUSTER
-            .replace("PORT", port)
-            .replace("LABEL", Yaml.map(Map.of(Labels.CLUSTER, set.cluster().orElseThrow()), 0));
+    return CLUSTER
+        .replace("PORT", port)
+        .replace("LABEL", Yaml.map(Map.of(Labels.CLUSTER, set.cluster().orElseThrow()), 0));
   }
 
   static String policy(DeclaredSet set, ModernizeOptions options) {
@@ -140,10 +144,7 @@ public final class ClientAccess {
             .append("spec:\n  podSelector:\n    matchLabels:\n")
             .append(Yaml.map(set.ownLabels(), 6))
             .append("\n  policyTypes:\n  - Ingress\n  ingress:\n")
-            .append(rules(set));
-    if (set.keeperPort() != 0) {
-      text.append("    - port: %d\n".formatted(set.keeperPort()));
-    }
+            .append(firstRule(set));
     text.append(AMBIENT);
     // Only with IPv6, because a network plugin without it may refuse the whole policy.
     if (new Ipv6Options(set.member()).isOn()) {

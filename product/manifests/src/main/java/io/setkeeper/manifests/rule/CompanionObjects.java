@@ -52,8 +52,8 @@ final class CompanionObjects implements Rule.OfSet {
               "NetworkPolicy",
               "",
               "only pods in the same namespace, and in namespaces with the label"
-                  + " setkeeper.io/client: \"true\", can connect to mongods and sidecars; label the"
-                  + " namespaces of your clients",
+                  + " setkeeper.io/client: \"true\", can connect to the mongods; label the"
+                  + " namespaces of your clients. Prometheus needs a policy of its own",
               (set, bundle) ->
                   ClientAccess.isForClusterOnly(set) || ClientAccess.needsNoPolicy(set, bundle),
               ClientAccess::policy),

@@ -13,6 +13,7 @@ import io.setkeeper.manifests.network.PolicyRule.Direction;
 import io.setkeeper.manifests.text.Edit;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -32,6 +33,7 @@ final class PolicyAdditions implements Rule.OfSet {
             options.network().ports().stream()
                 .flatMap(
                     port -> allow(forNamedPort(set, ingress, port), port, "--allow-port names it")),
+            clientRule(set, ingress, options.network().ports()).stream(),
             mesh.tunnel(set.port()).stream()
                 .flatMap(
                     tunnel ->
@@ -46,19 +48,44 @@ final class PolicyAdditions implements Rule.OfSet {
         .formatted(tunnel.mesh());
   }
 
-  /**
-   * Behind routers, mongod's rule admits no client. The rule for the sidecar in the same policy
-   * does, so it gets every port that does not lead to mongod.
-   */
+  /** Behind routers, mongod's rule admits no client, so the port needs the clients' rule, too. */
   private static Stream<PolicyRule> forNamedPort(
       DeclaredSet set, List<PolicyRule> ingress, int port) {
-    if (!ClientAccess.isForClusterOnly(set) || port == set.port() || Mesh.isTunnel(port)) {
-      return ofMongod(ingress);
-    }
+    return needsClientRule(set, port)
+        ? Stream.concat(ofClients(set, ingress), ofMongod(ingress))
+        : ofMongod(ingress);
+  }
+
+  private static boolean needsClientRule(DeclaredSet set, int port) {
+    return ClientAccess.isForClusterOnly(set) && port != set.port() && !Mesh.isTunnel(port);
+  }
+
+  /** The rules beside mongod's that admit the clients, or open the sidecar's port. */
+  private static Stream<PolicyRule> ofClients(DeclaredSet set, List<PolicyRule> ingress) {
     List<Item> policies = ofMongod(ingress).map(PolicyRule::policy).toList();
     return ingress.stream()
-        .filter(rule -> policies.contains(rule.policy()) && !rule.isOnlyForProbes())
-        .filter(rule -> rule.allows(set.port()) || rule.allows(set.keeperPort()));
+        .filter(rule -> policies.contains(rule.policy()) && !rule.allows(set.port()))
+        .filter(rule -> !rule.isOnlyForProbes())
+        .filter(rule -> rule.isForClientNamespaces() || rule.allows(set.keeperPort()));
+  }
+
+  /** Adds the clients' rule if a port needs it. It can't exist earlier: no port means all ports. */
+  private static Optional<Step> clientRule(
+      DeclaredSet set, List<PolicyRule> ingress, List<Integer> named) {
+    List<Integer> ports = named.stream().filter(it -> needsClientRule(set, it)).distinct().toList();
+    if (ports.isEmpty() || ofClients(set, ingress).findAny().isPresent()) {
+      return Optional.empty();
+    }
+    return ofMongod(ingress)
+        .findFirst()
+        .map(
+            rule ->
+                Step.of(
+                    rule.policy(),
+                    new Edit.Append(rule.at().head(), ClientAccess.clientRule(ports)),
+                    "ingress from the clients on port "
+                        + ports.stream().map(String::valueOf).collect(Collectors.joining(", ")),
+                    "--allow-port names it"));
   }
 
   private static Stream<Step> allow(Stream<PolicyRule> rules, int port, String why) {

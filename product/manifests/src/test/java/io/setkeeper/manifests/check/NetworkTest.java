@@ -314,7 +314,7 @@ class NetworkTest {
     String own = SET + policy("ingress: [" + PLAIN_RULE + ", {ports: [{port: 80}]}]");
 
     assertThat(ingress(modernized(SET, wish)).at("/0/ports").findValuesAsString("port"))
-        .containsExactly("27017", "8427", "15008", "9216", "4143");
+        .containsExactly("27017", "15008", "9216", "4143");
     assertThat(ingress(modernized(own, wish)).findValuesAsString("port"))
         .containsExactly("27017", "9216", "4143", "80");
   }

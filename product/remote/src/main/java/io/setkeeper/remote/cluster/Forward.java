@@ -2,6 +2,7 @@ package io.setkeeper.remote.cluster;
 
 import io.fabric8.kubernetes.client.PortForward;
 import io.fabric8.kubernetes.client.dsl.PodResource;
+import io.setkeeper.system.ConnectionLimit;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -11,6 +12,7 @@ import java.nio.channels.ReadableByteChannel;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.channels.WritableByteChannel;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -27,10 +29,14 @@ final class Forward implements AutoCloseable {
   /** Enough for a driver's first message, so that it is not split. */
   private static final int FIRST_BYTES = 2048;
 
+  static final int MOST_CLIENTS = 1024;
+  private static final Duration FIRST_BYTE = Duration.ofSeconds(30);
+
   private final PodResource pod;
   private final int podPort;
   private final ServerSocketChannel listener;
   private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
+  private final ConnectionLimit limit = new ConnectionLimit(MOST_CLIENTS, FIRST_BYTE);
   private volatile Optional<Throwable> lastFailure = Optional.empty();
 
   private Forward(PodResource pod, int podPort, ServerSocketChannel listener) {
@@ -42,7 +48,7 @@ final class Forward implements AutoCloseable {
   /** Listens on a free port. The pod is contacted when a client sends its first byte. */
   static Forward open(PodResource pod, int podPort) throws IOException {
     ServerSocketChannel listener = ServerSocketChannel.open();
-    listener.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+    listener.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), MOST_CLIENTS);
     Forward forward = new Forward(pod, podPort, listener);
     Thread.ofVirtual().name("forward-" + listener.socket().getLocalPort()).start(forward::accept);
     return forward;
@@ -63,19 +69,23 @@ final class Forward implements AutoCloseable {
       try {
         SocketChannel client = listener.accept();
         removeClosed();
-        Connection connection = new Connection(client);
-        connections.add(connection);
-        Thread.ofVirtual().start(() -> forward(connection));
+        limit.admit(client).ifPresent(slot -> start(new Connection(client, slot)));
       } catch (IOException e) {
         failed(e);
       }
     }
   }
 
+  private void start(Connection connection) {
+    connections.add(connection);
+    Thread.ofVirtual().start(() -> forward(connection));
+  }
+
   /** A client that only checks the port sends nothing, and is not worth a TLS handshake. */
   private void forward(Connection connection) {
     try {
       if (listener.isOpen() && connection.awaitFirstByte()) {
+        connection.slot.establish();
         connection.handle =
             Optional.of(pod.portForward(podPort, connection, answers(connection.client)));
       }
@@ -120,7 +130,11 @@ final class Forward implements AutoCloseable {
     connections.removeIf(
         connection -> {
           connection.failure().ifPresent(failure -> lastFailure = Optional.of(failure));
-          return !connection.isAlive();
+          boolean isClosed = !connection.isAlive();
+          if (isClosed) {
+            connection.slot.close();
+          }
+          return isClosed;
         });
   }
 
@@ -133,12 +147,14 @@ final class Forward implements AutoCloseable {
   /** A client's connection, as the channel of what the client sends. */
   private static final class Connection implements ReadableByteChannel {
     private final SocketChannel client;
+    private final ConnectionLimit.Slot slot;
     private final ByteBuffer first = ByteBuffer.allocate(FIRST_BYTES);
     private volatile boolean ended;
     private volatile Optional<PortForward> handle = Optional.empty();
 
-    Connection(SocketChannel client) {
+    Connection(SocketChannel client, ConnectionLimit.Slot slot) {
       this.client = client;
+      this.slot = slot;
     }
 
     /** Returns false if the client leaves without one. */

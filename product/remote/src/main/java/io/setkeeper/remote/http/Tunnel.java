@@ -1,6 +1,7 @@
 package io.setkeeper.remote.http;
 
 import io.setkeeper.core.state.HostPort;
+import io.setkeeper.system.ConnectionLimit;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -26,10 +27,14 @@ import java.util.stream.Stream;
 public final class Tunnel implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
+  /** Each forwarded connection to a pod needs one. */
+  static final int MOST_CLIENTS = 2048;
+
   private final HostPort server;
   private final Optional<ProxyAddress> proxy;
   private final ServerSocket listener;
   private final Set<Socket> open = ConcurrentHashMap.newKeySet();
+  private final ConnectionLimit limit = new ConnectionLimit(MOST_CLIENTS, TIMEOUT);
   private volatile Optional<String> failure = Optional.empty();
 
   private Tunnel(HostPort server, Optional<ProxyAddress> proxy, ServerSocket listener) {
@@ -44,7 +49,7 @@ public final class Tunnel implements AutoCloseable {
    * @param proxy the proxy on the way to the server
    */
   public static Tunnel open(HostPort server, Optional<ProxyAddress> proxy) throws IOException {
-    ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+    ServerSocket listener = new ServerSocket(0, MOST_CLIENTS, InetAddress.getLoopbackAddress());
     Tunnel tunnel = new Tunnel(server, proxy, listener);
     Thread.ofVirtual().name("tunnel").start(tunnel::accept);
     return tunnel;
@@ -70,17 +75,20 @@ public final class Tunnel implements AutoCloseable {
     while (!listener.isClosed()) {
       try {
         Socket client = listener.accept();
-        Thread.ofVirtual().name("tunnel-connection").start(() -> serve(client));
+        Thread.Builder thread = Thread.ofVirtual().name("tunnel-connection");
+        limit.admit(client).ifPresent(slot -> thread.start(() -> serve(client, slot)));
       } catch (IOException closed) {
         // the loop ends if the tunnel was closed
       }
     }
   }
 
-  private void serve(Socket client) {
+  private void serve(Socket client, ConnectionLimit.Slot slot) {
     open.add(client);
-    try (client) {
+    try (client;
+        slot) {
       HttpHead head = HttpHead.read(client.getInputStream());
+      slot.establish();
       try (Socket upstream = connect(client)) {
         open.add(upstream);
         if (head.text().startsWith("CONNECT ")) {

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Pod;
+import io.setkeeper.testkit.Strangers;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -48,6 +49,20 @@ class ForwardsTest {
       assertThat(socket.getInputStream().readNBytes(text.length()))
           .asString(StandardCharsets.US_ASCII)
           .isEqualTo(text);
+    }
+  }
+
+  @Test
+  void silentClientsAreLimitedAndLockNobodyOut() throws IOException {
+    try (ForwardingServer server = new ForwardingServer(Optional.empty());
+        Kube kube = kube(server);
+        Forwards forwards = new Forwards(kube, "shop")) {
+      HostPort address = forwards.to(pod(true)).orElseThrow();
+      try (Strangers strangers = new Strangers(address.port(), Forward.MOST_CLIENTS + 10, "")) {
+        await().until(() -> strangers.open() == Forward.MOST_CLIENTS);
+        send(address, "hello");
+      }
+      assertThat(server.requests()).hasSize(1);
     }
   }
 

@@ -2,10 +2,12 @@ package io.setkeeper.remote.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.testkit.ClosedPort;
+import io.setkeeper.testkit.Strangers;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -54,6 +56,17 @@ class TunnelTest {
         HttpClient.newBuilder().proxy(ProxySelector.of(tunnel.address())).build()) {
       HttpRequest request = HttpRequest.newBuilder(URI.create("http://api.example/")).build();
       return client.send(request, BodyHandlers.ofString()).body();
+    }
+  }
+
+  @Test
+  void unfinishedRequestsAreLimitedAndLockNobodyOut() throws Exception {
+    HostPort target = new HostPort("127.0.0.1", server.getAddress().getPort());
+    try (Tunnel tunnel = Tunnel.open(target, Optional.empty());
+        Strangers strangers =
+            new Strangers(tunnel.address().getPort(), Tunnel.MOST_CLIENTS + 10, "CONNECT ")) {
+      await().until(() -> strangers.open() == Tunnel.MOST_CLIENTS);
+      assertThat(get(tunnel)).isEqualTo("hello");
     }
   }
 

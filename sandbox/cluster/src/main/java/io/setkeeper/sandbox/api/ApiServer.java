@@ -16,6 +16,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import org.eclipse.jetty.server.AbstractConnectionFactory;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.HttpConnectionFactory;
+import org.eclipse.jetty.server.NetworkConnectionLimit;
 import org.eclipse.jetty.server.SecureRequestCustomizer;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
@@ -28,6 +29,7 @@ public final class ApiServer implements AutoCloseable {
   private static final String ADMIN = "setkeeper-admin";
 
   private static final int PLATFORM_THREADS = 6;
+  private static final int MOST_CONNECTIONS = 4096;
   private final Server server;
   private final ExecutorService requests;
   private final URI uri;
@@ -65,6 +67,7 @@ public final class ApiServer implements AutoCloseable {
     connector.setHost(settings.address().getHostAddress());
     connector.setPort(settings.port());
     server.addConnector(connector);
+    server.addBean(new NetworkConnectionLimit(MOST_CONNECTIONS, server));
     server.setHandler(new ApiHandler(store, tokens, settings, PortForwards.sockets(server)));
     listen(server, connector, settings);
     URI uri =
