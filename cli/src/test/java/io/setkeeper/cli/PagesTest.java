@@ -19,7 +19,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The contributor pages' references to tests. Every test that a page names has to exist. */
+/**
+ * The references to tests in the contributor pages and the security model. Every test that a page
+ * names has to exist.
+ */
 class PagesTest {
   private static final Path CHECKOUT = Path.of("..");
 
@@ -33,7 +36,14 @@ class PagesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"architecture.md", "e2e.md", "regressions.md", "simulator.md"})
+  @ValueSource(
+      strings = {
+        "architecture.md",
+        "e2e.md",
+        "regressions.md",
+        "simulator.md",
+        "../security/model.md"
+      })
   void everyTestThatAPageNamesExists(String name) throws IOException {
     Map<String, List<Path>> classes = testClasses();
 
