@@ -57,7 +57,7 @@ class ModuleRulesTest {
 
   /** The packages that may be large: the rules of {@code modernize}, and generated code. */
   private static final Set<String> OF_ONE_KIND =
-      Set.of(BASE + "manifests.rule", BASE + "glusterfs.grpc");
+      Set.of(BASE + "manifests.check", BASE + "manifests.rule", BASE + "glusterfs.grpc");
 
   /** The identifiers that keep a word which the glossary replaces, and the files that may. */
   private static final Map<String, String> KEPT_NAMES =

@@ -75,7 +75,7 @@ class ModernizeCommandTest {
   void ordinaryChangesAreASummaryAndAWarningStandsOut() {
     assertThat(run(recipe.toString())).isZero();
     assertThat(err.toString())
-        .contains("StatefulSet mongo in ", NAME + ": 21 changes\n", "Added: ServiceAccount")
+        .contains("StatefulSet mongo in ", NAME + ": 22 changes\n", "Added: ServiceAccount")
         .containsPattern("(?m)^WARNING .*storageclass-fast.yaml: StorageClass fast: from")
         .doesNotContain("--smallfiles");
   }

@@ -11,6 +11,9 @@ public final class Labels {
   /** The member's role. A Service that selects {@code primary} follows the primary. */
   public static final String ROLE = "setkeeper.io/role";
 
+  /** On a namespace: the NetworkPolicies admit its pods as clients. */
+  public static final String CLIENT = "setkeeper.io/client";
+
   /** On the connection Secrets and their permissions: the name of the StatefulSet. */
   public static final String USERS_OF = "setkeeper.io/users-of";
 

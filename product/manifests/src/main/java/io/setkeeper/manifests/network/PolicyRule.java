@@ -1,5 +1,6 @@
 package io.setkeeper.manifests.network;
 
+import io.setkeeper.core.keys.Labels;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.DeclaredSet;
@@ -105,8 +106,7 @@ public record PolicyRule(DeclaredSet set, Item policy, Direction direction, Json
   /** Whether it is for the namespaces that are labeled as clients. */
   public boolean isForClientNamespaces() {
     return peers()
-        .anyMatch(
-            peer -> Json.has(peer, "namespaceSelector", "matchLabels", "setkeeper.io/client"));
+        .anyMatch(peer -> Json.has(peer, "namespaceSelector", "matchLabels", Labels.CLIENT));
   }
 
   /** Whether it may be for clients outside the cluster. Their addresses are not known. */

@@ -142,7 +142,6 @@ spec:
           setkeeper.io/client: "true"
     ports:
     - port: 27017
-    - port: 8427
     # In Istio's ambient mode, every connection from the mesh arrives at this port.
     - port: 15008
   # In Istio's ambient mode, the kubelet's probes and hooks come from this address.
