@@ -77,6 +77,10 @@ spec:
         {{- end }}
         {{- end }}
         {{- end }}
+        {{- /* The sidecar has the chart's key file, so it needs no localhost exception. With these arguments it may. */}}
+        {{- if not (regexMatch "enableLocalhostAuthBypass|--keyFile|--clusterAuthMode|--config|(^| )-f " (join " " .Values.mongod.args)) }}
+        - "--setParameter=enableLocalhostAuthBypass=false"
+        {{- end }}
         {{- with include "setkeeper.oplogOption" . }}
         - {{ quote . }}
         {{- end }}

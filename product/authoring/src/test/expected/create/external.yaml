@@ -431,8 +431,8 @@ spec:
     app.kubernetes.io/instance: db
     app.kubernetes.io/name: mongodb
 ---
-# Only pods in the same namespace, and in namespaces with the label setkeeper.io/client: "true", can connect to mongods and sidecars.
-# Label the namespaces of your clients.
+# Only pods in the same namespace, and in namespaces with the label setkeeper.io/client: "true", can connect to the mongods.
+# Label the namespaces of your clients. Prometheus needs a policy of its own.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -453,7 +453,6 @@ spec:
           setkeeper.io/client: "true"
     ports:
     - port: 27017
-    - port: 8427
     # In Istio's ambient mode, every connection from the mesh arrives at this port.
     - port: 15008
   # In Istio's ambient mode, the kubelet's probes and hooks come from this address.
@@ -742,6 +741,8 @@ spec:
         - mongod
         - "--replSet"
         - db
+        # Otherwise, whoever can forward a port could create the first user of an empty member.
+        - "--setParameter=enableLocalhostAuthBypass=false"
         # Members authenticate to each other with the key file, and clients must authenticate too.
         - "--keyFile"
         - /etc/mongod/key/key

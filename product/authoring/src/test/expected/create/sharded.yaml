@@ -245,21 +245,12 @@ spec:
   policyTypes:
   - Ingress
   ingress:
-  # The sidecar's metrics.
-  - from:
-    - podSelector: {}
-    - namespaceSelector:
-        matchLabels:
-          setkeeper.io/client: "true"
-    ports:
-    - port: 8427
   - from:
     - podSelector:
         matchLabels:
           setkeeper.io/cluster: db
     ports:
     - port: 27017
-    - port: 8427
     # In Istio's ambient mode, every connection from the mesh arrives at this port.
     - port: 15008
   # In Istio's ambient mode, the kubelet's probes and hooks come from this address.
@@ -612,6 +603,7 @@ spec:
         - "27017"
         - "--dbpath"
         - "/data/db"
+        - "--setParameter=enableLocalhostAuthBypass=false"
         - "--keyFile"
         - "/etc/mongod/key/key"
         - "--tlsMode"
@@ -1029,6 +1021,7 @@ spec:
         - "--port"
         - "27017"
         - "--bind_ip_all"
+        - "--setParameter=enableLocalhostAuthBypass=false"
         - "--keyFile"
         - "/etc/mongod/key/key"
         - "--tlsMode"
@@ -1217,21 +1210,12 @@ spec:
   policyTypes:
   - Ingress
   ingress:
-  # The sidecar's metrics.
-  - from:
-    - podSelector: {}
-    - namespaceSelector:
-        matchLabels:
-          setkeeper.io/client: "true"
-    ports:
-    - port: 8427
   - from:
     - podSelector:
         matchLabels:
           setkeeper.io/cluster: db
     ports:
     - port: 27017
-    - port: 8427
     # In Istio's ambient mode, every connection from the mesh arrives at this port.
     - port: 15008
   # In Istio's ambient mode, the kubelet's probes and hooks come from this address.
@@ -1468,6 +1452,7 @@ spec:
         - "27017"
         - "--dbpath"
         - "/data/db"
+        - "--setParameter=enableLocalhostAuthBypass=false"
         - "--keyFile"
         - "/etc/mongod/key/key"
         - "--tlsMode"

@@ -351,7 +351,8 @@ class ManifestOptionTest {
     files.changed();
 
     assertThat(shop.text(FILE))
-        .contains("- shop\n        - \"--shardsvr\"\n        #", "setkeeper.io/cluster: shop")
+        .contains(
+            "Bypass=false\"\n        - \"--shardsvr\"\n        #", "setkeeper.io/cluster: shop")
         .doesNotContain("setkeeper.io/users:");
     assertThat(shop.text("access.yaml")).doesNotContain("kind: Secret");
   }

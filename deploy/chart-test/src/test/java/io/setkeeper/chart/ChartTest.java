@@ -89,6 +89,20 @@ class ChartTest {
         .isEqualTo(expected);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "auth.secret=users, true",
+    "mongod.args[0]=--setParameter=enableLocalhostAuthBypass=true, false",
+    "mongod.args[0]=--keyFile=/etc/own/key, false",
+    "mongod.args[0]=--config=/etc/own/mongod.conf, false"
+  })
+  void theLocalhostExceptionIsOffUnlessTheUsersOptionsMayNeedIt(String value, boolean isOff) {
+    JsonNode pod = Documents.pod(Chart.render("mongo", "1.31.0", value));
+
+    assertThat(pod.at("/containers/0/command").toString().contains("LocalhostAuthBypass=false"))
+        .isEqualTo(isOff);
+  }
+
   /** A null removes the value, which a release from an older chart lacks too. */
   @ParameterizedTest
   @CsvSource({

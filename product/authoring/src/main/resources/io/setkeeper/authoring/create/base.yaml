@@ -47,6 +47,8 @@ spec:
         - mongod
         - "--replSet"
         - ${setName}
+        # Otherwise, whoever can forward a port could create the first user of an empty member.
+        - "--setParameter=enableLocalhostAuthBypass=false"
         ports:
         - name: mongodb
           containerPort: 27017
