@@ -17,6 +17,7 @@ import io.setkeeper.restore.common.RestoreRequest;
 import io.setkeeper.restore.common.RestoreSource;
 import io.setkeeper.restore.newset.AbortProcedure;
 import io.setkeeper.restore.newset.RestoreProcedure;
+import io.setkeeper.restore.newset.RestoredDeployment;
 import io.setkeeper.restore.newset.StartedRestore;
 import io.setkeeper.restore.state.Invocation;
 import io.setkeeper.restore.state.RestoreSelector;
@@ -110,7 +111,12 @@ record RestoreRun(
       }
       hasData = true;
       restore.hints().forEach(out::println);
-      return use.of(restore.result(wording.runtime(), access.get()), () -> runner.abort(operation));
+      RestoredDeployment restored = restore.result(wording.runtime(), access.get());
+      if (!restored.set().requiresAuth()) {
+        out.println(
+            "Warning: like the original's, the restored pods' options do not enable authentication");
+      }
+      return use.of(restored, () -> runner.abort(operation));
     } catch (ApiException | CommandException e) {
       if (restore.isHalfCreated() && !ShutdownSignal.received()) {
         runner.abort(operation);

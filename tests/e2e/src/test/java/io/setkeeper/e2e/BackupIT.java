@@ -109,6 +109,7 @@ class BackupIT {
         Connected copy = Connected.of(restored.clusterCli(), "connect")) {
       assertThat(restored.awaitWhole(3, 3).setId()).isNotEqualTo(set.seen().setId());
       assertThat(shop.differences(copy.client(), beforeTheAccident)).isEmpty();
+      assertThat(said).contains("do not enable authentication");
       assertThat(said.strip().lines().toList().getLast()).startsWith("mongodb://");
     }
   }

@@ -27,6 +27,7 @@ class SmokeIT {
             "storageclass.storage.k8s.io/fast created",
             "service/mongo created",
             "statefulset.apps/mongo created",
+            "Authentication is disabled",
             "pod/mongo-0 2/2 Running",
             "pod/mongo-2 2/2 Running",
             "rs0 is healthy: 3 members, 3 votes",

@@ -48,6 +48,8 @@ public record UpWorkflow(
     boolean verbose,
     PrintWriter out) {
   private static final String GLUSTERFS = "kubernetes.io/glusterfs";
+  private static final String OPEN =
+      "Authentication is disabled, so every user of this machine can read and write the data";
   private static final String HOW_TO_END = "Ctrl-C stops the sandbox; its data stays.";
 
   /**
@@ -200,6 +202,10 @@ public record UpWorkflow(
           named.stream()
               .flatMap(it -> ShardedCluster.find(kube, it.namespace(), it.name()).stream())
               .toList();
+      if (Stream.concat(sets.stream(), clusters.stream().flatMap(it -> it.sets().stream()))
+          .anyMatch(it -> !it.requiresAuth())) {
+        out.println(OPEN);
+      }
       Optional<String> uri = Optional.empty();
       for (MongoSet set : sets) {
         uri = await(kube, set, stays && clusters.isEmpty() && set.equals(sets.getLast()));
