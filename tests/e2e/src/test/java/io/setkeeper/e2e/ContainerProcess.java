@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The process of a container, as the machine of {@code e2e/cluster} sees it. */
@@ -28,13 +29,44 @@ record ContainerProcess(long pid) {
             .findFirst()
             .orElseThrow();
     List<ContainerProcess> found =
-        ProcessHandle.allProcesses()
-            .map(process -> new ContainerProcess(process.pid()))
+        all()
             .filter(process -> process.read("cgroup").contains(container))
-            .filter(process -> process.read("status").matches("(?s).*\nNSpid:[^\n]*\t1\n.*"))
+            .filter(ContainerProcess::isMain)
             .toList();
     assertThat(found).as("the main processes of the container %s", container).hasSize(1);
     return found.getFirst();
+  }
+
+  /** All processes of a pod. */
+  static Stream<ContainerProcess> allIn(Pod pod) {
+    return all().filter(process -> process.isIn(pod));
+  }
+
+  private static Stream<ContainerProcess> all() {
+    return ProcessHandle.allProcesses().map(process -> new ContainerProcess(process.pid()));
+  }
+
+  /** Whether it is the first process of its container. runc is there only before that starts. */
+  boolean isMain() {
+    return read("status").matches("(?s).*\nNSpid:[^\n]*\t1\n.*")
+        && !read("comm").startsWith("runc");
+  }
+
+  boolean isIn(Pod pod) {
+    return read("cgroup").contains(pod.getMetadata().getUid());
+  }
+
+  /** The name of its binary; empty if the process has exited. */
+  String program() {
+    return read("cmdline").replaceFirst("(?s)\0.*", "").replaceFirst(".*/", "");
+  }
+
+  /** The value of an argument {@code NAME=VALUE}. */
+  Optional<String> option(String name) {
+    return Stream.of(read("cmdline").split("\0", -1))
+        .filter(it -> it.startsWith(name + "="))
+        .map(it -> it.substring(name.length() + 1))
+        .findFirst();
   }
 
   /** Sends a signal, such as {@code STOP}. */
@@ -72,7 +104,8 @@ record ContainerProcess(long pid) {
     assertThat(state).contains("stopped");
   }
 
-  private String read(String file) {
+  /** A file of the process in {@code /proc}; empty if the process has exited. */
+  String read(String file) {
     try {
       return Files.readString(Path.of("/proc", "" + pid, file));
     } catch (IOException hasEnded) {

@@ -47,6 +47,8 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * sharded cluster. With {@code bitnami} or {@code machines}, it is migrated from that {@link
  * MigrationSource}.
  *
+ * <p>All the time, a {@link SocketWatch} tries the sockets in the pods without credentials.
+ *
  * <p>No step needs an earlier one, so each can also run alone, on a new set.
  */
 @Tag("cluster")
@@ -94,6 +96,7 @@ class LifecycleIT {
   private Terminal terminal;
   private Installation installation;
   private Application application;
+  private SocketWatch sockets;
   private Optional<String> failedStep = Optional.empty();
   private Instant lastStepFinished = Instant.EPOCH;
 
@@ -126,7 +129,9 @@ class LifecycleIT {
     if (VARIANT.matches("bitnami|machines") && installation instanceof Installation.Created files) {
       new ApplicationPod(set).loadImage(directory);
       migrateTo(files);
+      sockets = new SocketWatch(set);
     } else {
+      sockets = new SocketWatch(set);
       if (VARIANT.equals("create") && installation instanceof Installation.Created files) {
         files.install(
             target.withMongod(firstImage), it -> withParallelRestore(withSecondRepository(it)));
@@ -172,7 +177,8 @@ class LifecycleIT {
     try (Nodes _ = nodes;
         Bucket _ = bucket;
         Bucket _ = secondBucket;
-        TestSet _ = set) {
+        TestSet _ = set;
+        SocketWatch _ = sockets) {
       if (failedStep.isPresent()) {
         System.out.println(status().all());
       }
@@ -195,6 +201,9 @@ class LifecycleIT {
                   "another database: Unauthorized",
                   "without credentials: Unauthorized",
                   "without TLS: no server");
+          for (int port : List.of(27017, 8427, 8428)) {
+            sockets.assertWasRefusedBy(".*/%s-2 %d".formatted(set.name(), port));
+          }
           if (VARIANT.equals("create")) {
             addAUserWhoMayOnlyRead();
           }
@@ -513,6 +522,7 @@ class LifecycleIT {
           copyTheOrdersBackFrom(time);
 
           assertThat(orders.find()).isNotEmpty().containsExactlyElementsOf(before);
+          sockets.assertWasRefusedBy(".*-at-.* /data/db");
           if (VARIANT.equals("create")) {
             orders.insertOne(new Document("item", "later"));
             restoreANewSet(time, before);
@@ -552,6 +562,7 @@ class LifecycleIT {
       assertThat(restored.database("shop").getCollection("orders").find())
           .containsExactlyElementsOf(orders);
       assertThat(said.strip().lines().toList().getLast()).startsWith("mongodb://");
+      sockets.assertWasRefusedBy(members.namespace() + "/shop-0 /data/db");
     }
   }
 
@@ -586,6 +597,7 @@ class LifecycleIT {
           assertThat(carts.distinct("item", String.class))
               .containsExactlyInAnyOrder("before", "after");
           assertThat(carts.listIndexes()).map(it -> it.getString("name")).contains(index);
+          sockets.assertWasRefusedBy(".* /data/db/setkeeper-restore-collections-.*");
         });
   }
 
@@ -600,6 +612,8 @@ class LifecycleIT {
           application.stop();
           Instant stopped = Instant.now();
           FlippedByte.isReported(terminal, set, bucket);
+          sockets.assertWasRefusedBy(".* /work/copy");
+          sockets.assertWasRefusedBy(".* /work/proof");
           shop.awaitSecondRepository(stopped);
           set.deleteNamespace();
           bucket.close();
@@ -616,6 +630,7 @@ class LifecycleIT {
                                   .formatted(
                                       secondBucket.address(), secondBucket.addressInCluster())));
           assertThat(said).contains("Backups are enabled", "shop-app-connection is ready");
+          sockets.assertWasRefusedBy("%s/%s-\\d /data/db".formatted(set.namespace(), set.name()));
           if (VARIANT.equals("create")) {
             assertRestoredInParallel(said);
           }
@@ -741,6 +756,7 @@ class LifecycleIT {
           terminal.type(Printed.command(restore.ok(), "setkeeper restore", "--finish"));
 
           assertThat(shop.secret("shop-app-connection", "uri")).isEqualTo(uri);
+          sockets.assertWasRefusedBy(".*/%s-restored?-.* /data/db".formatted(set.name()));
           awaitTheDeclaredOplogSize();
           var _ = application.start();
         });
@@ -784,6 +800,8 @@ class LifecycleIT {
     application.awaitWrites();
     assertThat(application.missingIn(shop.database("shop"))).as("lost writes").isEmpty();
     assertThat(shop.containers()).isEqualTo(containers);
+    assertThat(sockets.findings()).as("what a client without credentials has found").isEmpty();
+    System.out.println("DEBUG " + sockets.refusals());
 
     System.out.printf(
         "Figures: %s, %s: %d s, longest stall %d ms%n",

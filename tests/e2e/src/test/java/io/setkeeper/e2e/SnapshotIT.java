@@ -54,6 +54,7 @@ class SnapshotIT {
 
   private final Cli setkeeper = set.clusterCli();
   private long copied;
+  private SocketWatch sockets;
 
   @BeforeAll
   void aSetAsksForSnapshots() throws IOException {
@@ -79,7 +80,9 @@ class SnapshotIT {
 
   @AfterAll
   void end() {
-    set.client().resource(snapshotClass(1)).delete();
+    try (SocketWatch _ = sockets) {
+      set.client().resource(snapshotClass(1)).delete();
+    }
   }
 
   private GenericKubernetesResource snapshotClass(int readyAfterSeconds) {
@@ -139,6 +142,7 @@ class SnapshotIT {
     try (Connected live = Connected.of(setkeeper, "connect")) {
       Orders.of(live.client()).insertOne(new Document("_id", "before the snapshot"));
     }
+    sockets = new SocketWatch(set);
     set.client().resource(snapshotClass(1)).create();
     Pod saving =
         TestSet.patiently("the pod").until(this::savingPod, Optional::isPresent).orElseThrow();
@@ -160,6 +164,9 @@ class SnapshotIT {
     assertThat(report.at("/proof/fault").asString()).isEmpty();
     assertThat(log).containsPattern("The snapshot's pod: .*identical data");
     assertThat(set.backups().report().has("snapshotFault")).as(log).isFalse();
+    // The members of this set have no authentication.
+    assertThat(sockets.findings()).allMatch(it -> it.matches(".*/mongo-\\d (27017|8427): .*"));
+    sockets.assertWasRefusedBy(".*/%s /data/db/.*".formatted(NAME));
   }
 
   private String memberLog(Pod saving) {
