@@ -231,7 +231,7 @@ class LifecycleIT {
         "scale",
         () -> {
           Map<String, Integer> ids = set.ids();
-          String scale = forTheMembers(documented("operate/routine-tasks", "setkeeper scale"));
+          String scale = forTheMembers(documented("operate/scale", "setkeeper scale"));
           try (ConfigWatch watch = ConfigWatch.start(set)) {
             terminal.type(scale.replaceFirst("--replicas.\\d+", "--replicas=5"));
             watch.awaitAtRest(5, 5);

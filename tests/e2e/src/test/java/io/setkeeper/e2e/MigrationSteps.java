@@ -169,7 +169,7 @@ final class MigrationSteps implements AutoCloseable {
         Fault.NONE,
         () -> {
           terminal.type(
-              new Page("docs/operate/routine-tasks.md").command("kubectl rollout restart"));
+              new Page("docs/operate/restart.md").command("kubectl rollout restart"));
           shop.awaitRollouts();
         });
   }
