@@ -147,16 +147,15 @@ class CreateIT {
 
   /**
    * The README's commands, with the images of this cluster and room for other tests, in a
-   * restricted namespace.
+   * restricted namespace. The set has backups only if the options name a bucket.
    */
   private String readme(TestSet set, String options) throws IOException {
-    String commands = new Page("README.md").block("sh", "setkeeper create shop");
-    assertThat(new Page("README.zh-CN.md").block("sh", "setkeeper create shop"))
-        .isEqualTo(commands);
+    String commands = createAndApply(new Page("README.md"));
+    assertThat(createAndApply(new Page("README.zh-CN.md"))).isEqualTo(commands);
     assertThat(commands).contains("kubectl create namespace shop\n");
     return commands
         .replaceFirst(
-            "--sidecar-image \\S+",
+            "--sidecar-image \\S+ --backup \\S+",
             "--sidecar-image %s --mongodb-image %s --cpu 50m --memory 1Gi%s"
                 .formatted(target.keeperImage(), target.mongodImage(), options))
         .replace(
@@ -165,6 +164,12 @@ class CreateIT {
                 .formatted(set.namespace()))
         // The last member may get its vote a moment after its pod is ready.
         .replaceFirst("setkeeper status.*", "$0 || test \\$? = 1");
+  }
+
+  private static String createAndApply(Page readme) {
+    return readme.block("sh", "setkeeper create shop")
+        + "\n"
+        + readme.block("sh", "kubectl apply -f shop");
   }
 
   private String type(TestSet set, String commands) {
