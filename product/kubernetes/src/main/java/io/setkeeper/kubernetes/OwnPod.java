@@ -114,7 +114,8 @@ public final class OwnPod {
                         SidecarContract.DRAINS_WRITES,
                         SidecarContract.COORDINATES_SHARDS,
                         SidecarContract.HOLDS_REMOVAL,
-                        SidecarContract.STANDBY))));
+                        SidecarContract.STANDBY,
+                        SidecarContract.RESTART_PIPE))));
   }
 
   /** Writes the report for {@code status} on the pod. */

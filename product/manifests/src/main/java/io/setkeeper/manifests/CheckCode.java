@@ -52,7 +52,8 @@ public enum CheckCode implements DiagnosticCode {
   POD_SECURITY("A container violates the `restricted` Pod Security Standard"),
   QUOTED_VALUE("A number or boolean is written as a string"),
   REMOVED_OPTION("This MongoDB version no longer accepts an option"),
-  RESTART_PROBE("The restart probe looks like a reverse shell, or lacks its volume"),
+  RESTART_PROBE(
+      "The restart probe looks like a reverse shell, lacks its volume, or needs a newer sidecar"),
   ROUTER_SERVICE("A Service load-balances routers without session affinity"),
   SECOND_INITIATOR("A hook, Job, init container or image also initiates the set"),
   SELECTOR("The StatefulSet's selector does not match its pods"),

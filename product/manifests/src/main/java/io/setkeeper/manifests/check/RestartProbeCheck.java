@@ -18,7 +18,7 @@ final class RestartProbeCheck implements Check {
               ("the livenessProbe of container %s connects bash to a socket, which runtime security"
                       + " tools such as Falco report as a reverse shell")
                   .formatted(set.mongod().name()),
-              "Update the sidecar's image, and replace the probe: setkeeper modernize"));
+              "Replace it, together with the sidecar's image: setkeeper modernize --sidecar-image IMAGE"));
     }
     if (RestartVolume.isMissing(set.template())) {
       return Stream.of(

@@ -36,7 +36,8 @@ final class MongodLiveness implements Rule.OfSet {
   public Stream<Step> due(DeclaredSet set, Bundle bundle, ModernizeOptions options) {
     Container mongod = set.mongod();
     if (RestartProbe.httpPortIn(mongod).isPresent()) {
-      return Stream.of(replacement(set));
+      // The files do not show whether their sidecar knows the pipe, and the older probe works.
+      return options.imageGiven() ? Stream.of(replacement(set)) : Stream.empty();
     }
     if (RestartVolume.isMissing(set.template())) {
       return Stream.of(
@@ -71,8 +72,7 @@ final class MongodLiveness implements Rule.OfSet {
             new Edit.Remove(probe.appendProperty("exec")),
             new Edit.Put(probe, RestartProbe.ACTION, Optional.of("initialDelaySeconds"))),
         "mongod's livenessProbe: a pipe in place of /dev/tcp",
-        "runtime security tools take that for a reverse shell; the pipe needs a current sidecar,"
-            + " so update an older one with --sidecar-image");
+        "runtime security tools take that for a reverse shell");
   }
 
   /** Adapts a probe that was written for another version of Kubernetes. */

@@ -18,6 +18,9 @@ public final class SidecarContract {
   /** The capability to share a replica set with a standby. */
   public static final String STANDBY = "standby";
 
+  /** The capability to send restart requests through the probe's pipe. */
+  public static final String RESTART_PIPE = "restart-pipe";
+
   /** The capability to add and drain shards, beside a config server. */
   public static final String COORDINATES_SHARDS = "shards";
 

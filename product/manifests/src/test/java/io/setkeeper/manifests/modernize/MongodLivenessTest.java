@@ -97,14 +97,16 @@ class MongodLivenessTest {
   }
 
   @Test
-  void theOlderProbeIsAWarningAndIsReplacedWithItsTimesKept() {
+  void theOlderProbeIsAWarningAndIsReplacedOnlyWithTheSidecarsImage() {
     String older = SET.replaceFirst("( +)args:", Matcher.quoteReplacement(OLDER.indent(8)) + "$0");
     assertThat(findings(older))
         .filteredOn(it -> it.is(CheckCode.RESTART_PROBE))
         .singleElement()
         .matches(it -> !it.isError() && it.cause().contains("reverse shell"));
 
-    Result result = Runs.of(older);
+    assertThat(Runs.of(older).files().getFirst().text()).contains("/dev/tcp");
+
+    Result result = Runs.of(older, Runs.PLAIN.withImageGiven(true));
 
     assertThat(result.files().getFirst().text()).doesNotContain("/dev/tcp");
     assertThat(RestartProbe.usesPipe(mongod(result))).isTrue();

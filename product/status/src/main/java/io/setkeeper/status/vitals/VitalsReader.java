@@ -73,9 +73,11 @@ public final class VitalsReader {
       members = answering.isEmpty() ? List.of() : queryAll(answering, pods);
       rollbacks = MemberRollbacks.warnings(pods, commands, now);
       warnings =
-          kube.find(set.ref())
-              .map(it -> new VitalWarnings(it, members, commands).all(now))
-              .orElse(List.of());
+          Stream.concat(
+                  kube.find(set.ref()).stream()
+                      .flatMap(it -> new VitalWarnings(it, members, commands).all(now).stream()),
+                  OutdatedSidecars.warning(pods).stream())
+              .toList();
       queried = answering;
       expiry = now.plus(MAX_AGE);
     }

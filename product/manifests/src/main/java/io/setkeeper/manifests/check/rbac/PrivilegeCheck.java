@@ -58,7 +58,8 @@ public final class PrivilegeCheck {
                     CheckCode.POD_PERMISSIONS.warning(
                         role,
                         "its permission to patch pods does not name the pods of " + set.item(),
-                        "Limit it to those: setkeeper modernize")),
+                        "Name them: setkeeper modernize. If a kustomization renames the set, its"
+                            + " sidecars can't label their pods: docs/deploy/kustomize.md#rename-the-set")),
         OwnPodsOnly.broadRoles(set, bundle)
             .filter(role -> !fixable.map(Item::tree).equals(Optional.of(role)))
             .map(
