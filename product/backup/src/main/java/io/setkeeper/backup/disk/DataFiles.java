@@ -89,10 +89,21 @@ public final class DataFiles {
       String name = String.valueOf(file.getFileName());
       if (CONFIGURATION.contains(name)) {
         FileTree.delete(file);
-      } else if (!OF_THE_FILE_SYSTEM.contains(name)) {
+      } else if (!isOfTheFileSystem(file)) {
         deleteSpecialFiles(file);
       }
     }
+  }
+
+  /** A backup can contain these names, too, but its files all have the same owner. */
+  private static boolean isOfTheFileSystem(Path file) throws IOException {
+    if (!OF_THE_FILE_SYSTEM.contains(String.valueOf(file.getFileName()))
+        || !Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)) {
+      return false;
+    }
+    Path copied = file.resolveSibling("WiredTiger");
+    return !Files.exists(copied, LinkOption.NOFOLLOW_LINKS)
+        || !Files.getOwner(file).equals(Files.getOwner(copied, LinkOption.NOFOLLOW_LINKS));
   }
 
   private static void deleteSpecialFiles(Path file) throws IOException {

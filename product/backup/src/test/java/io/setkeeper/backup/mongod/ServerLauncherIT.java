@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.mongodb.MongoCommandException;
 import com.mongodb.MongoSecurityException;
 import com.mongodb.client.MongoClient;
+import io.setkeeper.backup.disk.DataFiles;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.mongodb.connection.Credentials;
 import io.setkeeper.mongodb.connection.DirectClient;
@@ -13,6 +14,7 @@ import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.testkit.ClosedPort;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -76,6 +78,20 @@ class ServerLauncherIT {
     assertThat(files.resolve("WiredTiger.config")).doesNotExist();
     assertThat(Files.isDirectory(files.resolve("journal"), LinkOption.NOFOLLOW_LINKS)).isTrue();
     assertThat(outside).isEmptyDirectory();
+  }
+
+  @Test
+  void linksCannotHideBehindTheNamesOfTheFileSystem(@TempDir Path copy, @TempDir Path outside)
+      throws IOException {
+    Files.createFile(copy.resolve("WiredTiger"));
+    Path link = Files.createSymbolicLink(copy.resolve(".zfs"), outside);
+    Path directory = Files.createDirectory(copy.resolve("lost+found"));
+    Files.createSymbolicLink(directory.resolve("link"), outside);
+
+    DataFiles.disarm(copy);
+
+    assertThat(link).doesNotExist();
+    assertThat(directory).isEmptyDirectory();
   }
 
   private CloneMongod start() throws InterruptedException {
