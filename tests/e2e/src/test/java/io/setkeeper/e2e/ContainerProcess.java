@@ -61,6 +61,12 @@ record ContainerProcess(long pid) {
     return read("cmdline").replaceFirst("(?s)\0.*", "").replaceFirst(".*/", "");
   }
 
+  Optional<ContainerProcess> parent() {
+    return ProcessHandle.of(pid)
+        .flatMap(ProcessHandle::parent)
+        .map(it -> new ContainerProcess(it.pid()));
+  }
+
   /** The value of an argument {@code NAME=VALUE}. */
   Optional<String> option(String name) {
     return Stream.of(read("cmdline").split("\0", -1))

@@ -20,7 +20,6 @@ import java.util.stream.Collectors;
 sealed interface Installation {
   Page DISASTER = new Page("docs/backup/disaster-recovery.md");
   long OPLOG_MEBIBYTES = 1100;
-  String POLICY = "setkeeper admission-policy";
   String SCHEDULING =
       """
       nodeSelector: {e2e.setkeeper/worker: "true"}
@@ -38,6 +37,13 @@ sealed interface Installation {
 
   /** Applies the files to a restored set. */
   void takeOver();
+
+  /** Types the printed command for the admission policy, where Kubernetes has such policies. */
+  static void applyPolicy(Terminal terminal, String said, Target target) {
+    if (target.minorVersion() >= 30) {
+      terminal.type(Printed.command(said, "setkeeper admission-policy"));
+    }
+  }
 
   /**
    * The output of {@code setkeeper create}.
@@ -73,7 +79,7 @@ sealed interface Installation {
       }
       terminal.type(README.command("kubectl create -f"));
       terminal.type(README.command("kubectl apply -f shop"));
-      terminal.type(Printed.command(said, POLICY));
+      applyPolicy(terminal, said, target);
     }
 
     /** Types a documented {@code create} command, adapts its files, and returns its output. */
@@ -148,7 +154,7 @@ sealed interface Installation {
               + "storage: {className: %s}\noplog: {size: %dMi}\n"
                   .formatted(DiskFault.STORAGE_CLASS, OPLOG_MEBIBYTES));
       createSecrets();
-      terminal.type(Printed.command(terminal.type(HELM.command("helm install shop")), POLICY));
+      applyPolicy(terminal, terminal.type(HELM.command("helm install shop")), target);
     }
 
     @Override

@@ -613,7 +613,7 @@ class LifecycleIT {
           Instant stopped = Instant.now();
           FlippedByte.isReported(terminal, set, bucket);
           sockets.assertWasRefusedBy(".* /work/copy");
-          sockets.assertWasRefusedBy(".* /work/proof");
+          sockets.assertWasRefusedBy(".* /work/proof/files");
           shop.awaitSecondRepository(stopped);
           set.deleteNamespace();
           bucket.close();

@@ -51,13 +51,11 @@ class PrometheusIT {
       await(
           "three members",
           () -> assertThat(prometheus.query("setkeeper_oplog_full == 0")).hasSize(3));
-      await(
-          "the advisories",
-          () -> assertThat(prometheus.query("setkeeper_version_advisory == 1")).isNotEmpty());
+      // The end of support is left out, because the sidecars use the real date.
+      String open = "setkeeper_version_advisory{advisory=~\"CVE.*\"} == 1";
+      await("the advisories", () -> assertThat(prometheus.query(open)).isNotEmpty());
       terminal.shell().follow(terminal.type(STATUS), "kubectl annotate");
-      await(
-          "their acknowledgement",
-          () -> assertThat(prometheus.query("setkeeper_version_advisory == 1")).isEmpty());
+      await("their acknowledgement", () -> assertThat(prometheus.query(open)).isEmpty());
       awaitRestoreTest(terminal, prometheus);
       awaitNoWarning(terminal);
       assertThat(prometheus.query(DISK_ALERT)).isEmpty();

@@ -87,7 +87,7 @@ record Site(String name, TwoClusters.Cluster cluster, ReferenceSet shop, Termina
     terminal.type("kubectl label namespace shop pod-security.kubernetes.io/enforce=restricted");
     terminal.type(Printed.command(said, "kubectl create -f"));
     terminal.type(Printed.command(said, "kubectl apply -f shop"));
-    terminal.type(Printed.command(said, Installation.POLICY));
+    Installation.applyPolicy(terminal, said, cluster.target());
     return said;
   }
 

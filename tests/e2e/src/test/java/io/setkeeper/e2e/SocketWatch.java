@@ -13,7 +13,9 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.LocalPortForward;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.fabric8.kubernetes.client.internal.SSLUtils;
+import io.setkeeper.core.keys.Labels;
 import io.setkeeper.fixture.Containers;
+import io.setkeeper.fixture.Signals;
 import io.setkeeper.fixture.TestSet;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -40,7 +42,7 @@ import javax.net.ssl.SSLContext;
 import org.bson.Document;
 
 /**
- * The view of somebody who may forward ports and has no password. Twice a second, it lists the
+ * The view of somebody who may forward ports and has no password. Five times a second, it lists the
  * listening sockets in the pods of a set and of its restores, and tries each new one.
  */
 final class SocketWatch implements AutoCloseable {
@@ -62,7 +64,7 @@ final class SocketWatch implements AutoCloseable {
     this.set = set;
     this.pods = set.client().pods().inAnyNamespace().inform();
     var _ =
-        timer.scheduleWithFixedDelay(() -> reporting(this::scan), 0, 500, TimeUnit.MILLISECONDS);
+        timer.scheduleWithFixedDelay(() -> reporting(this::scan), 0, 200, TimeUnit.MILLISECONDS);
   }
 
   /** The sockets that were unknown, or have given something away. */
@@ -151,20 +153,25 @@ final class SocketWatch implements AutoCloseable {
             .option("--dbpath")
             .filter(_ -> socket.port() != MEMBER_PORT)
             .orElse("" + socket.port());
+    // A temporary mongod may listen for less than a second. Its parent must wait for this try.
+    Optional<ContainerProcess> parent =
+        owner.get().parent().filter(it -> what.startsWith("/") && it.isIn(pod));
+    parent.ifPresent(it -> Signals.sendIfAlive("STOP", it.pid()));
     try (LocalPortForward forward = set.client().pods().resource(pod).portForward(socket.port())) {
-      fault(owner.get(), socket, forward.getLocalPort())
+      fault(pod, owner.get(), socket, forward.getLocalPort())
           .ifPresentOrElse(
               it -> findings.add("%s %s: %s".formatted(where, what, it)),
               () -> refusals.add(where + " " + what));
     } catch (IOException | MongoException | KubernetesClientException noAnswer) {
-      System.out.println(
-          "DEBUG miss " + where + " " + what + " " + String.valueOf(noAnswer).substring(0, 40));
+      System.out.println("DEBUG miss " + where + " " + what + " " + noAnswer.getClass());
       tried.remove(socket);
+    } finally {
+      parent.ifPresent(it -> Signals.sendIfAlive("CONT", it.pid()));
     }
   }
 
   private static Optional<String> fault(
-      ContainerProcess owner, ListeningSocket socket, int forwarded) throws IOException {
+      Pod pod, ContainerProcess owner, ListeningSocket socket, int forwarded) throws IOException {
     String program = owner.program();
     boolean isServer = program.equals("mongod") || program.equals("mongos");
     if (isServer && socket.port() == MEMBER_PORT) {
@@ -182,6 +189,10 @@ final class SocketWatch implements AutoCloseable {
       return unless(
           firstLine(forwarded, "{\"since\": 0, \"minimum\": 1, \"token\": \"guess\"}\n"),
           "does not have the pod's password");
+    }
+    if (socket.isLoopback() && pod.getMetadata().getLabels().containsKey(Labels.MAINTENANCE_OF)) {
+      // The CronJob's CLI forwards these ports to the members, and adds no credentials.
+      return faultOfServer(forwarded, true);
     }
     return Optional.of("%s has an unknown socket: %s".formatted(program, socket));
   }
