@@ -9,7 +9,8 @@ import javax.tools.ToolProvider;
 
 /**
  * Runs Error Prone on all modules of a finished build: {@code Analyze.java OPTIONS}, run by {@code
- * .ci/check}. One JVM loads Error Prone once, while Maven would load it twice for each module.
+ * .ci/check}. One JVM loads Error Prone once, while Maven would load it twice for each module. If
+ * {@code SETKEEPER_MODULES} names modules, it skips the others.
  */
 class Analyze {
   private static final Pattern MODULE = Pattern.compile("<module>(.*)</module>");
@@ -17,12 +18,21 @@ class Analyze {
 
   public static void main(String[] args) throws IOException {
     boolean passed = true;
-    for (var match : MODULE.matcher(Files.readString(Path.of("pom.xml"))).results().toList()) {
-      Path module = Path.of(match.group(1));
+    for (String name : modules()) {
+      Path module = Path.of(name);
       passed &= analyze(module, module.resolve("src/main/java"), args[0]);
       passed &= analyze(module, module.resolve("src/test/java"), args[0]);
     }
     System.exit(passed ? 0 : 1);
+  }
+
+  private static List<String> modules() throws IOException {
+    String named = System.getenv().getOrDefault("SETKEEPER_MODULES", "");
+    if (!named.isEmpty()) {
+      return List.of(named.split(" ", -1));
+    }
+    String pom = Files.readString(Path.of("pom.xml"));
+    return MODULE.matcher(pom).results().map(match -> match.group(1)).toList();
   }
 
   private static boolean analyze(Path module, Path directory, String options) throws IOException {

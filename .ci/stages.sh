@@ -1,4 +1,4 @@
-# The functions that .ci/run and .ci/full share. It changes to the root of the checkout.
+# The functions that .ci/run, .ci/full and .ci/changed share. It changes to the root of the checkout.
 # shellcheck shell=bash
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
@@ -19,6 +19,7 @@ renice_session -5
 
 logs=$(mktemp -d)
 declare -A beside=()
+# shellcheck disable=SC2154
 trap 'for job in "${beside[@]}"; do kill -- "-$job" 2>/dev/null || true; done; kill "$sampler" 2>/dev/null || true; rm -rf "$logs"; renice_session "$session_nice"' EXIT
 
 # stage COMMAND...: runs a command, and prints how long it took. If it fails, the run ends.
@@ -90,5 +91,16 @@ first_new_seed() {
 }
 
 # The numbers of fixed and of new seeds that .ci/run plays. .ci/full goes on after them.
-# shellcheck disable=SC2034
 fixed_seeds=1000 new_seeds=500
+
+simulate() {
+  when_idle ./setkeeper simulate --seeds "$fixed_seeds" --seed 1 &&
+    when_idle ./setkeeper simulate --seeds "$new_seeds" --seed "$(first_new_seed)" &&
+    when_idle ./setkeeper simulate --standby --seeds 150 --seed 1 &&
+    when_idle ./setkeeper simulate --mutants
+}
+
+packages() {
+  mvn -B -q -Prelease -pl deploy/release -am -Dmaven.main.skip -Dmaven.resources.skip -Dmaven.test.skip package &&
+    .ci/play packages
+}
