@@ -1,4 +1,4 @@
-# Builds every push, and runs the unit tests and the static checks: see CONTRIBUTING.md.
+# Builds every push, and runs the unit tests and the static checks. A pull request also runs .ci/changed: see CONTRIBUTING.md.
 name: CI
 
 on:
@@ -32,3 +32,12 @@ jobs:
       run: mvn -B -ntp verify && .ci/report cli/target ./*/*/target
     - name: Check
       run: .ci/check
+
+  # HEAD is the merge of the pull request, so its first parent is the base branch.
+  changed:
+    if: github.event_name == 'pull_request'
+    permissions:
+      contents: read
+    uses: ./.github/workflows/full.yaml
+    with:
+      commands: '[".ci/changed HEAD~1"]'

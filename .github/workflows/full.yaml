@@ -6,6 +6,10 @@ on:
   - cron: '23 2 * * *'
   workflow_dispatch:
   workflow_call:
+    inputs:
+      commands:
+        description: The commands to run instead, as a JSON array
+        type: string
 
 permissions: {}
 
@@ -30,7 +34,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        command: ${{ fromJSON(needs.list.outputs.commands) }}
+        command: ${{ fromJSON(inputs.commands || needs.list.outputs.commands) }}
     runs-on: ubuntu-24.04
     timeout-minutes: 240
     permissions:
@@ -49,8 +53,10 @@ jobs:
         chmod 1777 /tmp
         apt-get -qq update
         apt-get -qq -y --no-install-recommends install bzip2 ca-certificates curl git maven procps python3
+        git config --system --add safe.directory "$GITHUB_WORKSPACE"
     - uses: actions/checkout@v5
       with:
+        fetch-depth: 2
         persist-credentials: false
     - uses: actions/setup-java@v5
       with:
