@@ -214,6 +214,12 @@ class ChangedTest(unittest.TestCase):
         self.write('product/backup/src/test/resources/oplog.json', '')
         self.assertEqual(self.selected(), {'verify': 'backup/**/*Test cli/**/*Test', 'modules': 'backup/ReplayIT'})
 
+    def test_an_expected_file_selects_only_the_integration_tests_that_read_such_files(self):
+        self.java('integration/Shop', uses='ExpectedFile')
+        self.commit()
+        self.write('tests/integration/src/test/expected/page.txt', '')
+        self.assertEqual(self.selected(), {'integration': 'integration/RestoreIT'})
+
     def test_the_coverage_of_the_commands_needs_everything(self):
         self.edit(test_file('cli/CoverageIT'), 'works', 'runs')
         self.assertIn('All of .ci/run', self.dry_run())

@@ -180,10 +180,15 @@ def select(checkout, changed):
             if any(test.stage == 'commands' for test in checkout.tests if test.file in users):
                 selection.everything.append(path)
             continue
+        if is_below(path, f'{module}/src/test/expected'):
+            readers = [file for file, text in checkout.sources.items() if is_below(file, module) and 'ExpectedFile' in text]
+            users = set().union(*map(checkout.with_users, readers))
+            modules.add(module)
+            tests |= {test for test in checkout.tests if test.file in users}
+            continue
         tests |= {test for test in checkout.tests if module and is_below(test.file, module)}
-        if module and is_below(path, f'{module}/src/test'):
-            # The tests of other modules can use a module's resources, but not its expected files.
-            modules |= checkout.with_dependents(module) if '/src/test/resources/' in path else {module}
+        if is_below(path, f'{module}/src/test'):
+            modules |= checkout.with_dependents(module)
             continue
         areas = checkout.areas(path)
         if areas is None:
