@@ -25,7 +25,7 @@ import io.setkeeper.manifests.pod.PodEditor;
 import io.setkeeper.mongodb.connection.DirectClient;
 import io.setkeeper.operations.inventory.OperationInventory;
 import io.setkeeper.remote.cluster.Kube;
-import io.setkeeper.remote.cluster.UnfinishedMigration;
+import io.setkeeper.remote.cluster.SituationReader;
 import io.setkeeper.restore.DeploymentInventory;
 import io.setkeeper.restore.UnfinishedRestore;
 import io.setkeeper.system.Poll;
@@ -569,9 +569,9 @@ class ModuleRulesTest {
     assertThat(callers(DeploymentInventory.class, "read"))
         .contains("StatusCommand", "DetailReader");
     assertThat(callers(UnfinishedRestore.class, "of")).containsOnly("DeploymentInventory");
-    // The module of ClientUri is below the inventory, and it needs only the source's address.
-    assertThat(callers(UnfinishedMigration.class, "read"))
-        .containsOnly("MigrationProgress", "ClientUri", "UnfinishedMigration");
+    // They query no member. The inventory has the situation in its snapshot.
+    assertThat(callers(SituationReader.class, "read"))
+        .containsOnly("OperationGuard", "Scaling", "ClientUri");
     assertThat(callers(OperationInventory.class, "blocking")).contains("MaintainedSet");
     assertThat(callers(OperationMarks.class, "alerting")).contains("StateMapper");
     assertThat(callers(OperationProgress.class, "of"))

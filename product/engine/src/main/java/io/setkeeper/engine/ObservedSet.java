@@ -3,6 +3,7 @@ package io.setkeeper.engine;
 import io.setkeeper.core.decision.Policy;
 import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.join.Sites;
+import io.setkeeper.core.join.Situation;
 import io.setkeeper.core.join.SourcePrimary;
 import io.setkeeper.core.plan.OperationKind;
 import io.setkeeper.core.plan.OperationMarks;
@@ -12,9 +13,9 @@ import io.setkeeper.core.plan.StuckPod;
 import io.setkeeper.core.plan.sharding.ClusterPlanReason;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.core.state.Compatibility;
-import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.Mongod;
+import io.setkeeper.core.state.SiteRole;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
@@ -83,7 +84,7 @@ public record ObservedSet(
   }
 
   public boolean isStandby() {
-    return snapshot.join().filter(Join::hasStandbyRole).isPresent();
+    return Situation.of(snapshot).role().equals(Optional.of(SiteRole.STANDBY));
   }
 
   /** The sites in the newest config; empty if the set has no standby, or no member answers. */

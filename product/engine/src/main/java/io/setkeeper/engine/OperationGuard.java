@@ -9,7 +9,7 @@ import io.setkeeper.engine.progress.MigrationProgress;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
-import io.setkeeper.remote.cluster.UnfinishedMigration;
+import io.setkeeper.remote.cluster.SituationReader;
 import io.setkeeper.status.problem.InPlaceSwitch;
 import java.util.Optional;
 import java.util.function.Function;
@@ -50,7 +50,9 @@ public record OperationGuard(Kube kube, MongoSet set) {
     Conflict conflict = kind.conflictWith(OperationKind.MIGRATION);
     if (conflict != Conflict.NONE) {
       BlockedException.throwIfPresent(
-          MigrationProgress.read(kube, set.ref())
+          SituationReader.read(kube, set.ref())
+              .migration()
+              .map(MigrationProgress::recorded)
               .filter(it -> it.progress().blocks(kind))
               .map(
                   it ->
@@ -74,7 +76,8 @@ public record OperationGuard(Kube kube, MongoSet set) {
       SiteReason why =
           kind.runsOn(SiteRole.ACTIVE) ? SiteReason.ACTIVE_ONLY : SiteReason.NEEDS_REMOVAL;
       BlockedException.throwIfPresent(
-          UnfinishedMigration.role(kube, set.ref())
+          SituationReader.read(kube, set.ref())
+              .role()
               .filter(it -> !kind.runsOn(it))
               .map(_ -> why.with(command)));
     }

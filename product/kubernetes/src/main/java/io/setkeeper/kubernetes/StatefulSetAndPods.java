@@ -1,7 +1,9 @@
 package io.setkeeper.kubernetes;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.setkeeper.core.state.PersistedState;
+import io.setkeeper.core.join.Situation;
+import io.setkeeper.core.state.Join;
+import io.setkeeper.core.state.SiteRole;
 import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Kind;
@@ -41,12 +43,8 @@ public record StatefulSetAndPods(StatefulSetObject statefulSet, List<PodObject> 
     try {
       return new NamespacedApi(client, namespace)
           .get(Kind.CONFIG_MAP, DeclaredSet.recordName(name))
-          .flatMap(
-              it ->
-                  StateConfigMaps.read(it) instanceof PersistedState.Initiated state
-                      ? state.join()
-                      : Optional.empty())
-          .filter(it -> it.standby() && it.isPassive())
+          .flatMap(it -> Situation.of(StateConfigMaps.read(it)).joinAs(SiteRole.STANDBY))
+          .filter(Join::isPassive)
           .isPresent();
     } catch (ApiException e) {
       throw new IOException(e.getMessage(), e);

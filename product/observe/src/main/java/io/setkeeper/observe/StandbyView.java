@@ -2,6 +2,7 @@ package io.setkeeper.observe;
 
 import io.setkeeper.core.decision.Decision;
 import io.setkeeper.core.join.Sites;
+import io.setkeeper.core.join.Situation;
 import io.setkeeper.core.join.StandbyPromotion;
 import io.setkeeper.core.reconcile.SiteRules;
 import io.setkeeper.core.state.Join;
@@ -59,8 +60,9 @@ public record StandbyView(
    * @param decision the sidecars' decision, which is all that a report says about a removed mongod
    */
   public static Optional<StandbyView> of(Snapshot snapshot, Decision decision) {
-    Optional<Join> join = snapshot.join();
-    if (join.filter(it -> !it.standby()).isPresent()) {
+    Situation situation = Situation.of(snapshot);
+    Optional<Join> join = situation.join();
+    if (situation.migration().isPresent()) {
       return Optional.empty();
     }
     if (join.filter(it -> it.phase() == Join.Phase.LEAVE).isPresent()) {

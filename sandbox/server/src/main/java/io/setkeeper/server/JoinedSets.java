@@ -1,11 +1,12 @@
 package io.setkeeper.server;
 
+import io.setkeeper.core.join.Situation;
 import io.setkeeper.core.state.Join;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.cluster.UnfinishedMigration;
+import io.setkeeper.remote.cluster.SituationReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,7 +51,7 @@ record JoinedSets(Map<String, Join> joins) {
   /** A damaged sandbox must still be able to stop. */
   private static Optional<Join> recordedIn(Path configMap) {
     try {
-      return UnfinishedMigration.recordedIn(Json.MAPPER.readTree(Files.readString(configMap)));
+      return SituationReader.recordedIn(Json.MAPPER.readTree(Files.readString(configMap))).join();
     } catch (IOException | JacksonException unreadable) {
       return Optional.empty();
     }
@@ -64,7 +65,7 @@ record JoinedSets(Map<String, Join> joins) {
   void requireNoVotes(boolean isRunning) {
     joins.forEach(
         (set, join) -> {
-          if (join.needsPods() && !join.standby()) {
+          if (Situation.of(join).migration().filter(Join::needsPods).isPresent()) {
             throw new CommandException(
                 "The sandbox has the votes of the replica set at %s, which has no primary without them"
                     .formatted(join.seeds().getFirst()),
@@ -81,9 +82,7 @@ record JoinedSets(Map<String, Join> joins) {
         .map(
             it ->
                 "\nWarning: the replica set at %s still lists the sandbox's members, without votes. Remove them there with %s"
-                    .formatted(
-                        it.seeds().getFirst(),
-                        it.standby() ? "setkeeper standby remove" : "rs.remove()"))
+                    .formatted(it.seeds().getFirst(), Situation.of(it).removalCommand()))
         .collect(Collectors.joining());
   }
 }

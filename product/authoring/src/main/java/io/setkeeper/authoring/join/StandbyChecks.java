@@ -2,14 +2,12 @@ package io.setkeeper.authoring.join;
 
 import io.setkeeper.authoring.create.NewSet;
 import io.setkeeper.core.diagnostic.Diagnostic;
+import io.setkeeper.core.join.Situation;
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.state.HostPort;
-import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.Member;
-import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.core.state.SiteRole;
-import io.setkeeper.kubernetes.StateConfigMaps;
 import io.setkeeper.manifests.drift.ChartValues;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.ExternalServices;
@@ -20,6 +18,7 @@ import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.template.SidecarContract;
 import io.setkeeper.mongodb.survey.ServerSurvey.Replication;
 import io.setkeeper.remote.ShellWord;
+import io.setkeeper.remote.cluster.SituationReader;
 import java.util.List;
 import java.util.Optional;
 
@@ -53,7 +52,7 @@ record StandbyChecks(SourceWorkload workload, String cluster) {
     if (!request.standby()) {
       boolean hasSites =
           replication.filter(it -> SiteRole.isUsedIn(it.config())).isPresent()
-              || checks.flatMap(StandbyChecks::recordedJoin).filter(Join::standby).isPresent();
+              || checks.filter(StandbyChecks::dependsOnOtherSite).isPresent();
       return Optional.of(
               JoinCode.STANDBY.error(
                   "Its replica set has a standby, so it can't be migrated",
@@ -85,8 +84,7 @@ record StandbyChecks(SourceWorkload workload, String cluster) {
   }
 
   private Optional<Diagnostic> role(Optional<Replication> replication) {
-    Optional<Join> join = recordedJoin();
-    if (join.filter(Join::standby).isPresent()
+    if (dependsOnOtherSite()
         || replication
             .flatMap(it -> it.config().member(it.self()))
             .filter(SiteRole.STANDBY::includes)
@@ -97,11 +95,13 @@ record StandbyChecks(SourceWorkload workload, String cluster) {
               "Name the active site. If that is lost, promote this one first:\n  "
                   + command("promote")));
     }
-    return join.map(
-        _ ->
-            JoinCode.UNFINISHED_OPERATION.error(
-                "It has an unfinished migration",
-                "Finish that first. For the command, see:\n  " + command("status")));
+    return situation()
+        .migration()
+        .map(
+            _ ->
+                JoinCode.UNFINISHED_OPERATION.error(
+                    "It has an unfinished migration",
+                    "Finish that first. For the command, see:\n  " + command("status")));
   }
 
   private Optional<Diagnostic> members(ReplicaSetConfig config) {
@@ -223,16 +223,16 @@ record StandbyChecks(SourceWorkload workload, String cluster) {
     return "setkeeper %s %s%s".formatted(subcommand, workload.address().arguments(), cluster);
   }
 
-  private Optional<Join> recordedJoin() {
+  private boolean dependsOnOtherSite() {
+    return situation().role().isPresent() && situation().join().isPresent();
+  }
+
+  private Situation situation() {
     return workload
         .sources()
         .find(Kind.CONFIG_MAP, DeclaredSet.recordName(statefulSet().name()))
-        .flatMap(
-            it ->
-                StateConfigMaps.read(it) instanceof PersistedState.Initiated state
-                    ? state.join()
-                    : Optional.empty())
-        .filter(it -> it.phase() != Join.Phase.FINISHED);
+        .map(SituationReader::recordedIn)
+        .orElseGet(Situation.Alone::new);
   }
 
   private RoutableNames names() {

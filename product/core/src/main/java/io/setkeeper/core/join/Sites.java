@@ -1,7 +1,6 @@
 package io.setkeeper.core.join;
 
 import io.setkeeper.core.quorum.MemberNames;
-import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.OpTime;
@@ -30,7 +29,7 @@ public record Sites(SiteRole role, List<Member> own, List<Member> other) {
 
   /** The sites in a config. Empty if the set has no standby, or this sidecar's pod is unknown. */
   public static Optional<Sites> of(Snapshot snapshot, ReplicaSetConfig config) {
-    if (!snapshot.join().map(Join::standby).orElseGet(() -> SiteRole.isUsedIn(config))
+    if (!Situation.of(snapshot).hasSitesIn(config)
         || !(snapshot.statefulSet() instanceof StatefulSetView.Known set)
         || snapshot.selfPod().isEmpty()) {
       return Optional.empty();

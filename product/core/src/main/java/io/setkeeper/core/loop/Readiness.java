@@ -1,5 +1,6 @@
 package io.setkeeper.core.loop;
 
+import io.setkeeper.core.join.Situation;
 import io.setkeeper.core.join.SourceMembers;
 import io.setkeeper.core.join.SourcePrimary;
 import io.setkeeper.core.quorum.Quorum;
@@ -111,7 +112,7 @@ public record Readiness(
     }
     // A fenced or disconnected standby needs all its pods: any of them may have the last writes.
     boolean isCutOff =
-        snapshot.join().filter(Join::standby).isPresent()
+        Situation.of(snapshot).mayHaveLastWrites()
             && (snapshot.ownMongod() instanceof Mongod.Removed
                 || (snapshot.ownMongod() instanceof Mongod.InSet own
                     && own.state().readable()

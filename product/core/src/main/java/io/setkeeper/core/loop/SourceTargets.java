@@ -1,5 +1,6 @@
 package io.setkeeper.core.loop;
 
+import io.setkeeper.core.join.Situation;
 import io.setkeeper.core.join.SourceMembers;
 import io.setkeeper.core.join.SourcePrimary;
 import io.setkeeper.core.quorum.Quorum;
@@ -46,8 +47,7 @@ public final class SourceTargets {
                 .flatMap(it -> SourceMembers.primarySeenBy(snapshot, it).stream())
                 .map(Member::host));
     List<HostPort> seeds = set.annotations().join().seeds();
-    // A standby records the other site's members, which change over the years.
-    List<HostPort> recorded = seeds.isEmpty() || join.standby() ? join.seeds() : List.of();
+    List<HostPort> recorded = Situation.of(snapshot).furtherSeeds(seeds);
     return named.isEmpty()
         ? unasked(snapshot, Stream.concat(seeds.stream(), recorded.stream()))
         : named;

@@ -76,8 +76,7 @@ final class DeclaredUsers {
 
   /** The source of a migration may have declared the same user, and its clients still use it. */
   private static boolean isPostponed(PrimaryView view, UserStatus status) {
-    if (view.snapshot().join().filter(Join::hasStandbyRole).isPresent()) {
-      // An outdated declaration would bring back a user that the active site has dropped.
+    if (!view.situation().changesUsers()) {
       return status.change().filter(it -> it.type() != UserChange.Type.PUBLISH).isPresent();
     }
     return view.snapshot().join().isPresent()

@@ -54,9 +54,9 @@ public record DesiredMembers(List<Wanted> members) {
       return new Wanted(
           member, "kept: it is not a pod of this StatefulSet, and no annotation removes it", true);
     }
-    if (end.snapshot().join().filter(it -> !it.phase().takesOver()).isPresent()) {
-      String when = end.sites().isPresent() ? "on the standby" : "until the take-over";
-      return new Wanted(member.with(0, 0), "wanted, without a vote " + when, false);
+    Optional<String> withoutVotes = end.situation().timeWithoutVotes();
+    if (withoutVotes.isPresent()) {
+      return new Wanted(member.with(0, 0), "wanted, without a vote " + withoutVotes.get(), false);
     }
     if (member.arbiterOnly()) {
       return new Wanted(member, "an arbiter, kept as it is", false);

@@ -4,11 +4,11 @@ import io.setkeeper.core.decision.Action;
 import io.setkeeper.core.decision.Decision;
 import io.setkeeper.core.decision.Policy;
 import io.setkeeper.core.decision.Reason;
+import io.setkeeper.core.join.Situation;
 import io.setkeeper.core.quorum.MemberNames;
 import io.setkeeper.core.quorum.MemberPods;
 import io.setkeeper.core.quorum.Quorum;
 import io.setkeeper.core.state.FailoverSettings;
-import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.PersistedState;
@@ -303,7 +303,7 @@ public final class Fencing {
                     MemberPods.runsWithoutAnswer(snapshot, pod)
                         || (snapshot.mongod(pod.name()) instanceof Mongod.InSet in
                             && in.writable()));
-    return mayHavePrimary || snapshot.join().filter(Join::standby).isPresent()
+    return mayHavePrimary || Situation.of(snapshot).recoversByPromotion()
         ? ""
         : ". If %s, request a forced recovery from the most up-to-date member that is left"
             .formatted(condition);

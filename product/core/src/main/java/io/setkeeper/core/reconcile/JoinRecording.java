@@ -4,7 +4,6 @@ import io.setkeeper.core.decision.Action;
 import io.setkeeper.core.decision.Decision;
 import io.setkeeper.core.decision.KubectlCommands;
 import io.setkeeper.core.decision.Reason;
-import io.setkeeper.core.join.Sites;
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.PersistedState;
@@ -20,23 +19,15 @@ import java.util.stream.Stream;
 /**
  * The rule that records the state of a migration, from a committed config and before the next
  * reconfig. So the source's votes and priorities are recorded before the first one changes, and
- * stay recorded until all are restored.
+ * stay recorded until all are restored. {@link SiteRules} records a site in the same format.
  */
 record JoinRecording(PrimaryView view, PersistedState.Initiated record, Join join) {
 
   /** After so many removals by somebody else, the pods are not added again. */
   private static final int MAX_REMOVALS = 3;
 
-  static Optional<JoinRecording> of(PrimaryView view) {
-    return view.snapshot().record() instanceof PersistedState.Initiated record
-        ? view.snapshot()
-            .join()
-            .or(() -> view.sites().map(SiteRules::following))
-            .map(join -> new JoinRecording(view, record, join))
-        : Optional.empty();
-  }
-
-  static Optional<Decision> decide(PrimaryView view) {
+  /** Neither a migration nor a site's role can be recorded before the pods' names are known. */
+  static Optional<Decision> awaitOwnPod(PrimaryView view) {
     if (view.snapshot().selfPod().isEmpty()
         && (view.snapshot().join().isPresent() || SiteRole.isUsedIn(view.config()))) {
       return Optional.of(
@@ -46,30 +37,34 @@ record JoinRecording(PrimaryView view, PersistedState.Initiated record, Join joi
                   "Waiting for the API server to show this pod",
                   "its name distinguishes the pods from the source's members")));
     }
-    return of(view).flatMap(JoinRecording::update);
+    return Optional.empty();
   }
 
-  private Optional<Decision> update() {
-    Optional<Join> next =
-        view.sites().filter(Sites::isIndependent).isPresent()
-            ? Optional.empty()
-            : Optional.of(next());
-    return next.equals(view.snapshot().join())
-        ? Optional.empty()
-        : Optional.of(
-            view.afterFreshRead(
-                new Decision.Act(
-                    new Action.WriteRecord(
-                        record,
-                        withoutUsedReservation().withJoin(next).havingCommitted(view.config())),
-                    view.sites()
-                        .map(it -> reason(it, next))
-                        .orElseGet(() -> reason(next.orElseThrow())))));
+  static Optional<Decision> decide(PrimaryView view) {
+    Optional<Join> join = view.situation().migration();
+    if (join.isEmpty() || !(view.snapshot().record() instanceof PersistedState.Initiated record)) {
+      return Optional.empty();
+    }
+    JoinRecording recording = new JoinRecording(view, record, join.get());
+    Join next = recording.next();
+    return recording.write(Optional.of(next), recording.reason(next));
+  }
+
+  /** Records a state, unless it is recorded already. */
+  Optional<Decision> write(Optional<Join> next, Reason reason) {
+    if (next.equals(view.snapshot().join())) {
+      return Optional.empty();
+    }
+    PersistedState.Initiated to =
+        withoutUsedReservation().withJoin(next).havingCommitted(view.config());
+    return Optional.of(
+        view.afterFreshRead(new Decision.Act(new Action.WriteRecord(record, to), reason)));
   }
 
   /** The refusal to add pods to a source whose automation removes them. */
-  Optional<Decision> refusalToAdd() {
-    if (join.removals() < MAX_REMOVALS) {
+  static Optional<Decision> refusalToAdd(PrimaryView view) {
+    if (!(view.snapshot().record() instanceof PersistedState.Initiated record)
+        || record.unfinishedJoin().map(Join::removals).orElse(0) < MAX_REMOVALS) {
       return Optional.empty();
     }
     return Optional.of(
@@ -85,40 +80,32 @@ record JoinRecording(PrimaryView view, PersistedState.Initiated record, Join joi
   }
 
   private Join next() {
-    Join.Phase phase = view.sites().map(this::phaseOf).orElseGet(this::phase);
+    Join.Phase phase = phase();
     if (phase == Join.Phase.FINISHED) {
       return new Join(phase, List.of(), List.of(), Set.of());
     }
-    Set<Integer> added =
-        view.podMembers().stream()
-            .filter(it -> phase == Join.Phase.LEAVE || !(it.arbiterOnly() || view.isScaledDown(it)))
-            .map(it -> view.ordinal(it).orElseThrow())
-            .collect(Collectors.toSet());
-    return view.sites()
-        .map(SiteRules::following)
-        .orElseGet(
-            () ->
-                join.withSeeds(request().seeds().isEmpty() ? join.seeds() : request().seeds())
-                    .withVoters(voters(phase)))
-        .with()
-        .phase(phase)
-        .added(added)
-        .removals(removals(added))
-        .build();
+    return withPods(
+        join.withPhase(phase)
+            .withSeeds(request().seeds().isEmpty() ? join.seeds() : request().seeds())
+            .withVoters(voters(phase)),
+        isAdditionUndone());
   }
 
-  /** A site's phase follows the config. A standby that was removed does not join again. */
-  private Join.Phase phaseOf(Sites sites) {
-    if (sites.role() == SiteRole.ACTIVE) {
-      return Join.Phase.TAKE_OVER;
-    }
-    if (join.phase() == Join.Phase.LEAVE
-        || (!join.added().isEmpty()
-            && sites.own().isEmpty()
-            && !SiteRole.isUsedIn(view.config()))) {
-      return Join.Phase.LEAVE;
-    }
-    return request().phase().filter(it -> it == Join.Phase.ANNOUNCE).orElse(Join.Phase.FOLLOW);
+  /**
+   * The next state, with the pods that are members, and the count of their removals.
+   *
+   * @param isRemoved whether there was a removal that the recorded pods do not show
+   */
+  Join withPods(Join next, boolean isRemoved) {
+    Set<Integer> added =
+        view.podMembers().stream()
+            .filter(
+                it ->
+                    next.phase() == Join.Phase.LEAVE
+                        || !(it.arbiterOnly() || view.isScaledDown(it)))
+            .map(it -> view.ordinal(it).orElseThrow())
+            .collect(Collectors.toSet());
+    return next.withAdded(added).withRemovals(removals(added, isRemoved));
   }
 
   private Join.Phase phase() {
@@ -151,7 +138,7 @@ record JoinRecording(PrimaryView view, PersistedState.Initiated record, Join joi
         .toList();
   }
 
-  private int removals(Set<Integer> added) {
+  private int removals(Set<Integer> added, boolean isRemoved) {
     if (join.phase() == Join.Phase.LEAVE || !view.sourceVotes()) {
       return 0;
     }
@@ -159,9 +146,9 @@ record JoinRecording(PrimaryView view, PersistedState.Initiated record, Join joi
         && request().retry().equals(OptionalInt.of(record.highestId()))) {
       return 0;
     }
-    boolean removed =
+    boolean isMissing =
         join.added().stream().anyMatch(it -> view.wanted().wants(it) && !added.contains(it));
-    return join.removals() + (removed || (!join.standby() && isAdditionUndone()) ? 1 : 0);
+    return join.removals() + (isMissing || isRemoved ? 1 : 0);
   }
 
   /** Whether pods were added and removed again between two passes: that takes two configs. */
@@ -185,15 +172,6 @@ record JoinRecording(PrimaryView view, PersistedState.Initiated record, Join joi
 
   private Join.Request request() {
     return view.wanted().annotations().join();
-  }
-
-  private static Reason reason(Sites sites, Optional<Join> next) {
-    return Reason.of(
-        SiteRules.RULE,
-        next.filter(it -> it.phase() == Join.Phase.LEAVE).isPresent()
-            ? "Recording that the standby was removed"
-            : "Recording this site as " + sites.role().text(),
-        "the config has " + Plural.of(sites.own().size(), "pod"));
   }
 
   private Reason reason(Join next) {

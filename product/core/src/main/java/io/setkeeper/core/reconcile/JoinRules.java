@@ -2,7 +2,6 @@ package io.setkeeper.core.reconcile;
 
 import io.setkeeper.core.decision.Decision;
 import io.setkeeper.core.decision.Reason;
-import io.setkeeper.core.join.Sites;
 import io.setkeeper.core.state.AnnotatedSettings;
 import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.Member;
@@ -26,7 +25,7 @@ import java.util.stream.Collectors;
  *
  * <p>{@link VoteTransfer} moves the votes. The rules here change only members without votes, so no
  * majority changes. The set's settings, horizons and FCV stay as the source has them until the
- * migration has finished.
+ * migration has finished. The active site of a switch takes over by the same rules.
  */
 final class JoinRules {
 
@@ -42,22 +41,13 @@ final class JoinRules {
           ? List.of(JoinRules::add, JoinRules::takeOver)
           : withOwnVotes(it -> finish(it, join));
     }
-    if (join.standby()) {
-      return join.phase() == Join.Phase.LEAVE
-          ? List.of()
-          : List.of(JoinRules::add, _ -> standBy(view, join));
-    }
     VoteTransfer back = VoteTransfer.toSource(view, join);
     if (!back.hasCandidate() && !view.sourceVotes()) {
       return withOwnVotes(_ -> back.decide());
     }
     return join.phase() == Join.Phase.LEAVE
         ? List.of(_ -> back.decide().or(() -> leave(view)))
-        : List.of(
-            JoinRules::add,
-            _ ->
-                back.decide()
-                    .or(() -> join.phase() == Join.Phase.ANNOUNCE ? announce(view) : hide(view)));
+        : List.of(JoinRules::add, _ -> back.decide().or(() -> announceOrHide(view, join)));
   }
 
   private static List<Function<PrimaryView, Optional<Decision>>> withOwnVotes(
@@ -65,28 +55,13 @@ final class JoinRules {
     return List.of(MemberAddition::decide, Promotion::decide, MemberAttributes::decide, last);
   }
 
-  /** A standby leaves its votes for the active site to take. */
-  private static Optional<Decision> standBy(PrimaryView view, Join join) {
-    if (view.sites().filter(Sites::isSwitching).isPresent()) {
-      return Optional.of(
-          new Decision.Wait(
-              Reason.of(
-                  SiteRules.RULE,
-                  "Waiting for the other site to take the votes",
-                  "it has begun a switch; to reverse that, run setkeeper standby switch on this site")));
-    }
+  /** Clients discover pods without votes only before a take-over. */
+  static Optional<Decision> announceOrHide(PrimaryView view, Join join) {
     return join.phase() == Join.Phase.ANNOUNCE ? announce(view) : hide(view);
   }
 
   /** The decision when the phase is complete. */
   static Decision atRest(PrimaryView view, Join join) {
-    if (join.standby() && join.isPassive()) {
-      return new Decision.Converged(
-          Reason.of(
-              SiteRules.RULE,
-              "Nothing to do",
-              "this site is the standby, and replicates without votes"));
-    }
     return new Decision.Converged(
         Reason.of(
             Joining.RULE,
@@ -94,9 +69,7 @@ final class JoinRules {
             switch (join.phase()) {
               case FOLLOW, ANNOUNCE ->
                   "the pods replicate from the source without votes; setkeeper migrate moves the votes and the primary to them";
-              case LEAVE ->
-                  "the pods have left %s, so the StatefulSet can be deleted"
-                      .formatted(join.standby() ? "the replica set" : "the source");
+              case LEAVE -> "the pods have left the source, so the StatefulSet can be deleted";
               case TAKE_OVER, FINISH, FINISHED ->
                   "the pods have the primary and all votes; setkeeper migrate --finish removes "
                       + names(view, view.sourceMembers());
@@ -107,10 +80,7 @@ final class JoinRules {
     return MemberAddition.hidden(view)
         .map(
             it ->
-                JoinRecording.of(view)
-                    .flatMap(JoinRecording::refusalToAdd)
-                    .or(() -> SiteRules.refusalToAdd(view))
-                    .orElse(it));
+                JoinRecording.refusalToAdd(view).or(() -> SiteRules.refusalToAdd(view)).orElse(it));
   }
 
   /** The take-over starts only if it can be completed. Clients discover the pods first. */
@@ -126,7 +96,7 @@ final class JoinRules {
     Reason reason =
         Reason.of(
             transfer.rule(),
-            "Taking over from " + Joining.source(view.snapshot()),
+            "Taking over from " + view.situation().sourceName(),
             "it was requested");
     OptionalInt missing =
         view.wanted()
@@ -174,7 +144,7 @@ final class JoinRules {
         next,
         VoteTransfer.HAND_BACK,
         "Hiding the pods from clients",
-        Joining.source(view.snapshot()) + " has the primary and all votes");
+        view.situation().sourceName() + " has the primary and all votes");
   }
 
   private static Optional<Decision> leave(PrimaryView view) {

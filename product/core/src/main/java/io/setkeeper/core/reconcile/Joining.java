@@ -4,6 +4,7 @@ import io.setkeeper.core.decision.Action;
 import io.setkeeper.core.decision.Decision;
 import io.setkeeper.core.decision.Policy;
 import io.setkeeper.core.decision.Reason;
+import io.setkeeper.core.join.Situation;
 import io.setkeeper.core.join.SourceMembers;
 import io.setkeeper.core.join.SourcePrimary;
 import io.setkeeper.core.join.StandbyPromotion;
@@ -54,7 +55,7 @@ final class Joining {
     if (self.isEmpty()) {
       return Optional.of(
           waits(
-              "Waiting to join " + join.sourceName(), "the API server does not show this pod yet"));
+              "Waiting to join " + source(snapshot), "the API server does not show this pod yet"));
     }
     return switch (snapshot.ownMongod()) {
       case Mongod.InSet own ->
@@ -71,7 +72,7 @@ final class Joining {
               self.get().ordinal() == wanted.firstOrdinal()
                   ? record(snapshot, wanted, join)
                   : waits(
-                      "Waiting to join " + join.sourceName(),
+                      "Waiting to join " + source(snapshot),
                       "the sidecar of the lowest ordinal writes the state ConfigMap first"));
     };
   }
@@ -251,8 +252,8 @@ final class Joining {
     return new Decision.Refuse(Reason.of(RULE, "Not joining the replica set", why));
   }
 
-  static String source(Snapshot snapshot) {
-    return snapshot.join().map(Join::sourceName).orElse("the source");
+  private static String source(Snapshot snapshot) {
+    return Situation.of(snapshot).sourceName();
   }
 
   private static Decision waits(String what, String why) {

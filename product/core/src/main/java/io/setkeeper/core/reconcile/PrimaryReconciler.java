@@ -2,6 +2,7 @@ package io.setkeeper.core.reconcile;
 
 import io.setkeeper.core.decision.Decision;
 import io.setkeeper.core.decision.Policy;
+import io.setkeeper.core.join.Situation;
 import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Snapshot;
@@ -78,25 +79,32 @@ final class PrimaryReconciler {
     return PersistedStateMaintenance.decide(view)
         .or(() -> SiteRules.restoreTerm(view))
         .or(() -> ConfigCommitment.decide(view))
+        .or(() -> JoinRecording.awaitOwnPod(view))
+        .or(() -> SiteRules.recordRole(view))
         .or(() -> JoinRecording.decide(view))
-        .orElseGet(
-            () ->
-                DeclaredUsers.decide(
-                    view,
-                    view.snapshot()
-                        .join()
-                        .map(
-                            join ->
-                                view.afterFreshRead(
-                                    then(
-                                        view,
-                                        whileJoining(view, join),
-                                        () -> JoinRules.atRest(view, join))))
-                        .orElseGet(() -> then(view, THEN, () -> whole(view, now)))));
+        .orElseGet(() -> DeclaredUsers.decide(view, changeMembers(view, now)));
   }
 
-  private static List<Function<PrimaryView, Optional<Decision>>> whileJoining(
-      PrimaryView view, Join join) {
+  private static Decision changeMembers(PrimaryView view, Instant now) {
+    return switch (view.situation()) {
+      case Situation.Migrating(Join join) -> byJoinRules(view, join);
+      case Situation.ActiveSite(Optional<Join> takeOver) when takeOver.isPresent() ->
+          byJoinRules(view, takeOver.get());
+      case Situation.StandbySite(Join join) ->
+          whileJoining(view, join, SiteRules.ofStandby(join), () -> SiteRules.atRest(join));
+      case Situation.Alone _, Situation.ActiveSite _ -> then(view, THEN, () -> whole(view, now));
+    };
+  }
+
+  private static Decision byJoinRules(PrimaryView view, Join join) {
+    return whileJoining(view, join, JoinRules.of(view, join), () -> JoinRules.atRest(view, join));
+  }
+
+  private static Decision whileJoining(
+      PrimaryView view,
+      Join join,
+      List<Function<PrimaryView, Optional<Decision>>> ofPhase,
+      Supplier<Decision> atRest) {
     List<Function<PrimaryView, Optional<Decision>>> rules =
         new ArrayList<>(
             List.of(
@@ -104,12 +112,12 @@ final class PrimaryReconciler {
                 MemberRemoval::decide,
                 MemberRenaming::decide,
                 SiteRules::decide));
-    rules.addAll(JoinRules.of(view, join));
+    rules.addAll(ofPhase);
     rules.add(PersistedStateMaintenance::noteConfig);
     if (join.phase() != Join.Phase.LEAVE) {
       rules.add(ConvergenceStatus::decide);
     }
-    return rules;
+    return view.afterFreshRead(then(view, rules, atRest));
   }
 
   private static Decision then(

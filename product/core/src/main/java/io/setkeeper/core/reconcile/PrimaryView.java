@@ -5,7 +5,7 @@ import io.setkeeper.core.decision.Decision;
 import io.setkeeper.core.decision.Policy;
 import io.setkeeper.core.decision.Reason;
 import io.setkeeper.core.join.Sites;
-import io.setkeeper.core.join.SourceMembers;
+import io.setkeeper.core.join.Situation;
 import io.setkeeper.core.quorum.MemberNames;
 import io.setkeeper.core.quorum.MemberPods;
 import io.setkeeper.core.quorum.Quorum;
@@ -61,6 +61,10 @@ final class PrimaryView {
     members.sort(Comparator.comparingInt(m -> ordinal(m).orElseThrow()));
     this.podMembers = List.copyOf(members);
     this.sites = Sites.of(snapshot, own.config());
+  }
+
+  Situation situation() {
+    return Situation.of(snapshot);
   }
 
   /** The two sites; empty unless the set has a standby. */
@@ -153,11 +157,9 @@ final class PrimaryView {
     return config().members().stream().filter(m -> ordinal(m).isEmpty()).toList();
   }
 
-  /** The members of the source; empty unless a migration is in progress. */
+  /** The members of the source; empty if the pods depend on none. */
   List<Member> sourceMembers() {
-    return snapshot.join().isPresent()
-        ? sites.map(Sites::other).orElseGet(() -> SourceMembers.of(snapshot, config()))
-        : List.of();
+    return situation().sourceMembers(snapshot, config());
   }
 
   /** Whether a member of a migration's source has a vote. */

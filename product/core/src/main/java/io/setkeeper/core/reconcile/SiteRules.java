@@ -4,12 +4,14 @@ import io.setkeeper.core.decision.Action;
 import io.setkeeper.core.decision.Decision;
 import io.setkeeper.core.decision.Reason;
 import io.setkeeper.core.join.Sites;
+import io.setkeeper.core.join.Situation;
 import io.setkeeper.core.join.StandbyPromotion;
 import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.core.state.PersistedState;
+import io.setkeeper.core.state.Plural;
 import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.core.state.SiteRequest;
 import io.setkeeper.core.state.SiteRole;
@@ -18,11 +20,12 @@ import io.setkeeper.core.state.StatefulSetView;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
- * The rules for a replica set with a standby. The active site is an ordinary set. The standby is a
- * migration that stays in its first phase, and changes only its own members. A switch is one
- * reconfig that exchanges the {@link SiteRole}s, followed by a {@link VoteTransfer}:
+ * The rules for a replica set with a standby. The active site is an ordinary set. The standby joins
+ * it with hidden members without votes, and changes only those. A switch is one reconfig that
+ * exchanges the {@link SiteRole}s, followed by a {@link VoteTransfer}:
  *
  * <pre>
  *   {a* b c | 0 1 2} → the same, where 0, 1 and 2 are active → … → {0* 1 2 | a b c}
@@ -30,7 +33,7 @@ import java.util.Set;
  *
  * <p>Why the sites can't undo each other's changes: only the site that a committed config calls
  * active gives votes, and its reconfig names that config's version. The state ConfigMaps only
- * follow the config ({@link JoinRecording}). So the other site can reverse a switch after any step,
+ * follow the config ({@link #recordRole}). So the other site can reverse a switch after any step,
  * with the same request.
  */
 public final class SiteRules {
@@ -55,6 +58,79 @@ public final class SiteRules {
         view.own().equals(view.snapshot().ownMongod())
             ? new Decision.Act(new Action.ForceReconfig(config, config, term), reason)
             : new Decision.Wait(reason));
+  }
+
+  /** Records the role that a committed config gives this site. */
+  static Optional<Decision> recordRole(PrimaryView view) {
+    if (view.sites().isEmpty()
+        || !(view.snapshot().record() instanceof PersistedState.Initiated record)) {
+      return Optional.empty();
+    }
+    Sites sites = view.sites().get();
+    Join recorded = view.snapshot().join().orElseGet(() -> following(sites));
+    JoinRecording recording = new JoinRecording(view, record, recorded);
+    Join.Phase phase = phase(view, sites, recorded);
+    return recording.write(
+        sites.isIndependent()
+            ? Optional.empty()
+            : Optional.of(recording.withPods(following(sites).withPhase(phase), false)),
+        Reason.of(
+            RULE,
+            phase == Join.Phase.LEAVE
+                ? "Recording that the standby was removed"
+                : "Recording this site as " + sites.role().text(),
+            "the config has " + Plural.of(sites.own().size(), "pod")));
+  }
+
+  /** A standby that was removed does not join again. */
+  private static Join.Phase phase(PrimaryView view, Sites sites, Join recorded) {
+    if (sites.role() == SiteRole.ACTIVE) {
+      return Join.Phase.TAKE_OVER;
+    }
+    if (recorded.phase() == Join.Phase.LEAVE
+        || (!recorded.added().isEmpty()
+            && sites.own().isEmpty()
+            && !SiteRole.isUsedIn(view.config()))) {
+      return Join.Phase.LEAVE;
+    }
+    return view.wanted()
+        .annotations()
+        .join()
+        .phase()
+        .filter(it -> it == Join.Phase.ANNOUNCE)
+        .orElse(Join.Phase.FOLLOW);
+  }
+
+  /** The rules for a standby's own members, in their order. */
+  static List<Function<PrimaryView, Optional<Decision>>> ofStandby(Join join) {
+    return join.phase() == Join.Phase.LEAVE
+        ? List.of()
+        : List.of(JoinRules::add, view -> standBy(view, join));
+  }
+
+  /** A standby leaves its votes for the active site to take. */
+  private static Optional<Decision> standBy(PrimaryView view, Join join) {
+    if (view.sites().filter(Sites::isSwitching).isPresent()) {
+      return Optional.of(
+          new Decision.Wait(
+              Reason.of(
+                  RULE,
+                  "Waiting for the other site to take the votes",
+                  "it has begun a switch; to reverse that, run setkeeper standby switch on this site")));
+    }
+    return JoinRules.announceOrHide(view, join);
+  }
+
+  /** The decision of a standby that has nothing to do. */
+  static Decision atRest(Join join) {
+    return new Decision.Converged(
+        join.phase() == Join.Phase.LEAVE
+            ? Reason.of(
+                Joining.RULE,
+                "Nothing to do",
+                "the pods have left the replica set, so the StatefulSet can be deleted")
+            : Reason.of(
+                RULE, "Nothing to do", "this site is the standby, and replicates without votes"));
   }
 
   /** Carries out a request, or confirms to a new standby that this site follows these rules. */
@@ -187,9 +263,8 @@ public final class SiteRules {
     if (!(snapshot.record() instanceof PersistedState.Initiated record)) {
       return Optional.empty();
     }
-    return snapshot
-        .join()
-        .filter(it -> !it.standby())
+    return Situation.of(snapshot)
+        .migration()
         .filter(
             it ->
                 (it.isPassive() && wanted.annotations().join().standby())
@@ -215,7 +290,7 @@ public final class SiteRules {
   }
 
   /** The state of a site that has just become the standby. */
-  static Join following(Sites sites) {
+  private static Join following(Sites sites) {
     return new Join(
             Join.Phase.FOLLOW,
             sites.other().stream().map(Member::host).toList(),

@@ -79,10 +79,7 @@ public record AnnotationSpec(
 
   /** Whether the pods are meant to join a running set, even if its seeds are invalid. */
   public boolean joins() {
-    return !join.seeds().isEmpty()
-        || join.replicaSetId().isPresent()
-        || join.standby()
-        || !isUnderstood(Annotations.JOIN_SEEDS);
+    return join.namesSource() || !isUnderstood(Annotations.JOIN_SEEDS);
   }
 
   /** The settings of the member with this ordinal. */

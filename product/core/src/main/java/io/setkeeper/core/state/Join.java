@@ -10,14 +10,14 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The recorded state of a migration, in which the StatefulSet's pods join a running replica set:
- * the source.
+ * The recorded state of pods that join a running replica set, the source, for a migration or as a
+ * site of it.
  *
  * @param seeds addresses of the source's members
  * @param voters the source's voters before the take-over; empty while there is nothing to restore
  * @param added the ordinals of the pods that were last seen in a committed config
  * @param removals how often somebody else has removed such pods from the config
- * @param standby whether the source is the other site of a set with a standby ({@link SiteRole})
+ * @param standby whether the source is the other site. Only {@code Situation} interprets it.
  */
 @RecordBuilder
 public record Join(
@@ -38,16 +38,6 @@ public record Join(
   /** A migration whose members nobody else has removed. */
   public Join(Phase phase, List<HostPort> seeds, List<Voter> voters, Set<Integer> added) {
     this(phase, seeds, voters, added, 0, false);
-  }
-
-  /** What messages call the members that are not pods. */
-  public String sourceName() {
-    return standby ? "the other site" : "the source";
-  }
-
-  /** Whether the pods are the standby, and are not becoming the active site. */
-  public boolean hasStandbyRole() {
-    return standby && !phase.takesOver();
   }
 
   /** Whether the pods only replicate, so that the source does not depend on them. */
@@ -121,6 +111,16 @@ public record Join(
         Optional<Phase> phase,
         OptionalInt retry) {
       this(seeds, replicaSetId, phase, retry, false, Optional.empty());
+    }
+
+    /** Whether the pods are meant to join a running set. */
+    boolean namesSource() {
+      return !seeds.isEmpty() || replicaSetId.isPresent() || standby;
+    }
+
+    /** The state in a phase, before anything is recorded. */
+    public Join inPhase(Phase first) {
+      return new Join(first, seeds, List.of(), Set.of(), 0, standby);
     }
   }
 }

@@ -96,6 +96,11 @@ public sealed interface PersistedState {
           false);
     }
 
+    /** The join, unless it has finished. */
+    public Optional<Join> unfinishedJoin() {
+      return join.filter(it -> it.phase() != Join.Phase.FINISHED);
+    }
+
     /** This record with another state of the migration. */
     public Initiated with(Join other) {
       return withJoin(Optional.of(other));

@@ -7,7 +7,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -102,14 +101,12 @@ public record Snapshot(
    */
   public Optional<Join> join() {
     if (record instanceof PersistedState.Initiated initiated) {
-      return initiated.join().filter(it -> it.phase() != Join.Phase.FINISHED);
+      return initiated.unfinishedJoin();
     }
     return record instanceof PersistedState.None
             && statefulSet instanceof StatefulSetView.Known set
             && set.annotations().joins()
-        ? Optional.of(
-            new Join(Join.Phase.FOLLOW, set.annotations().join().seeds(), List.of(), Set.of())
-                .withStandby(set.annotations().join().standby()))
+        ? Optional.of(set.annotations().join().inPhase(Join.Phase.FOLLOW))
         : Optional.empty();
   }
 

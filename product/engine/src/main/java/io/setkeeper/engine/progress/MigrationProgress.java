@@ -3,9 +3,6 @@ package io.setkeeper.engine.progress;
 import io.setkeeper.core.plan.OperationKind;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.state.Join;
-import io.setkeeper.remote.cluster.Kube;
-import io.setkeeper.remote.cluster.Ref;
-import io.setkeeper.remote.cluster.UnfinishedMigration;
 import io.setkeeper.status.migration.MigrationStatus;
 import java.util.List;
 import java.util.Optional;
@@ -16,21 +13,12 @@ import java.util.Optional;
  * @param isTakenOver whether only the removal of the source's members is left
  */
 public record MigrationProgress(Join join, boolean isTakenOver) {
-  /** Reads it without querying a member. The recorded phase then counts as reached. */
-  public static Optional<MigrationProgress> read(Kube kube, Ref statefulSet) {
-    return UnfinishedMigration.read(kube, statefulSet)
-        .filter(it -> !it.standby())
-        .map(it -> new MigrationProgress(it, it.phase().takesOver()));
+  /** The entry if no member is queried. The recorded phase then counts as reached. */
+  public static MigrationProgress recorded(Join join) {
+    return new MigrationProgress(join, join.phase().takesOver());
   }
 
-  /** Whether a former standby is taking the votes over. */
-  public static boolean isSwitchingTo(Kube kube, Ref statefulSet) {
-    return UnfinishedMigration.read(kube, statefulSet)
-        .filter(it -> it.standby() && it.needsPods())
-        .isPresent();
-  }
-
-  /** The same from what the members have reported. */
+  /** The entry from what the members have reported. */
   public static MigrationProgress of(Join join, Optional<MigrationStatus> status) {
     return new MigrationProgress(
         join, status.filter(it -> it.stage() == MigrationStatus.Stage.TAKEN_OVER).isPresent());

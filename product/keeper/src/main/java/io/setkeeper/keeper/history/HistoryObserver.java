@@ -1,8 +1,8 @@
 package io.setkeeper.keeper.history;
 
+import io.setkeeper.core.join.Situation;
 import io.setkeeper.core.loop.Reconciliation;
 import io.setkeeper.core.quorum.NodeFailure;
-import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.history.HistoryObservation;
@@ -135,10 +135,7 @@ public final class HistoryObserver implements ControlLoop.Listener {
       ObjectNode present = objects.statefulSet().get();
       marks.addAll(
           statefulSet
-              .map(
-                  old ->
-                      StatefulSetMarks.between(
-                          old, present, snapshot.join().filter(Join::standby).isPresent(), now))
+              .map(old -> StatefulSetMarks.between(old, present, Situation.of(snapshot), now))
               .orElseGet(() -> StatefulSetMarks.atFirstSight(present)));
       statefulSet = objects.statefulSet();
     }

@@ -1,10 +1,10 @@
 package io.setkeeper.keeper.users;
 
+import io.setkeeper.core.join.Situation;
 import io.setkeeper.core.join.SourcePrimary;
 import io.setkeeper.core.state.Compatibility;
 import io.setkeeper.core.state.ExternalAccess;
 import io.setkeeper.core.state.HostPort;
-import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
@@ -66,7 +66,7 @@ public record UserTask(
             own.term(),
             new SetAddress(own.config().setName(), seeds, primary, scope.port(), outside, tls),
             source.map(SourcePrimary::address),
-            snapshot.join().filter(Join::hasStandbyRole).isPresent()));
+            !Situation.of(snapshot).changesUsers()));
   }
 
   private static Stream<HostPort> routableSeeds(StatefulSetView.Known set) {

@@ -1,5 +1,6 @@
 package io.setkeeper.kubernetes.history;
 
+import io.setkeeper.core.join.Situation;
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.keys.Labels;
 import io.setkeeper.core.plan.AuthMode;
@@ -47,10 +48,9 @@ public final class StatefulSetMarks {
         .toList();
   }
 
-  /**
-   * What has changed between two versions of the StatefulSet. A standby's phase is no migration.
-   */
-  public static List<Mark> between(JsonNode before, JsonNode after, boolean isStandby, Instant at) {
+  /** What has changed between two versions of the StatefulSet. */
+  public static List<Mark> between(
+      JsonNode before, JsonNode after, Situation situation, Instant at) {
     StatefulSetObject old = new StatefulSetObject(before);
     StatefulSetObject set = new StatefulSetObject(after);
     List<Mark> marks = new ArrayList<>();
@@ -69,7 +69,7 @@ public final class StatefulSetMarks {
     String generation = Json.uid(after) + Json.text(after, "metadata", "generation");
     marks.replaceAll(mark -> mark.named(generation + mark.what()));
     changedAnnotations(before, after).stream()
-        .filter(key -> !(isStandby && key.equals(Annotations.JOIN_PHASE)))
+        .filter(key -> !(situation.derivesPhase() && key.equals(Annotations.JOIN_PHASE)))
         .forEach(key -> annotation(key, before, after, at).ifPresent(marks::add));
     return marks;
   }

@@ -3,7 +3,9 @@ package io.setkeeper.kubernetes.history;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.setkeeper.core.join.Situation;
 import io.setkeeper.core.keys.Annotations;
+import io.setkeeper.core.state.Join;
 import io.setkeeper.history.Mark;
 import io.setkeeper.manifests.json.Json;
 import java.time.Instant;
@@ -14,6 +16,9 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** The marks for changes of a pod and of its StatefulSet. */
 class ObjectMarksTest {
+  private static final Situation ALONE = new Situation.Alone();
+  private static final Situation STANDBY =
+      new Situation.StandbySite(Join.Request.NONE.withStandby(true).inPhase(Join.Phase.FOLLOW));
   private static final Instant NOW = Instant.parse("2026-01-01T12:00:00Z");
   private static final String SPEC =
       """
@@ -115,7 +120,7 @@ class ObjectMarksTest {
         .add("--tlsMode=allowTLS");
     next.withObject("/spec/template/metadata/annotations").put(Annotations.KEY_FILE_MARK, "hash");
 
-    assertThat(StatefulSetMarks.between(set, next, false, NOW))
+    assertThat(StatefulSetMarks.between(set, next, ALONE, NOW))
         .map(Mark::why)
         .containsExactly(
             "TLS disabled -> allowTLS, image of mongo mongo:7.0 -> mongo:8.0, rotate key-file");
@@ -126,11 +131,11 @@ class ObjectMarksTest {
     ObjectNode next = set.deepCopy();
     next.withObject("/metadata/annotations").put(Annotations.JOIN_PHASE, "take-over");
 
-    assertThat(StatefulSetMarks.between(set, next, false, NOW))
+    assertThat(StatefulSetMarks.between(set, next, ALONE, NOW))
         .map(Mark::what)
         .containsExactly("Migration: take-over requested");
-    assertThat(StatefulSetMarks.between(set, next, true, NOW)).as("on a standby").isEmpty();
-    assertThat(StatefulSetMarks.between(next, set, false, NOW)).isEmpty();
+    assertThat(StatefulSetMarks.between(set, next, STANDBY, NOW)).as("on a standby").isEmpty();
+    assertThat(StatefulSetMarks.between(next, set, ALONE, NOW)).isEmpty();
   }
 
   @Test
@@ -140,10 +145,10 @@ class ObjectMarksTest {
         .put(Annotations.HELD_MEMBER + 1, "none")
         .put(Annotations.REPLACED_MEMBER + 1, "u");
 
-    assertThat(StatefulSetMarks.between(set, next, false, NOW))
+    assertThat(StatefulSetMarks.between(set, next, ALONE, NOW))
         .map(Mark::member, Mark::what)
         .containsExactly(tuple("db-1", "Replacement began"));
-    assertThat(StatefulSetMarks.between(next, set, false, NOW))
+    assertThat(StatefulSetMarks.between(next, set, ALONE, NOW))
         .map(Mark::what)
         .containsExactly("Replacement ended");
   }

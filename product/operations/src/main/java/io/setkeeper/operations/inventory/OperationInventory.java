@@ -1,5 +1,6 @@
 package io.setkeeper.operations.inventory;
 
+import io.setkeeper.core.join.Situation;
 import io.setkeeper.core.plan.OperationKind;
 import io.setkeeper.core.plan.RollOutReason;
 import io.setkeeper.core.plan.SetState;
@@ -153,9 +154,8 @@ public final class OperationInventory {
               0,
               true));
     }
-    set.snapshot()
-        .join()
-        .filter(it -> !it.standby())
+    Situation.of(set.snapshot())
+        .migration()
         .map(it -> MigrationProgress.of(it, set.status().migration()).progress())
         .ifPresent(all::addFirst);
     return all.stream().map(it -> it.waitingFor(waitsFor(change))).toList();

@@ -1,10 +1,10 @@
 package io.setkeeper.operations.migrate;
 
 import io.setkeeper.authoring.join.JoinAddress;
+import io.setkeeper.core.join.Situation;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.migration.MigrationStep;
 import io.setkeeper.core.quorum.MemberNames;
-import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.manifests.json.Json;
@@ -151,7 +151,7 @@ public final class ConnectedClientCheck {
     boolean isPod =
         set.snapshot().pod(member.host()).isPresent()
             || SourceInstallation.address(set).isPresent()
-            || set.snapshot().join().filter(Join::standby).isPresent()
+            || Situation.of(set.snapshot()).hasSourceInPods()
             || host.contains(".svc.");
     return isPod
         && !LOOPBACK.matcher(host).matches()

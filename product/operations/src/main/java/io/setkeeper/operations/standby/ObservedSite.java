@@ -1,6 +1,7 @@
 package io.setkeeper.operations.standby;
 
 import io.setkeeper.core.join.Sites;
+import io.setkeeper.core.join.Situation;
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.UserRotation;
@@ -45,7 +46,10 @@ record ObservedSite(
   }
 
   static boolean isRemoved(Snapshot snapshot) {
-    return snapshot.join().filter(it -> it.standby() && it.phase() == Join.Phase.LEAVE).isPresent();
+    return Situation.of(snapshot)
+        .joinAs(SiteRole.STANDBY)
+        .filter(it -> it.phase() == Join.Phase.LEAVE)
+        .isPresent();
   }
 
   Snapshot snapshot() {

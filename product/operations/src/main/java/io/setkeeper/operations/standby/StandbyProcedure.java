@@ -1,12 +1,12 @@
 package io.setkeeper.operations.standby;
 
 import io.setkeeper.core.join.Sites;
+import io.setkeeper.core.join.Situation;
 import io.setkeeper.core.join.StandbyPromotion;
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.migration.Migration;
 import io.setkeeper.core.plan.migration.MigrationPlanReason;
-import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.engine.BlockedException;
@@ -135,11 +135,11 @@ public final class StandbyProcedure implements SetProcedure {
   private Optional<ObservedSite> site(ObservedSet set) {
     Snapshot snapshot = set.snapshot();
     Optional<ObservedSite> site = ObservedSite.of(set);
-    boolean isStandby = snapshot.join().filter(Join::standby).isPresent();
+    Situation situation = Situation.of(snapshot);
     List<String> outdated = ObservedSite.outdatedPods(set);
-    if (isStandby || site.isPresent() || !outdated.isEmpty()) {
+    if (situation.derivesPhase() || site.isPresent() || !outdated.isEmpty()) {
       requests.adopt(set, Annotations.JOIN_PHASE, Annotations.SITE_REQUEST);
-    } else if (snapshot.join().isPresent()) {
+    } else if (situation.migration().isPresent()) {
       throw new BlockedException(StandbyReason.MIGRATING.with());
     } else if (Migration.isReadable(snapshot) && Sites.members(snapshot).findAny().isPresent()) {
       throw new BlockedException(StandbyReason.NO_STANDBY.with());

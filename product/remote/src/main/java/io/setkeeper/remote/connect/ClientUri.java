@@ -2,6 +2,7 @@ package io.setkeeper.remote.connect;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.setkeeper.core.join.Situation;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.mongodb.connection.Credentials;
@@ -13,7 +14,7 @@ import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.RuntimeTarget;
 import io.setkeeper.remote.cluster.ShardedCluster;
-import io.setkeeper.remote.cluster.UnfinishedMigration;
+import io.setkeeper.remote.cluster.SituationReader;
 import java.net.URLEncoder;
 import java.util.List;
 import java.util.Optional;
@@ -67,18 +68,18 @@ public final class ClientUri {
 
   /** The note for a standby, or a set whose clients still work with the source of a migration. */
   public static Optional<String> migrationNote(MongoDeployment deployment) {
-    return UnfinishedMigration.read(deployment.kube(), deployment.servers().ref())
-        .filter(it -> !it.phase().takesOver())
+    Situation situation = SituationReader.read(deployment.kube(), deployment.servers().ref());
+    String seeds =
+        situation.join().stream()
+            .flatMap(it -> it.seeds().stream())
+            .map(HostPort::toString)
+            .collect(Collectors.joining(", "));
+    return situation
+        .placeOfPrimary()
         .map(
             it ->
                 "Note: %s. Clients are sent there, and must be able to reach %s"
-                    .formatted(
-                        it.standby()
-                            ? "this is the standby, and the primary is in the active site"
-                            : "the primary is still in the source of the migration",
-                        it.seeds().stream()
-                            .map(HostPort::toString)
-                            .collect(Collectors.joining(", "))));
+                    .formatted(it, seeds));
   }
 
   /** Adds the default database to a connection string that names none. */

@@ -2,6 +2,7 @@ package io.setkeeper.status.migration;
 
 import io.setkeeper.core.decision.Policy;
 import io.setkeeper.core.join.JoinProgress;
+import io.setkeeper.core.join.Situation;
 import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MongoVersion;
@@ -57,7 +58,7 @@ public record MigrationStatus(
   public static Optional<MigrationStatus> of(
       Snapshot snapshot, List<String> versions, RemedyCommands commands) {
     if (!(snapshot.statefulSet() instanceof StatefulSetView.Known set)
-        || snapshot.join().filter(Join::standby).isPresent()) {
+        || Situation.of(snapshot).derivesPhase()) {
       return Optional.empty();
     }
     return JoinProgress.of(snapshot)

@@ -2,6 +2,7 @@ package io.setkeeper.simulator.standby;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.join.Situation;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.ReplicaSetConfig;
@@ -174,7 +175,7 @@ class StandbyScenariosTest {
     pair.pass(MINUTE);
 
     assertThat(west.record().orElseThrow().hasSites()).isTrue();
-    assertThat(east.record().orElseThrow().join().orElseThrow().hasStandbyRole()).isTrue();
+    assertThat(Situation.of(east.record().orElseThrow())).isInstanceOf(Situation.StandbySite.class);
     owner.switchTo(east, MINUTE);
     assertConvergesOn(east);
   }

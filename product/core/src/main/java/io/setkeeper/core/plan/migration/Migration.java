@@ -1,6 +1,7 @@
 package io.setkeeper.core.plan.migration;
 
 import io.setkeeper.core.join.JoinProgress;
+import io.setkeeper.core.join.Situation;
 import io.setkeeper.core.plan.Next;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.state.Join;
@@ -98,7 +99,7 @@ public final class Migration {
   }
 
   private Optional<MigrationPlanReason> refusal(Goal goal) {
-    if (snapshot.join().filter(Join::standby).isPresent()) {
+    if (Situation.of(snapshot).derivesPhase()) {
       return Optional.of(MigrationPlanReason.STANDBY);
     }
     if (recorded.isEmpty() && snapshot.join().isEmpty()) {

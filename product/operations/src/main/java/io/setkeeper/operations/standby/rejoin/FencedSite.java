@@ -1,5 +1,6 @@
 package io.setkeeper.operations.standby.rejoin;
 
+import io.setkeeper.core.join.Situation;
 import io.setkeeper.core.join.StandbyPromotion;
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.StepReason;
@@ -87,10 +88,9 @@ record FencedSite(List<JsonNode> pvcs, ObservedSet set) {
   }
 
   private boolean isStandby() {
-    return set.snapshot()
-        .join()
-        .filter(it -> it.standby() && it.phase() != Join.Phase.LEAVE)
-        .isPresent();
+    Situation situation = Situation.of(set.snapshot());
+    return situation.role().isPresent()
+        && situation.join().filter(it -> it.phase() != Join.Phase.LEAVE).isPresent();
   }
 
   /** Whether an interrupted deletion may continue, because the active site still has a primary. */

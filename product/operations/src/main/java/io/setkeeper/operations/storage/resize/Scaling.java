@@ -1,8 +1,10 @@
 package io.setkeeper.operations.storage.resize;
 
+import io.setkeeper.core.join.Situation;
 import io.setkeeper.core.sharding.ClusterRole;
+import io.setkeeper.core.state.Join;
+import io.setkeeper.core.state.SiteRole;
 import io.setkeeper.engine.RollbackFilesReason;
-import io.setkeeper.engine.progress.MigrationProgress;
 import io.setkeeper.engine.wording.Wording;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.ExpandedStorage;
@@ -15,7 +17,7 @@ import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.ObjectArgument;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.remote.cluster.RuntimeTarget;
-import io.setkeeper.remote.cluster.UnfinishedMigration;
+import io.setkeeper.remote.cluster.SituationReader;
 import io.setkeeper.status.external.ExternalWarnings;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,12 +27,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** A change of the number of a StatefulSet's members or routers. */
 public record Scaling(
-    Kube kube,
-    Ref ref,
-    ObjectNode current,
-    int replicas,
-    boolean areRouters,
-    boolean hasOtherSite) {
+    Kube kube, Ref ref, ObjectNode current, int replicas, boolean areRouters, Situation situation) {
   /** MongoDB's limit for the members of a replica set (manual: reference/limits). */
   private static final int MAX_MEMBERS = 50;
 
@@ -57,19 +54,18 @@ public record Scaling(
           "%s in namespace '%s' has no mongod --replSet".formatted(ref, ref.namespace()),
           "Its pods are not members of a replica set: scale it with kubectl");
     }
-    boolean hasOtherSite = !areRouters && UnfinishedMigration.role(kube, ref).isPresent();
-    return new Scaling(kube, ref, statefulSet, replicas, areRouters, hasOtherSite);
+    Situation situation = areRouters ? new Situation.Alone() : SituationReader.read(kube, ref);
+    return new Scaling(kube, ref, statefulSet, replicas, areRouters, situation);
   }
 
   /** Refuses to stop the members whose votes the source of a migration needs. */
   public void checkMigration(RuntimeTarget runtime) {
-    if (replicas == 0 && MigrationProgress.isSwitchingTo(kube, ref)) {
+    if (replicas == 0 && situation.joinAs(SiteRole.ACTIVE).isPresent()) {
       throw new CommandException(
           ref + " is becoming the active site, and the set would have no primary without its votes",
           "Finish the switch first, or reverse it: run setkeeper standby switch on the other site");
     }
-    if (replicas == 0
-        && MigrationProgress.read(kube, ref).filter(it -> it.join().needsPods()).isPresent()) {
+    if (replicas == 0 && situation.migration().filter(Join::needsPods).isPresent()) {
       throw new CommandException(
           ref + " is being migrated, and the source would have no primary without its votes",
           "Finish the migration, or return the votes first: setkeeper migrate --back statefulset/"
@@ -126,7 +122,7 @@ public record Scaling(
           "Drivers do not discover routers: give the clients the new connection string from"
               + " setkeeper uri");
     }
-    if (hasOtherSite) {
+    if (situation.role().isPresent()) {
       warnings.add(
           "The other site keeps its size. Its members must be able to resolve and reach every pod of this site");
     }
