@@ -17,10 +17,14 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.diagnostic.DiagnosticCode;
+import io.setkeeper.core.join.Situation;
 import io.setkeeper.core.plan.OperationKind;
 import io.setkeeper.core.plan.OperationMarks;
+import io.setkeeper.core.reconcile.SiteRules;
+import io.setkeeper.core.state.Join;
 import io.setkeeper.engine.OperationGuard;
 import io.setkeeper.engine.progress.OperationProgress;
+import io.setkeeper.kubernetes.StateConfigMaps;
 import io.setkeeper.manifests.pod.PodEditor;
 import io.setkeeper.mongodb.connection.DirectClient;
 import io.setkeeper.operations.inventory.OperationInventory;
@@ -579,6 +583,18 @@ class ModuleRulesTest {
             it ->
                 it.matches(
                     ".*Progress|(Cluster|Repository)Change|OperationInventory|DrainProcedure"));
+  }
+
+  /** One stores the flag, and one corrects it. All other classes ask the situation. */
+  @Test
+  void fewClassesReadWhetherAJoinIsAStandby() {
+    assertThat(
+            Stream.of(Join.class, Join.Request.class)
+                .flatMap(it -> OURS.get(it).getMethod("standby").getAccessesToSelf().stream())
+                .map(it -> it.getOriginOwner().getName())
+                .filter(it -> !it.contains("Builder") && !it.contains(".simulator.")))
+        .containsOnly(
+            StateConfigMaps.class.getName(), Situation.class.getName(), SiteRules.class.getName());
   }
 
   private static List<String> callers(Class<?> type, String method) {

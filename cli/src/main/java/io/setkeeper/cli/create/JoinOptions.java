@@ -1,5 +1,6 @@
 package io.setkeeper.cli.create;
 
+import io.setkeeper.authoring.create.JoinPurpose;
 import io.setkeeper.authoring.join.JoinAddress;
 import io.setkeeper.authoring.join.JoinRequest;
 import io.setkeeper.remote.CommandException;
@@ -103,7 +104,7 @@ public final class JoinOptions {
             it ->
                 new JoinRequest(
                     it,
-                    active.isPresent(),
+                    active.isPresent() ? JoinPurpose.STANDBY : JoinPurpose.MIGRATION,
                     context,
                     user,
                     password,

@@ -142,15 +142,12 @@ record BaseManifest(NewSet set) {
   /** Adds the comments, unquotes the paths, and puts the init container's command on one line. */
   private String readable(String generated) {
     String text = generated.replaceAll("\"(/etc/[\\w/.-]+)\"", "$1");
-    String inherited =
-        set.isStandby()
-            ? "This must be the same on both sites."
-            : "This must match the source until the migration is finished.";
     for (Map.Entry<String, String> it : COMMENTS.entrySet()) {
-      boolean isInherited = set.join().isPresent() && it.getKey().startsWith("\"--");
-      text =
-          text.replaceFirst(
-              "( +)- " + it.getKey(), "$1# " + (isInherited ? inherited : it.getValue()) + "\n$0");
+      String comment =
+          it.getKey().startsWith("\"--")
+              ? set.purpose().map(JoinPurpose::optionComment).orElse(it.getValue())
+              : it.getValue();
+      text = text.replaceFirst("( +)- " + it.getKey(), "$1# " + comment + "\n$0");
     }
     return Pattern.compile("command:\n +- (install(\n +- .*)+)")
         .matcher(text)

@@ -71,13 +71,8 @@ public record JoinSettings(
     return !seeds.isEmpty() && seeds.stream().allMatch(HostPort::isLoopback);
   }
 
-  /** The name of the file with the NetworkPolicies between the source and the new members. */
-  public static String fileName(boolean isStandby) {
-    return isStandby ? "standby.yaml" : "join.yaml";
-  }
-
-  boolean isStandby() {
-    return annotations.containsKey(Annotations.JOIN_STANDBY);
+  JoinPurpose purpose() {
+    return JoinPurpose.of(annotations);
   }
 
   /** The Secrets of all {@link #declarations}. */
@@ -108,15 +103,13 @@ public record JoinSettings(
 
   Optional<Source> file(List<ObjectNode> policies) {
     String text =
-        (isStandby()
-                ? "# Lets the mongods and sidecars of both sites reach each other, whichever site is active.\n"
-                : "# Lets the old and the new members reach each other. Delete these objects after setkeeper migrate --finish.\n")
+        "# %s\n".formatted(purpose().policyComment())
             + policies.stream()
                 .map(it -> Yaml.block(it) + "\n")
                 .collect(Collectors.joining("---\n"));
     return policies.isEmpty()
         ? Optional.empty()
-        : Optional.of(new Source(fileName(isStandby()), text));
+        : Optional.of(new Source(purpose().policyFile(), text));
   }
 
   private ObjectNode policy(NewSet set) {
@@ -125,7 +118,7 @@ public record JoinSettings(
             Kind.NETWORK_POLICY.apiVersion(),
             "NetworkPolicy",
             set.namespace(),
-            set.name() + (isStandby() ? "-standby" : "-join"));
+            set.name() + "-" + purpose().policyName());
     ObjectNode spec = policy.putObject("spec");
     set.podLabels().forEach(Json.with(spec, "podSelector", "matchLabels")::put);
     spec.putArray("policyTypes").add("Ingress");

@@ -233,8 +233,7 @@ public record JoinValues(NewSet set, JoinSettings join) {
         ? List.of(helm)
         : List.of(
             "kubectl apply -f "
-                + ShellWord.of(
-                    directory.resolve(JoinSettings.fileName(join.isStandby())).toString())
+                + ShellWord.of(directory.resolve(join.purpose().policyFile()).toString())
                 + cluster,
             helm);
   }

@@ -96,8 +96,8 @@ public record NewSet(
         Map.of(WellKnownKeys.APP_NAME, "mongodb", WellKnownKeys.APP_INSTANCE, name));
   }
 
-  boolean isStandby() {
-    return join.filter(JoinSettings::isStandby).isPresent();
+  Optional<JoinPurpose> purpose() {
+    return join.map(JoinSettings::purpose);
   }
 
   AuthMode authMode() {

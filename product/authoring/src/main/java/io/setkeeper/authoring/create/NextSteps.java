@@ -70,20 +70,13 @@ public record NextSteps(NewSet set, ManifestDirectory directory, String cluster)
                 pods(),
                 set.members().image(),
                 set.members().storage(),
-                join.isStandby() ? "as the standby of" : "to join",
+                join.purpose().relation(),
                 join.setName(),
                 paths(files) + (cluster.isEmpty() ? "\n" + takenNames() : ""),
                 String.join("\n", commands).indent(2) + admissionPolicy(),
-                afterSync())
+                join.purpose()
+                    .afterSync(this::onCluster, ShellWord.of(directory.path().toString())))
         + listed(Stream.concat(join.notes().stream(), notes.stream()));
-  }
-
-  private String afterSync() {
-    return set.isStandby()
-        ? "Failover is never automatic. To exchange the roles of the two sites:\n  %s\nIf the active site is lost:\n  %s"
-            .formatted(onCluster("standby switch"), onCluster("promote"))
-        : "When they have synced, move the primary to them:\n  %s -f %s"
-            .formatted(onCluster("migrate"), ShellWord.of(directory.path().toString()));
   }
 
   private static String listed(Stream<String> notes) {

@@ -115,16 +115,13 @@ public record SetFiles(List<Source> manifests, String secrets, List<Diagnostic> 
     if (set.declaresUser()) {
       credentials.add(user(set));
     }
-    set.join()
-        .map(JoinSettings::declaredSecrets)
-        .orElseGet(List::of)
-        .forEach(
-            it ->
-                credentials.add(
-                    "# A user or role of %s.\n"
-                            .formatted(set.isStandby() ? "both sites" : "the source")
-                        + Yaml.block(it)
-                        + "\n"));
+    if (set.join().isPresent()) {
+      JoinSettings join = set.join().get();
+      for (ObjectNode secret : join.declaredSecrets()) {
+        credentials.add(
+            "# %s\n%s\n".formatted(join.purpose().declarationComment(), Yaml.block(secret)));
+      }
+    }
     Source secretsFile = new Source("secrets.yaml", String.join(DIVIDER, credentials));
     ModernizeOptions options = set.options();
     Result result =
@@ -155,7 +152,7 @@ public record SetFiles(List<Source> manifests, String secrets, List<Diagnostic> 
       String purpose =
           Json.name(object).equals(set.names().secret())
               ? "The members' certificate."
-              : (set.isStandby() ? "The CA of both sites." : "The set's own CA.")
+              : set.purpose().map(JoinPurpose::caComment).orElse(JoinPurpose.OWN_CA)
                   + " No pod mounts its private key.";
       add.accept(object, "# %s\n%s\n".formatted(purpose, Yaml.block(object)));
     }

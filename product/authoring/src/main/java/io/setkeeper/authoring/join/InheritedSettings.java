@@ -9,7 +9,6 @@ import io.setkeeper.core.vitals.OplogSpec;
 import io.setkeeper.core.vitals.OplogWindow;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Quantity;
-import io.setkeeper.manifests.model.OplogAnnotations;
 import io.setkeeper.mongodb.survey.ServerSurvey;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,7 +21,7 @@ import java.util.regex.Pattern;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The volume size, oplog settings and tags that new members take from their source. Pure. */
-record InheritedSettings(JoinRequest request, JoinSource source, NewSet asked) {
+record InheritedSettings(JoinRequest request, JoinSource source, NewSet asked, JoinSetup setup) {
   private static final long GIBIBYTE = 1L << 30;
   private static final long LARGEST_DEFAULT_OPLOG = 50 * GIBIBYTE;
 
@@ -68,13 +67,7 @@ record InheritedSettings(JoinRequest request, JoinSource source, NewSet asked) {
   /** What the user has asked for, or else what the source has. */
   OplogSpec oplog() {
     OplogSpec given = asked.options().oplog().spec();
-    OplogSpec declared =
-        source
-            .workload()
-            .filter(_ -> request.standby())
-            .map(it -> OplogAnnotations.of(it.object()))
-            .orElse(OplogAnnotations.NONE)
-            .spec();
+    OplogSpec declared = setup.declaredOplog();
     return new OplogSpec(
         given.mebibytes().or(declared::mebibytes).or(this::oplogSize),
         given
@@ -166,10 +159,8 @@ record InheritedSettings(JoinRequest request, JoinSource source, NewSet asked) {
                 notes.add(
                     "The source has a larger oplog, of %s: see --storage and --oplog-size."
                         .formatted(SizeText.of(it.maxBytes()))));
-    if (!request.standby()) {
-      notes.add(
-          "A new member's oplog begins at its initial sync. Before you migrate, change stream consumers need a later resume token.");
-    }
+    setup.oplogNote().ifPresent(notes::add);
+
     return notes;
   }
 

@@ -32,7 +32,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import tools.jackson.databind.node.StringNode;
 
 /** Finds everything that keeps a new StatefulSet from joining a source. Pure. */
 final class JoinChecks {
@@ -49,6 +48,7 @@ final class JoinChecks {
   private final JoinSource source;
   private final NewSet set;
   private final String cluster;
+  private final JoinSetup setup;
   private final List<Diagnostic> found = new ArrayList<>();
 
   private JoinChecks(JoinRequest request, JoinSource source, NewSet set, String cluster) {
@@ -56,6 +56,7 @@ final class JoinChecks {
     this.source = source;
     this.set = set;
     this.cluster = cluster;
+    this.setup = JoinSetup.of(request, source, set);
   }
 
   /**
@@ -65,11 +66,11 @@ final class JoinChecks {
    */
   static List<Diagnostic> obstacles(
       JoinRequest request, JoinSource source, NewSet set, String cluster, Instant now) {
-    Optional<Diagnostic> exclusion = StandbyChecks.exclusion(request, source, set, cluster);
+    JoinChecks checks = new JoinChecks(request, source, set, cluster);
+    Optional<Diagnostic> exclusion = checks.setup.exclusion(cluster);
     if (exclusion.isPresent()) {
       return List.of(exclusion.get());
     }
-    JoinChecks checks = new JoinChecks(request, source, set, cluster);
     checks.found.addAll(source.obstacles());
     source.workload().ifPresent(checks::workload);
     source.server().ifPresent(it -> checks.server(it, now));
@@ -94,7 +95,11 @@ final class JoinChecks {
     if (SourceKinds.ofWorkload(workload).isEmpty()) {
       found.addAll(SourceKinds.automation(workload, cluster));
       SetkeeperSource.of(workload)
-          .ifPresent(it -> found.addAll(it.obstacles(set, cluster, request.standby())));
+          .ifPresent(
+              it -> {
+                found.addAll(setup.sidecarObstacles(it, cluster));
+                found.addAll(it.obstacles(set));
+              });
     }
     if (request.context().isPresent() || !workload.address().namespace().equals(set.namespace())) {
       return;
@@ -137,16 +142,7 @@ final class JoinChecks {
         new StandaloneRestart(server, source.workload(), set.domain(), cluster);
     switch (server.role()) {
       case STANDALONE -> found.add(restart.obstacle());
-      case NO_CONFIG ->
-          found.add(
-              request.standby()
-                  ? JoinCode.UNAVAILABLE.error(
-                      "It is in no replica set",
-                      "For the cause, see:\n  " + activeSite().command("status"))
-                  : JoinCode.STANDALONE.error(
-                      "It runs with --replSet, but is in no replica set",
-                      "Name a current member. If it was a standalone until now, initiate it:\n  "
-                          + restart.initiation()));
+      case NO_CONFIG -> found.add(setup.withoutConfig(restart, cluster));
       case NO_DATA, ROUTER ->
           found.add(
               JoinCode.UNAVAILABLE.error(
@@ -158,10 +154,7 @@ final class JoinChecks {
         health(replication);
         writeConcerns(replication);
         config(replication.config());
-        found.addAll(NameChecks.obstacles(request, source, set, replication.config(), cluster));
-        if (request.standby() && request.context().isPresent()) {
-          remotePolicies(replication.config());
-        }
+        found.addAll(setup.networkObstacles(replication.config(), cluster));
         capacity(survey, replication);
         if (source.workload().isEmpty()) {
           SourceKinds.automation(survey.users()).ifPresent(found::add);
@@ -174,23 +167,6 @@ final class JoinChecks {
         }
       }
     }
-  }
-
-  private StandbyChecks activeSite() {
-    return new StandbyChecks(source.workload().orElseThrow(), cluster);
-  }
-
-  /** The standby's files can't hold a policy for another Kubernetes cluster. */
-  private void remotePolicies(ReplicaSetConfig config) {
-    new JoinNetwork(set, source.workload(), config)
-        .remotePolicy()
-        .ifPresent(
-            it ->
-                found.add(
-                    JoinCode.NETWORK_POLICY.warning(
-                        "Its NetworkPolicies may block connections to or from another Kubernetes cluster",
-                        "Allow them, and add the policy to its manifests. It opens mongod's ports for any address, so limit it with an ipBlock if you can:\n  echo %s | kubectl apply -f -%s"
-                            .formatted(ShellWord.of(it.toString()), cluster))));
   }
 
   private void version(ServerSurvey survey) {
@@ -208,7 +184,7 @@ final class JoinChecks {
           JoinCode.VERSION.error(
               "It runs MongoDB %s, but --mongodb-image has %s"
                   .formatted(version.get(), chosen.get()),
-              request.remedy("Use the same version", "run setkeeper upgrade")));
+              request.purpose().remedy("Use the same version", "run setkeeper upgrade")));
     }
   }
 
@@ -236,7 +212,9 @@ final class JoinChecks {
         found.add(
             JoinCode.TLS.error(
                 "It has no TLS, so the new members can't use it yet",
-                request.remedy("Omit the option for the certificate", "run setkeeper tls on")));
+                request
+                    .purpose()
+                    .remedy("Omit the option for the certificate", "run setkeeper tls on")));
       }
       return;
     }
@@ -321,10 +299,7 @@ final class JoinChecks {
                 found.add(
                     JoinCode.UNAVAILABLE.warning(
                         "Its member %s is unreachable".formatted(it.host()),
-                        request.standby()
-                            ? "For the cause, see:\n  " + activeSite().command("status")
-                            : "Start it, or run on the primary: rs.remove(%s)"
-                                .formatted(StringNode.valueOf(it.host().toString())))));
+                        setup.remedyForUnreachable(it.host(), cluster))));
     replication
         .targetFeatures()
         .ifPresent(
@@ -341,8 +316,7 @@ final class JoinChecks {
       found.add(
           JoinCode.WRITE_CONCERN.error(
               "Because of its arbiter, its implicit default write concern is 1, and mongod refuses votes that would change it",
-              "Set the default explicitly on the primary"
-                  + (request.standby() ? "" : ". After the migration, raise it to \"majority\"")
+              setup.remedyForWriteConcern()
                   + ":\n  db.adminCommand({setDefaultRWConcern: 1, defaultWriteConcern: {w: 1}})"));
     }
     if (replication.defaultAcknowledgments() > set.members().replicas()) {
@@ -359,7 +333,7 @@ final class JoinChecks {
               "Its custom write concerns (%s) need member tags, so mongod refuses to remove the old members until the new ones have them"
                   .formatted(String.join(", ", replication.writeModes())),
               "Remove settings.getLastErrorModes, or check before %s that the tags in setkeeper.io/member-N satisfy them. Tags of locations are not copied: docs/deploy/migrate.md#what-is-carried-over"
-                  .formatted(request.standby() ? "a switch" : "migrate --finish")));
+                  .formatted(request.purpose().lastStep())));
     }
   }
 
@@ -368,7 +342,7 @@ final class JoinChecks {
       found.add(
           JoinCode.MEMBER_LIMIT.error(
               "With the new members, it would have more than %d".formatted(MOST_MEMBERS),
-              request.remedy("Use fewer --replicas", "scale up")));
+              request.purpose().remedy("Use fewer --replicas", "scale up")));
     }
     if (!config.horizons().isEmpty()) {
       found.add(
@@ -383,7 +357,7 @@ final class JoinChecks {
       found.add(
           JoinCode.HORIZONS.error(
               "--external needs horizons on all members, including the old ones",
-              request.remedy("Omit it", "run setkeeper modernize --external")));
+              request.purpose().remedy("Omit it", "run setkeeper modernize --external")));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.setkeeper.authoring.join;
 
+import io.setkeeper.authoring.create.JoinPurpose;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.ShellWord;
@@ -10,7 +11,6 @@ import java.util.function.Function;
 /**
  * What a user says about the source. Passwords, keys and certificates are {@link SecretReferences}.
  *
- * @param standby whether the new members become its standby, instead of replacing it
  * @param context the source's Kubernetes cluster, if that is not the new set's
  * @param authorities the source's CA certificate, and perhaps its key
  * @param certificate a certificate for the new members, and its key
@@ -22,7 +22,7 @@ import java.util.function.Function;
  */
 public record JoinRequest(
     JoinAddress address,
-    boolean standby,
+    JoinPurpose purpose,
     Optional<String> context,
     Optional<String> user,
     Optional<String> password,
@@ -60,17 +60,5 @@ public record JoinRequest(
     return context
         .map(it -> own.replaceFirst(" --context .*", "") + " --context " + ShellWord.of(it))
         .orElse(own);
-  }
-
-  /** A remedy, with a step that only a migration has. */
-  String remedy(String first, String afterMigration) {
-    return standby
-        ? first + "."
-        : "%s, and %s after the migration.".formatted(first, afterMigration);
-  }
-
-  /** The option that names the source. */
-  String option() {
-    return standby ? "--standby-of" : "--join";
   }
 }

@@ -1,9 +1,11 @@
 package io.setkeeper.authoring.join;
 
+import io.setkeeper.authoring.create.NewSet;
 import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.MemberKeys;
 import io.setkeeper.mongodb.survey.ServerSurvey;
+import io.setkeeper.mongodb.survey.ServerSurvey.Replication;
 import io.setkeeper.mongodb.survey.SurveyProbe;
 import io.setkeeper.mongodb.tls.CertificateText;
 import java.util.List;
@@ -38,5 +40,13 @@ record JoinSource(
   /** The workload, if it shares its DNS names and NetworkPolicies with the new set. */
   Optional<SourceWorkload> inSameCluster(JoinRequest request) {
     return workload.filter(_ -> request.context().isEmpty());
+  }
+
+  Optional<Replication> replication() {
+    return server.flatMap(it -> it.survey().replication());
+  }
+
+  boolean hasUser(NewSet.User user) {
+    return server.orElseThrow().survey().users().contains(user.name() + "@" + user.database());
   }
 }

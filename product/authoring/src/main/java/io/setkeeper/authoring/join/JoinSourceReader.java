@@ -127,9 +127,10 @@ final class JoinSourceReader {
             kube.orElseThrow(
                 () ->
                     new CommandException(
-                        request.option() + " names a workload, but no Kubernetes cluster is named",
+                        request.purpose().option()
+                            + " names a workload, but no Kubernetes cluster is named",
                         "Add --context CONTEXT"));
-        SourceWorkload workload = workload(api, address, request.option());
+        SourceWorkload workload = workload(api, address, request.purpose().option());
         try (Forwards forwards = new Forwards(api, address.namespace())) {
           Map<HostPort, String> pods = new LinkedHashMap<>();
           workload.runningPods().stream()

@@ -13,7 +13,6 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.OplogAnnotations;
-import io.setkeeper.manifests.model.RoutableNames;
 import io.setkeeper.manifests.template.KnownImages;
 import io.setkeeper.mongodb.connection.Credentials;
 import io.setkeeper.mongodb.survey.ServerSurvey;
@@ -41,6 +40,7 @@ public final class JoiningSet {
   private final ServerSurvey survey;
   private final ReplicaSetConfig config;
   private final InheritedSettings inherited;
+  private final JoinSetup setup;
 
   private JoiningSet(JoinRequest request, JoinSource source, NewSet set) {
     this.request = request;
@@ -49,7 +49,8 @@ public final class JoiningSet {
     server = source.server().orElseThrow();
     survey = server.survey();
     config = survey.replication().orElseThrow().config();
-    inherited = new InheritedSettings(request, source, set);
+    setup = JoinSetup.of(request, source, set);
+    inherited = new InheritedSettings(request, source, set, setup);
   }
 
   /**
@@ -60,13 +61,8 @@ public final class JoiningSet {
    */
   public static NewSet read(
       JoinRequest request, NewSet set, Optional<KubeContext> context, String cluster, Instant now) {
-    if (set.sharding().isPresent() && request.standby()) {
-      throw new CommandException(StandbyChecks.SHARDED, false);
-    }
     if (set.sharding().isPresent()) {
-      throw new CommandException(
-          "--join can't be combined with --shards",
-          "Migrate the replica set first, and then run setkeeper shard");
+      throw JoinSetup.refusalOfShards(request);
     }
     Optional<Kube> kube =
         request
@@ -103,17 +99,11 @@ public final class JoiningSet {
     JoinNetwork network = new JoinNetwork(set, source.inSameCluster(request), config);
     List<String> notes = new ArrayList<>();
     risks.forEach(it -> notes.add("You accepted a risk of the source: " + it.cause() + "."));
-    List<ObjectNode> policies =
-        request.standby() ? network.standbyPolicies() : network.sourcePolicies();
+    List<ObjectNode> policies = setup.policies(network);
     notes.addAll(networkNotes(policies, cluster));
-    notes.addAll(request.standby() ? standbyNotes(cluster) : securityNotes());
+    notes.addAll(setup.notes(certificates(), declarations(), declaresUser(), cluster));
     notes.addAll(inherited.notes());
     memoryNote().ifPresent(notes::add);
-    source
-        .workload()
-        .flatMap(SetkeeperSource::of)
-        .filter(_ -> !request.standby())
-        .ifPresent(it -> notes.addAll(it.notes(request.context().isPresent())));
     JoinSettings join =
         new JoinSettings(
             config.setName(),
@@ -152,14 +142,7 @@ public final class JoiningSet {
             .map(it -> it.host().toString())
             .collect(Collectors.joining(",")));
     config.replicaSetId().ifPresent(it -> annotations.put(Annotations.JOIN_ID, it));
-    if (request.standby()) {
-      annotations.put(Annotations.JOIN_STANDBY, "true");
-      annotations.putAll(activeSite().timeouts());
-    } else {
-      source
-          .inSameCluster(request)
-          .ifPresent(it -> annotations.put(Annotations.JOIN_SOURCE, it.address().toString()));
-    }
+    annotations.putAll(setup.annotations());
     return annotations;
   }
 
@@ -220,16 +203,12 @@ public final class JoiningSet {
         .orElseGet(() -> Credentials.of(free, RandomSecrets.password()));
   }
 
-  /** A connection Secret has no client certificate. A standby adds no user to the active site. */
+  /** A connection Secret has no client certificate. */
   private boolean declaresUser() {
-    return !request.standby()
+    return setup.mayAddUser()
         && !declarations().containsKey(Principal.Kind.USER)
-        && !hasApplicationUser()
+        && !source.hasUser(set.user())
         && !survey.options().requiresClientCertificates();
-  }
-
-  private boolean hasApplicationUser() {
-    return survey.users().contains(set.user().name() + "@" + set.user().database());
   }
 
   private List<String> networkNotes(List<ObjectNode> policies, String cluster) {
@@ -241,105 +220,17 @@ public final class JoiningSet {
     if (!policies.isEmpty()) {
       notes.add(
           "The source's NetworkPolicies may block the new members, so %s adds policies for its pods."
-              .formatted(JoinSettings.fileName(request.standby())));
+              .formatted(request.purpose().policyFile()));
     }
     notes.add(
         "Clients must reach the new members. Allow each other namespace that has clients:\n  kubectl label namespace %s setkeeper.io/client=true%s"
             .formatted(
-                (request.standby() ? source.inSameCluster(request) : source.workload())
+                setup
+                    .clientWorkload()
                     .map(it -> it.address().namespace())
                     .filter(it -> !it.equals(set.namespace()))
                     .orElse("NAMESPACE"),
                 cluster));
-    return notes;
-  }
-
-  private SetkeeperSource activeSite() {
-    return new SetkeeperSource(source.workload().orElseThrow());
-  }
-
-  private List<String> standbyNotes(String cluster) {
-    List<String> notes = new ArrayList<>();
-    if (request.context().isEmpty()) {
-      notes.add(
-          "Clients in the standby's namespace must reach the active site too:\n  kubectl label namespace %s setkeeper.io/client=true%s"
-              .formatted(set.namespace(), cluster));
-    }
-    String own =
-        set.options()
-            .network()
-            .memberNames()
-            .flatMap(RoutableNames::inUse)
-            .map(Object::toString)
-            .orElse(
-                "%1$s-{ordinal}.%1$s.%2$s.svc.%3$s:27017"
-                    .formatted(set.name(), set.namespace(), set.domain()));
-    notes.add(
-        "The pods and clients of both sites must resolve and reach all these names, because the roles can change:\n  active site: %s\n  standby: %s"
-            .formatted(
-                config.members().stream()
-                    .map(it -> it.host().toString())
-                    .collect(Collectors.joining(", ")),
-                own));
-    List<String> copied = new ArrayList<>();
-    server
-        .keys()
-        .ifPresent(_ -> copied.add(set.authSecret() + ": the key file and the sidecar's user"));
-    if (certificates() instanceof CertificateSource.ExistingCa) {
-      copied.add(
-          "%s: the CA with its private key, which issues the standby's own certificate in %s"
-              .formatted(set.names().caSecret(), set.names().secret()));
-    } else if (certificates() instanceof CertificateSource.Issuer(String kind, String name)) {
-      notes.add("The %s %s must sign with the active site's CA.".formatted(kind, name));
-    }
-    declarations()
-        .forEach(
-            (kind, secrets) ->
-                secrets.forEach(it -> copied.add(Json.name(it) + ": a declared " + kind.word())));
-    if (!copied.isEmpty()) {
-      notes.add(
-          "These Secrets were copied from the active site. Make later changes on both sites:\n  "
-              + String.join("\n  ", copied));
-    }
-    activeSite().maintenanceNote(set).ifPresent(notes::add);
-    return notes;
-  }
-
-  private List<String> securityNotes() {
-    List<String> notes = new ArrayList<>();
-    if (server.keys().isEmpty()) {
-      notes.add(
-          "Like the source, the new members have no authentication. After the migration, run setkeeper auth on.");
-    } else if (declarations().containsKey(Principal.Kind.USER)) {
-      notes.add(
-          "The source's declared users keep their passwords, and get new connection Secrets.");
-    } else if (hasApplicationUser()) {
-      notes.add(
-          "The source already has the user %s, which keeps its password."
-              .formatted(set.user().name()));
-    } else if (declaresUser()) {
-      notes.add(
-          "All users keep their passwords. The sidecars add %s, with the connection Secret %s."
-                  .formatted(set.user().name(), set.connectionSecret())
-              + (survey.databases().contains(set.user().database())
-                  ? ""
-                  : " Its database %s does not exist yet: see --database."
-                      .formatted(set.user().database())));
-    }
-    if (survey.options().tlsMode() == TlsMode.DISABLED) {
-      notes.add(
-          "Like the source, the new members have no TLS. After the migration, run setkeeper tls on.");
-    } else if (certificates() instanceof CertificateSource.ExistingCa) {
-      notes.add(
-          "The Secret %s has a copy of the source's CA with its private key, for renewals."
-              .formatted(set.names().caSecret()));
-    } else if (certificates() instanceof CertificateSource.Issuer(String kind, String name)) {
-      notes.add("The %s %s must sign with the source's CA.".formatted(kind, name));
-    }
-    if (survey.options().requiresClientCertificates()) {
-      notes.add(
-          "Like the source, the new members require a certificate from each client that uses TLS.");
-    }
     return notes;
   }
 
@@ -360,8 +251,8 @@ public final class JoiningSet {
     String all = obstacles.stream().map(JoiningSet::text).collect(Collectors.joining("\n"));
     return new CommandException(
         "Can't %s %s. Nothing was written or changed.\n\n%s"
-            .formatted(request.standby() ? "create a standby of" : "join", request.address(), all),
-        "See " + (request.standby() ? StandbyChecks.DOCS : "docs/deploy/migrate.md"));
+            .formatted(request.purpose().action(), request.address(), all),
+        "See " + request.purpose().docs());
   }
 
   private static String text(Diagnostic obstacle) {

@@ -9,6 +9,7 @@ import io.setkeeper.manifests.model.RoutableNames;
 import io.setkeeper.remote.ShellWord;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** Finds the host names that old members, new members or clients could not use. Pure. */
 final class NameChecks {
@@ -23,18 +24,23 @@ final class NameChecks {
     this.set = set;
   }
 
+  /**
+   * All obstacles.
+   *
+   * @param renaming how to give the source's members routable names
+   */
   static List<Diagnostic> obstacles(
-      JoinRequest request, JoinSource source, NewSet set, ReplicaSetConfig config, String cluster) {
-    if (request.standby() && config.members().stream().allMatch(it -> it.host().isLoopback())) {
-      // A sandbox, whose standby gets its names when it starts.
-      return List.of();
-    }
+      JoinRequest request,
+      JoinSource source,
+      NewSet set,
+      ReplicaSetConfig config,
+      Supplier<String> renaming) {
     NameChecks checks = new NameChecks(request, source, set);
     checks.names(config);
     source
         .inSameCluster(request)
         .ifPresentOrElse(
-            it -> checks.routesInCluster(config, it), () -> checks.routes(config, cluster));
+            it -> checks.routesInCluster(config, it), () -> checks.routes(config, renaming));
     return checks.found;
   }
 
@@ -98,7 +104,7 @@ final class NameChecks {
   }
 
   /** Across the border of a Kubernetes cluster, both sides need routable names. */
-  private void routes(ReplicaSetConfig config, String cluster) {
+  private void routes(ReplicaSetConfig config, Supplier<String> renaming) {
     List<String> hosts =
         config.members().stream()
             .map(Member::host)
@@ -112,13 +118,7 @@ final class NameChecks {
       found.add(
           JoinCode.NAME_RESOLUTION.error(
               "Its members have names that resolve only in its own Kubernetes cluster",
-              request.standby()
-                  ? new StandbyChecks(source.workload().orElseThrow(), cluster)
-                      .renaming(
-                          request.context().orElseThrow(),
-                          source.server().flatMap(JoinSource.Server::tls).isPresent())
-                  : "Give them routable names first. For a Setkeeper set, see "
-                      + RoutableNames.DOCS));
+              renaming.get()));
     }
     if (!hasRoutableNames()
         && (isRemote || hosts.stream().anyMatch(it -> JoinNetwork.namespaceOf(it).isEmpty()))) {

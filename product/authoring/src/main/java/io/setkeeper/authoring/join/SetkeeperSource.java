@@ -44,39 +44,30 @@ record SetkeeperSource(SourceWorkload workload) {
         .map(SetkeeperSource::new);
   }
 
-  /**
-   * What keeps a new set from joining it.
-   *
-   * @param cluster the options that name the source's Kubernetes cluster
-   */
-  List<Diagnostic> obstacles(NewSet set, String cluster, boolean getsStandby) {
-    List<Diagnostic> found = new ArrayList<>();
+  /** The obstacle of an operation that has left a mark on the StatefulSet. */
+  Optional<Diagnostic> unfinishedOperation(String remedy, String cluster) {
     String keyFile =
         new StatefulSetObject(workload.object()).podAnnotation(Annotations.KEY_FILE_MARK);
     Set<String> unfinished = OperationMarks.alerting(annotations().keySet(), keyFile);
-    if (!unfinished.isEmpty()) {
-      found.add(
-          JoinCode.UNFINISHED_OPERATION.error(
-              "It has an unfinished operation: " + String.join(", ", new TreeSet<>(unfinished)),
-              (getsStandby ? "Finish that first." : "Finish that before you pause it.")
-                  + " For the command, see:\n  setkeeper status "
-                  + workload.address().arguments()
-                  + cluster));
+    if (unfinished.isEmpty()) {
+      return Optional.empty();
     }
-    boolean isPaused = AnnotationReader.read(annotations()).paused();
-    if (getsStandby) {
-      StandbyChecks checks = new StandbyChecks(workload, cluster);
-      checks.outdatedSidecar(set.options().image()).ifPresent(found::add);
-      if (isPaused) {
-        found.add(checks.paused());
-      }
-    } else if (!isPaused) {
-      found.add(
-          JoinCode.AUTOMATION.error(
-              "Its own sidecars manage the config, and would undo the migration",
-              "Pause them last, and leave them paused. Elections and backups continue, but avoid restarting its pods:\n  kubectl annotate %s %s=true --overwrite%s"
-                  .formatted(workload.address().arguments(), Annotations.PAUSED, cluster)));
-    }
+    return Optional.of(
+        JoinCode.UNFINISHED_OPERATION.error(
+            "It has an unfinished operation: " + String.join(", ", new TreeSet<>(unfinished)),
+            remedy
+                + " For the command, see:\n  setkeeper status "
+                + workload.address().arguments()
+                + cluster));
+  }
+
+  boolean isPaused() {
+    return AnnotationReader.read(annotations()).paused();
+  }
+
+  /** What in its backups and declared users keeps a new set from joining it. */
+  List<Diagnostic> obstacles(NewSet set) {
+    List<Diagnostic> found = new ArrayList<>();
     if (repository().isPresent()
         && repository().equals(set.options().backup().map(it -> withoutSlash(it.repository())))) {
       found.add(

@@ -1,6 +1,5 @@
 package io.setkeeper.authoring.join;
 
-import io.setkeeper.authoring.create.NewSet;
 import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.join.Situation;
 import io.setkeeper.core.keys.Annotations;
@@ -28,7 +27,6 @@ import java.util.Optional;
  * @param cluster the options that name the source's Kubernetes cluster, with a space before each
  */
 record StandbyChecks(SourceWorkload workload, String cluster) {
-  static final String DOCS = "docs/operate/standby.md";
 
   static final Diagnostic SHARDED =
       JoinCode.UNSUPPORTED.error(
@@ -40,50 +38,15 @@ record StandbyChecks(SourceWorkload workload, String cluster) {
           "It is not a StatefulSet with Setkeeper's sidecar, which both sites need",
           "Name one as NAMESPACE/statefulset/NAME. Move any other MongoDB to Setkeeper first, with create --join or modernize.");
 
-  /** The obstacle beside which all others would mislead, if a standby is requested or exists. */
-  static Optional<Diagnostic> exclusion(
-      JoinRequest request, JoinSource source, NewSet set, String cluster) {
-    Optional<Replication> replication = source.server().flatMap(it -> it.survey().replication());
-    Optional<StandbyChecks> checks =
-        source
-            .workload()
-            .filter(it -> SetkeeperSource.of(it).isPresent())
-            .map(it -> new StandbyChecks(it, cluster));
-    if (!request.standby()) {
-      boolean hasSites =
-          replication.filter(it -> SiteRole.isUsedIn(it.config())).isPresent()
-              || checks.filter(StandbyChecks::dependsOnOtherSite).isPresent();
-      return Optional.of(
-              JoinCode.STANDBY.error(
-                  "Its replica set has a standby, so it can't be migrated",
-                  "To move it, switch to a standby instead. Or remove the standby first:\n  "
-                      + checks
-                          .map(it -> it.command("standby remove"))
-                          .orElse("setkeeper standby remove")))
-          .filter(_ -> hasSites);
-    }
-    if (source.obstacles().contains(SourceKinds.SHARDED)) {
-      return Optional.of(SHARDED);
-    }
-    if (checks.isEmpty()) {
-      return Optional.of(NOT_SETKEEPER);
-    }
-    if (source
-        .inSameCluster(request)
-        .filter(it -> it.address().namespace().equals(set.namespace()))
-        .isPresent()) {
-      return Optional.of(
-          JoinCode.NAME_CONFLICT.error(
-              "A standby needs another namespace or Kubernetes cluster, because its Secrets have the same names",
-              "Name the standby's with -n and --context, and the source's Kubernetes cluster with --join-context."));
-    }
-    return checks
-        .get()
-        .role(replication)
-        .or(() -> replication.flatMap(it -> checks.get().members(it.config())));
+  /** Empty unless Setkeeper manages the source. */
+  static Optional<StandbyChecks> of(JoinSource source, String cluster) {
+    return source
+        .workload()
+        .flatMap(SetkeeperSource::of)
+        .map(it -> new StandbyChecks(it.workload(), cluster));
   }
 
-  private Optional<Diagnostic> role(Optional<Replication> replication) {
+  Optional<Diagnostic> role(Optional<Replication> replication) {
     if (dependsOnOtherSite()
         || replication
             .flatMap(it -> it.config().member(it.self()))
@@ -104,7 +67,7 @@ record StandbyChecks(SourceWorkload workload, String cluster) {
                     "Finish that first. For the command, see:\n  " + command("status")));
   }
 
-  private Optional<Diagnostic> members(ReplicaSetConfig config) {
+  Optional<Diagnostic> members(ReplicaSetConfig config) {
     List<Member> standby = config.members().stream().filter(SiteRole.STANDBY::includes).toList();
     if (!standby.isEmpty()) {
       return Optional.of(
@@ -223,7 +186,7 @@ record StandbyChecks(SourceWorkload workload, String cluster) {
     return "setkeeper %s %s%s".formatted(subcommand, workload.address().arguments(), cluster);
   }
 
-  private boolean dependsOnOtherSite() {
+  boolean dependsOnOtherSite() {
     return situation().role().isPresent() && situation().join().isPresent();
   }
 

@@ -1,5 +1,6 @@
 package io.setkeeper.authoring.join;
 
+import io.setkeeper.authoring.create.JoinPurpose;
 import io.setkeeper.authoring.create.NewSet;
 import io.setkeeper.authoring.create.Platform;
 import io.setkeeper.core.state.ConfigVersion;
@@ -179,7 +180,7 @@ final class ExampleSource {
     return JoiningSet.fit(
         new JoinRequest(
             workload.address(),
-            standby,
+            standby ? JoinPurpose.STANDBY : JoinPurpose.MIGRATION,
             context,
             Optional.empty(),
             Optional.empty(),

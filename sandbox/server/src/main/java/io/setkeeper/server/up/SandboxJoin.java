@@ -1,5 +1,6 @@
 package io.setkeeper.server.up;
 
+import io.setkeeper.authoring.create.JoinPurpose;
 import io.setkeeper.authoring.create.JoinSettings;
 import io.setkeeper.authoring.create.NewSet;
 import io.setkeeper.authoring.create.Platform;
@@ -33,6 +34,7 @@ import io.setkeeper.server.manifest.SetManifest;
 import io.setkeeper.server.mongod.MongodProgram;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -112,19 +114,20 @@ public final class SandboxJoin {
         "Rehearse with a copy whose members are named 127.0.0.1:PORT. For a Kubernetes cluster, use setkeeper create --join");
   }
 
-  /** Whether a set in the files joins a source. */
-  static boolean isIn(List<Manifest> manifests) {
-    return SetManifest.in(manifests).stream().anyMatch(SandboxJoin::joins);
-  }
-
-  /** Whether a set in the files joins as a standby. */
-  static boolean isStandby(List<Manifest> manifests) {
-    return manifests.stream()
-        .anyMatch(it -> Meta.annotation(it.object(), Annotations.JOIN_STANDBY).equals("true"));
+  /** Why a set in the files joins its source; empty if none does. */
+  static Optional<JoinPurpose> purpose(List<Manifest> manifests) {
+    return SetManifest.in(manifests).stream()
+        .filter(SandboxJoin::joins)
+        .map(it -> JoinPurpose.of(annotations(it)))
+        .findFirst();
   }
 
   private static boolean joins(SetManifest set) {
-    return JoinSettings.isLocal(Fields.strings(set.manifest().object(), "metadata", "annotations"));
+    return JoinSettings.isLocal(annotations(set));
+  }
+
+  private static Map<String, String> annotations(SetManifest set) {
+    return Fields.strings(set.manifest().object(), "metadata", "annotations");
   }
 
   /**
@@ -139,7 +142,7 @@ public final class SandboxJoin {
           && set.existing(kube)
               .filter(it -> Meta.annotation(it, Annotations.MEMBER_NAMES).isEmpty())
               .isPresent()) {
-        throw set.existsWithout(isStandby(manifests) ? "--standby-of" : "--join");
+        throw set.existsWithout(JoinPurpose.of(annotations(set)).option());
       }
       if (joins(set) && set.existing(kube).isEmpty()) {
         requireSameVersion(set, RecordedMongod.running(state));

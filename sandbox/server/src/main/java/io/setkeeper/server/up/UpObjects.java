@@ -31,7 +31,7 @@ public record UpObjects(
       DeploymentSize size,
       ApplicationSetup setup,
       SandboxBackups backup) {
-    if (SandboxJoin.isIn(files)
+    if (SandboxJoin.purpose(files).isPresent()
         && (setup.auth() || setup.seed().isGiven() || size.shards().isPresent())) {
       throw new CommandException(
           "A set that joins another has the data and the authentication of its source",
@@ -47,7 +47,7 @@ public record UpObjects(
 
   /** Whether a set joins a source, which may then depend on the sandbox for its majority. */
   public boolean joinSource() {
-    return SandboxJoin.isIn(files);
+    return SandboxJoin.purpose(files).isPresent();
   }
 
   public boolean haveRouters() {

@@ -63,7 +63,7 @@ public record UpWorkflow(
       if (objects.joinSource()) {
         hints.println(
             "The sandbox keeps running. To move the primary to it: setkeeper "
-                + (SandboxJoin.isStandby(objects.files()) ? "standby switch" : "migrate")
+                + SandboxJoin.purpose(objects.files()).orElseThrow().takeOverCommand()
                 + runtime().options(UpObjects.statefulSets(objects.files()).getLast().namespace()));
       }
     }
