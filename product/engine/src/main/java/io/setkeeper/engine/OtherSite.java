@@ -45,11 +45,4 @@ public interface OtherSite {
       throw new BlockedException(why.apply(members));
     }
   }
-
-  /** Refuses a standby that does not follow a primary. */
-  static void requireConnected(ObservedSet set) {
-    if (set.isStandby() && set.anyPrimary().isEmpty()) {
-      throw BlockedException.unhealthy(SiteReason.DISCONNECTED.with());
-    }
-  }
 }

@@ -26,27 +26,30 @@ class OperationGuardTest {
    */
   private static final String PAIRS =
       """
-                                a b c d e f g h i j k l m n o p q r s t
-      a UPGRADE                 . . . . . . . . . . . . H . F . F . . H
-      b ROLLBACK                . . . . . . . . . . . . H . . . . . . H
-      c TLS                     . . . . . . . . . . . . . . F . . . . .
-      d AUTHENTICATION          . . . . . . . . . . . . . . F . . . . .
-      e KEY_ROTATION            . . . . . . . . . . . . . . F . . . . .
-      f PASSWORD_ROTATION       . . . . . . . . . . . . . . F . F . . .
-      g USER_PASSWORD_ROTATION  . . . . . . . . . . . . . . F . . . . .
-      h CERTIFICATE_ROTATION    . . . . . . . . . . . . . . . . . . . .
-      i CA_ROTATION             . . . . . . . . . . . . . . F . . . . .
-      j VOLUME_EXPANSION        . . . . . . . . . . . . . . . . . . . .
-      k VOLUME_REPLACEMENT      . . . . . . . . . . . . . . S . . . . .
-      l MEMBER_REPLACEMENT      . . . . . . . . . . . . . . S . . . . .
-      m CONVERSION              F F F F F F . F F F F F . F F . F F . .
-      n DRAIN                   H H . . . . . . . . . . H . . . F . . H
-      o MIGRATION               . . . . . . . . . . . . . . . . . . . .
-      p COLLECTION_RESTORE      . . . . . . . . . . . . . . S . . . . .
-      q IN_PLACE_RESTORE        S S S S S S . S S . S S S . F . . . . .
-      r REPOSITORY_CHANGE       . . . . . . . . . . . . . . . . . . . .
-      s MAINTENANCE             D D D D D D D D D . D D D D D D D D . D
-      t EXTERNAL_CHANGE         . . . . . . . . . . . . . . . . . . . .
+                                a b c d e f g h i j k l m n o p q r s t u v w
+      a UPGRADE                 . . . . . . . . . . . . H . F S S S . F . . H
+      b ROLLBACK                . . . . . . . . . . . . H . . S S S . . . . H
+      c TLS                     . . . . . . . . . . . . . . F . . . . . . . .
+      d AUTHENTICATION          . . . . . . . . . . . . . . F . . . . . . . .
+      e KEY_ROTATION            . . . . . . . . . . . . . . F . . . . . . . .
+      f PASSWORD_ROTATION       . . . . . . . . . . . . . . F . . . . F . . .
+      g USER_PASSWORD_ROTATION  . . . . . . . . . . . . . . F . . . . . . . .
+      h CERTIFICATE_ROTATION    . . . . . . . . . . . . . . . . . . . . . . .
+      i CA_ROTATION             . . . . . . . . . . . . . . F . . . . . . . .
+      j VOLUME_EXPANSION        . . . . . . . . . . . . . . . . . . . . . . .
+      k VOLUME_REPLACEMENT      . . . . . . . . . . . . . . S S S S . . . . .
+      l MEMBER_REPLACEMENT      . . . . . . . . . . . . . . S S S S . . . . .
+      m CONVERSION              F F F F F F . F F F F F . F F . . . . F F . .
+      n DRAIN                   H H . . . . . . . . . . H . . . . . . F . . H
+      o MIGRATION               . . . . . . . . . . . . . . . . . . . . . . .
+      p SITE_SWITCH             . . . . . . . . . . . . . . . . . . . . . . .
+      q PROMOTION               . . . . . . . . . . . . . . . . . . . . . . .
+      r REJOIN                  . . . . . . . . . . . . . . . . . . . . . . .
+      s COLLECTION_RESTORE      . . . . . . . . . . . . . . S . . . . . . . .
+      t IN_PLACE_RESTORE        S S S S S S . S S . S S S . F . . . . . . . .
+      u REPOSITORY_CHANGE       . . . . . . . . . . . . . . . . . . . . . . .
+      v MAINTENANCE             D D D D D D D D D . D D D D D D D D D D D . D
+      w EXTERNAL_CHANGE         . . . . . . . . . . . . . . . . . . . . . . .
       """;
 
   @AutoClose private final ProcedureFixture fixture = new ProcedureFixture();

@@ -49,13 +49,13 @@ public record DeploymentInventory(
     return json;
   }
 
-  /** TLS or authentication that has settled halfway is left out, because it has a warning. */
+  /** A switch, and TLS or authentication that has settled halfway, have a warning instead. */
   private Stream<UnfinishedOperation> inStatus() {
     return operations.stream()
         .filter(
             it ->
                 switch (it.progress().kind()) {
-                  case EXTERNAL_CHANGE -> false;
+                  case EXTERNAL_CHANGE, SITE_SWITCH -> false;
                   case TLS, AUTHENTICATION -> !it.progress().isSettled();
                   default -> true;
                 });

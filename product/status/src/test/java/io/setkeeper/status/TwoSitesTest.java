@@ -196,6 +196,19 @@ class TwoSitesTest {
   }
 
   @Test
+  void theActiveSiteReportsAVisibleStandbyBesideItsLag() {
+    List<Member> members = members(POD, OTHER).stream().map(it -> it.withHidden(false)).toList();
+    Mongod own = Snapshots.inSet(0, members, List.of(peer(0, PRIMARY, 0), peer(1, SECONDARY, 600)));
+
+    assertThat(text(status(snapshot(own, Optional.empty()))))
+        .contains(
+            "is healthy",
+            "600 s behind",
+            "a switch has not finished",
+            "Run setkeeper status on the standby");
+  }
+
+  @Test
   void aWatchReportsANewStateButNotEveryLag() {
     StatusSnapshot before = status(active(SECONDARY, 600));
 

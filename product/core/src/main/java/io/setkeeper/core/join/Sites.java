@@ -4,6 +4,7 @@ import io.setkeeper.core.quorum.MemberNames;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.OpTime;
+import io.setkeeper.core.state.PeerView;
 import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.core.state.SiteRole;
@@ -96,6 +97,17 @@ public record Sites(SiteRole role, List<Member> own, List<Member> other) {
   /** Whether the standby still has votes. */
   public boolean isSwitching() {
     return standby().stream().anyMatch(it -> it.votes() > 0);
+  }
+
+  /**
+   * Whether clients can discover a running member of the standby. They can only during a switch:
+   * from its first step, and until the new standby has hidden its members.
+   */
+  public boolean hasVisibleStandby(Mongod.InSet observer) {
+    return standby().stream()
+        .filter(it -> !it.hidden() && !it.arbiterOnly())
+        .flatMap(it -> observer.peer(it.id()).stream())
+        .anyMatch(PeerView::healthy);
   }
 
   /** Whether this site is active, and does not depend on the other one. */

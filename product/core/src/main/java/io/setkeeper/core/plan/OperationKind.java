@@ -25,6 +25,12 @@ public enum OperationKind {
   CONVERSION,
   DRAIN,
   MIGRATION,
+  /** The exchange of the roles of the active site and its standby. */
+  SITE_SWITCH,
+  /** The promotion of a standby. It never waits, because the set has no primary without it. */
+  PROMOTION,
+  /** The return of a fenced site as the standby. */
+  REJOIN,
   COLLECTION_RESTORE,
   IN_PLACE_RESTORE,
   /** A second backup repository, a move to another one, or a rotation of its password. */
@@ -48,7 +54,8 @@ public enum OperationKind {
     WHILE_HELD,
     /**
      * Until it only awaits a person's decision, which may take years: an upgrade before its FCV is
-     * raised, or a migration after its take-over.
+     * raised, a migration after its take-over, or a change of the sites that no longer affects this
+     * one.
      */
     UNTIL_SETTLED,
 
@@ -69,6 +76,7 @@ public enum OperationKind {
     }
     return switch (unfinished) {
       case MIGRATION -> duringMigration();
+      case SITE_SWITCH, PROMOTION, REJOIN -> duringChangeOfSites();
       case IN_PLACE_RESTORE -> duringInPlaceRestore();
       // The first two change only documents. The others are seen as the rollouts and replacements
       // that they cause.
@@ -99,7 +107,23 @@ public enum OperationKind {
       case TLS, AUTHENTICATION, CONVERSION, IN_PLACE_RESTORE -> false;
       // They write to the primary.
       case PASSWORD_ROTATION, USER_PASSWORD_ROTATION, COLLECTION_RESTORE -> site == SiteRole.ACTIVE;
-      default -> true;
+      case UPGRADE,
+          ROLLBACK,
+          KEY_ROTATION,
+          CERTIFICATE_ROTATION,
+          CA_ROTATION,
+          VOLUME_EXPANSION,
+          VOLUME_REPLACEMENT,
+          MEMBER_REPLACEMENT,
+          DRAIN,
+          MIGRATION,
+          SITE_SWITCH,
+          PROMOTION,
+          REJOIN,
+          REPOSITORY_CHANGE,
+          MAINTENANCE,
+          EXTERNAL_CHANGE ->
+          true;
     };
   }
 
@@ -113,7 +137,26 @@ public enum OperationKind {
     return switch (holder) {
       case UPGRADE, ROLLBACK -> this == DRAIN;
       case CONVERSION, EXTERNAL_CHANGE -> this == DRAIN || changesVersion();
-      default -> false;
+      case TLS,
+          AUTHENTICATION,
+          KEY_ROTATION,
+          PASSWORD_ROTATION,
+          USER_PASSWORD_ROTATION,
+          CERTIFICATE_ROTATION,
+          CA_ROTATION,
+          VOLUME_EXPANSION,
+          VOLUME_REPLACEMENT,
+          MEMBER_REPLACEMENT,
+          DRAIN,
+          MIGRATION,
+          SITE_SWITCH,
+          PROMOTION,
+          REJOIN,
+          COLLECTION_RESTORE,
+          IN_PLACE_RESTORE,
+          REPOSITORY_CHANGE,
+          MAINTENANCE ->
+          false;
     };
   }
 
@@ -136,7 +179,18 @@ public enum OperationKind {
           Conflict.UNTIL_FINISHED;
       // They need the primary in a pod.
       case VOLUME_REPLACEMENT, MEMBER_REPLACEMENT, COLLECTION_RESTORE -> Conflict.UNTIL_SETTLED;
-      default -> Conflict.NONE;
+      case ROLLBACK,
+          CERTIFICATE_ROTATION,
+          VOLUME_EXPANSION,
+          DRAIN,
+          MIGRATION,
+          SITE_SWITCH,
+          PROMOTION,
+          REJOIN,
+          REPOSITORY_CHANGE,
+          MAINTENANCE,
+          EXTERNAL_CHANGE ->
+          Conflict.NONE;
     };
   }
 
@@ -147,7 +201,57 @@ public enum OperationKind {
   private Conflict duringInPlaceRestore() {
     return switch (this) {
       case UPGRADE, PASSWORD_ROTATION, CONVERSION, DRAIN -> Conflict.UNTIL_FINISHED;
-      default -> Conflict.NONE;
+      case ROLLBACK,
+          TLS,
+          AUTHENTICATION,
+          KEY_ROTATION,
+          USER_PASSWORD_ROTATION,
+          CERTIFICATE_ROTATION,
+          CA_ROTATION,
+          VOLUME_EXPANSION,
+          VOLUME_REPLACEMENT,
+          MEMBER_REPLACEMENT,
+          MIGRATION,
+          SITE_SWITCH,
+          PROMOTION,
+          REJOIN,
+          COLLECTION_RESTORE,
+          IN_PLACE_RESTORE,
+          REPOSITORY_CHANGE,
+          MAINTENANCE,
+          EXTERNAL_CHANGE ->
+          Conflict.NONE;
+    };
+  }
+
+  /**
+   * The others are refused on any site, or wait for a healthy set and leave the members' data
+   * alone.
+   */
+  private Conflict duringChangeOfSites() {
+    return switch (this) {
+      // They must know which site has the votes, and that the other one has the data.
+      case UPGRADE, ROLLBACK, VOLUME_REPLACEMENT, MEMBER_REPLACEMENT -> Conflict.UNTIL_SETTLED;
+      case TLS,
+          AUTHENTICATION,
+          KEY_ROTATION,
+          PASSWORD_ROTATION,
+          USER_PASSWORD_ROTATION,
+          CERTIFICATE_ROTATION,
+          CA_ROTATION,
+          VOLUME_EXPANSION,
+          CONVERSION,
+          DRAIN,
+          MIGRATION,
+          SITE_SWITCH,
+          PROMOTION,
+          REJOIN,
+          COLLECTION_RESTORE,
+          IN_PLACE_RESTORE,
+          REPOSITORY_CHANGE,
+          MAINTENANCE,
+          EXTERNAL_CHANGE ->
+          Conflict.NONE;
     };
   }
 
@@ -157,7 +261,28 @@ public enum OperationKind {
       case CONVERSION -> Conflict.UNTIL_FINISHED;
       // It restarts all pods at once, on other volumes.
       case IN_PLACE_RESTORE -> Conflict.UNTIL_SETTLED;
-      default -> Conflict.NONE;
+      case UPGRADE,
+          ROLLBACK,
+          TLS,
+          AUTHENTICATION,
+          KEY_ROTATION,
+          PASSWORD_ROTATION,
+          USER_PASSWORD_ROTATION,
+          CERTIFICATE_ROTATION,
+          CA_ROTATION,
+          VOLUME_EXPANSION,
+          VOLUME_REPLACEMENT,
+          MEMBER_REPLACEMENT,
+          DRAIN,
+          MIGRATION,
+          SITE_SWITCH,
+          PROMOTION,
+          REJOIN,
+          COLLECTION_RESTORE,
+          REPOSITORY_CHANGE,
+          MAINTENANCE,
+          EXTERNAL_CHANGE ->
+          Conflict.NONE;
     };
   }
 }

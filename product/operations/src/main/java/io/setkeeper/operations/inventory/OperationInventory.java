@@ -14,6 +14,7 @@ import io.setkeeper.engine.progress.ClusterChange;
 import io.setkeeper.engine.progress.MigrationProgress;
 import io.setkeeper.engine.progress.OperationProgress;
 import io.setkeeper.engine.progress.ProgressReason;
+import io.setkeeper.engine.standby.SiteProgress;
 import io.setkeeper.engine.wording.Wording;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.operations.backup.RepositoryChange;
@@ -154,6 +155,7 @@ public final class OperationInventory {
               0,
               true));
     }
+    all.addAll(0, SiteProgress.of(set).toList());
     Situation.of(set.snapshot())
         .migration()
         .map(it -> MigrationProgress.of(it, set.status().migration()).progress())

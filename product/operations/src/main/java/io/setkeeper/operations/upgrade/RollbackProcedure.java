@@ -1,6 +1,7 @@
 package io.setkeeper.operations.upgrade;
 
 import io.setkeeper.core.keys.Annotations;
+import io.setkeeper.core.plan.OperationKind;
 import io.setkeeper.core.plan.Rollback;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.state.Compatibility;
@@ -12,8 +13,8 @@ import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.Plan;
 import io.setkeeper.engine.RollOutChecks;
 import io.setkeeper.engine.SetProcedure;
-import io.setkeeper.engine.SiteReason;
 import io.setkeeper.engine.StepResult;
+import io.setkeeper.engine.standby.SiteProgress;
 import io.setkeeper.manifests.template.ImageName;
 import io.setkeeper.manifests.template.ImageVersion;
 import io.setkeeper.manifests.version.PatchVersion;
@@ -63,19 +64,17 @@ record RollbackProcedure(UpgradeClient client, Optional<String> named) implement
 
   /** What keeps the replacement of the pods from beginning. One that has begun continues. */
   private static Optional<StepReason> obstacle(Rollback rollback, ObservedSet set) {
+    if (rollback.image().equals(set.image())) {
+      return Optional.empty();
+    }
+    Optional<StepReason> unsafe = RollOutChecks.severalAtATime(set);
     // Only the active site's primary knows whether the FCV was raised. A failed rollout may go
     // back.
-    return RollOutChecks.severalAtATime(set)
-        .or(
-            () ->
-                Optional.of(SiteReason.DISCONNECTED.with())
-                    .filter(
-                        _ ->
-                            set.isStandby()
-                                && set.anyPrimary().isEmpty()
-                                && set.snapshot().mongods().values().stream()
-                                    .anyMatch(Mongod.InSet.class::isInstance)))
-        .filter(_ -> !rollback.image().equals(set.image()));
+    boolean isDown =
+        set.snapshot().mongods().values().stream().noneMatch(Mongod.InSet.class::isInstance);
+    return unsafe.isPresent() || isDown
+        ? unsafe
+        : SiteProgress.obstacle(OperationKind.ROLLBACK, set);
   }
 
   StepResult apply(Rollback.Step step, Rollback rollback, ObservedSet set) {

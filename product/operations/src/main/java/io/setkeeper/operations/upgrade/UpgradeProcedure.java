@@ -2,6 +2,7 @@ package io.setkeeper.operations.upgrade;
 
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.Lockstep;
+import io.setkeeper.core.plan.OperationKind;
 import io.setkeeper.core.plan.SetState;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.Upgrade;
@@ -18,6 +19,7 @@ import io.setkeeper.engine.Plan;
 import io.setkeeper.engine.SetProcedure;
 import io.setkeeper.engine.SiteReason;
 import io.setkeeper.engine.StepResult;
+import io.setkeeper.engine.standby.SiteProgress;
 import io.setkeeper.observe.PeerRequirement;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -125,7 +127,7 @@ final class UpgradeProcedure implements SetProcedure {
     if (set.status().mongodb().standIn()) {
       throw new BlockedException(UpgradeReason.STAND_IN.with());
     }
-    OtherSite.requireConnected(set);
+    SiteProgress.require(OperationKind.UPGRADE, set);
     if (set.anyPrimary().isEmpty()) {
       StepReason why = UpgradeReason.NO_PRIMARY.with(set.status().obstacle());
       throw BlockedException.unhealthy(why);

@@ -64,7 +64,7 @@ public record StandbyStatus(
                   members,
                   new StandbyWarnings(
                           view, members, isAnnounced, "statefulset/" + set.name(), commands)
-                      .find().stream().toList());
+                      .find());
             });
   }
 

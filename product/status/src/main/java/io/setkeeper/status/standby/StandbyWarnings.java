@@ -11,13 +11,14 @@ import io.setkeeper.status.standby.StandbyStatus.SiteMember;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What is wrong between the two sites, with the next command. Commands for the other site have no
  * arguments, because this site does not know its context and namespace. Pure.
  *
  * @param others the other site's members
- * @param isAnnounced whether a switch has made this site's members visible to clients
+ * @param isAnnounced whether a switch to this site has asked for visible members
  * @param object this site's StatefulSet
  */
 record StandbyWarnings(
@@ -31,10 +32,15 @@ record StandbyWarnings(
 
   private static final String ASK_STANDBY = "Run setkeeper status on the standby.";
 
-  Optional<Diagnostic> find() {
+  /** A switch that has not moved a vote yet is reported beside what it may be waiting for. */
+  List<Diagnostic> find() {
+    return Stream.concat(ofState().stream(), announced().stream()).toList();
+  }
+
+  private Optional<Diagnostic> ofState() {
     return switch (view.state()) {
       case SYNCING -> degraded();
-      case REPLICATING -> lagging().or(this::degraded).or(this::announced);
+      case REPLICATING -> lagging().or(this::degraded);
       case SWITCHING -> switching();
       case DISCONNECTED -> isActive() ? unreachable() : disconnected();
       case MISSING ->
@@ -84,17 +90,29 @@ record StandbyWarnings(
   }
 
   private Optional<Diagnostic> announced() {
+    if (view.state() != StandbyView.State.REPLICATING) {
+      return Optional.empty();
+    }
+    if (isActive() || !isAnnounced) {
+      return view.observer().filter(view.sites()::hasVisibleStandby).isEmpty()
+          ? Optional.empty()
+          : warning(
+              StatusCode.SITE_SWITCH_UNFINISHED,
+              "a switch has not finished: the standby's members are visible to clients, but have no votes",
+              isActive()
+                  ? ASK_STANDBY
+                  : "Its sidecars hide them again. If this lasts, see why: " + command("explain"));
+    }
     return warning(
-            StatusCode.SITE_SWITCH_UNFINISHED,
-            "a switch to this site has begun: its members are visible to clients, but have no votes",
-            "If no command is running, continue with: " + command("standby switch"),
-            "Or hide them again: kubectl annotate %s %s- -n %s%s"
-                .formatted(
-                    object,
-                    Annotations.JOIN_PHASE,
-                    commands.namespace(),
-                    commands.runtime().kubectlOptions()))
-        .filter(_ -> isAnnounced);
+        StatusCode.SITE_SWITCH_UNFINISHED,
+        "a switch to this site has begun: its members are visible to clients, but have no votes",
+        "If no command is running, continue with: " + command("standby switch"),
+        "Or hide them again: kubectl annotate %s %s- -n %s%s"
+            .formatted(
+                object,
+                Annotations.JOIN_PHASE,
+                commands.namespace(),
+                commands.runtime().kubectlOptions()));
   }
 
   private Optional<Diagnostic> switching() {

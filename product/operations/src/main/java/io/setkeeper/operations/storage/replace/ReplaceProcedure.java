@@ -2,6 +2,7 @@ package io.setkeeper.operations.storage.replace;
 
 import io.setkeeper.core.maintenance.MaintenanceReason;
 import io.setkeeper.core.plan.Next;
+import io.setkeeper.core.plan.OperationKind;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.storage.Replace;
 import io.setkeeper.core.plan.storage.ReplaceState;
@@ -14,11 +15,11 @@ import io.setkeeper.engine.Operation;
 import io.setkeeper.engine.OperationGuard;
 import io.setkeeper.engine.OperationReason;
 import io.setkeeper.engine.OperationTarget;
-import io.setkeeper.engine.OtherSite;
 import io.setkeeper.engine.Plan;
 import io.setkeeper.engine.SetProcedure;
 import io.setkeeper.engine.StatefulSetPatches;
 import io.setkeeper.engine.StepResult;
+import io.setkeeper.engine.standby.SiteProgress;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.operations.storage.resize.InitialSync;
 import io.setkeeper.operations.storage.resize.PvcDeletion;
@@ -106,6 +107,9 @@ public final class ReplaceProcedure implements SetProcedure {
             member, state, client.storedData(set).map(InitialSync::new), reader.canFollow(member));
     List<ReplaceStep> left = Replace.left(state);
     List<StepReason> obstacles = new ArrayList<>();
+    if (state.stage() == Stage.NOT_BEGUN) {
+      SiteProgress.obstacle(OperationKind.MEMBER_REPLACEMENT, set).ifPresent(obstacles::add);
+    }
     switch (Replace.next(set.forPlan(), left, state)) {
       case Next.Refuse<ReplaceStep>(StepReason why) -> obstacles.add(why);
       case Next.Halt<ReplaceStep>(StepReason why) -> obstacles.add(why);
@@ -130,7 +134,7 @@ public final class ReplaceProcedure implements SetProcedure {
     MemberObjects member = member(set);
     ReplaceState state = state(member);
     if (state.stage() == Stage.NOT_BEGUN) {
-      OtherSite.requireConnected(set);
+      SiteProgress.require(OperationKind.MEMBER_REPLACEMENT, set);
     }
     if (Replace.next(set.forPlan(), Replace.left(state), state)
         instanceof Next.Halt<ReplaceStep>(StepReason why)) {

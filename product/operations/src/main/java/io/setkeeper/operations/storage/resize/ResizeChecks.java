@@ -1,8 +1,10 @@
 package io.setkeeper.operations.storage.resize;
 
+import io.setkeeper.core.plan.OperationKind;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.storage.ResizeState;
 import io.setkeeper.engine.RollOutChecks;
+import io.setkeeper.engine.standby.SiteProgress;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Quantity;
@@ -71,6 +73,14 @@ record ResizeChecks(
    */
   List<StepReason> obstaclesToRenewal(PodTemplate template, Optional<InitialSync> sync) {
     List<StepReason> found = new ArrayList<>();
+    // A member that is moving may be what the switch waits for.
+    if (volumes
+        .set()
+        .ordinals()
+        .noneMatch(it -> volumes.set().isMarked(it, OperationKind.VOLUME_REPLACEMENT))) {
+      SiteProgress.unfinished(OperationKind.VOLUME_REPLACEMENT, volumes.set())
+          .ifPresent(found::add);
+    }
     volumes
         .wanted()
         .storageClass()

@@ -15,6 +15,7 @@ import io.setkeeper.engine.OperationReason;
 import io.setkeeper.engine.Plan;
 import io.setkeeper.engine.ProcedureFixture;
 import io.setkeeper.engine.RollbackFilesReason;
+import io.setkeeper.engine.SiteReason;
 import io.setkeeper.engine.StatefulSetPatches;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.kubernetes.exit.ExitReason;
@@ -326,6 +327,15 @@ class ReplaceProcedureTest {
       }
     }
     assertThat(fixture.requests("DELETE")).isEmpty();
+  }
+
+  @Test
+  void thePlanOfAStandbyThatLosesTheActiveSiteHasAnObstacle() {
+    set.set.asStandby();
+    set.set.otherSite = MemberState.DOWN;
+    try (Operation operation = operation()) {
+      assertThat(operation.plan().obstacles()).startsWith(SiteReason.DISCONNECTED.with());
+    }
   }
 
   @Test
