@@ -149,29 +149,29 @@ public final class Fencing {
         .filter(order -> order.replaces(config) && !order.awaits(snapshot.self(), config));
   }
 
-  /** The decision itself, or what must come before it. */
-  static Decision check(Snapshot snapshot, Decision decision, Instant now) {
-    if (!(snapshot.ownMongod() instanceof Mongod.InSet own) || isRecovery(decision)) {
-      return decision;
+  /** What must come before every rule but {@link Recovery}; empty if this member may act. */
+  static Optional<Decision> decide(Snapshot snapshot, Instant now) {
+    if (!(snapshot.ownMongod() instanceof Mongod.InSet own)) {
+      return Optional.empty();
     }
     if (snapshot.record() instanceof PersistedState.Initiated record && record.isOf(own.config())) {
       Optional<Decision> kept = keepOut(snapshot, own, record, now);
       if (kept.isPresent()) {
-        return kept.get();
+        return kept;
       }
     }
     if (own.self().filter(m -> m.voting() && m.priority() > 0).isEmpty()) {
-      return decision; // it can't be elected
+      return Optional.empty(); // it can't be elected
     }
     // Where the state ConfigMap can't be read, the member is frozen before it sees a majority:
     // mongod may run for election at the moment in which it sees one.
     boolean mayRunSoon = own.seesMajority() || isUnreadable(snapshot);
     if (own.primary().isEmpty() && mayRunSoon && !snapshot.memory().ordersKnown()) {
-      return withoutRecord(snapshot, decision, now);
+      return withoutRecord(snapshot, now);
     }
     // Without a majority, no member is elected, and a request may come that this sidecar misses.
     boolean mayRun = own.primary().isEmpty() && snapshot.memory().ordersKnown();
-    return isFrozen(snapshot, now) && mayRun ? release(now) : decision;
+    return isFrozen(snapshot, now) && mayRun ? Optional.of(release(now)) : Optional.empty();
   }
 
   private static Optional<Decision> keepOut(
@@ -276,10 +276,6 @@ public final class Fencing {
         : new Decision.Act(new Action.ForceReconfig(config, next), reason);
   }
 
-  private static boolean isRecovery(Decision decision) {
-    return decision.reason().rule().equals(Recovery.RULE) && !(decision instanceof Decision.Refuse);
-  }
-
   private static String why(Snapshot snapshot, StartedRecovery order) {
     return "the set continued without them, as requested (%s); they join again when they reach the survivor%s"
         .formatted(order.order(), recoveryAdvice(snapshot, "the survivor is permanently lost"));
@@ -309,25 +305,27 @@ public final class Fencing {
             .formatted(condition);
   }
 
-  private static Decision withoutRecord(Snapshot snapshot, Decision decision, Instant now) {
+  private static Optional<Decision> withoutRecord(Snapshot snapshot, Instant now) {
     boolean isCached = snapshot.statefulSet() instanceof StatefulSetView.Known set && !set.fresh();
     if (isCached) {
-      return new Decision.ReadAgain(
-          Reason.of(
-              RULE,
-              "Reading the state ConfigMap before a primary is elected",
-              "a recovery may have been requested while this member had no majority"));
+      return Optional.of(
+          new Decision.ReadAgain(
+              Reason.of(
+                  RULE,
+                  "Reading the state ConfigMap before a primary is elected",
+                  "a recovery may have been requested while this member had no majority")));
     }
     boolean starts =
         snapshot.memory().unreadSince().filter(it -> now.isBefore(it.plus(START))).isPresent();
     return starts
-        ? decision
-        : freeze(
-            snapshot,
-            now,
-            "Keeping this member out of elections until the state ConfigMap can be read",
-            "a recovery may have been requested while this member had no majority; "
-                + whyUnread(snapshot));
+        ? Optional.empty()
+        : Optional.of(
+            freeze(
+                snapshot,
+                now,
+                "Keeping this member out of elections until the state ConfigMap can be read",
+                "a recovery may have been requested while this member had no majority; "
+                    + whyUnread(snapshot)));
   }
 
   private static boolean isUnreadable(Snapshot snapshot) {

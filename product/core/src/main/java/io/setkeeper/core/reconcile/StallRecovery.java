@@ -21,7 +21,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /**
  * The rule that frees a set from a member that runs, but makes no progress. Only that member's own
@@ -137,26 +136,15 @@ public final class StallRecovery {
         : memory.havingHeld(Optional.empty()); // a restarted mongod is not frozen
   }
 
-  /**
-   * The next step.
-   *
-   * @param usual the decision of the other rules
-   */
-  static Decision decide(
-      Snapshot snapshot,
-      StatefulSetView.Known set,
-      Policy policy,
-      Supplier<Decision> usual,
-      Instant now) {
-    Decision next =
-        fault(snapshot.selfPod())
-            .flatMap(
-                it ->
-                    isSlow(it)
-                        ? slow(snapshot, set, policy, it, now)
-                        : stalled(snapshot, set, it, now))
-            .orElseGet(usual);
-    return probation(snapshot, set, policy, next, now).orElse(next);
+  /** The next step; empty if this member works, or nothing is due for its slow disk. */
+  static Optional<Decision> decide(
+      Snapshot snapshot, StatefulSetView.Known set, Policy policy, Instant now) {
+    return fault(snapshot.selfPod())
+        .flatMap(
+            it ->
+                isSlow(it)
+                    ? slow(snapshot, set, policy, it, now)
+                    : stalled(snapshot, set, it, now));
   }
 
   private static Optional<Decision> stalled(
@@ -273,9 +261,12 @@ public final class StallRecovery {
                             .formatted(snapshot.self()))));
   }
 
-  /** Freezes or releases a secondary whose priority would make it primary again. */
-  private static Optional<Decision> probation(
-      Snapshot snapshot, StatefulSetView.Known set, Policy policy, Decision next, Instant now) {
+  /**
+   * Freezes or releases a secondary whose priority would make it primary again. It waits while the
+   * freeze lasts.
+   */
+  static Optional<Decision> probation(
+      Snapshot snapshot, StatefulSetView.Known set, Policy policy, Instant now) {
     if (!(snapshot.ownMongod() instanceof Mongod.InSet own)
         || own.state() != MemberState.SECONDARY) {
       return Optional.empty();
@@ -295,8 +286,7 @@ public final class StallRecovery {
       if (memory.heldUntil().filter(now.plus(FREEZE.dividedBy(2))::isBefore).isEmpty()) {
         return Optional.of(new Decision.Act(new Action.Freeze(FREEZE, now.plus(FREEZE)), reason));
       }
-      return Optional.<Decision>of(new Decision.Wait(reason))
-          .filter(_ -> next.reason().rule().equals(SecondaryReconciler.RULE));
+      return Optional.of(new Decision.Wait(reason));
     }
     // Fencing has its own reasons for a freeze, and ends it itself.
     boolean isFenced = snapshot.memory().frozenUntil().filter(now::isBefore).isPresent();
