@@ -6,6 +6,7 @@ import io.setkeeper.core.decision.Reason;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.ReplicaSetConfig;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 
 /**
  * The members that can take over from the primary, and can stay primary.
@@ -31,7 +32,7 @@ final class ElectableSecondaries {
    * @param what the reason for the step-down, as text
    */
   static Optional<Decision> switchOver(PrimaryView view, String rule, String what, String why) {
-    if (!hasLastingSuccessor(view)) {
+    if (!hasSuccessor(view, ElectableSecondaries::canStayPrimary)) {
       return Optional.empty();
     }
     ReplicaSetConfig next = view.config();
@@ -70,12 +71,13 @@ final class ElectableSecondaries {
         && self.isPresent()
         && !canStayPrimary(view, self.get())
         && !canStayPrimary(view, member)
-        && hasLastingSuccessor(view);
+        && hasSuccessor(view, ElectableSecondaries::canStayPrimary);
   }
 
-  private static boolean hasLastingSuccessor(PrimaryView view) {
+  /** Whether another member that passes a test could be elected now. */
+  static boolean hasSuccessor(PrimaryView view, BiPredicate<PrimaryView, Member> test) {
     return view.config().members().stream()
-        .anyMatch(m -> !view.isSelf(m) && view.isElectable(m) && canStayPrimary(view, m));
+        .anyMatch(m -> !view.isSelf(m) && view.isElectable(m) && test.test(view, m));
   }
 
   /** Whether the member would keep its membership, its vote and a priority as the primary. */

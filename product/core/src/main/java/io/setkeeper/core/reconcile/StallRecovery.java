@@ -247,7 +247,8 @@ public final class StallRecovery {
             && !cameWithTheLoad
             && !now.isBefore(slow.since().plus(SLOW_FOR))
             && !wasNeededWithin(snapshot, OTHERS_FAST_FOR, now)
-            && canStepDownForGood(new PrimaryView(snapshot, set, own, policy));
+            && ElectableSecondaries.hasSuccessor(
+                new PrimaryView(snapshot, set, own, policy), StallRecovery::isOwnCandidate);
     return working(snapshot, slow)
         .filter(others -> isDue && others.isMajority() && others.successor(0).isPresent())
         .map(
@@ -275,7 +276,7 @@ public final class StallRecovery {
     boolean isHeld =
         memory.replaceableAt().filter(it -> now.isBefore(it.plus(PROBATION_TIME))).isPresent()
             && set.annotations().stallTimeout().acts()
-            && own.primary().filter(it -> mayStayPrimary(snapshot, own, it)).isPresent()
+            && own.primary().filter(it -> outranksWorkingPrimary(snapshot, own, it)).isPresent()
             && !isNeededAsSuccessor(new PrimaryView(snapshot, set, own, policy));
     if (isHeld) {
       Reason reason =
@@ -301,7 +302,9 @@ public final class StallRecovery {
         .map(_ -> new Decision.Act(new Action.Freeze(Duration.ZERO, now), release));
   }
 
-  private static boolean mayStayPrimary(Snapshot snapshot, Mongod.InSet own, Member primary) {
+  /** Whether this member would take over by its priority, from a primary that works and stays. */
+  private static boolean outranksWorkingPrimary(
+      Snapshot snapshot, Mongod.InSet own, Member primary) {
     return own.self().filter(self -> self.priority() > primary.priority()).isPresent()
         && snapshot
             .pod(primary.host())
@@ -314,21 +317,15 @@ public final class StallRecovery {
    * can't take over, so each attempt to step down would block writes in vain.
    */
   private static boolean isNeededAsSuccessor(PrimaryView view) {
-    return view.own().primary().filter(it -> !isLasting(view, it)).isPresent()
-        && view.own().self().filter(it -> isLasting(view, it)).isPresent();
-  }
-
-  /** Whether this primary has a successor that would not return the role. */
-  private static boolean canStepDownForGood(PrimaryView view) {
-    return view.config().members().stream()
-        .anyMatch(it -> !view.isSelf(it) && view.isElectable(it) && isLasting(view, it));
+    return view.own().primary().filter(it -> !isOwnCandidate(view, it)).isPresent()
+        && view.own().self().filter(it -> isOwnCandidate(view, it)).isPresent();
   }
 
   /**
-   * Whether a member could stay primary. The members of a migration's source or of another site are
-   * electable beside these pods only while the votes move.
+   * Whether a member is ours, and could stay primary. The members of a migration's source or of
+   * another site are electable beside these pods only while the votes move.
    */
-  private static boolean isLasting(PrimaryView view, Member member) {
+  private static boolean isOwnCandidate(PrimaryView view, Member member) {
     return !view.isOfOtherSite(member)
         && !view.sourceMembers().contains(member)
         && ElectableSecondaries.canStayPrimary(view, member);
