@@ -229,6 +229,7 @@ final class SitePromotion implements StandbyProcedure.Change {
             survivor.pod().name(),
             time,
             Duration.ofSeconds(Math.max(0, time.until(clock.instant()).toSeconds()))));
+    lines.add(StandbyReason.STREAMS_BREAK.with());
     List<Member> lost = site.sites().own().stream().filter(it -> isLost(site, it)).toList();
     if (!lost.isEmpty()) {
       lines.add(StandbyReason.PODS_GIVEN_UP.with(site.names(lost)));

@@ -82,6 +82,7 @@ final class SiteSwitch implements StandbyProcedure.Change {
     }
     List<StepReason> obstacles = new ArrayList<>(users(site).stream().toList());
     List<StepReason> notes = new ArrayList<>(List.of(MigrateReason.ONE_ELECTION.with()));
+    notes.addAll(notes(site));
     unready(site).ifPresent(it -> notes.add(MigrateReason.WAITS.with(it)));
     ConnectedClientCheck.Finding found = clients.before(MigrationStep.TAKE_OVER, site.set());
     clients.reset();
@@ -89,6 +90,17 @@ final class SiteSwitch implements StandbyProcedure.Change {
     notes.addAll(found.notes());
     return StandbyProcedure.planOf(
         List.of(StandbyReason.ANNOUNCE.with(), StandbyReason.SWITCH.with()), obstacles, notes);
+  }
+
+  /** A standby's oplogs begin at its initial sync, which may be later than a resume token. */
+  @Override
+  public List<StepReason> notes(ObservedSite site) {
+    if (site.isActive() || site.sites().isSwitching()) {
+      return List.of();
+    }
+    List<StepReason> notes = new ArrayList<>(List.of(StandbyReason.STREAMS_CONTINUE.with()));
+    client.oplogWindow(site.set()).ifPresent(it -> notes.add(StandbyReason.OPLOG_WINDOW.with(it)));
+    return notes;
   }
 
   @Override

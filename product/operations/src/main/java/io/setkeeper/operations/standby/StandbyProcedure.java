@@ -38,6 +38,11 @@ public final class StandbyProcedure implements SetProcedure {
 
     StepResult step(ObservedSite site);
 
+    /** What the user should know before the first step. */
+    default List<StepReason> notes(ObservedSite site) {
+      return List.of();
+    }
+
     /** The result, if this change has left the set without sites. */
     default Optional<StepResult> withoutSites(ObservedSet set) {
       return Optional.empty();
@@ -115,6 +120,11 @@ public final class StandbyProcedure implements SetProcedure {
                 () ->
                     BlockedException.unhealthy(
                         StandbyReason.NO_MEMBER.with(set.status().obstacle()))));
+  }
+
+  @Override
+  public List<StepReason> begin(ObservedSet set) {
+    return ObservedSite.of(set).map(change::notes).orElse(List.of());
   }
 
   @Override

@@ -188,7 +188,7 @@ final class FakeSite implements MigrateClient {
 
   @Override
   public Optional<Duration> oplogWindow(ObservedSet seen) {
-    return Optional.empty();
+    return Optional.of(Duration.ofHours(2));
   }
 
   @Override

@@ -116,6 +116,20 @@ class StandbyProcedureTest {
   }
 
   @Test
+  void aSwitchSaysHowOldAResumeTokenMayBeBeforeItsFirstStep() {
+    assertThat(switchOver(false).plan().notes()).contains(StandbyReason.STREAMS_CONTINUE.with());
+    assertThat(run(switchOver(false)))
+        .containsSubsequence("STREAMS_CONTINUE", "OPLOG_WINDOW{window=PT2H}", "step=ANNOUNCE");
+  }
+
+  @Test
+  void aPromotionWarnsOfChangeStreamsBeforeItAsks() {
+    site.loseOtherSite();
+    agrees = false;
+    assertThat(run(promote())).containsSubsequence("DATA_TIME", "STREAMS_BREAK", "NOT_CONFIRMED");
+  }
+
+  @Test
   void aResumedSwitchRemovesTheAnnotationsOfTheKilledOne() {
     site.announce();
     run(switchOver(false));
