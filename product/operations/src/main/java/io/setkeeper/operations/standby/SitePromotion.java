@@ -45,6 +45,8 @@ final class SitePromotion implements StandbyProcedure.Change {
   /** A lost member looks healthy until a heartbeat times out, by default after 12 seconds. */
   private static final Duration HEARTBEAT_EXPIRY = Duration.ofSeconds(30);
 
+  private static final StepResult FORCING = new StepResult.Waiting(StandbyReason.FORCING.with());
+
   private final SiteRequests requests;
   private final InstantSource clock;
   private final Predicate<StepReason> confirms;
@@ -106,7 +108,7 @@ final class SitePromotion implements StandbyProcedure.Change {
     }
     Optional<RecoveryRequest> begun = begun(site);
     if (begun.isPresent()) {
-      return requests.await(site, begun.get().survivor()::equals);
+      return requests.await(site, begun.get().survivor()::equals, FORCING);
     }
     Optional<Member> answering = answering(site);
     if (answering.isPresent()) {
@@ -202,7 +204,7 @@ final class SitePromotion implements StandbyProcedure.Change {
             .toList();
     String request = new RecoveryRequest(pod, config.version(), givenUp).toString();
     return site.set().annotation(Annotations.RECOVER_FROM).equals(Optional.of(request))
-        ? requests.await(site, pod::equals)
+        ? requests.await(site, pod::equals, FORCING)
         : requests.send(
             site.set(), Annotations.RECOVER_FROM, request, StandbyReason.PROMOTE.with(pod));
   }
@@ -258,9 +260,11 @@ final class SitePromotion implements StandbyProcedure.Change {
                         && in.state().readable()))
             .toList();
     if (!site.hasTakenOver()
-        || users.stream().anyMatch(it -> it.state() == UserStatus.State.PENDING)
         || !(unavailable.isEmpty() ? site.set().status().whole() : hasNoChangeLeft(site))) {
-      return site.waiting();
+      return awaitMembers(site);
+    }
+    if (users.stream().anyMatch(it -> it.state() == UserStatus.State.PENDING)) {
+      return new StepResult.Waiting(StandbyReason.APPLYING_USERS.with());
     }
     OpTime at = StandbyPromotion.promotedAt(site.config());
     List<StepReason> lines = new ArrayList<>();
@@ -285,6 +289,27 @@ final class SitePromotion implements StandbyProcedure.Change {
     return new StepResult.Done(lines);
   }
 
+  /** Names the step, because the sidecar's own words list the config's changes, with all tags. */
+  private StepResult awaitMembers(ObservedSite site) {
+    if (nextDecision(site) instanceof Decision.Refuse) {
+      return site.waiting();
+    }
+    if (!site.newest().writable()) {
+      return new StepResult.Waiting(StandbyReason.ELECTING.with());
+    }
+    List<Member> members = site.sites().own();
+    long voters = members.stream().filter(Member::voting).count();
+    return new StepResult.Waiting(
+        voters < members.size()
+            ? StandbyReason.GIVING_VOTES.with(voters, members.size())
+            : StandbyReason.APPLYING_SETTINGS.with());
+  }
+
+  private Decision nextDecision(ObservedSite site) {
+    return DryRun.of(site.snapshot(), Policy.of(site.config().setName()), clock.instant())
+        .decision();
+  }
+
   /**
    * Whether the available members follow the new primary, and its sidecar has no change to make.
    */
@@ -302,8 +327,6 @@ final class SitePromotion implements StandbyProcedure.Change {
                         .peer(it.selfId())
                         .filter(peer -> peer.applied().term() == primary.term())
                         .isPresent())
-        && !(DryRun.of(site.snapshot(), Policy.of(site.config().setName()), clock.instant())
-                .decision()
-            instanceof Decision.Act);
+        && !(nextDecision(site) instanceof Decision.Act);
   }
 }

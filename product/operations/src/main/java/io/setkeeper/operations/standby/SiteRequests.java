@@ -89,6 +89,11 @@ final class SiteRequests {
 
   /** Waits for the sidecars of these pods, unless one keeps refusing. */
   StepResult await(ObservedSite site, Predicate<String> pods) {
+    return await(site, pods, site.waiting());
+  }
+
+  /** Does the same, and returns a given result while none refuses. */
+  StepResult await(ObservedSite site, Predicate<String> pods, StepResult waiting) {
     for (PodInfo pod : site.set().podObjects().stream().map(PodInfo::of).toList()) {
       if (pods.test(pod.name())
           && pod.decision().orElse(null) instanceof Decision.Refuse(Reason reason)) {
@@ -101,7 +106,7 @@ final class SiteRequests {
       }
     }
     refusals.clear();
-    return site.waiting();
+    return waiting;
   }
 
   /** Removes the annotations, and sends no more. Any thread may call it. */

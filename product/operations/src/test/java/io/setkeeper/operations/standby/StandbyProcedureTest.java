@@ -336,6 +336,24 @@ class StandbyProcedureTest {
   }
 
   @Test
+  void aPromotionNamesItsStepsInsteadOfTheChangesOfTheConfig() {
+    site.loseOtherSite();
+    site.isConverged = false;
+    Operation operation = promote();
+    String said = run(operation);
+    site.promote();
+    site.primary = -1;
+    said += run(operation);
+    site.primary = 0;
+    site.reconfig(it -> it.id() == 1 ? it.with(0, 0) : it);
+    said += run(operation);
+
+    assertThat(said)
+        .containsSubsequence("FORCING", "ELECTING", "WRITABLE", "GIVING_VOTES", "voters=1")
+        .doesNotContain("PROGRESS");
+  }
+
+  @Test
   void aPromotionGivesUpAStoppedPodAndFinishesWithoutIt() {
     site.loseOtherSite();
     site.stopped.add(1);
