@@ -3,6 +3,9 @@ package io.setkeeper.simulator.standby;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.join.Situation;
+import io.setkeeper.core.state.AnnotationSpec;
+import io.setkeeper.core.state.Member;
+import io.setkeeper.core.state.MemberSpec;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.ReplicaSetConfig;
@@ -15,7 +18,10 @@ import io.setkeeper.simulator.mongod.SimulatedMongod;
 import io.setkeeper.simulator.mongod.Volume;
 import io.setkeeper.simulator.time.SeededRandom;
 import io.setkeeper.simulator.trace.Trace;
+import java.util.OptionalDouble;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -90,6 +96,40 @@ class StandbyScenariosTest {
     west.powerOff();
 
     assertThat(owner.promote(east, MINUTE)).isTrue();
+  }
+
+  @Test
+  void declaredPrioritiesApplyAgainAfterAPromotion() {
+    west.annotate("never primary", priority(0, 0));
+    west.annotate("preferred", priority(2, 5));
+    createStandby(3);
+    assertThat(priorities(west)).containsOnly(0.0);
+    east.powerOff();
+
+    assertThat(owner.promote(west, MINUTE)).isTrue();
+    pair.pass(2 * MINUTE);
+
+    assertThat(priorities(west)).containsExactly(0.0, 1.0, 5.0);
+    assertThat(pair.primary().orElseThrow().volume()).isSameAs(west.pods().get(2).volume());
+  }
+
+  private static UnaryOperator<AnnotationSpec> priority(int ordinal, double priority) {
+    MemberSpec none = MemberSpec.NONE;
+    return StatefulSetEdits.member(
+        ordinal,
+        new MemberSpec(
+            none.votes(),
+            OptionalDouble.of(priority),
+            none.hidden(),
+            none.delaySecs(),
+            false,
+            none.tags()));
+  }
+
+  private Stream<Double> priorities(Site site) {
+    return pair.config().orElseThrow().members().stream()
+        .filter(site::includes)
+        .map(Member::priority);
   }
 
   @Test
