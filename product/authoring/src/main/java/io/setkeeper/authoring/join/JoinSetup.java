@@ -54,6 +54,9 @@ sealed interface JoinSetup permits MigrationSetup, StandbySetup {
   /** The beginning of the remedy for a default write concern that is only implicit. */
   String remedyForWriteConcern();
 
+  /** The image of mongod, unless the user chooses one. */
+  String image(String version);
+
   /** The annotations beside the seeds and the replica set's ID. */
   Map<String, String> annotations();
 

@@ -13,7 +13,6 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.OplogAnnotations;
-import io.setkeeper.manifests.template.KnownImages;
 import io.setkeeper.mongodb.connection.Credentials;
 import io.setkeeper.mongodb.survey.ServerSurvey;
 import io.setkeeper.remote.CommandException;
@@ -166,7 +165,7 @@ public final class JoiningSet {
         asked.replicas(),
         request.hasImage()
             ? asked.image()
-            : KnownImages.OFFICIAL + ":" + survey.version().replaceFirst("[^\\d.].*", ""),
+            : setup.image(survey.version().replaceFirst("[^\\d.].*", "")),
         inherited.storage(),
         asked.cpu(),
         asked.memory(),

@@ -12,6 +12,7 @@ import io.setkeeper.core.vitals.OplogSpec;
 import io.setkeeper.engine.certificate.CertificateSource;
 import io.setkeeper.manifests.model.OplogAnnotations;
 import io.setkeeper.manifests.model.RoutableNames;
+import io.setkeeper.manifests.template.KnownImages;
 import io.setkeeper.mongodb.survey.ServerSurvey;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,6 +81,12 @@ record MigrationSetup(JoinRequest request, JoinSource source, NewSet set) implem
   @Override
   public String remedyForWriteConcern() {
     return "Set the default explicitly on the primary. After the migration, raise it to \"majority\"";
+  }
+
+  /** The source's image may need its own scripts, which the new pods don't run. */
+  @Override
+  public String image(String version) {
+    return KnownImages.OFFICIAL + ":" + version;
   }
 
   @Override

@@ -4,13 +4,18 @@ import io.setkeeper.authoring.create.NewSet;
 import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.state.HostPort;
+import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.core.users.Principal;
 import io.setkeeper.core.vitals.OplogSpec;
 import io.setkeeper.engine.certificate.CertificateSource;
+import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.OplogAnnotations;
 import io.setkeeper.manifests.model.RoutableNames;
+import io.setkeeper.manifests.template.ImageName;
+import io.setkeeper.manifests.template.ImageVersion;
+import io.setkeeper.manifests.template.KnownImages;
 import io.setkeeper.remote.ShellWord;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -105,6 +110,25 @@ record StandbySetup(JoinRequest request, JoinSource source, NewSet set) implemen
     return "Set the default explicitly on the primary";
   }
 
+  /**
+   * The active site's image, because another registry may have no other tag. A tag that could bring
+   * another release is replaced. Docker Hub has a tag for each version.
+   */
+  @Override
+  public String image(String version) {
+    String image = activeSite().workload().container().image();
+    if (ImageName.repository(image).equals(ImageName.repository(KnownImages.OFFICIAL))) {
+      return KnownImages.OFFICIAL + ":" + version;
+    }
+    boolean isOtherRelease =
+        ImageVersion.inTag(image)
+            .filter(it -> !MongoVersion.parse(version).equals(Optional.of(it)))
+            .isPresent();
+    return ImageVersion.floats(image) || isOtherRelease
+        ? ImageName.untagged(image) + ":" + version
+        : image;
+  }
+
   @Override
   public Map<String, String> annotations() {
     Map<String, String> annotations = new HashMap<>(activeSite().timeouts());
@@ -188,6 +212,15 @@ record StandbySetup(JoinRequest request, JoinSource source, NewSet set) implemen
               + String.join("\n  ", copied));
     }
     activeSite().maintenanceNote(set).ifPresent(notes::add);
+    List<String> pullSecrets =
+        Fields.objects(activeSite().workload().template().spec(), "imagePullSecrets").stream()
+            .map(it -> Json.text(it, "name"))
+            .toList();
+    if (!pullSecrets.isEmpty() && set.pullSecrets().isEmpty()) {
+      notes.add(
+          "The active site pulls its images with %s, which was not copied: see --pull-secret."
+              .formatted(String.join(" and ", pullSecrets)));
+    }
     return notes;
   }
 

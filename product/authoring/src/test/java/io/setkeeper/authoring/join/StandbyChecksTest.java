@@ -19,6 +19,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.node.ObjectNode;
 
 class StandbyChecksTest {
@@ -66,6 +68,28 @@ class StandbyChecksTest {
     assertThat(printed + text(files)).doesNotContainIgnoringCase("migrat");
     assertThat(text(new JoinValues(set, set.join().orElseThrow()).files(source.now)))
         .contains("standby: true", Annotations.ELECTION_TIMEOUT);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "registry.example.org:5000/db/mongo:7.0-ubi9, registry.example.org:5000/db/mongo:7.0-ubi9",
+    "registry.example.org/mongo@sha256:0a1b, registry.example.org/mongo@sha256:0a1b",
+    "registry.example.org/mongo:latest, registry.example.org/mongo:7.0.14",
+    "registry.example.org/mongo:8.0, registry.example.org/mongo:7.0.14",
+    "mongo:7.0, docker.io/library/mongo:7.0.14"
+  })
+  void theStandbyRunsTheVersionOfTheActiveSiteFromItsRepository(String active, String standby) {
+    source.container().put("image", active);
+
+    assertThat(source.join().members().image()).isEqualTo(standby);
+  }
+
+  @Test
+  void aNoteNamesThePullSecretThatTheStandbyLacks() {
+    Json.list(source.pod(), "imagePullSecrets").addObject().put("name", "registry");
+
+    assertThat(source.join().join().orElseThrow().notes())
+        .anyMatch(it -> it.contains("pulls its images with registry"));
   }
 
   @Test
