@@ -229,6 +229,18 @@ groups:
         This command says which applies: setkeeper status --context CONTEXT -n {{ $labels.namespace }} {{ $labels.statefulset }}
         (docs/operate/monitoring.md, SetkeeperNodeDead)
 
+  - alert: SetkeeperOwnNameUnreachable
+    expr: max by (cluster, namespace, pod) (setkeeper_own_name_unreachable) == 1
+    for: 10m
+    labels:
+      severity: warning
+    annotations:
+      summary: The pod {{ $labels.namespace }}/{{ $labels.pod }} can't connect to its own routable name
+      description: >-
+        Open connections may still work, but after a restart its member may not find the set. An Event has the cause:
+        kubectl get events --context CONTEXT -n {{ $labels.namespace }}
+        (docs/operate/monitoring.md, SetkeeperOwnNameUnreachable)
+
   # A set that grows or shrinks passes through two voters.
   - alert: SetkeeperSinglePointOfFailure
     expr: |-

@@ -22,6 +22,17 @@ tests:
   promql_expr_test:
   - {expr: 'ALERTS{alertstate="firing"}', eval_time: 5h, exp_samples: []}
 
+- name: a pod that keeps failing to connect to its own name alerts, and one that has recovered does not
+  interval: 1m
+  input_series:
+  - {series: 'setkeeper_own_name_unreachable{namespace="shop", pod="mongo-0"}', values: '1x15'}
+  - {series: 'setkeeper_own_name_unreachable{namespace="shop", pod="mongo-1"}', values: '1x5 0x10'}
+  promql_expr_test:
+  - expr: ALERTS{alertstate="firing"}
+    eval_time: 15m
+    exp_samples:
+    - {labels: 'ALERTS{alertname="SetkeeperOwnNameUnreachable", alertstate="firing", severity="warning", namespace="shop", pod="mongo-0"}', value: 1}
+
 - name: without a primary the set's alert fires once, and another set's does not
   interval: 1m
   input_series:

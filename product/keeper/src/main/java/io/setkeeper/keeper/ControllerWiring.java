@@ -176,6 +176,9 @@ record ControllerWiring(
       shutdown.onHalt(vitals.start()::interrupt);
       listeners.add(
           new NodeReporter(scope.namespace(), setEvents::record, meters::nodesFailed, clock));
+      listeners.add(
+          new OwnNameCheck(
+              OwnNameCheck::connect, setEvents::record, meters::ownNameUnreachable, steady));
       listeners.add(podTermination);
       listeners.add(hook);
       listeners.add(userCreation(mongods));

@@ -75,7 +75,7 @@ public record RouteProbe(TlsSettings tls, Duration timeout) {
       List<InetAddress> all = List.of(InetAddress.getAllByName(address.host()));
       stage = Stage.UNREACHABLE;
       List<InetAddress> reached;
-      try (Socket plain = connect(all, address.port())) {
+      try (Socket plain = connect(all, address.port(), timeout)) {
         if (!usesTls) {
           return hello(address, Optional.empty());
         }
@@ -88,7 +88,7 @@ public record RouteProbe(TlsSettings tls, Duration timeout) {
         }
       }
       stage = Stage.UNREACHABLE;
-      try (Socket plain = connect(reached, address.port())) {
+      try (Socket plain = connect(reached, address.port(), timeout)) {
         stage = Stage.UNTRUSTED;
         var _ = handshake(tls, plain, address);
       }
@@ -99,8 +99,19 @@ public record RouteProbe(TlsSettings tls, Duration timeout) {
     }
   }
 
+  /** Why no TCP connection to an address can be opened; empty if one can. It sends nothing. */
+  public static Optional<String> connectionFailure(HostPort address, Duration timeout) {
+    try (Socket _ =
+        connect(List.of(InetAddress.getAllByName(address.host())), address.port(), timeout)) {
+      return Optional.empty();
+    } catch (IOException e) {
+      return Optional.of(cause(e));
+    }
+  }
+
   /** Like a driver, it tries each IP address of the name. */
-  private Socket connect(List<InetAddress> all, int port) throws IOException {
+  private static Socket connect(List<InetAddress> all, int port, Duration timeout)
+      throws IOException {
     Socket socket = new Socket();
     try {
       socket.connect(new InetSocketAddress(all.getFirst(), port), (int) timeout.toMillis());
@@ -111,7 +122,7 @@ public record RouteProbe(TlsSettings tls, Duration timeout) {
       if (all.size() == 1) {
         throw e;
       }
-      return connect(all.subList(1, all.size()), port);
+      return connect(all.subList(1, all.size()), port, timeout);
     }
   }
 

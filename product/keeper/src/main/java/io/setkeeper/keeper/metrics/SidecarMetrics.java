@@ -44,6 +44,7 @@ public final class SidecarMetrics implements ControlLoop.Listener {
   private final StandbyMetrics standby;
   private volatile Instant lastStep;
   private volatile boolean authRefused;
+  private volatile boolean isOwnNameUnreachable;
   private volatile Optional<VitalsMonitor> vitals = Optional.empty();
   private volatile Optional<MemberCondition.Kind> condition = Optional.empty();
   private volatile Supplier<Optional<Duration>> commitAge = Optional::empty;
@@ -69,6 +70,9 @@ public final class SidecarMetrics implements ControlLoop.Listener {
     Gauge.builder("setkeeper.last.step.age", this, SidecarMetrics::age)
         .baseUnit("seconds")
         .description("Time since the last pass")
+        .register(registry);
+    Gauge.builder("setkeeper.own.name.unreachable", () -> isOwnNameUnreachable ? 1 : 0)
+        .description("1 while this pod can't connect to its own routable name")
         .register(registry);
     Gauge.builder("setkeeper.gate.waiting", waiting)
         .description("preStop hooks that are waiting for an answer")
@@ -220,6 +224,11 @@ public final class SidecarMetrics implements ControlLoop.Listener {
   /** Shows the members whose nodes have failed. */
   public void nodesFailed(List<NodeFailure> failures) {
     placement.showFailures(failures);
+  }
+
+  /** Shows whether this pod fails to connect to its own routable name. */
+  public void ownNameUnreachable(boolean fails) {
+    isOwnNameUnreachable = fails;
   }
 
   /** Shows whether this pod is ready. */
