@@ -18,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -63,6 +64,15 @@ class KustomizeIT {
     if (!rules.isEmpty()) {
       rules.insert(2, rules.remove(rules.size() - 1));
     }
+    // The base keeps the localhost exception, because a user's overlay may need it.
+    ArrayNode command = Documents.pod(objects).withArray("/containers/0/command");
+    int last =
+        command
+            .valueStream()
+            .map(JsonNode::asString)
+            .toList()
+            .indexOf("--setParameter=oplogFetcherSteadyStateMaxFetcherRestarts=0");
+    command.insert(last + 1, "--setParameter=enableLocalhostAuthBypass=false");
     return objects;
   }
 

@@ -57,7 +57,7 @@ class AuthPatchTest {
     JsonNode open = with(chart, KeyDelivery.COPY, AuthMode.TRANSITION, AuthMode.OFF);
 
     assertThat(open.toString())
-        .doesNotContain("/key", "keeper-key", ":\"key\"", "MONGODB_", "Auth");
+        .doesNotContain("/key", "keeper-key", ":\"key\"", "MONGODB_", "ToAuth");
     assertThat(with(open, KeyDelivery.COPY, AuthMode.TRANSITION, AuthMode.REQUIRED))
         .isEqualTo(chart);
   }
