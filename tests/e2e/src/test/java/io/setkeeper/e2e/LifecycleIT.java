@@ -801,7 +801,6 @@ class LifecycleIT {
     assertThat(application.missingIn(shop.database("shop"))).as("lost writes").isEmpty();
     assertThat(shop.containers()).isEqualTo(containers);
     assertThat(sockets.findings()).as("what a client without credentials has found").isEmpty();
-    System.out.println("DEBUG " + sockets.refusals());
 
     System.out.printf(
         "Figures: %s, %s: %d s, longest stall %d ms%n",

@@ -168,8 +168,7 @@ final class MigrationSteps implements AutoCloseable {
         "rolling restart",
         Fault.NONE,
         () -> {
-          terminal.type(
-              new Page("docs/operate/restart.md").command("kubectl rollout restart"));
+          terminal.type(new Page("docs/operate/restart.md").command("kubectl rollout restart"));
           shop.awaitRollouts();
         });
   }

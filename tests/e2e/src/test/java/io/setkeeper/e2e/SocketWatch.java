@@ -57,6 +57,7 @@ final class SocketWatch implements AutoCloseable {
   private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
   private final Map<String, ContainerProcess> processOfPod = new HashMap<>();
   private final Set<ListeningSocket> tried = ConcurrentHashMap.newKeySet();
+  private final Set<ListeningSocket> unknown = ConcurrentHashMap.newKeySet();
   private final Queue<String> findings = new ConcurrentLinkedQueue<>();
   private final Queue<String> refusals = new ConcurrentLinkedQueue<>();
 
@@ -76,7 +77,7 @@ final class SocketWatch implements AutoCloseable {
    * The sockets that have refused the client, as {@code NAMESPACE/POD WHAT}. {@code WHAT} is the
    * port, or the data directory of a temporary mongod.
    */
-  List<String> refusals() {
+  private List<String> refusals() {
     return List.copyOf(refusals);
   }
 
@@ -163,14 +164,13 @@ final class SocketWatch implements AutoCloseable {
               it -> findings.add("%s %s: %s".formatted(where, what, it)),
               () -> refusals.add(where + " " + what));
     } catch (IOException | MongoException | KubernetesClientException noAnswer) {
-      System.out.println("DEBUG miss " + where + " " + what + " " + noAnswer.getClass());
       tried.remove(socket);
     } finally {
       parent.ifPresent(it -> Signals.sendIfAlive("CONT", it.pid()));
     }
   }
 
-  private static Optional<String> fault(
+  private Optional<String> fault(
       Pod pod, ContainerProcess owner, ListeningSocket socket, int forwarded) throws IOException {
     String program = owner.program();
     boolean isServer = program.equals("mongod") || program.equals("mongos");
@@ -193,6 +193,10 @@ final class SocketWatch implements AutoCloseable {
     if (socket.isLoopback() && pod.getMetadata().getLabels().containsKey(Labels.MAINTENANCE_OF)) {
       // The CronJob's CLI forwards these ports to the members, and adds no credentials.
       return faultOfServer(forwarded, true);
+    }
+    // Its owner may be exiting, or only be testing whether the port is free.
+    if (unknown.add(socket)) {
+      throw new IOException("the next scan will show whether it still listens");
     }
     return Optional.of("%s has an unknown socket: %s".formatted(program, socket));
   }
