@@ -121,7 +121,7 @@ record StandbySetup(JoinRequest request, JoinSource source, NewSet set) implemen
       return KnownImages.OFFICIAL + ":" + version;
     }
     boolean isOtherRelease =
-        ImageVersion.inTag(image)
+        ImageVersion.of(image)
             .filter(it -> !MongoVersion.parse(version).equals(Optional.of(it)))
             .isPresent();
     return ImageVersion.floats(image) || isOtherRelease
@@ -220,6 +220,15 @@ record StandbySetup(JoinRequest request, JoinSource source, NewSet set) implemen
       notes.add(
           "The active site pulls its images with %s, which was not copied: see --pull-secret."
               .formatted(String.join(" and ", pullSecrets)));
+    }
+    String active = activeSite().workload().container().image();
+    String image = image(server.survey().version().replaceFirst("[^\\d.].*", ""));
+    if (!request.hasImage()
+        && !image.equals(active)
+        && !image.startsWith(KnownImages.OFFICIAL + ":")) {
+      notes.add(
+          "%s could bring another version than the active site runs, so the standby has %s. If that tag does not exist, pass --mongodb-image."
+              .formatted(active, image));
     }
     return notes;
   }

@@ -76,12 +76,21 @@ class StandbyChecksTest {
     "registry.example.org/mongo@sha256:0a1b, registry.example.org/mongo@sha256:0a1b",
     "registry.example.org/mongo:latest, registry.example.org/mongo:7.0.14",
     "registry.example.org/mongo:8.0, registry.example.org/mongo:7.0.14",
+    "registry.example.org/acme/db:2.3.1, registry.example.org/acme/db:2.3.1",
     "mongo:7.0, docker.io/library/mongo:7.0.14"
   })
   void theStandbyRunsTheVersionOfTheActiveSiteFromItsRepository(String active, String standby) {
     source.container().put("image", active);
 
     assertThat(source.join().members().image()).isEqualTo(standby);
+  }
+
+  @Test
+  void aNoteNamesATagThatTheRegistryMayLack() {
+    source.container().put("image", "registry.example.org/mongo:latest");
+
+    assertThat(source.join().join().orElseThrow().notes())
+        .anyMatch(it -> it.contains("mongo:7.0.14. If that tag does not exist"));
   }
 
   @Test
