@@ -71,7 +71,8 @@ final class OwnNameCheck implements ControlLoop.Listener {
     Optional<HostPort> name = routableName(step.snapshot());
     if (name.isEmpty()) {
       running = Optional.empty();
-      failures = 0;
+      // A member that has restarted without finding itself is the outage that was announced.
+      failures = step.snapshot().ownMongod() instanceof Mongod.InSet ? 0 : failures;
     } else if (running.isEmpty() && !steady.instant().isBefore(next)) {
       next = steady.instant().plus(INTERVAL);
       running = Optional.of(connect.apply(name.get()));

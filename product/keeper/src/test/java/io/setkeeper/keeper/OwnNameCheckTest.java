@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.MemberState;
+import io.setkeeper.core.state.Mongod;
+import io.setkeeper.core.state.OpTime;
 import io.setkeeper.core.state.Pod;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -57,6 +59,16 @@ class OwnNameCheckTest {
     result = CompletableFuture.completedFuture(Optional.empty());
     pass(1);
     assertThat(isShown).isFalse();
+  }
+
+  @Test
+  void theReportStaysWhileTheMemberCannotFindItself() {
+    pass(3);
+
+    Mongod removed = new Mongod.Removed(Optional.empty(), new OpTime(1, 1, 1));
+    check.taken(Sets.rests(Sets.snapshot(List.of(pod), removed)), now);
+
+    assertThat(isShown).isTrue();
   }
 
   @Test
