@@ -34,7 +34,10 @@ class Selection:
 
 def git(*arguments):
     """The output of a command, or None if it fails."""
-    run = subprocess.run(['git', *arguments], capture_output=True, text=True, errors='replace')
+    try:
+        run = subprocess.run(['git', *arguments], capture_output=True, text=True, errors='replace')
+    except FileNotFoundError:
+        raise Mistake('git is not installed: run .ci/tools') from None
     return run.stdout if run.returncode == 0 else None
 
 
