@@ -10,6 +10,7 @@ public enum SiteReason implements StepReason.Code {
   NOT_TESTED(""),
   DISCONNECTED(""),
   FENCED(""),
+  REMOVED(""),
   UNFINISHED("operation next"),
   CONTINUE_WITH("command"),
   UPGRADE_BOTH(""),

@@ -6,8 +6,10 @@ import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.OperationKind;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.reconcile.Recovery;
+import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.Mongod;
+import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.SiteRole;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
@@ -43,9 +45,25 @@ public final class SiteProgress {
     if (unfinished.isPresent() || !set.isStandby() || set.anyPrimary().isPresent()) {
       return unfinished;
     }
+    if (set.snapshot().join().filter(it -> it.phase() == Join.Phase.LEAVE).isPresent()) {
+      return Optional.of(SiteReason.REMOVED.with());
+    }
     return Optional.of(
         (StandbyPromotion.isFenced(set.snapshot()) ? SiteReason.FENCED : SiteReason.DISCONNECTED)
             .with());
+  }
+
+  /**
+   * The same for the replacement of a member. A switch waits for each member of the new active site
+   * that has no vote yet, so it must not keep such a member from being repaired.
+   */
+  public static Optional<StepReason> obstacleToReplacing(int ordinal, ObservedSet set) {
+    Optional<HostPort> host = set.snapshot().pod(ordinal).map(Pod::host);
+    boolean isAwaited =
+        set.sites().filter(it -> it.role() == SiteRole.ACTIVE && it.isSwitching()).stream()
+            .flatMap(it -> it.own().stream())
+            .anyMatch(it -> !it.voting() && host.equals(Optional.of(it.host())));
+    return isAwaited ? Optional.empty() : obstacle(OperationKind.MEMBER_REPLACEMENT, set);
   }
 
   /** Returns if there is no {@link #obstacle}. */

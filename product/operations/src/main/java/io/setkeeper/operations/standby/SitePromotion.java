@@ -291,10 +291,12 @@ final class SitePromotion implements StandbyProcedure.Change {
 
   /** Names the step, because the sidecar's own words list the config's changes, with all tags. */
   private StepResult awaitMembers(ObservedSite site) {
-    if (nextDecision(site) instanceof Decision.Refuse) {
+    Decision next = nextDecision(site);
+    boolean hasPrimary = site.newest().writable();
+    if (next instanceof Decision.Refuse || (hasPrimary && next instanceof Decision.Wait)) {
       return site.waiting();
     }
-    if (!site.newest().writable()) {
+    if (!hasPrimary) {
       return new StepResult.Waiting(StandbyReason.ELECTING.with());
     }
     List<Member> members = site.sites().own();

@@ -125,6 +125,24 @@ class SiteProgressTest {
   }
 
   @Test
+  void theNewActiveSiteMayReplaceOnlyAMemberThatStillWaitsForItsVote() {
+    site.assign(SiteRole.ACTIVE, SiteRole.STANDBY);
+    site.reconfig(it -> it.id() == 0 ? it.withHidden(false).with(1, 1) : it);
+    site.record = site.inPhase(Join.Phase.TAKE_OVER);
+
+    assertThat(SiteProgress.obstacleToReplacing(0, site.read())).isPresent();
+    assertThat(SiteProgress.obstacleToReplacing(1, site.read())).isEmpty();
+  }
+
+  @Test
+  void aRemovedStandbyIsNotToldToReconnect() {
+    site.record = site.inPhase(Join.Phase.LEAVE);
+    site.loseOtherSite();
+
+    assertThat(refusal(OperationKind.UPGRADE, site.read())).contains("has been removed");
+  }
+
+  @Test
   void aRequestedPromotionIsUnfinishedOnlyForTheConfigThatItNames() {
     site.loseOtherSite();
     AnnotationSpec request =

@@ -2,7 +2,6 @@ package io.setkeeper.operations.storage.replace;
 
 import io.setkeeper.core.maintenance.MaintenanceReason;
 import io.setkeeper.core.plan.Next;
-import io.setkeeper.core.plan.OperationKind;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.storage.Replace;
 import io.setkeeper.core.plan.storage.ReplaceState;
@@ -108,7 +107,7 @@ public final class ReplaceProcedure implements SetProcedure {
     List<ReplaceStep> left = Replace.left(state);
     List<StepReason> obstacles = new ArrayList<>();
     if (state.stage() == Stage.NOT_BEGUN) {
-      SiteProgress.obstacle(OperationKind.MEMBER_REPLACEMENT, set).ifPresent(obstacles::add);
+      SiteProgress.obstacleToReplacing(request.ordinal(), set).ifPresent(obstacles::add);
     }
     switch (Replace.next(set.forPlan(), left, state)) {
       case Next.Refuse<ReplaceStep>(StepReason why) -> obstacles.add(why);
@@ -134,7 +133,10 @@ public final class ReplaceProcedure implements SetProcedure {
     MemberObjects member = member(set);
     ReplaceState state = state(member);
     if (state.stage() == Stage.NOT_BEGUN) {
-      SiteProgress.require(OperationKind.MEMBER_REPLACEMENT, set);
+      Optional<StepReason> obstacle = SiteProgress.obstacleToReplacing(request.ordinal(), set);
+      if (obstacle.isPresent()) {
+        throw BlockedException.unhealthy(obstacle.get());
+      }
     }
     if (Replace.next(set.forPlan(), Replace.left(state), state)
         instanceof Next.Halt<ReplaceStep>(StepReason why)) {
