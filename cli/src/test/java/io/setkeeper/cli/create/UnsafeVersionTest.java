@@ -23,8 +23,9 @@ class UnsafeVersionTest {
   @TempDir private Path directory = Path.of("");
 
   private Run create(String options) {
-    String words = "create shop -n prod --image=example.org/a/keeper:1 -o %s %s";
-    return run(words.formatted(directory, options).split(" +", 0)).succeeded();
+    String words =
+        "create shop -n prod --image=example.org/a/keeper:1 -o " + directory + " " + options;
+    return run(words.split(" +", 0)).succeeded();
   }
 
   private String check() {

@@ -54,7 +54,6 @@ class SnapshotIT {
 
   private final Cli setkeeper = set.clusterCli();
   private long copied;
-  private SocketWatch sockets;
 
   @BeforeAll
   void aSetAsksForSnapshots() throws IOException {
@@ -80,9 +79,7 @@ class SnapshotIT {
 
   @AfterAll
   void end() {
-    try (SocketWatch _ = sockets) {
-      set.client().resource(snapshotClass(1)).delete();
-    }
+    set.client().resource(snapshotClass(1)).delete();
   }
 
   private GenericKubernetesResource snapshotClass(int readyAfterSeconds) {
@@ -142,7 +139,15 @@ class SnapshotIT {
     try (Connected live = Connected.of(setkeeper, "connect")) {
       Orders.of(live.client()).insertOne(new Document("_id", "before the snapshot"));
     }
-    sockets = new SocketWatch(set);
+    try (SocketWatch sockets = new SocketWatch(set)) {
+      awaitABackupFromASnapshot();
+      // The members of this set have no authentication.
+      assertThat(sockets.findings()).allMatch(it -> it.matches(".*/mongo-\\d (27017|8427): .*"));
+      sockets.assertWasRefusedBy(".*/%s /data/db/.*".formatted(NAME));
+    }
+  }
+
+  private void awaitABackupFromASnapshot() throws IOException {
     set.client().resource(snapshotClass(1)).create();
     Pod saving =
         TestSet.patiently("the pod").until(this::savingPod, Optional::isPresent).orElseThrow();
@@ -164,9 +169,6 @@ class SnapshotIT {
     assertThat(report.at("/proof/fault").asString()).isEmpty();
     assertThat(log).containsPattern("The snapshot's pod: .*identical data");
     assertThat(set.backups().report().has("snapshotFault")).as(log).isFalse();
-    // The members of this set have no authentication.
-    assertThat(sockets.findings()).allMatch(it -> it.matches(".*/mongo-\\d (27017|8427): .*"));
-    sockets.assertWasRefusedBy(".*/%s /data/db/.*".formatted(NAME));
   }
 
   private String memberLog(Pod saving) {

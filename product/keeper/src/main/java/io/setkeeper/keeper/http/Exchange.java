@@ -94,7 +94,7 @@ final class Exchange {
       if (count < 0) {
         hungUp();
       } else if (stage == Stage.UNFINISHED) {
-        receive(new String(buffer.array(), 0, count, ISO_8859_1), router);
+        receive(new String(buffer.array(), buffer.arrayOffset(), count, ISO_8859_1), router);
       }
     } catch (ProtocolException e) {
       respond(EndpointResponse.refused(String.valueOf(e.getMessage())));
