@@ -14,9 +14,9 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.util.List;
+import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /** The {@code setkeeper} program. */
@@ -35,7 +35,14 @@ public final class Main {
 
   /** Runs one command and returns its exit code, one of those in {@link ExitCode}. */
   public static int run(String[] args, PrintWriter out, PrintWriter err) {
-    CommandLine line = Setkeeper.parser(List.of(args));
+    return run(args, System.getenv(), out, err);
+  }
+
+  /** Does the same with other environment variables than those of the process. */
+  public static int run(
+      String[] args, Map<String, String> variables, PrintWriter out, PrintWriter err) {
+    Environment environment = new Environment(variables);
+    CommandLine line = Setkeeper.parser(List.of(args), environment);
     if (Boolean.getBoolean(TargetOptions.PLUGIN)) {
       line.setCommandName("kubectl setkeeper");
     }
@@ -45,7 +52,7 @@ public final class Main {
         .setErr(err)
         .setColorScheme(CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.AUTO))
         .setParameterExceptionHandler(Main::misread)
-        .setExecutionExceptionHandler(Main::failed)
+        .setExecutionExceptionHandler((thrown, command, _) -> failed(thrown, command, environment))
         .execute(args);
   }
 
@@ -63,7 +70,7 @@ public final class Main {
     return ExitCode.WRONG;
   }
 
-  private static int failed(Exception thrown, CommandLine command, ParseResult parsed) {
+  private static int failed(Exception thrown, CommandLine command, Environment environment) {
     if (ShutdownSignal.received()) {
       return ExitCode.WRONG; // the JVM exits with the signal's code
     }
@@ -78,7 +85,7 @@ public final class Main {
       return ExitCode.WRONG;
     }
     command.getErr().printf("setkeeper: this is a bug in setkeeper: %s%n", e);
-    reportTrace(e, command.getErr());
+    reportTrace(e, environment, command.getErr());
     return ExitCode.WRONG;
   }
 
@@ -94,9 +101,9 @@ public final class Main {
     };
   }
 
-  private static void reportTrace(Exception e, PrintWriter err) {
+  private static void reportTrace(Exception e, Environment environment, PrintWriter err) {
     try {
-      err.println("  The stack trace is in " + ErrorLog.write(e, Environment.ofProcess()));
+      err.println("  The stack trace is in " + ErrorLog.write(e, environment));
     } catch (IOException | CommandException unwritable) {
       e.printStackTrace(err);
     }

@@ -41,6 +41,7 @@ import io.setkeeper.cli.status.HistoryCommand;
 import io.setkeeper.cli.status.LogsCommand;
 import io.setkeeper.cli.status.StatusCommand;
 import io.setkeeper.cli.status.UiCommand;
+import io.setkeeper.remote.Environment;
 import io.setkeeper.server.Dist;
 import io.setkeeper.server.train.Rehearsal;
 import io.setkeeper.server.train.Training;
@@ -63,7 +64,7 @@ import picocli.CommandLine.Parameters;
     description =
         "Creates and operates MongoDB replica sets and sharded clusters on Kubernetes, and runs"
             + " their manifests in a sandbox on this machine.")
-final class Setkeeper {
+record Setkeeper(Environment environment) implements Streams.Root {
   private static final List<Class<?>> COMMANDS =
       List.of(
           UpCommand.class,
@@ -115,19 +116,20 @@ final class Setkeeper {
    * The parser for some arguments. It has only the command that they name, if any: reading the
    * options of every command would take longer than most commands run.
    */
-  static CommandLine parser(List<String> args) {
+  static CommandLine parser(List<String> args, Environment environment) {
     String first = args.isEmpty() || args.getFirst().equals("help") ? "" : args.getFirst();
     List<Class<?>> called = COMMANDS.stream().filter(it -> name(it).equals(first)).toList();
-    return parserOf(called.isEmpty() ? COMMANDS : called);
+    return parserOf(called.isEmpty() ? COMMANDS : called, environment);
   }
 
   /** The parser of the commands that the help lists. */
   static CommandLine visibleCommands() {
-    return parserOf(COMMANDS.stream().filter(it -> !isHidden(it)).toList());
+    return parserOf(
+        COMMANDS.stream().filter(it -> !isHidden(it)).toList(), Environment.ofProcess());
   }
 
-  private static CommandLine parserOf(List<Class<?>> commands) {
-    CommandLine root = new CommandLine(Setkeeper.class);
+  private static CommandLine parserOf(List<Class<?>> commands, Environment environment) {
+    CommandLine root = new CommandLine(new Setkeeper(environment));
     for (Class<?> type : commands) {
       CommandLine command = new CommandLine(type).setCommandName(name(type));
       command.getCommandSpec().usageMessage().hidden(isHidden(type));

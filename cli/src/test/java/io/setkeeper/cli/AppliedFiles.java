@@ -10,6 +10,7 @@ import io.setkeeper.manifests.model.Item;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.operations.writeback.LiveSets;
 import io.setkeeper.operations.writeback.ManifestFiles;
+import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.KubeContext;
 import io.setkeeper.remote.cluster.KubernetesTarget;
@@ -128,7 +129,8 @@ public final class AppliedFiles implements AutoCloseable {
   public LiveSets live(String prefix, Aspect... aspects) {
     RuntimeTarget runtime =
         new KubernetesTarget(
-            KubeContext.read(Optional.of(kubeconfig), Optional.of("prod")), Optional.empty());
+            KubeContext.read(Optional.of(kubeconfig), Optional.of("prod"), Environment.ofProcess()),
+            Optional.empty());
     return new LiveSets(
         kube,
         runtime,

@@ -3,6 +3,7 @@ package io.setkeeper.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.cli.option.FormatOption;
+import io.setkeeper.remote.Environment;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +29,7 @@ class CommandHelpTest {
 
   private static CommandSpec parse(String line) {
     String[] args = line.split(" ", -1);
-    return Setkeeper.parser(List.of(args))
+    return Setkeeper.parser(List.of(args), Environment.ofProcess())
         .parseArgs(args)
         .asCommandLineList()
         .getLast()

@@ -9,7 +9,6 @@ import io.setkeeper.cli.option.Streams;
 import io.setkeeper.mongodb.connection.Credentials;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.remote.CommandException;
-import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.Access;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.connect.ChildProcess;
@@ -77,7 +76,7 @@ public final class AtCommand implements Callable<Integer>, CommandAfterDashes.Re
   public Integer call() throws InterruptedException {
     credentials.check();
     if (!command.isEmpty()) {
-      ChildProcess.check(command, Environment.ofProcess());
+      ChildProcess.check(command, streams.environment());
     }
     RestoreRequest request = options.request(time, true, Optional.empty());
     // With a command, the standard output belongs to that command.

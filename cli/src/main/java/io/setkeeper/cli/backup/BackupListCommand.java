@@ -10,7 +10,6 @@ import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.pod.BackupContainer;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.remote.CommandException;
-import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.ShardedCluster;
@@ -72,7 +71,7 @@ public final class BackupListCommand implements Callable<Integer> {
               opened -> listOwn(opened, why -> printReport(opened, why)), this::listCluster));
     }
     DirectRepositoryReader repository =
-        new DirectRepositoryReader(from.get(), Environment.ofProcess());
+        new DirectRepositoryReader(from.get(), streams.environment());
     return print(repository.list().only(set.runtime().givenNamespace(), set.named()));
   }
 
@@ -100,11 +99,11 @@ public final class BackupListCommand implements Callable<Integer> {
     Optional<BackupDirectory> directory =
         SetBackups.directory(statefulSet).filter(_ -> opened.runtime().isLocal());
     if (directory.isPresent()) {
-      return print(directory.get().open(Environment.ofProcess()).list());
+      return print(directory.get().open(streams.environment()).list());
     }
     ClusterRepository theirs = new ClusterRepository(opened.kube(), statefulSet);
     try (ExecutorService thread = Executors.newVirtualThreadPerTaskExecutor()) {
-      Callable<StoredSets> reading = () -> theirs.open(Environment.ofProcess()).list();
+      Callable<StoredSets> reading = () -> theirs.open(streams.environment()).list();
       return print(thread.invokeAny(List.of(reading), FROM_HERE.toSeconds(), TimeUnit.SECONDS));
     } catch (TimeoutException e) {
       return otherwise.applyAsInt("The repository is not reachable from this machine");

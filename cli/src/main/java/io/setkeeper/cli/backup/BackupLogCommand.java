@@ -6,7 +6,6 @@ import io.setkeeper.cli.option.KubernetesPermissions;
 import io.setkeeper.cli.option.SetOption;
 import io.setkeeper.cli.option.Since;
 import io.setkeeper.cli.option.Streams;
-import io.setkeeper.remote.Environment;
 import io.setkeeper.repository.log.LogQuery;
 import io.setkeeper.repository.report.ReportText;
 import io.setkeeper.status.backup.DirectRepositoryReader;
@@ -69,10 +68,10 @@ public final class BackupLogCommand implements Callable<Integer> {
     if (from.isEmpty()) {
       return set.readingAny(
           KubernetesPermissions.TO_SEARCH_THE_OPLOG,
-          it -> print(BackupLog.of(it, filter, Environment.ofProcess(), streams.err()::println)));
+          it -> print(BackupLog.of(it, filter, streams.environment(), streams.err()::println)));
     }
     DirectRepositoryReader repository =
-        new DirectRepositoryReader(from.get(), Environment.ofProcess());
+        new DirectRepositoryReader(from.get(), streams.environment());
     StoredSets meant = repository.list().only(set.runtime().givenNamespace(), set.named());
     return print(BackupLog.of(repository, meant, set.runtime().givenOptions(), filter));
   }

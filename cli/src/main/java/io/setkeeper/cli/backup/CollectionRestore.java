@@ -120,7 +120,7 @@ final class CollectionRestore implements RestoreMode {
   private static int restore(
       MongoDeployment at, CollectionRequest request, RestoreArguments arguments)
       throws InterruptedException {
-    Environment environment = Environment.ofProcess();
+    Environment environment = at.environment();
     Clock clock = Clock.system(ZoneId.systemDefault());
     RestoreSource source = LiveSource.of(at, environment, clock, arguments.streams()::println);
     CollectionRestoreProcedure restore =

@@ -3,6 +3,7 @@ package io.setkeeper.cli.backup;
 import io.setkeeper.cli.option.KubernetesPermissions;
 import io.setkeeper.cli.option.SetOption;
 import io.setkeeper.cli.option.StateOption;
+import io.setkeeper.cli.option.Streams;
 import io.setkeeper.cli.option.TargetOptions;
 import io.setkeeper.engine.PrivateDirectory;
 import io.setkeeper.manifests.json.Json;
@@ -44,11 +45,14 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
 
 /** The options of {@code restore} and {@code at} for a set of which only the repository is left. */
 final class FromOption {
+  @Mixin private Streams streams = new Streams();
+
   /** The help text of {@code --from}. */
   static final String REPOSITORY =
       "The repository: a directory, or a restic URL such as s3:https://s3.example.org/shop. The"
@@ -156,7 +160,7 @@ final class FromOption {
           "--backups separate needs --from and a Kubernetes cluster",
           "Add --from REPOSITORY --context CONTEXT; or use --backups on");
     }
-    Environment environment = Environment.ofProcess();
+    Environment environment = streams.environment();
     if (from.isEmpty()) {
       return set.withAny(
           request.readOnly()
@@ -253,7 +257,7 @@ final class FromOption {
     boolean isBrief = stored.request().readOnly();
     if (isDryRun
         && (ServerProcess.find(state.directory()).isEmpty() || (isBrief && !state.isGiven()))) {
-      RuntimeTarget runtime = new SandboxTarget(state.directory(), Environment.ofProcess());
+      RuntimeTarget runtime = new SandboxTarget(state.directory(), streams.environment());
       return run(Optional.empty(), runtime, stored.forSandbox(Optional.empty()), out, work);
     }
     if (stored.request().into().isEmpty()) {

@@ -6,7 +6,6 @@ import io.setkeeper.cli.option.KubernetesPermissions;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.engine.wording.Wording;
 import io.setkeeper.remote.CommandException;
-import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.restore.common.LiveSource;
 import io.setkeeper.restore.common.RestoreSource;
@@ -120,8 +119,7 @@ final class InPlaceRestore implements RestoreMode {
       MongoDeployment it, InPlaceRequest request, RestoreArguments arguments)
       throws InterruptedException {
     Clock clock = Clock.system(ZoneId.systemDefault());
-    RestoreSource source =
-        LiveSource.of(it, Environment.ofProcess(), clock, arguments.streams()::println);
+    RestoreSource source = LiveSource.of(it, it.environment(), clock, arguments.streams()::println);
     boolean anyNode = command.findOption("--any-node").getValue();
     InPlaceProcedure procedure =
         new InPlaceProcedure(it, source, set -> it.open(set).access(), request, anyNode, clock);

@@ -3,7 +3,6 @@ package io.setkeeper.cli.backup;
 import io.setkeeper.cli.option.ExitCode;
 import io.setkeeper.cli.option.KubernetesPermissions;
 import io.setkeeper.remote.CommandException;
-import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.Access;
 import io.setkeeper.remote.cluster.KubeSession;
 import io.setkeeper.remote.cluster.RuntimeTarget;
@@ -32,7 +31,7 @@ record RestoreAbort(RestoreArguments arguments, List<RestoreMode> chosen) {
             session,
             select(session),
             arguments.isConfirmed(),
-            it -> new LiveCollections.Remote(it, () -> Access.of(Environment.ofProcess()), clock),
+            it -> new LiveCollections.Remote(it, () -> Access.of(it.environment()), clock),
             clock);
     arguments.perform(
         removal.procedure(),

@@ -2,10 +2,10 @@ package io.setkeeper.cli.backup;
 
 import io.setkeeper.cli.option.KubernetesPermissions;
 import io.setkeeper.cli.option.SetOption;
+import io.setkeeper.cli.option.Streams;
 import io.setkeeper.cli.option.TargetOptions;
 import io.setkeeper.operations.storage.resize.ResizeRequest;
 import io.setkeeper.remote.CommandException;
-import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.KubeSession;
 import io.setkeeper.repository.BackupSettings;
 import io.setkeeper.restore.common.RestoreRequest;
@@ -28,6 +28,8 @@ import picocli.CommandLine.Spec;
 
 /** The options that {@code restore} and {@code at} have in common. */
 final class RestoreOptions {
+  @Mixin private Streams streams = new Streams();
+
   /** The help text on the second to restore. */
   static final String TIME =
       "The target time, including the writes of that second: '2026-12-17 14:03:07', 14:03:07 for"
@@ -178,10 +180,7 @@ final class RestoreOptions {
         account,
         replicas,
         storage.map(ResizeRequest::parseSize),
-        Environment.ofProcess()
-            .get(BackupSettings.ANYWAY)
-            .filter(Boolean::parseBoolean)
-            .isPresent());
+        streams.environment().get(BackupSettings.ANYWAY).filter(Boolean::parseBoolean).isPresent());
   }
 
   private static void checkName(String option, Optional<String> name, Pattern valid) {

@@ -9,7 +9,6 @@ import io.setkeeper.engine.wording.Wording;
 import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.remote.CommandException;
-import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.Access;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.RuntimeTarget;
@@ -65,7 +64,7 @@ record RestoreRun(
     if (started.isCreated()) {
       RestoreProcedure restore = RestoreProcedure.resume(started, request, invocation, clock());
       return Optional.of(
-          run(restore, wording, () -> started.access(runtime, Access.of(Environment.ofProcess()))));
+          run(restore, wording, () -> started.access(runtime, Access.of(runtime.environment()))));
     }
     // Keys and certificates that two runs generate don't match, so their objects must not be mixed.
     if (!isDryRun && !invocation.isUsedByAnother(state).orElse(false)) {

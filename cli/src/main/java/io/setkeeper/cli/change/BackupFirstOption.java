@@ -5,7 +5,6 @@ import io.setkeeper.cli.option.Streams;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.operations.backup.BackupProcedure;
 import io.setkeeper.remote.CommandException;
-import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.repository.report.ReportText;
 import io.setkeeper.system.Poll;
@@ -72,7 +71,7 @@ final class BackupFirstOption {
             .flatMap(BackupReport::copied)
             .map(time -> "The last base backup is from " + text.words(time))
             .orElse("There is no base backup yet");
-    if (isDryRun || !Environment.ofProcess().hasTerminal()) {
+    if (isDryRun || !streams.environment().hasTerminal()) {
       streams.println(
           "Note: %s. --backup-first takes a new one before the upgrade".formatted(last));
       return false;

@@ -9,7 +9,6 @@ import io.setkeeper.cli.option.Streams;
 import io.setkeeper.manifests.UnusableManifest;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.remote.CommandException;
-import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.Access;
 import io.setkeeper.remote.cluster.KubeSession;
 import io.setkeeper.remote.cluster.MongoDeployment;
@@ -84,7 +83,7 @@ public final class ConnectCommand implements Callable<Integer>, CommandAfterDash
   public Integer call() throws InterruptedException {
     credentials.check();
     if (!command.isEmpty()) {
-      ChildProcess.check(command, Environment.ofProcess());
+      ChildProcess.check(command, streams.environment());
     } else if (credentials.isRequested()) {
       throw new CommandException(
           "--login needs a command",

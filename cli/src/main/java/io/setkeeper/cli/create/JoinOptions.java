@@ -3,12 +3,13 @@ package io.setkeeper.cli.create;
 import io.setkeeper.authoring.create.JoinPurpose;
 import io.setkeeper.authoring.join.JoinAddress;
 import io.setkeeper.authoring.join.JoinRequest;
+import io.setkeeper.cli.option.Streams;
 import io.setkeeper.remote.CommandException;
-import io.setkeeper.remote.Environment;
 import java.io.Console;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
@@ -16,6 +17,8 @@ import picocli.CommandLine.Spec;
 
 /** The options that name a running MongoDB for the new members to join. */
 public final class JoinOptions {
+  @Mixin private Streams streams = new Streams();
+
   @Option(
       names = "--join",
       paramLabel = "SOURCE",
@@ -115,7 +118,7 @@ public final class JoinOptions {
                     acceptsRisks,
                     given().contains("--mongodb-image"),
                     given().contains("--storage"),
-                    Environment.ofProcess(),
+                    streams.environment(),
                     JoinOptions::prompt));
   }
 

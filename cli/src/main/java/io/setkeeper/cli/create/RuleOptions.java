@@ -4,6 +4,7 @@ import io.setkeeper.authoring.create.KubernetesFacts;
 import io.setkeeper.authoring.create.LiveChecks;
 import io.setkeeper.cli.option.BackupKeepOption;
 import io.setkeeper.cli.option.KubeconfigOption;
+import io.setkeeper.cli.option.Streams;
 import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.engine.RandomSecrets;
 import io.setkeeper.manifests.json.Quantity;
@@ -24,6 +25,8 @@ import picocli.CommandLine.Option;
 
 /** The options for the rules that {@code modernize} and {@code create} apply. */
 final class RuleOptions {
+  @Mixin private Streams streams = new Streams();
+
   @Mixin private KubeconfigOption kubeconfig = new KubeconfigOption();
 
   @Option(
@@ -175,16 +178,14 @@ final class RuleOptions {
   /** The cluster that the options name, if any. */
   Optional<KubeContext> kubeContext() {
     return namesCluster()
-        ? Optional.of(KubeContext.read(kubeconfig.file(), context))
+        ? Optional.of(KubeContext.read(kubeconfig.file(), context, streams.environment()))
         : Optional.empty();
   }
 
   /** What the options ask for. If they name a cluster, it is read. */
   ModernizeOptions options(boolean isNewSet) {
     Optional<KubernetesFacts> cluster =
-        namesCluster()
-            ? Optional.of(KubernetesFacts.ask(kubeconfig.file(), context, storageClass))
-            : Optional.empty();
+        kubeContext().map(it -> KubernetesFacts.ask(it, storageClass));
     String sidecar = image.orElseGet(() -> Dist.ofProcess().sidecarImage());
     return new ModernizeOptions(
         sidecar,

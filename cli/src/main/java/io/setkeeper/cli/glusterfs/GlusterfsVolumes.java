@@ -89,7 +89,7 @@ final class GlusterfsVolumes implements Callable<Integer> {
   /** A storage machine often has no kubeconfig. Then nothing is known, and no volume is marked. */
   private Optional<VolumeTable.PersistentVolumes> persistentVolumes() {
     try {
-      KubeContext cluster = KubeContext.read(kubeconfig.file(), context);
+      KubeContext cluster = KubeContext.read(kubeconfig.file(), context, streams.environment());
       try (Kube kube = cluster.open()) {
         return Optional.of(
             new VolumeTable.PersistentVolumes(kube.list(Kind.PERSISTENT_VOLUME, "")));

@@ -2,7 +2,6 @@ package io.setkeeper.cli.install;
 
 import io.setkeeper.cli.option.Streams;
 import io.setkeeper.remote.CommandException;
-import io.setkeeper.remote.Environment;
 import io.setkeeper.server.Dist;
 import io.setkeeper.server.Installation;
 import java.io.File;
@@ -32,7 +31,7 @@ public final class InstallCommand implements Runnable {
     installation.put(dist);
     String commands = installation.commands().toString();
     streams.out().printf("setkeeper %s is installed in %s%n", dist.version(), commands);
-    String path = Environment.ofProcess().get("PATH").orElse("");
+    String path = streams.environment().get("PATH").orElse("");
     if (!List.of(path.split(File.pathSeparator, -1)).contains(commands)) {
       streams.out().printf("Put it on the PATH: export PATH=\"%s:$PATH\"%n", commands);
     }
@@ -40,6 +39,8 @@ public final class InstallCommand implements Runnable {
 
   /** The option {@code --prefix}: where the program is installed. */
   static final class PrefixOption {
+    @Mixin private Streams streams = new Streams();
+
     @Option(
         names = "--prefix",
         paramLabel = "DIR",
@@ -47,7 +48,7 @@ public final class InstallCommand implements Runnable {
     private Optional<Path> prefix = Optional.empty();
 
     Installation installation() {
-      Optional<Path> usual = Environment.ofProcess().get("HOME").map(it -> Path.of(it, ".local"));
+      Optional<Path> usual = streams.environment().get("HOME").map(it -> Path.of(it, ".local"));
       return prefix
           .or(() -> usual)
           .map(Installation::new)

@@ -19,7 +19,7 @@ public final class UninstallCommand implements Runnable {
   public void run() {
     Installation installation = prefix.installation();
     installation.remove();
-    Environment environment = Environment.ofProcess();
+    Environment environment = streams.environment();
     streams
         .out()
         .printf(

@@ -1,21 +1,24 @@
 package io.setkeeper.cli.operation;
 
+import io.setkeeper.cli.option.Streams;
 import io.setkeeper.engine.ManifestSync;
 import io.setkeeper.manifests.drift.Aspect;
 import io.setkeeper.operations.writeback.EditedFiles;
 import io.setkeeper.operations.writeback.LiveSets;
 import io.setkeeper.operations.writeback.PrintedChange;
 import io.setkeeper.operations.writeback.RemovedShard;
-import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The option that names the files in which a command repeats its change. */
 public final class ManifestOption {
+  @Mixin private Streams streams = new Streams();
+
   @Option(
       names = {"-f", "--filename"},
       paramLabel = "FILE|DIR",
@@ -36,7 +39,7 @@ public final class ManifestOption {
   public ManifestSync of(LiveSets live) {
     return paths.isEmpty()
         ? new PrintedChange(live)
-        : new EditedFiles(paths, live, Environment.ofProcess());
+        : new EditedFiles(paths, live, streams.environment());
   }
 
   public ManifestSync of(MongoDeployment opened, Aspect... aspects) {
@@ -47,7 +50,7 @@ public final class ManifestOption {
   public ManifestSync removing(MongoDeployment.ReplicaSet shard) {
     return paths.isEmpty()
         ? ManifestSync.NONE
-        : new RemovedShard(paths, live(shard), Environment.ofProcess());
+        : new RemovedShard(paths, live(shard), streams.environment());
   }
 
   private static LiveSets live(MongoDeployment opened, Aspect... aspects) {

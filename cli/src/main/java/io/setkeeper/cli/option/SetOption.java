@@ -1,7 +1,6 @@
 package io.setkeeper.cli.option;
 
 import io.setkeeper.engine.OperationTarget;
-import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.Access;
 import io.setkeeper.remote.cluster.DeploymentSelector;
 import io.setkeeper.remote.cluster.KubeSession;
@@ -38,9 +37,9 @@ public final class SetOption {
     T with(D deployment) throws InterruptedException;
   }
 
-  /** The target of an operation, with the credentials and the clock of this process. */
+  /** The target of an operation, with the user's credentials and this machine's clock. */
   public static OperationTarget target(MongoDeployment it) {
-    return OperationTarget.of(it, () -> Access.of(Environment.ofProcess()), InstantSource.system());
+    return OperationTarget.of(it, () -> Access.of(it.environment()), InstantSource.system());
   }
 
   /** Does the work with the selected replica set, as {@link TargetOptions#with} does. */

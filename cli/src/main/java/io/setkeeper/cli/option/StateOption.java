@@ -1,15 +1,17 @@
 package io.setkeeper.cli.option;
 
-import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.server.ServerProcess;
 import io.setkeeper.server.StateDirectory;
 import java.nio.file.Path;
 import java.util.Optional;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The option {@code --state}: the sandbox's directory. */
 public final class StateOption {
+  @Mixin private Streams streams = new Streams();
+
   @Option(
       names = "--state",
       paramLabel = "DIR",
@@ -25,7 +27,7 @@ public final class StateOption {
 
   /** The sandbox's directory. It need not exist. */
   public StateDirectory directory() {
-    return StateDirectory.of(state, Environment.ofProcess());
+    return StateDirectory.of(state, streams.environment());
   }
 
   /**
@@ -37,7 +39,10 @@ public final class StateOption {
     StateDirectory directory = directory();
     if (ServerProcess.find(directory).isEmpty()) {
       throw new StoppedSandbox(
-          directory, isGiven() ? Optional.empty() : StoppedSandbox.contextInsteadOf(directory));
+          directory,
+          isGiven()
+              ? Optional.empty()
+              : StoppedSandbox.contextInsteadOf(directory, streams.environment()));
     }
     return Kube.open(directory.kubeconfig());
   }

@@ -52,17 +52,19 @@ public final class StoppedSandbox extends RuntimeException {
    * The context to use in place of the default sandbox. Empty if a variable names the sandbox, if
    * there is no current context, or if that is the stopped sandbox's own.
    */
-  static Optional<KubeContext> contextInsteadOf(StateDirectory stopped) {
-    if (Environment.ofProcess().get(StateDirectory.VARIABLE).isPresent()) {
+  static Optional<KubeContext> contextInsteadOf(StateDirectory stopped, Environment environment) {
+    if (environment.get(StateDirectory.VARIABLE).isPresent()) {
       return Optional.empty();
     }
-    Optional<String> own = read(Optional.of(stopped.kubeconfig())).map(KubeContext::server);
-    return read(Optional.empty()).filter(context -> !own.equals(Optional.of(context.server())));
+    Optional<String> own =
+        read(Optional.of(stopped.kubeconfig()), environment).map(KubeContext::server);
+    return read(Optional.empty(), environment)
+        .filter(context -> !own.equals(Optional.of(context.server())));
   }
 
-  private static Optional<KubeContext> read(Optional<Path> file) {
+  private static Optional<KubeContext> read(Optional<Path> file, Environment environment) {
     try {
-      return Optional.of(KubeContext.read(file, Optional.empty()));
+      return Optional.of(KubeContext.read(file, Optional.empty(), environment));
     } catch (CommandException none) {
       return Optional.empty();
     }

@@ -1,14 +1,27 @@
 package io.setkeeper.cli.option;
 
+import io.setkeeper.remote.Environment;
 import java.io.PrintWriter;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** The mixin that gives a command the writers of its command line. */
+/** The mixin that gives a command the writers and the environment of its command line. */
 @Command
 public final class Streams {
   @Spec private CommandSpec spec = CommandSpec.create();
+
+  /** The root of a command line, which knows the variables of its call. */
+  public interface Root {
+    Environment environment();
+  }
+
+  /** The environment variables. A parser without a {@link Root} has those of the process. */
+  public Environment environment() {
+    return spec.commandLine().getCommandSpec().root().userObject() instanceof Root root
+        ? root.environment()
+        : Environment.ofProcess();
+  }
 
   /** The standard output. */
   public PrintWriter out() {

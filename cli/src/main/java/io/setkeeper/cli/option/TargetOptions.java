@@ -4,7 +4,6 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.remote.CommandException;
-import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.ShellWord;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.KubeContext;
@@ -109,12 +108,12 @@ public final class TargetOptions {
   public String givenOptions() {
     return kubeconfig.file().map(it -> " --kubeconfig " + ShellWord.of(it.toString())).orElse("")
         + context.map(it -> " --context " + ShellWord.of(it)).orElse("")
-        + (state.isGiven() ? state.directory().option(Environment.ofProcess()) : "");
+        + (state.isGiven() ? state.directory().option(streams.environment()) : "");
   }
 
   /** The named context, or else all of the kubeconfig, with the current one first. */
   public List<String> contexts() {
-    Kubeconfig all = Kubeconfig.read(kubeconfig.file(), Environment.ofProcess());
+    Kubeconfig all = Kubeconfig.read(kubeconfig.file(), streams.environment());
     return context.isPresent() ? List.of(all.context(context).name()) : all.contextNames();
   }
 
@@ -135,7 +134,7 @@ public final class TargetOptions {
   }
 
   private KubeSession openSandbox() {
-    RuntimeTarget runtime = new SandboxTarget(state.directory(), Environment.ofProcess());
+    RuntimeTarget runtime = new SandboxTarget(state.directory(), streams.environment());
     Kube kube = state.connect();
     try {
       return new KubeSession(kube, runtime, namespaceOrOnly(() -> namespacesOfSets(kube)));
@@ -176,7 +175,7 @@ public final class TargetOptions {
           "Use the sandbox's own proxies: setkeeper uri; or treat it as a cluster: --kubeconfig"
               + " $(setkeeper kubeconfig)");
     }
-    return open(KubeContext.read(kubeconfig.file(), context));
+    return open(KubeContext.read(kubeconfig.file(), context, streams.environment()));
   }
 
   private KubeSession open(KubeContext cluster) {

@@ -10,7 +10,6 @@ import io.setkeeper.cli.option.ExitCode;
 import io.setkeeper.cli.option.StateOption;
 import io.setkeeper.cli.option.Streams;
 import io.setkeeper.remote.CommandException;
-import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.connect.ChildProcess;
 import io.setkeeper.server.Dist;
 import io.setkeeper.server.Images;
@@ -190,7 +189,7 @@ public final class UpCommand implements Callable<Integer>, CommandAfterDashes.Re
           "--detach and -- COMMAND can't be combined, because the sandbox stops with the command",
           "Use only one of them");
     }
-    ChildProcess.check(command, Environment.ofProcess());
+    ChildProcess.check(command, streams.environment());
   }
 
   /** The output for people. With a command, the standard output belongs to that command. */
@@ -203,7 +202,7 @@ public final class UpCommand implements Callable<Integer>, CommandAfterDashes.Re
       if (!files.isEmpty()) {
         throw new CommandException("-f and -k can't be combined", "Use only one of them");
       }
-      return List.of(Kustomization.render(kustomization.get(), Environment.ofProcess()));
+      return List.of(Kustomization.render(kustomization.get(), streams.environment()));
     }
     Kustomization.refuse(files, "Render it with -k "::concat);
     return files.isEmpty()

@@ -7,7 +7,6 @@ import io.setkeeper.cli.option.SetOption;
 import io.setkeeper.cli.option.Streams;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.remote.CommandException;
-import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.Access;
 import io.setkeeper.remote.cluster.KubeSession;
 import io.setkeeper.remote.cluster.MongoDeployment;
@@ -87,7 +86,7 @@ public final class StatusCommand implements Callable<Integer> {
 
   private int show(MongoDeployment deployment) throws InterruptedException {
     WatchDisplay display =
-        new WatchDisplay(deployment.displayName(), Environment.ofProcess(), streams.out());
+        new WatchDisplay(deployment.displayName(), streams.environment(), streams.out());
     Duration pause = Duration.ofMillis(deployment.select(_ -> 500, _ -> 2000));
     try (StatusSession session = new StatusSession(deployment, direct, watch)) {
       DeploymentStatus status;
@@ -124,7 +123,7 @@ public final class StatusCommand implements Callable<Integer> {
         new Overview(
             at.kube(),
             at.runtime(),
-            Access.of(Environment.ofProcess()),
+            Access.of(streams.environment()),
             KubernetesPermissions.TO_READ,
             Overview.LIMIT);
     Overview.ReportUse use =
@@ -171,7 +170,7 @@ public final class StatusCommand implements Callable<Integer> {
   }
 
   private void progress(String line) {
-    if (Environment.ofProcess().hasTerminal()) {
+    if (streams.environment().hasTerminal()) {
       streams.err().append("\r\u001b[K" + line).flush();
     }
   }

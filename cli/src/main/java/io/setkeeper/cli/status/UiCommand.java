@@ -6,7 +6,6 @@ import io.setkeeper.cli.option.StoppedSandbox;
 import io.setkeeper.cli.option.Streams;
 import io.setkeeper.cli.option.TargetOptions;
 import io.setkeeper.remote.CommandException;
-import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.Access;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.server.control.SandboxPlayground;
@@ -50,7 +49,7 @@ public final class UiCommand implements Callable<Integer> {
     }
     Site.Settings settings =
         new Site.Settings(
-            Access.of(Environment.ofProcess()),
+            Access.of(streams.environment()),
             runtime.givenNamespace(),
             KubernetesPermissions.TO_READ);
     try (WebApi api = runtime.isCluster() ? ofClusters(settings) : ofSandboxOrClusters(settings);
@@ -79,7 +78,8 @@ public final class UiCommand implements Callable<Integer> {
   private WebApi ofClusters(Site.Settings settings) {
     return WebApi.ofClusters(
         runtime.contexts().stream()
-            .map(name -> Site.ofContext(runtime.kubeconfig(), name, settings))
+            .map(
+                name -> Site.ofContext(runtime.kubeconfig(), name, streams.environment(), settings))
             .toList());
   }
 }

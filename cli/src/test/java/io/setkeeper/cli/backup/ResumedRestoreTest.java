@@ -10,6 +10,7 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.modernize.Source;
+import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.KubeContext;
 import io.setkeeper.remote.cluster.KubernetesTarget;
@@ -267,7 +268,8 @@ class ResumedRestoreTest {
     start(INTO);
     createPod(DONE);
     RuntimeTarget runtime =
-        new KubernetesTarget(KubeContext.read(Optional.of(kubeconfig), Optional.empty()));
+        new KubernetesTarget(
+            KubeContext.read(Optional.of(kubeconfig), Optional.empty(), Environment.ofProcess()));
     MongoDeployment original =
         new MongoDeployment.ReplicaSet(kube, runtime, MongoSet.in(kube, "shop").getFirst());
 

@@ -9,6 +9,7 @@ import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.live.ServerFields;
 import io.setkeeper.mongodb.connection.MongodAccess;
+import io.setkeeper.remote.Environment;
 import io.setkeeper.testkit.ExpectedFile;
 import io.setkeeper.testkit.FakeApi;
 import io.setkeeper.web.Query;
@@ -215,7 +216,10 @@ class ReadCommandsTest {
   void theResponseForTheWebUiIsUnchanged(String route, String name) {
     Site.Settings settings = new Site.Settings(MongodAccess.OPEN, Optional.empty(), "get on pods");
     try (WebApi web =
-        WebApi.ofClusters(List.of(Site.ofContext(Optional.of(kubeconfig), "prod", settings)))) {
+        WebApi.ofClusters(
+            List.of(
+                Site.ofContext(
+                    Optional.of(kubeconfig), "prod", Environment.ofProcess(), settings)))) {
       Function<Query, JsonNode> handler =
           Objects.requireNonNull(web.routes().get("GET api/" + route));
       Query query = new Query(Map.of("namespace", "shop", "name", name));

@@ -10,6 +10,7 @@ import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.remote.CommandException;
+import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Ref;
@@ -247,6 +248,11 @@ public final class FakeShardedCluster implements AutoCloseable {
     @Override
     public String options(String namespace) {
       return "";
+    }
+
+    @Override
+    public Environment environment() {
+      return Environment.ofProcess();
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.mongodb.connection.MongodAccess;
+import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.KubeContext;
 import io.setkeeper.remote.cluster.KubernetesTarget;
@@ -42,7 +43,8 @@ public final class ProcedureFixture implements AutoCloseable {
   public ProcedureFixture() {
     try (TempDirectory directory = TempDirectory.create("trial-")) {
       Path kubeconfig = api.kubeconfig(directory.path());
-      context = KubeContext.read(Optional.of(kubeconfig), Optional.empty());
+      context =
+          KubeContext.read(Optional.of(kubeconfig), Optional.empty(), Environment.ofProcess());
       kube = Kube.open(kubeconfig);
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -5,7 +5,6 @@ import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.users.UserStatus;
 import io.setkeeper.mongodb.connection.MongodAccess;
-import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.Access;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoDeployment;
@@ -69,7 +68,7 @@ public final class StatusSession implements AutoCloseable {
   public StatusSession(MongoDeployment deployment, boolean direct, boolean watches) {
     this.deployment = deployment;
     boolean isLocal = deployment.runtime().isLocal();
-    this.given = isLocal ? MongodAccess.OPEN : Access.of(Environment.ofProcess());
+    this.given = isLocal ? MongodAccess.OPEN : Access.of(deployment.environment());
     // A user who sets credentials or a CA expects them to be used.
     this.mayAskSidecars =
         !watches

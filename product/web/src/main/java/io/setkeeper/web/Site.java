@@ -2,6 +2,7 @@ package io.setkeeper.web;
 
 import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.mongodb.connection.MongodAccess;
+import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.KubeContext;
 import io.setkeeper.remote.cluster.KubeSession;
@@ -51,12 +52,13 @@ public final class Site implements AutoCloseable {
     return new Site(name, settings, () -> settings.at(open.get(), runtime));
   }
 
-  public static Site ofContext(Optional<Path> kubeconfig, String name, Settings settings) {
+  public static Site ofContext(
+      Optional<Path> kubeconfig, String name, Environment environment, Settings settings) {
     return new Site(
         name,
         settings,
         () -> {
-          KubeContext context = KubeContext.read(kubeconfig, Optional.of(name));
+          KubeContext context = KubeContext.read(kubeconfig, Optional.of(name), environment);
           KubeSession session = KubeSession.open(context, context.namespace());
           return settings.at(session.kube(), session.runtime());
         });

@@ -27,6 +27,7 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.connection.Credentials;
 import io.setkeeper.operations.inventory.UnfinishedOperation;
+import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.KubeContext;
 import io.setkeeper.remote.cluster.KubernetesTarget;
 import io.setkeeper.remote.cluster.MongoSet;
@@ -231,7 +232,10 @@ public final class MadeUpSet {
   static RuntimeTarget prod() {
     try (TempDirectory directory = TempDirectory.create("page-")) {
       KubeContext read =
-          KubeContext.read(Optional.of(FakeApi.kubeconfig(directory.path(), 0)), Optional.empty());
+          KubeContext.read(
+              Optional.of(FakeApi.kubeconfig(directory.path(), 0)),
+              Optional.empty(),
+              Environment.ofProcess());
       return new KubernetesTarget(
           new KubeContext(Optional.empty(), read.context(), read.environment()), Optional.empty());
     } catch (IOException e) {

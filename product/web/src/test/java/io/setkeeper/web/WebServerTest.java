@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.remote.CommandException;
+import io.setkeeper.remote.Environment;
 import io.setkeeper.testkit.FakeApi;
 import io.setkeeper.testkit.Strangers;
 import java.io.IOException;
@@ -52,8 +53,12 @@ class WebServerTest {
     api =
         WebApi.ofClusters(
             List.of(
-                Site.ofContext(Optional.of(slow), "slow", settings),
-                Site.ofContext(Optional.of(cluster.kubeconfig(one)), "prod", settings)));
+                Site.ofContext(Optional.of(slow), "slow", Environment.ofProcess(), settings),
+                Site.ofContext(
+                    Optional.of(cluster.kubeconfig(one)),
+                    "prod",
+                    Environment.ofProcess(),
+                    settings)));
     server = WebServer.start(0, api.routes());
   }
 

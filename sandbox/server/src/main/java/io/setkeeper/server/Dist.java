@@ -3,6 +3,8 @@ package io.setkeeper.server;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -58,8 +60,11 @@ public record Dist(Path root, Optional<Path> training) {
     }
   }
 
-  /** The distribution that this process runs from. */
+  /** The distribution that this process runs from, or that another program has loaded. */
   public static Dist ofProcess() {
+    if (Dist.class.getClassLoader() instanceof URLClassLoader embedding) {
+      return of(Path.of(URI.create(embedding.getURLs()[0].toString())).toString());
+    }
     return of(System.getProperty("java.class.path", ""));
   }
 

@@ -45,7 +45,7 @@ class BadInputIT {
 
   @BeforeEach
   void fresh() {
-    setkeeper = Cli.sandbox(directory, directory.resolve("state"));
+    setkeeper = Cli.sandbox(directory, directory.resolve("state")).asProcess();
   }
 
   private void isRefused(String words, String... args) {

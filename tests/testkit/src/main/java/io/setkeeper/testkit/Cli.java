@@ -13,30 +13,44 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * The command {@code setkeeper}, run as a process.
+ * The command {@code setkeeper}, or another program with the same options in every call.
  *
  * @param program makes a builder for the command without arguments
  * @param place the options that follow the arguments of every call, such as {@code --state
  *     DIRECTORY}
  * @param timeout the longest time for a call
+ * @param isEmbedded whether {@link #run} and {@link #awaitStatus} use the test's JVM for a call
+ *     that needs no process
  */
-public record Cli(Supplier<ProcessBuilder> program, List<String> place, Duration timeout) {
+public record Cli(
+    Supplier<ProcessBuilder> program, List<String> place, Duration timeout, boolean isEmbedded) {
   /** The value of {@code --mongod} for a sandbox: the real mongod, or else the stand-in. */
   public static final String MONGOD = Need.MONGOD.find().map(Path::toString).orElse("standin");
 
+  private static final Path DIST = Checkout.ROOT.resolve("cli/target/dist");
+
   private static final Duration LINE_TIMEOUT = Duration.ofMinutes(10);
   private static final Duration STATUS_TIMEOUT = Duration.ofMinutes(4);
+  private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
 
-  /** The script {@code ./setkeeper}, as a user runs it. */
+  /** A program of which each call is a process. */
+  public Cli(Supplier<ProcessBuilder> program, List<String> place, Duration timeout) {
+    this(program, place, timeout, false);
+  }
+
+  /**
+   * The command with the user's own home directory. Its processes start with {@code ./setkeeper}.
+   */
   public static Cli launcher() {
     String script = Checkout.ROOT.resolve("setkeeper").toString();
-    return new Cli(() -> withoutCluster(List.of(script)), List.of(), Run.LONG);
+    return new Cli(() -> withoutCluster(List.of(script)), List.of(), Run.LONG, true);
   }
 
   /**
@@ -44,7 +58,7 @@ public record Cli(Supplier<ProcessBuilder> program, List<String> place, Duration
    * directory. It has a home directory of its own, and prints its errors to its standard output.
    */
   public static Cli sandbox(Path home, Path state) {
-    return new Cli(Cli::built, List.of("--state", state.toString()), Run.LONG)
+    return new Cli(Cli::built, List.of("--state", state.toString()), Run.LONG, true)
         .changing(
             builder -> {
               builder.redirectErrorStream(true);
@@ -55,22 +69,25 @@ public record Cli(Supplier<ProcessBuilder> program, List<String> place, Duration
   }
 
   private static ProcessBuilder built() {
-    Path dist = Checkout.ROOT.resolve("cli/target/dist");
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.add("@" + dist.resolve("jvm/cli"));
-    Path cache = dist.resolve("aot/cli.aot");
+    command.add("@" + DIST.resolve("jvm/cli"));
+    Path cache = DIST.resolve("aot/cli.aot");
     if (Files.exists(cache)) {
       command.add("-XX:AOTCache=" + cache);
     }
+    command.addAll(List.of("-jar", jar().toString()));
+    return withoutCluster(command);
+  }
+
+  /** The jar of the built command, whose manifest names the libraries. */
+  static Path jar() {
     try {
-      String version = Files.readString(dist.resolve("version")).strip();
-      command.add("-jar");
-      command.add(dist.resolve("lib/setkeeper-cli-" + version + ".jar").toString());
+      String version = Files.readString(DIST.resolve("version")).strip();
+      return DIST.resolve("lib/setkeeper-cli-" + version + ".jar");
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    return withoutCluster(command);
   }
 
   /** Without a sandbox, a command that reads would take the developer's current context. */
@@ -84,7 +101,12 @@ public record Cli(Supplier<ProcessBuilder> program, List<String> place, Duration
 
   /** The same command with these options in place of {@link #place}. */
   public Cli at(String... options) {
-    return new Cli(program, List.of(options), timeout);
+    return new Cli(program, List.of(options), timeout, isEmbedded);
+  }
+
+  /** The same command for a test that is about its process, such as the limits of its JVM. */
+  public Cli asProcess() {
+    return new Cli(program, place, timeout);
   }
 
   /** The same command without {@link #place}. */
@@ -109,7 +131,7 @@ public record Cli(Supplier<ProcessBuilder> program, List<String> place, Duration
           change.accept(builder);
           return builder;
         };
-    return new Cli(changed, place, timeout);
+    return new Cli(changed, place, timeout, isEmbedded);
   }
 
   /** The state directory of the sandbox that {@link #place} names. */
@@ -144,9 +166,14 @@ public record Cli(Supplier<ProcessBuilder> program, List<String> place, Duration
     return builder.command(command);
   }
 
+  private boolean embeds(ProcessBuilder call) {
+    return isEmbedded && EmbeddedCli.canRun(call);
+  }
+
   /** Runs a call until it ends. */
   public Run run(List<String> words) {
-    Run run = Run.of(call(words), timeout);
+    ProcessBuilder call = call(words);
+    Run run = embeds(call) ? new EmbeddedCli(call).run(timeout) : Run.of(call, timeout);
     if (run.exitCode() == 0) {
       CommandLog.addCommand(run.command());
     }
@@ -177,24 +204,28 @@ public record Cli(Supplier<ProcessBuilder> program, List<String> place, Duration
   }
 
   /**
-   * Returns the first JSON status that meets a condition. A single process watches the set, because
-   * one process for each status would use most of a small machine.
+   * Returns the first JSON status that meets a condition. A single call watches the set, because
+   * one for each status would connect again each time.
    */
   public String awaitStatus(Predicate<String> wanted, String... options) {
     String[] watch =
         Stream.concat(Stream.of("status", "--watch", "-o", "json"), Stream.of(options))
             .toArray(String[]::new);
-    // A line that is not a status says why there is none. Then the next process tries again.
+    // A line that is not a status says why there is none. Then the next call tries again.
     Predicate<String> isWanted = line -> line.startsWith("{") && wanted.test(line);
     String last = "";
     long deadline = System.nanoTime() + STATUS_TIMEOUT.toNanos();
     while (deadline - System.nanoTime() > 0) {
+      Duration left = Duration.ofNanos(deadline - System.nanoTime());
       List<String> lines =
-          linesUntil(isWanted, Duration.ofNanos(deadline - System.nanoTime()), watch);
+          embeds(call(List.of(watch)))
+              ? new EmbeddedCli(builder(watch)).watchUntil(isWanted, left)
+              : linesUntil(isWanted, left, watch);
       last = lines.isEmpty() ? last : lines.getLast();
       if (isWanted.test(last)) {
         return last;
       }
+      LockSupport.parkNanos(RETRY_PAUSE.toNanos());
     }
     throw new AssertionError("No status met the condition. The last one: " + last);
   }

@@ -32,11 +32,15 @@ public final class CommandLog {
 
   /** Records a command line, which starts with the launcher or with {@code java}. */
   static void addCommand(List<String> command) {
-    add(
-        command.stream()
-            .dropWhile(word -> !word.matches("(.*/)?setkeeper(-cli-.*\\.jar)?"))
-            .skip(1)
-            .toList());
+    add(arguments(command));
+  }
+
+  /** The arguments in such a command line. */
+  static List<String> arguments(List<String> command) {
+    return command.stream()
+        .dropWhile(word -> !word.matches("(.*/)?setkeeper(-cli-.*\\.jar)?"))
+        .skip(1)
+        .toList();
   }
 
   static void add(List<String> arguments) {

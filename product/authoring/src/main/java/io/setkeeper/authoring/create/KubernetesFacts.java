@@ -8,7 +8,6 @@ import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.ClusterNetwork;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.KubeContext;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
@@ -27,9 +26,7 @@ public record KubernetesFacts(KubernetesVersion version, String namespace, boole
    * @param storageClass a StorageClass that must exist
    * @throws CommandException if the API server does not answer, or if there is no such class
    */
-  public static KubernetesFacts ask(
-      Optional<Path> kubeconfig, Optional<String> context, Optional<String> storageClass) {
-    KubeContext cluster = KubeContext.read(kubeconfig, context);
+  public static KubernetesFacts ask(KubeContext cluster, Optional<String> storageClass) {
     try (Kube kube = cluster.open()) {
       KubernetesVersion version = KubernetesVersion.parse(kube.version());
       storageClass.ifPresent(name -> check(kube, name, cluster.name()));

@@ -66,7 +66,10 @@ public final class JoiningSet {
     Optional<Kube> kube =
         request
             .context()
-            .map(it -> KubeContext.read(context.flatMap(KubeContext::file), Optional.of(it)))
+            .map(
+                it ->
+                    KubeContext.read(
+                        context.flatMap(KubeContext::file), Optional.of(it), request.environment()))
             .or(() -> context)
             .map(KubeContext::open);
     try {

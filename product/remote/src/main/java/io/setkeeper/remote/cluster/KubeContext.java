@@ -29,11 +29,7 @@ public record KubeContext(Optional<Path> file, KubeconfigContext context, Enviro
    * @param context the context's name; by default the current context
    * @throws CommandException if there is no such file or context
    */
-  public static KubeContext read(Optional<Path> kubeconfig, Optional<String> context) {
-    return read(kubeconfig, context, Environment.ofProcess());
-  }
-
-  static KubeContext read(
+  public static KubeContext read(
       Optional<Path> kubeconfig, Optional<String> context, Environment environment) {
     return new KubeContext(
         kubeconfig, Kubeconfig.read(kubeconfig, environment).context(context), environment);

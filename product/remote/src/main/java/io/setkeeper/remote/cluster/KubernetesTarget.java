@@ -3,6 +3,7 @@ package io.setkeeper.remote.cluster;
 import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.remote.CommandException;
+import io.setkeeper.remote.Environment;
 import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Optional;
@@ -47,6 +48,11 @@ public record KubernetesTarget(KubeContext context, Optional<SidecarSecrets> sec
   @Override
   public String options(String namespace) {
     return " -n " + namespace + context.options();
+  }
+
+  @Override
+  public Environment environment() {
+    return context.environment();
   }
 
   @Override

@@ -14,9 +14,9 @@ import java.util.function.Function;
 public sealed interface MongoDeployment {
   /** A replica set, which may be a part of a sharded cluster. */
   record ReplicaSet(Kube kube, RuntimeTarget runtime, MongoSet set) implements MongoDeployment {
-    /** The credentials and TLS settings from this process's environment and the set's Secrets. */
+    /** The credentials and TLS settings from the user's environment and the set's Secrets. */
     public MongodAccess access() {
-      return Access.at(runtime, set, Environment.ofProcess());
+      return Access.at(runtime, set, environment());
     }
   }
 
@@ -27,6 +27,11 @@ public sealed interface MongoDeployment {
   Kube kube();
 
   RuntimeTarget runtime();
+
+  /** The variables of the user who works on it. */
+  default Environment environment() {
+    return runtime().environment();
+  }
 
   default String namespace() {
     return select(MongoSet::namespace, ShardedCluster::namespace);

@@ -3,6 +3,7 @@ package io.setkeeper.remote.cluster;
 import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.remote.CommandException;
+import io.setkeeper.remote.Environment;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -31,6 +32,9 @@ public interface RuntimeTarget {
    * @param given the user's settings; they are read only if they are needed
    */
   MongodAccess access(MongoSet set, Supplier<MongodAccess> given);
+
+  /** The variables of the user who works on this place. */
+  Environment environment();
 
   /** Whether the pods are processes of this machine, which it reaches at their own addresses. */
   boolean isLocal();

@@ -45,11 +45,11 @@ public final class ClientCredentials {
    */
   public static String addTo(
       String uri, MongoDeployment.ReplicaSet opened, Optional<String> database) {
-    Optional<Credentials> declared = ofApplication(opened.kube(), opened.set(), database);
+    Optional<Credentials> declared = ofApplication(opened, database);
     if (declared.isPresent()) {
       return ClientUri.withCredentials(withDatabaseOf(declared.get(), uri), declared.get());
     }
-    Environment environment = Environment.ofProcess();
+    Environment environment = opened.environment();
     MongodAccess access =
         opened.runtime().isLocal()
             ? Access.at(opened.runtime(), opened.set(), environment)
@@ -57,7 +57,7 @@ public final class ClientCredentials {
     Optional<Credentials> user = access.credentials().filter(it -> !it.isCertificate());
     if (user.isEmpty() && opened.set().requiresAuth()) {
       throw new CommandException(
-          ofApplication(opened.kube(), opened.set(), Optional.empty())
+          ofApplication(opened, Optional.empty())
               .flatMap(
                   first ->
                       database.map(
@@ -75,8 +75,10 @@ public final class ClientCredentials {
    * database, or if its Secret can't be read.
    */
   public static Optional<Credentials> ofApplication(
-      Kube kube, MongoSet set, Optional<String> database) {
-    if (!set.requiresAuth() || Access.of(Environment.ofProcess()).credentials().isPresent()) {
+      MongoDeployment.ReplicaSet opened, Optional<String> database) {
+    Kube kube = opened.kube();
+    MongoSet set = opened.set();
+    if (!set.requiresAuth() || Access.of(opened.environment()).credentials().isPresent()) {
       return Optional.empty();
     }
     return firstSecret(kube, set)

@@ -3,6 +3,7 @@ package io.setkeeper.remote.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.setkeeper.remote.Environment;
 import io.setkeeper.testkit.FakeApi;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -57,7 +58,9 @@ class DeploymentSelectorTest {
                   "{\"items\": [%s]}".formatted(String.join(",", sets)))
               .kubeconfig(directory);
       try (KubeSession session =
-          KubeSession.open(KubeContext.read(Optional.of(kubeconfig), Optional.empty()), "db")) {
+          KubeSession.open(
+              KubeContext.read(Optional.of(kubeconfig), Optional.empty(), Environment.ofProcess()),
+              "db")) {
         return DeploymentSelector.read(session)
             .replicaSet(DeploymentSelector.Name.parse(name, Optional.empty()))
             .set()

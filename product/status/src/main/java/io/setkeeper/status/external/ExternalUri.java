@@ -8,7 +8,6 @@ import io.setkeeper.mongodb.RouteProbe;
 import io.setkeeper.mongodb.tls.TlsSettings;
 import io.setkeeper.proxy.ConnectionString;
 import io.setkeeper.proxy.MemberAddress;
-import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.Access;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
@@ -85,7 +84,7 @@ public record ExternalUri(
         Access.at(
                 opened.runtime(),
                 usesTls ? opened.users().demandingTls() : opened.users(),
-                Environment.ofProcess())
+                opened.environment())
             .tls()
             .orElse(TlsSettings.DEFAULT);
     RouteProbe probe = Access.using(() -> new RouteProbe(tls, TIMEOUT));

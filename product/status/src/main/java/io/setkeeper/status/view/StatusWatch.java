@@ -59,7 +59,7 @@ public record StatusWatch(
       MongodAccess access,
       boolean verbose,
       PrintWriter out) {
-    Environment environment = Environment.ofProcess();
+    Environment environment = runtime.environment();
     return new StatusWatch(
         set,
         StatusReader.open(new MongoDeployment.ReplicaSet(kube, runtime, set), access),

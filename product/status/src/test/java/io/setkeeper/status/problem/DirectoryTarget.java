@@ -3,6 +3,7 @@ package io.setkeeper.status.problem;
 import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.remote.CommandException;
+import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.RuntimeTarget;
 import java.util.List;
@@ -23,6 +24,11 @@ public record DirectoryTarget(boolean isLocal) implements RuntimeTarget {
   @Override
   public String options(String namespace) {
     return " --state /srv/box";
+  }
+
+  @Override
+  public Environment environment() {
+    return Environment.ofProcess();
   }
 
   @Override

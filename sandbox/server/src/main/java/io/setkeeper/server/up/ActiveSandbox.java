@@ -71,7 +71,8 @@ public record ActiveSandbox(StateDirectory directory, MongoSet set) {
   }
 
   public KubeContext context() {
-    return KubeContext.read(Optional.of(directory.kubeconfig()), Optional.empty());
+    return KubeContext.read(
+        Optional.of(directory.kubeconfig()), Optional.empty(), Environment.ofProcess());
   }
 
   public JoinAddress address() {

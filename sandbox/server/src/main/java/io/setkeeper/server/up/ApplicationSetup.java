@@ -136,7 +136,8 @@ public record ApplicationSetup(
     Kube kube = deployment.kube();
     port.await(deployment.servers(), runtime);
     MongoSet set = deployment.users();
-    Optional<Credentials> application = ClientCredentials.ofApplication(kube, set, database());
+    Optional<Credentials> application =
+        ClientCredentials.ofApplication(deployment.open(set), database());
     String plain = application.map(user -> ClientCredentials.withDatabaseOf(user, uri)).orElse(uri);
     String usable = plain;
     if (set.requiresAuth()) {
