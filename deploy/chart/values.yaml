@@ -219,6 +219,8 @@ backup:
   pullPolicy: ""
   # The interval between base backups, from 1m to 24h, counted from 03:00.
   every: 24h
+  # The interval at which the oplog is archived, from 10s to 1m. A shorter one loses fewer writes in a disaster, and runs restic more often.
+  archiveEvery: 1m
   # The longest time that a restore should take, such as 30m. Additional base backups keep it, at most one an hour.
   # auto: one hour, or twice the time for the base backup alone if that is more. none: no target.
   recoveryTime: auto

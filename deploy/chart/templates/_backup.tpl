@@ -30,6 +30,10 @@ read the data, and it connects to the mongods as the sidecar does.
   - name: GLIBC_TUNABLES
     value: {{ . | quote }}
   {{- end }}
+  {{- if ne (.Values.backup.archiveEvery | default "1m") "1m" }}
+  - name: SETKEEPER_BACKUP_ARCHIVE_EVERY
+    value: {{ .Values.backup.archiveEvery | quote }}
+  {{- end }}
   {{- if ne (.Values.backup.recoveryTime | default "auto") "auto" }}
   - name: SETKEEPER_BACKUP_RECOVERY_TIME
     value: {{ .Values.backup.recoveryTime | quote }}

@@ -105,6 +105,12 @@ final class DeploymentOptions {
       description = "The interval between base backups. The default is 24h, which means at 03:00.")
   private Optional<Duration> backupEvery = Optional.empty();
 
+  @Option(
+      names = "--backup-archive-every",
+      paramLabel = "TIME",
+      description = "The interval at which the oplog is archived, from 10s to the default of 1m.")
+  private Optional<Duration> archiveEvery = Optional.empty();
+
   DeploymentSize size() {
     return new DeploymentSize(replicas, shards, routers);
   }
@@ -120,6 +126,6 @@ final class DeploymentOptions {
   }
 
   SandboxBackups backups() {
-    return new SandboxBackups(backup, backupEvery, keep.value());
+    return new SandboxBackups(backup, backupEvery, archiveEvery, keep.value());
   }
 }

@@ -124,6 +124,13 @@ class BackupTest {
   }
 
   @Test
+  void onlyAChosenArchiveIntervalIsInThePod() {
+    assertThat(Documents.pod(render("backup.archiveEvery=15s")).toString())
+        .contains("SETKEEPER_BACKUP_ARCHIVE_EVERY\",\"value\":\"15s");
+    assertThat(Documents.pod(render()).toString()).doesNotContain("ARCHIVE_EVERY");
+  }
+
+  @Test
   void onlyAChosenRecoveryTimeIsInThePod() {
     assertThat(Documents.pod(render("backup.recoveryTime=30m")).toString())
         .contains("SETKEEPER_BACKUP_RECOVERY_TIME\",\"value\":\"30m");

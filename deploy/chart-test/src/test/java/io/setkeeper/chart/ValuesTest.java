@@ -34,6 +34,7 @@ class ValuesTest {
           monitoring.board=yes      | at '/monitoring/board': got string, want boolean
           tls.mode=disabled         | at '/tls/mode': value must be one of 'allowTLS', 'preferTLS', 'requireTLS'
           backup.every=daily        | at '/backup/every': 'daily' does not match pattern
+          backup.archiveEvery=2m    | at '/backup/archiveEvery': '2m' does not match pattern
           zones.tags=often          | at '/zones/tags': got string, want boolean
           fullnameOverride=Shop     | at '/fullnameOverride': 'Shop' does not match pattern
           replicaSet=a/b            | at '/replicaSet': 'a/b' does not match pattern

@@ -1,5 +1,6 @@
 package io.setkeeper.repository;
 
+import io.setkeeper.core.backup.ArchiveInterval;
 import io.setkeeper.core.backup.Retention;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.mongodb.backup.BackupReport;
@@ -158,6 +159,15 @@ public record BackupSettings(Map<String, String> environment) {
       throw new BackupFailure("%s=%s is not between 1m and 24h".formatted(EVERY, text));
     } catch (DateTimeParseException e) {
       throw new BackupFailure("%s=%s is not a period such as 24h".formatted(EVERY, text), e);
+    }
+  }
+
+  /** The time between two saves of the oplog archive. */
+  public Duration archiveEvery() {
+    try {
+      return ArchiveInterval.parse(value(ArchiveInterval.VARIABLE, ""));
+    } catch (IllegalArgumentException e) {
+      throw new BackupFailure(ArchiveInterval.VARIABLE + ": " + e.getMessage(), e);
     }
   }
 

@@ -23,6 +23,7 @@ class BackupSettingsTest {
     assertThat(settings.data()).isEqualTo(Path.of("/data/db"));
     assertThat(settings.program()).isEqualTo(Path.of("mongod"));
     assertThat(settings.every()).isEqualTo(Duration.ofHours(24));
+    assertThat(settings.archiveEvery()).isEqualTo(Duration.ofMinutes(1));
     assertThat(settings.sidecar()).contains(URI.create("http://127.0.0.1:8427/backup"));
     assertThat(settings.access().credentials()).isEmpty();
   }
@@ -48,6 +49,23 @@ class BackupSettingsTest {
         .isInstanceOf(BackupFailure.class)
         .hasMessageContaining("SETKEEPER_BACKUP_EVERY=" + text)
         .hasMessageContaining(why);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"10s, PT10S", "60s, PT1M", "1m, PT1M"})
+  void theArchiveIntervalCanBeShortened(String text, Duration every) {
+    assertThat(new BackupSettings(Map.of("SETKEEPER_BACKUP_ARCHIVE_EVERY", text)).archiveEvery())
+        .isEqualTo(every);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"9s", "09s", "61s", "2m", "15", "often"})
+  void anotherArchiveIntervalIsRefused(String text) {
+    BackupSettings settings = new BackupSettings(Map.of("SETKEEPER_BACKUP_ARCHIVE_EVERY", text));
+
+    assertThatThrownBy(settings::archiveEvery)
+        .isInstanceOf(BackupFailure.class)
+        .hasMessageContaining("ARCHIVE_EVERY: '%s' is not an interval from 10s to 1m", text);
   }
 
   @Test

@@ -106,7 +106,9 @@ public record Agent(BackupSettings settings, Path work) {
               role::ahead,
               role::others,
               it -> remote(MongodAddress.of(it), settings.access()));
-      Archiver archiver = new Archiver(source, role, repository, catalog, work.resolve("oplog"));
+      Archiver archiver =
+          new Archiver(
+              source, role, repository, catalog, work.resolve("oplog"), settings.archiveEvery());
       RestoreVerifier verifier =
           new RestoreVerifier(
               settings.program(),

@@ -44,6 +44,7 @@ final class Archiver {
   private final Repository repository;
   private final BackupCatalog catalog;
   private final Path directory;
+  private final Duration interval;
   private final ArchiveTrouble trouble;
   private volatile Optional<SetArchive> archive = Optional.empty();
 
@@ -60,14 +61,21 @@ final class Archiver {
    * An archiver that has not begun.
    *
    * @param directory a directory for the entries on their way to the repository
+   * @param interval the time between two saves
    */
   Archiver(
-      OplogSource source, Role role, Repository repository, BackupCatalog catalog, Path directory) {
+      OplogSource source,
+      Role role,
+      Repository repository,
+      BackupCatalog catalog,
+      Path directory,
+      Duration interval) {
     this.source = source;
     this.role = role;
     this.repository = repository;
     this.catalog = catalog;
     this.directory = directory;
+    this.interval = interval;
     this.trouble = new ArchiveTrouble(catalog);
   }
 
@@ -178,7 +186,7 @@ final class Archiver {
             () -> role.duty().equals(Optional.of(set)),
             () -> DiskSpace.ofProcess().room(directory),
             trouble);
-    return new SetArchive(set, spool, reader, repository, catalog, trouble);
+    return new SetArchive(set, spool, reader, repository, catalog, trouble, interval);
   }
 
   private void save(boolean isLast) throws InterruptedException {

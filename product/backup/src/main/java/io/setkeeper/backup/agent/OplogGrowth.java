@@ -47,7 +47,7 @@ final class OplogGrowth {
 
   /** Why a base backup is due; empty if it is not. */
   Optional<String> why(Backups backups, String set, Instant now) throws InterruptedException {
-    // The newest segment is replaced every minute, and would need a listing each time.
+    // The newest segment is replaced by each save, and would need a listing each time.
     Set<String> finished =
         backups
             .newest(set)

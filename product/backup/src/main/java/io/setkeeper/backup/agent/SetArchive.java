@@ -11,7 +11,7 @@ import java.time.Duration;
 
 /**
  * The archive of one replica set while this process adds to it: a thread reads the oplog into a
- * spool, and the caller saves that every minute.
+ * spool, and the caller saves that at an interval.
  *
  * <p>A save has all entries of its segment, so the repository can drop the saves before it. A
  * segment ends after an hour, or when it is full. Then its files are deleted here.
@@ -20,7 +20,6 @@ final class SetArchive {
   /** Larger segments need more disk. Smaller ones make more snapshots, which slow restic down. */
   static final long SEGMENT_SIZE = 256L * 1024 * 1024;
 
-  private static final Duration SAVE = Duration.ofMinutes(1);
   private static final Duration SEGMENT = Duration.ofHours(1);
   private static final String EFFECT =
       "The oplog can't be uploaded, and is buffered on this pod's disk";
@@ -31,8 +30,9 @@ final class SetArchive {
   private final Repository repository;
   private final BackupCatalog catalog;
   private final ArchiveTrouble trouble;
+  private final Duration interval;
   private final Thread thread;
-  private Poll minute = timer(SAVE);
+  private Poll nextSave;
   private Poll hour = timer(SEGMENT);
   private OpTime savedTo = OpTime.NONE;
   private boolean hasFailed;
@@ -42,6 +42,7 @@ final class SetArchive {
    * Starts the reader.
    *
    * @param set the {@code replicaSetId}
+   * @param interval the time from the start of one save to the next
    */
   SetArchive(
       String set,
@@ -49,7 +50,8 @@ final class SetArchive {
       OplogReader reader,
       Repository repository,
       BackupCatalog catalog,
-      ArchiveTrouble trouble) {
+      ArchiveTrouble trouble,
+      Duration interval) {
     this.set = set;
     this.spool = spool;
     this.reader = reader;
@@ -60,6 +62,8 @@ final class SetArchive {
                 cause -> trouble.has(Step.SAVING, EFFECT, "the repository is delayed: " + cause)));
     this.catalog = catalog;
     this.trouble = trouble;
+    this.interval = interval;
+    this.nextSave = timer(interval);
     this.thread = Thread.ofVirtual().name("oplog").start(reader::run);
   }
 
@@ -87,7 +91,7 @@ final class SetArchive {
   }
 
   /**
-   * Whether a save is due. After one that has failed, the next is due in a minute.
+   * Whether a save is due. After one that has failed, the next waits for the interval.
    *
    * @param isLast whether nothing more will be read
    */
@@ -97,7 +101,7 @@ final class SetArchive {
             || isBehind
             || spool.isFull()
             || (reader.isTight() && spool.unsaved() >= spool.fileSize());
-    return !isSaved() && (minute.isOver() || (isUrgent && !hasFailed));
+    return !isSaved() && (nextSave.isOver() || (isUrgent && !hasFailed));
   }
 
   /**
@@ -107,7 +111,7 @@ final class SetArchive {
    * @throws BackupFailure if the spool can't be used any more
    */
   boolean save() throws InterruptedException {
-    minute = timer(SAVE);
+    nextSave = timer(interval);
     OpTime read = spool.last().orElse(OpTime.NONE);
     Spool.Ready ready = spool.take();
     try {

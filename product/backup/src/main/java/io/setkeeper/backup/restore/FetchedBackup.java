@@ -210,8 +210,8 @@ public final class FetchedBackup implements LaterEntries {
 
   /**
    * Uses a segment, or the one that has replaced it. A running set saves its newest segment again
-   * each minute, and deletes the earlier saves each hour. A large base backup takes longer to
-   * fetch.
+   * at least every minute, and deletes the earlier saves each hour. A large base backup takes
+   * longer to fetch.
    */
   private <T> T withCurrent(OplogSegment planned, Use<T> use) throws InterruptedException {
     OplogSegment segment = planned;

@@ -9,6 +9,7 @@ import io.setkeeper.backup.disk.DiskSpace;
 import io.setkeeper.backup.oplog.ArchivedOplog;
 import io.setkeeper.backup.oplog.OplogTail;
 import io.setkeeper.backup.oplog.Spool;
+import io.setkeeper.core.backup.ArchiveInterval;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.repository.history.Backups;
@@ -80,7 +81,8 @@ class ArchiveOutageIT {
               () -> true,
               () -> disk.get() - DiskSpace.used(files),
               trouble);
-      SetArchive archive = new SetArchive(SET, spool, reader, repository, catalog, trouble);
+      SetArchive archive =
+          new SetArchive(SET, spool, reader, repository, catalog, trouble, ArchiveInterval.DEFAULT);
       try {
         SOON.until(() -> archive.holdsBack(first));
         s3.setAvailable(false);

@@ -9,6 +9,7 @@ import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import com.mongodb.client.MongoCollection;
 import io.setkeeper.backup.oplog.OplogTail;
+import io.setkeeper.core.backup.ArchiveInterval;
 import io.setkeeper.core.backup.FinalArchiveResult;
 import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.core.state.HostPort;
@@ -324,7 +325,8 @@ class OplogSourceIT {
         role,
         repository,
         catalog,
-        directory.resolve("oplog"));
+        directory.resolve("oplog"),
+        ArchiveInterval.DEFAULT);
   }
 
   private void lockForLong(BaseBackupAttempt attempt, MongoClient primary) {

@@ -1,5 +1,6 @@
 package io.setkeeper.manifests.check;
 
+import io.setkeeper.core.backup.ArchiveInterval;
 import io.setkeeper.core.backup.Retention;
 import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.manifests.CheckCode;
@@ -10,6 +11,7 @@ import io.setkeeper.manifests.template.BackupImageName;
 import io.setkeeper.manifests.template.BackupSupport;
 import io.setkeeper.manifests.template.Container;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The check of the container that makes backups: it can open copies of the member's files. */
@@ -22,22 +24,27 @@ final class BackupCheck implements Check {
         .flatMap(
             container ->
                 finding(set, container)
-                    .or(() -> retention(set, container))
+                    .or(() -> setting(set, container, Retention.VARIABLE, Retention::parse))
+                    .or(
+                        () ->
+                            setting(
+                                set, container, ArchiveInterval.VARIABLE, ArchiveInterval::parse))
                     .or(() -> eviction(set, container))
                     .or(() -> sizeLimit(set, container))
                     .stream());
   }
 
-  private static Optional<Diagnostic> retention(DeclaredSet set, Container container) {
+  private static Optional<Diagnostic> setting(
+      DeclaredSet set, Container container, String variable, Function<String, ?> parser) {
     try {
-      var _ = container.variable(Retention.VARIABLE).map(Retention::parse);
+      var _ = container.variable(variable).map(parser);
       return Optional.empty();
     } catch (IllegalArgumentException e) {
       return Optional.of(
           CheckCode.BACKUP.error(
               set.item(),
               "container %s makes no backups, because it can't read its %s"
-                  .formatted(container.name(), Retention.VARIABLE),
+                  .formatted(container.name(), variable),
               String.valueOf(e.getMessage())));
     }
   }

@@ -58,6 +58,7 @@ class KeptStatefulSetTest {
     "SETKEEPER_KEY_FILE, /etc/key",
     "MONGO_TLS_KEY, /etc/tls.key",
     "MONGODB_PASSWORD, $(OTHER)",
+    "SETKEEPER_BACKUP_ARCHIVE_EVERY, 15s",
     "SETKEEPER_BACKUP_KEEP, 14d"
   })
   void aPathOrASettingStays(String name, String value) {

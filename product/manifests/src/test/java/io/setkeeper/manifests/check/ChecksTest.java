@@ -90,6 +90,25 @@ class ChecksTest {
   }
 
   @Test
+  void anArchiveIntervalThatTheBackupProcessRefusesIsAnError() {
+    String backup =
+        """
+              - name: backup
+                image: mongo:8.0
+                command: [java]
+                env: [{name: SETKEEPER_BACKUP_OF, value: shop/db}, {name: SETKEEPER_BACKUP_ARCHIVE_EVERY, value: 15s}]
+          volumeClaimTemplates:
+        """;
+    String text = with("  volumeClaimTemplates:\n", backup);
+
+    assertThat(findings(text)).isEmpty();
+    assertThat(findings(text.replace("15s", "15m")))
+        .singleElement()
+        .asString()
+        .contains("SETKEEPER_BACKUP_ARCHIVE_EVERY", "'15m' is not an interval from 10s to 1m");
+  }
+
+  @Test
   void theBackupProcessMustKnowTheSizeLimitOfItsWorkDirectory() {
     String backup =
         """

@@ -11,12 +11,12 @@ import java.util.stream.Stream;
 /**
  * The backups of a list that is being read.
  *
- * <p>A segment is saved every minute, and each save replaces the one before it. If the replaced
- * ones can't be deleted, they become millions. No restore needs them, so only some are kept here.
- * The others are found again when the repository is read after those were deleted.
+ * <p>A segment is saved at least every minute, and each save replaces the one before it. If the
+ * replaced ones can't be deleted, they become millions. No restore needs them, so only some are
+ * kept here. The others are found again when the repository is read after those were deleted.
  */
 public final class Listing {
-  /** The most replaced segments in memory: the saves of two days. */
+  /** The most replaced segments in memory: the saves of two days, at one a minute. */
   static final int MOST_REPLACED = 3000;
 
   private record Beginning(String set, OpTime from) {}

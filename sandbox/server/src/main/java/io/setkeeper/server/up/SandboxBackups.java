@@ -1,5 +1,6 @@
 package io.setkeeper.server.up;
 
+import io.setkeeper.core.backup.ArchiveInterval;
 import io.setkeeper.core.backup.Retention;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
@@ -32,11 +33,16 @@ import tools.jackson.databind.node.ObjectNode;
  * The backups of a sandbox's replica sets.
  *
  * @param path the repository; empty for no backups
+ * @param archiveEvery the interval of the oplog archive
  * @param keep the retention policy
  */
-public record SandboxBackups(Optional<Path> path, Optional<Duration> every, Optional<String> keep) {
+public record SandboxBackups(
+    Optional<Path> path,
+    Optional<Duration> every,
+    Optional<Duration> archiveEvery,
+    Optional<String> keep) {
   static final SandboxBackups NONE =
-      new SandboxBackups(Optional.empty(), Optional.empty(), Optional.empty());
+      new SandboxBackups(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
   private static final Duration SHORTEST = Duration.ofMinutes(1);
   private static final Duration DAILY = Duration.ofDays(1);
   private static final int FIRST_MAJOR = 5;
@@ -59,6 +65,10 @@ public record SandboxBackups(Optional<Path> path, Optional<Duration> every, Opti
       if (every.isPresent()) {
         throw new CommandException(
             "--backup-every needs --backup", "Specify the directory: --backup DIR");
+      }
+      if (archiveEvery.isPresent()) {
+        throw new CommandException(
+            "--backup-archive-every needs --backup", "Specify the directory: --backup DIR");
       }
       if (keep.isPresent()) {
         throw new CommandException(
@@ -166,8 +176,20 @@ public record SandboxBackups(Optional<Path> path, Optional<Duration> every, Opti
   private Map<String, String> variables(Duration otherwise) {
     Map<String, String> all =
         new TreeMap<>(directory().orElseThrow().variables(every.orElse(otherwise)));
+    archiveEvery.ifPresent(time -> all.put(ArchiveInterval.VARIABLE, archiveInterval(time)));
     keep.ifPresent(value -> all.put(Retention.VARIABLE, value));
     return all;
+  }
+
+  private static String archiveInterval(Duration time) {
+    String text = time.toSeconds() + "s";
+    try {
+      var _ = ArchiveInterval.parse(text);
+      return text;
+    } catch (IllegalArgumentException _) {
+      throw new CommandException(
+          "--backup-archive-every is not between 10s and 1m", "Use an interval such as 15s");
+    }
   }
 
   /**

@@ -1,0 +1,58 @@
+package io.setkeeper.server.up;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.remote.CommandException;
+import io.setkeeper.status.backup.SetBackups;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class SandboxBackupsTest {
+  private static final String VARIABLE = "SETKEEPER_BACKUP_ARCHIVE_EVERY";
+  private static final String STATEFUL_SET =
+      """
+      {"kind": "StatefulSet", "metadata": {"name": "mongo"}, "spec": {"template": {"spec": {"containers": [
+        {"name": "mongo", "image": "mongo:8.0", "command": ["mongod", "--replSet", "rs0"],
+         "volumeMounts": [{"name": "data", "mountPath": "/data/db"}]}]}}}}
+      """;
+
+  @Test
+  void onlyAChosenArchiveIntervalIsInTheBackupContainer() {
+    assertThat(variables(Optional.of(Duration.ofSeconds(15)))).containsEntry(VARIABLE, "15s");
+    assertThat(variables(Optional.empty())).isNotEmpty().doesNotContainKey(VARIABLE);
+  }
+
+  @Test
+  void anArchiveIntervalThatTheBackupProcessRefusesIsRefusedAtOnce() {
+    assertThatThrownBy(() -> variables(Optional.of(Duration.ofMinutes(2))))
+        .isInstanceOf(CommandException.class)
+        .hasMessageContaining("--backup-archive-every is not between 10s and 1m");
+  }
+
+  @Test
+  void anArchiveIntervalNeedsBackups() {
+    SandboxBackups backups =
+        new SandboxBackups(
+            Optional.empty(),
+            Optional.empty(),
+            Optional.of(Duration.ofSeconds(15)),
+            Optional.empty());
+
+    assertThatThrownBy(() -> backups.addTo(List.of()))
+        .hasMessageContaining("--backup-archive-every needs --backup");
+  }
+
+  private static Map<String, String> variables(Optional<Duration> archiveEvery) {
+    return SetBackups.variables(
+        new SandboxBackups(
+                Optional.of(Path.of("/backups")), Optional.empty(), archiveEvery, Optional.empty())
+            .patch(Json.parse(STATEFUL_SET), "shop", _ -> Optional.empty())
+            .orElseThrow());
+  }
+}
