@@ -29,6 +29,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Needs({Need.MONGOD, Need.FORMER_MONGOD, Need.RESTIC})
 class ClusterUpgradeAndRestoreIT {
   private static final String TIMEOUT = "--timeout=10m";
+  private static final String ARCHIVE_OFTEN = "--backup-archive-every=15s";
 
   @RegisterExtension private final TestSet set = TestSet.inSandbox().stopped().build();
 
@@ -47,7 +48,7 @@ class ClusterUpgradeAndRestoreIT {
 
   @Test
   void aRestoredClusterHasTheWritesAndTheUsersOfTheOriginal() {
-    up(Need.MONGOD, 3, "--backup=" + directory.resolve("repository"));
+    up(Need.MONGOD, 3, "--backup=" + directory.resolve("repository"), ARCHIVE_OFTEN);
 
     restore(openTheBank(), "before", "restored");
   }
@@ -55,7 +56,7 @@ class ClusterUpgradeAndRestoreIT {
   @Test
   @Tag("long")
   void theRestoreOfAnUpgradedClusterHasTheWritesOfBothVersions() {
-    up(Need.FORMER_MONGOD, 3, "--backup=" + directory.resolve("repository"));
+    up(Need.FORMER_MONGOD, 3, "--backup=" + directory.resolve("repository"), ARCHIVE_OFTEN);
     ConnectionString original = openTheBank();
 
     assertThat(upgrade(original, "--backup-first"))
