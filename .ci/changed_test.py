@@ -185,6 +185,12 @@ class ChangedTest(unittest.TestCase):
         self.edit('docs/page.md', 'up', 'down')
         self.assertEqual(self.selected(), {'areas': 'web', 'integration': 'integration/PageIT'})
 
+    def test_the_prose_of_a_page_selects_a_test_that_opens_it(self):
+        self.java('integration/AlertsIT', uses='Path.of("../../docs/page.md")', works='')
+        self.commit()
+        self.edit('docs/page.md', 'Text', 'Prose')
+        self.assertEqual(self.selected(), {'integration': 'integration/AlertsIT'})
+
     def test_a_pom_selects_its_area_only_for_more_than_the_settings_of_tests(self):
         self.edit('product/backup/pom.xml', '</project>', '<dependency><scope>test</scope></dependency></project>')
         self.assertEqual(self.selected(), {'verify': 'backup/**/*Test cli/DocsTest'})

@@ -172,6 +172,8 @@ def select(checkout, changed):
             selection.checked.add(module)
         if path == f'{module}/pom.xml':
             modules.add(module)
+        if path.endswith('.md'):  # A test that opens the file itself also reads its prose.
+            tests |= {test for test in checkout.tests if f'../{path}"' in checkout.sources[test.file]}
         if not is_code:
             continue
         if module and is_below(path, f'{module}/src/test/java') and path.endswith('.java'):
