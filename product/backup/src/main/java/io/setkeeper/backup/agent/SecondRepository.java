@@ -81,7 +81,6 @@ final class SecondRepository {
   private Instant nextExpiry;
   private boolean hasUnusedData;
   private List<String> topologiesRead = List.of();
-  private int failedTopologyReads;
   private volatile Optional<ClusterBackups> cluster = Optional.empty();
 
   /**
@@ -212,19 +211,18 @@ final class SecondRepository {
   }
 
   /**
-   * A damaged topology must not hold back its replacement, so the last one that was read counts
-   * after three failed reads. Fewer may be an outage.
+   * A damaged topology must not hold back its replacement, so the last one that was read counts.
+   * After any other failure, the topology is unknown.
    */
   private Optional<Topology> keptTopology(StoredSet own) throws InterruptedException {
     if (!own.topologies().equals(topologiesRead)) {
       try {
         Optional<Topology> read = new Inventory(second).topology(own);
         topologiesRead = own.topologies();
-        failedTopologyReads = 0;
         return read;
       } catch (BackupFailure e) {
         Interruption.check();
-        if (++failedTopologyReads < 3) {
+        if (!Repository.isDamage(e)) {
           throw e;
         }
       }

@@ -69,6 +69,17 @@ class SecondRepositoryIT {
         .save(files("day " + daysAgo), "rs", daysAgo(daysAgo), Optional.empty());
   }
 
+  private void damagePacks(String repository) throws IOException {
+    try (Stream<Path> packs = Files.walk(directory.resolve(repository).resolve("data"))) {
+      for (Path pack : packs.filter(Files::isRegularFile).toList()) {
+        byte[] bytes = Files.readAllBytes(pack);
+        bytes[20] ^= 1;
+        Files.delete(pack);
+        Files.write(pack, bytes);
+      }
+    }
+  }
+
   private SecondRepository second() {
     return new SecondRepository(
         new BackupSettings(environment), directory.resolve("work"), () -> false, () -> now);
@@ -114,14 +125,7 @@ class SecondRepositoryIT {
     environment.put("SECOND_SETKEEPER_BACKUP_KEEP", "5d");
     open(environment).create();
     BaseBackup damaged = backUp(1);
-    try (Stream<Path> packs = Files.walk(directory.resolve("a/data"))) {
-      for (Path pack : packs.filter(Files::isRegularFile).toList()) {
-        byte[] bytes = Files.readAllBytes(pack);
-        bytes[20] ^= 1;
-        Files.delete(pack);
-        Files.write(pack, bytes);
-      }
-    }
+    damagePacks("a");
     List<BaseBackup> intact = List.of(backUp(4), backUp(3), backUp(2));
     SecondRepository second = second();
 
@@ -166,6 +170,30 @@ class SecondRepositoryIT {
 
     assertThatThrownBy(first::list).hasMessageContaining("wrong password");
     assertThat(open(next.all()).list().segments()).hasSize(1);
+  }
+
+  @Test
+  void theShardsAreUnknownThroughoutAnOutageButDamageHoldsNothingBack() throws Exception {
+    Inventory first = new Inventory(open(environment));
+    first.repository().create();
+    first.saveTopology(
+        files(""),
+        "rs",
+        new Topology("shop", List.of(new Topology.Shard("a", "a", 100)), List.of()));
+    SecondRepository second = second();
+    var _ = round(second);
+
+    Files.move(directory.resolve("b"), directory.resolve("unmounted"));
+    for (int i = 0; i < 4; i++) {
+      var _ = round(second);
+      assertThat(second.report().fault()).startsWith("the list of shards can't be read");
+    }
+
+    Files.move(directory.resolve("unmounted"), directory.resolve("b"));
+    damagePacks("b");
+    var _ = round(second);
+    assertThat(second.cluster()).isEmpty();
+    assertThat(second.report().fault()).isEmpty();
   }
 
   @Test

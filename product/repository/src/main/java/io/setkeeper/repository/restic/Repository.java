@@ -152,6 +152,11 @@ public final class Repository {
         home(), List.of("snapshots", "--json", "--tag", Snapshots.of(of)), Snapshots::parse);
   }
 
+  /** Whether a read has certainly failed because of damaged data, and not of an outage. */
+  public static boolean isDamage(BackupFailure failure) {
+    return ResticErrors.isDamage(String.valueOf(failure.getMessage()));
+  }
+
   /** Runs a command that only reads. */
   <T> T read(List<String> arguments, Output<T> reader) throws InterruptedException {
     return restic.read(home(), arguments, reader);

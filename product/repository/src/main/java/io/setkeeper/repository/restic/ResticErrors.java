@@ -53,7 +53,19 @@ final class ResticErrors {
   private static final Pattern NO_BUCKET =
       Pattern.compile("(bucket|container) does(n't| not) exist|ContainerNotFound");
 
+  /** The storage has answered, but with wrong data, or without a pack that the index names. */
+  private static final Pattern DAMAGE =
+      Pattern.compile(
+          "ciphertext verification failed|invalid hash|(invalid|wrong) data returned"
+              + "|not found in (repository|index)"
+              + "|<data/\\w+>.*(no such file|too short|(?<!bucket |container )does(n't| not) exist)");
+
   private ResticErrors() {}
+
+  /** Whether the reason for a failed read shows damage. Any other may be an outage. */
+  static boolean isDamage(String reason) {
+    return DAMAGE.matcher(reason).find();
+  }
 
   /**
    * Whether the bucket is missing. restic 0.18 keeps retrying then. Its init creates the bucket.

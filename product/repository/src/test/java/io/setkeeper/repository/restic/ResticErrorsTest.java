@@ -2,6 +2,7 @@ package io.setkeeper.repository.restic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The texts have the form of restic 0.14's. */
@@ -13,6 +14,24 @@ class ResticErrorsTest {
 
     assertThat(ResticErrors.reason(errors, 1))
         .isEqualTo("the file 7.bson can't be restored: ciphertext verification failed");
+  }
+
+  @Test
+  void wrongOrMissingDataIsDamageButAnUnavailableStorageIsNot() {
+    assertThat(
+            List.of(
+                "decrypting blob 1f failed: ciphertext verification failed",
+                "ReadFull(<data/1f>): open /r/data/1f/1f: no such file or directory",
+                "ReadFull(<data/1f>): The specified key does not exist.",
+                "id 1f not found in repository"))
+        .allMatch(ResticErrors::isDamage);
+    assertThat(
+            List.of(
+                "unable to open config file: stat /r/config: no such file or directory",
+                "ReadFull(<data/1f>): The specified bucket does not exist",
+                "ReadFull(<data/1f>): Access Denied.",
+                "ReadFull(<data/1f>): connection refused"))
+        .noneMatch(ResticErrors::isDamage);
   }
 
   @Test
