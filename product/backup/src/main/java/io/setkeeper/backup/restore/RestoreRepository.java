@@ -9,6 +9,7 @@ import io.setkeeper.repository.history.Limit;
 import io.setkeeper.repository.report.ReportText;
 import io.setkeeper.repository.restic.Listener;
 import io.setkeeper.repository.restic.Repository;
+import io.setkeeper.repository.restic.RepositoryListings;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -23,23 +24,32 @@ import java.util.function.Consumer;
  * the first repository never leads to an earlier state than the user was told.
  */
 record RestoreRepository(Repository repository, Backups backups) {
+  private static final String SECOND_FAILED = "The second repository has failed: ";
+
   static RestoreRepository open(BackupSettings settings, Path work, Consumer<String> out)
       throws InterruptedException {
     Repository repository =
         new Repository(settings.environment(), settings.of(), work.resolve("restic"))
             .telling(
                 new Listener(out, cause -> out.accept("Waiting for the repository: " + cause)));
-    RestoreRepository first;
-    try {
-      first = new RestoreRepository(repository, repository.list());
-    } catch (BackupFailure e) {
-      return new RestoreRepository(repository, Backups.NONE)
-          .second(settings.restoreTo(), "has failed: " + e.getMessage(), out)
-          .orElseThrow(() -> e);
+    Limit target = settings.restoreTo();
+    RepositoryListings listed =
+        RepositoryListings.of(
+            repository,
+            it -> LatestTime.isWanted(settings, it.windows()) || !it.plans(target).isEmpty(),
+            why -> out.accept(SECOND_FAILED + why));
+    RestoreRepository first = new RestoreRepository(repository, listed.first());
+    if (listed.second().isEmpty()) {
+      return first;
     }
-    return LatestTime.isWanted(settings, first.backups.windows()) || first.has(settings.restoreTo())
-        ? first
-        : first.second(settings.restoreTo(), "lacks the target time", out).orElse(first);
+    Backups second = listed.second().get();
+    if (listed.failure().isEmpty()) {
+      return first.replacement(second, target, "lacks the target time", out).orElse(first);
+    }
+    BackupFailure failure = listed.failure().get();
+    return first
+        .replacement(second, target, "has failed: " + failure.getMessage(), out)
+        .orElseThrow(() -> failure);
   }
 
   /**
@@ -50,21 +60,16 @@ record RestoreRepository(Repository repository, Backups backups) {
    */
   Optional<RestoreRepository> second(Limit target, String problem, Consumer<String> out)
       throws InterruptedException {
-    Optional<Repository> other = repository.second();
-    if (other.isEmpty()) {
-      return Optional.empty();
-    }
-    Backups all;
-    try {
-      all = other.get().list();
-    } catch (BackupFailure e) {
-      out.accept("The second repository has failed: " + e.getMessage());
-      return Optional.empty();
-    }
+    return RepositoryListings.listSecond(repository, why -> out.accept(SECOND_FAILED + why))
+        .flatMap(all -> replacement(all, target, problem, out));
+  }
+
+  private Optional<RestoreRepository> replacement(
+      Backups all, Limit target, String problem, Consumer<String> out) {
     // Another replica set can have other data for the same time.
     RestoreRepository second =
         new RestoreRepository(
-            other.get(),
+            repository.second().orElseThrow(),
             has(target) ? all.only(backups.plans(target).getFirst().copy().set()) : all);
     if (second.has(target)) {
       out.accept("Reading the second repository, because the first " + problem);

@@ -11,6 +11,9 @@ import io.setkeeper.core.state.OpTime;
 import io.setkeeper.repository.BackupSettings;
 import io.setkeeper.repository.RestoreProtocol;
 import io.setkeeper.repository.history.BaseBackup;
+import io.setkeeper.repository.log.LogProtocol;
+import io.setkeeper.repository.log.LogQuery;
+import io.setkeeper.repository.log.OplogScan;
 import io.setkeeper.repository.restic.Repository;
 import io.setkeeper.repository.restic.RepositoryVariables;
 import io.setkeeper.system.FileTree;
@@ -20,6 +23,7 @@ import io.setkeeper.testkit.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -77,6 +81,36 @@ class RestoreRepositoryIT {
     assertThatThrownBy(
             () -> RestoreRepository.open(new BackupSettings(variables), directory, _ -> {}))
         .hasMessageEndingWith("--to 1970-01-01T00:03:19Z");
+  }
+
+  @Test
+  void aRestoreAndASearchNameBothFailuresIfNoRepositoryCanBeListed(@TempDir Path directory) {
+    Map<String, String> variables =
+        Map.of(
+            BackupSettings.OF,
+            "shop/mongo",
+            BackupSettings.RESTORE_TO,
+            "150",
+            "RESTIC_REPOSITORY",
+            directory.resolve("lost-one").toString(),
+            "RESTIC_PASSWORD",
+            "one",
+            "SECOND_RESTIC_REPOSITORY",
+            directory.resolve("lost-two").toString(),
+            "SECOND_RESTIC_PASSWORD",
+            "two");
+
+    assertThatThrownBy(
+            () -> RestoreRepository.open(new BackupSettings(variables), directory, _ -> {}))
+        .hasMessageContainingAll("lost-one", "lost-two");
+    assertThatThrownBy(
+            () ->
+                OplogScan.runOnBoth(
+                    new Repository(variables, "shop/mongo", directory),
+                    OplogScan.Recent.NONE,
+                    new LogQuery(Instant.EPOCH, 10),
+                    new LogProtocol.Answer(_ -> {})))
+        .hasMessageContainingAll("lost-one", "lost-two");
   }
 
   @Test

@@ -1,13 +1,13 @@
 package io.setkeeper.repository.log;
 
 import io.setkeeper.core.state.OpTime;
-import io.setkeeper.mongodb.backup.Window;
 import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.repository.history.Backups;
 import io.setkeeper.repository.history.BaseBackup;
 import io.setkeeper.repository.history.OplogSegment;
 import io.setkeeper.repository.restic.Contents;
 import io.setkeeper.repository.restic.Repository;
+import io.setkeeper.repository.restic.RepositoryListings;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Comparator;
@@ -98,34 +98,23 @@ public final class OplogScan {
    */
   public static void runOnBoth(Repository first, Recent recent, LogQuery query, LogReceiver out)
       throws InterruptedException {
-    Backups own;
-    try {
-      own = first.list();
-    } catch (BackupFailure e) {
-      Backups copied = listSecond(first, out::unreadable).orElseThrow(() -> e);
-      run(first.second().orElseThrow(), copied, recent, query, out);
+    RepositoryListings listed =
+        RepositoryListings.of(
+            first,
+            it -> !it.windows().isEmpty() && it.windows().getLast().from() <= query.firstSecond(),
+            why -> out.unreadable("The second repository was not searched: " + why));
+    Backups own = listed.first();
+    if (listed.failure().isPresent()) {
+      run(first.second().orElseThrow(), listed.second().orElseThrow(), recent, query, out);
       return;
     }
-    List<Window> windows = own.windows();
-    boolean isEnough = !windows.isEmpty() && windows.getLast().from() <= query.firstSecond();
     Set<String> ids = Set.copyOf(own.ids());
     scanSets(
         new Sources(first, it -> !ids.contains(it.id())),
-        isEnough ? own : listSecond(first, out::unreadable).map(own::union).orElse(own),
+        listed.second().map(own::union).orElse(own),
         recent,
         query,
         out);
-  }
-
-  private static Optional<Backups> listSecond(Repository first, Consumer<String> failed)
-      throws InterruptedException {
-    Optional<Repository> second = first.second();
-    try {
-      return second.isEmpty() ? Optional.empty() : Optional.of(second.get().list());
-    } catch (BackupFailure e) {
-      failed.accept("The second repository was not searched: " + e.getMessage());
-      return Optional.empty();
-    }
   }
 
   private static void scanSets(
@@ -225,7 +214,7 @@ public final class OplogScan {
       Repository repository = sources.of(segment);
       Backups listed =
           sources.isInSecond().test(segment)
-              ? listSecond(sources.first(), _ -> {}).orElse(Backups.NONE)
+              ? RepositoryListings.listSecond(sources.first(), _ -> {}).orElse(Backups.NONE)
               : repository.list();
       OplogSegment current =
           listed.segments(segment.set()).stream()
