@@ -76,7 +76,9 @@ public record SandboxTarget(
       return new MongodAccess(
           credentials.preferred(),
           tls,
-          credentials.user().flatMap(_ -> new SidecarSecrets(kube).keyFile(set)));
+          credentials
+              .user()
+              .flatMap(_ -> new SidecarSecrets(kube, directory.secrets()).keyFile(set)));
     }
   }
 

@@ -37,7 +37,9 @@ public record SandboxTls(StateDirectory state, String namespace, PodTemplate tem
                       .flatMap(pod -> tls.settings(pod).stream())
                       .filter(files -> files.ca().filter(Files::exists).isPresent())
                       .findFirst())
-          .or(() -> new SidecarSecrets(kube).complete(set, MongodAccess.OPEN).tls());
+          .or(
+              () ->
+                  new SidecarSecrets(kube, state.secrets()).complete(set, MongodAccess.OPEN).tls());
     }
   }
 

@@ -104,6 +104,11 @@ public record StateDirectory(Path path) {
     return path.resolve("pods").resolve(namespace).resolve(pod).resolve("volumes").resolve(volume);
   }
 
+  /** The keys and certificates from Secrets, as files for the CLI. */
+  public Path secrets() {
+    return path.resolve("secrets");
+  }
+
   /** The sandbox's own GlusterFS, if it has one. */
   public Path gluster() {
     return path.resolve("glusterfs");

@@ -45,13 +45,15 @@ public final class Kube implements AutoCloseable {
   private final KubernetesClient client;
   private final ApiRequests api;
   private final Optional<ResponseCache> cache;
+  private final SecretFiles secretFiles;
 
   /** A client with an open connection, which is closed with it. */
   Kube(ApiConnection connection) {
-    this(connection, Optional.empty());
+    this(connection, Optional.empty(), new SecretFiles());
   }
 
-  private Kube(ApiConnection connection, Optional<ResponseCache> cache) {
+  private Kube(ApiConnection connection, Optional<ResponseCache> cache, SecretFiles secretFiles) {
+    this.secretFiles = secretFiles;
     this.cache = cache;
     this.connection = connection;
     this.client = connection.client();
@@ -69,7 +71,12 @@ public final class Kube implements AutoCloseable {
    * reading that changes nothing, not even the returned objects. Do not close it.
    */
   public Kube caching() {
-    return new Kube(connection, Optional.of(new ResponseCache()));
+    return new Kube(connection, Optional.of(new ResponseCache()), secretFiles);
+  }
+
+  /** The copies of Secrets that this client has read. They are deleted when it is closed. */
+  SecretFiles secretFiles() {
+    return secretFiles;
   }
 
   /** Whether the API server says that the user may not forward the ports of a pod. */
@@ -344,6 +351,8 @@ public final class Kube implements AutoCloseable {
 
   @Override
   public void close() {
-    connection.close();
+    try (secretFiles) {
+      connection.close();
+    }
   }
 }

@@ -5,12 +5,11 @@ import io.setkeeper.manifests.template.MongodSpec;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.mongodb.tls.TlsSettings;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -22,10 +21,18 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class SidecarSecrets {
   private final Kube kube;
+  private final Function<String, Optional<Path>> files;
 
-  /** Sends no request yet. */
+  /** Sends no request yet. The files are deleted when the client is closed. */
   public SidecarSecrets(Kube kube) {
     this.kube = kube;
+    this.files = kube.secretFiles()::with;
+  }
+
+  /** The same for a sandbox, whose directory has the Secrets anyway. The files stay there. */
+  public SidecarSecrets(Kube kube, Path directory) {
+    this.kube = kube;
+    this.files = text -> SecretFiles.in(directory, text);
   }
 
   /** The objects of a namespace that the caller may read. Each is read once. Used by one thread. */
@@ -92,7 +99,7 @@ public final class SidecarSecrets {
     Optional<Path> ca =
         SetCredentials.fileOf(template, mongod, sources, "--tlsCAFile", "--sslCAFile")
             .filter(text -> text.contains("BEGIN CERTIFICATE"))
-            .flatMap(SecretFiles.OF_PROCESS::with);
+            .flatMap(files);
     return ca.isEmpty()
         ? Optional.empty()
         : Optional.of(
@@ -113,34 +120,6 @@ public final class SidecarSecrets {
         .member()
         .flatMap(mongod -> SetCredentials.fileOf(template, mongod, sources, flags))
         .filter(text -> !text.isBlank())
-        .flatMap(SecretFiles.OF_PROCESS::with);
-  }
-
-  /**
-   * Entries of Secrets as temporary files, which only this user can read. The same text gets the
-   * same file. Thread-safe.
-   */
-  private static final class SecretFiles {
-    /** The files last as long as the process, so all its users share them. */
-    static final SecretFiles OF_PROCESS = new SecretFiles();
-
-    private final Map<String, Path> files = new HashMap<>();
-
-    private SecretFiles() {}
-
-    /** The file with a text. It is deleted when the command ends. Empty if it can't be written. */
-    synchronized Optional<Path> with(String text) {
-      try {
-        if (!files.containsKey(text)) {
-          Path file = Files.createTempFile("setkeeper-", ".secret");
-          // Not deleteOnExit: a subcommand that runs a user's command halts the JVM before that.
-          Runtime.getRuntime().addShutdownHook(new Thread(file.toFile()::delete, "secret"));
-          files.put(text, Files.writeString(file, text));
-        }
-        return Optional.ofNullable(files.get(text));
-      } catch (IOException unwritable) {
-        return Optional.empty();
-      }
-    }
+        .flatMap(files);
   }
 }

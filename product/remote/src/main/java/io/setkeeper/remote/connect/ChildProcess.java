@@ -2,6 +2,7 @@ package io.setkeeper.remote.connect;
 
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
+import io.setkeeper.remote.cluster.PrivateDirectory;
 import io.setkeeper.system.SearchPath;
 import io.setkeeper.system.ShutdownSignal;
 import java.io.Console;
@@ -96,6 +97,7 @@ public final class ChildProcess implements AutoCloseable {
     }
     process.onExit().join();
     afterwards.run();
+    PrivateDirectory.deleteAllOfProcess();
     Runtime.getRuntime().halt(process.exitValue());
   }
 }

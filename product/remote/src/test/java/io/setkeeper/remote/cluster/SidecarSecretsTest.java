@@ -32,9 +32,9 @@ class SidecarSecretsTest {
       """;
 
   @AutoClose private final FakeApi api;
-  @TempDir private Path directory = Path.of("");
+  @AutoClose private final Kube kube;
 
-  SidecarSecretsTest() throws IOException {
+  SidecarSecretsTest(@TempDir Path directory) throws IOException {
     api =
         new FakeApi()
             .with(
@@ -42,14 +42,24 @@ class SidecarSecretsTest {
                 """
                 {"stringData": {"MONGODB_USERNAME": "keeper", "MONGODB_PASSWORD": "its", "key": "abcdefgh", "ca": "BEGIN CERTIFICATE", "pem": "PEM"}}
                 """);
+    kube = Kube.open(api.kubeconfig(directory));
   }
 
-  private MongodAccess complete(String option, MongodAccess given) throws IOException {
+  private MongodAccess complete(String option, MongodAccess given) {
     String set = SET.replace("OPTION", option);
     api.with("GET /apis/apps/v1/namespaces/shop/statefulsets/db", set);
-    try (Kube kube = Kube.open(api.kubeconfig(directory))) {
-      return new SidecarSecrets(kube).complete(MongoSet.of(Json.parse(set)).orElseThrow(), given);
-    }
+    return new SidecarSecrets(kube).complete(MongoSet.of(Json.parse(set)).orElseThrow(), given);
+  }
+
+  @Test
+  void theFilesAreDeletedWhenTheClientIsClosed() {
+    MongodAccess access = complete("--quiet", MongodAccess.OPEN);
+    assertThat(access.keyFile().orElseThrow()).hasContent("abcdefgh");
+
+    kube.close();
+
+    assertThat(access.keyFile().orElseThrow().getParent()).doesNotExist();
+    assertThat(access.tls().flatMap(TlsSettings::certificate).orElseThrow()).doesNotExist();
   }
 
   @Test
@@ -59,12 +69,12 @@ class SidecarSecretsTest {
     assertThat(access.credentials()).contains(Credentials.of("keeper", "its"));
     assertThat(access.tls().flatMap(TlsSettings::ca).orElseThrow()).hasContent("BEGIN CERTIFICATE");
     assertThat(access.tls().flatMap(TlsSettings::certificate)).isEmpty();
-    assertThat(Files.getPosixFilePermissions(access.keyFile().orElseThrow()))
-        .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+    assertThat(Files.getPosixFilePermissions(access.keyFile().orElseThrow().getParent()))
+        .isEqualTo(PosixFilePermissions.fromString("rwx------"));
   }
 
   @Test
-  void theMembersCertificateIsTakenIfClientsNeedOneUnlessItAuthenticates() throws IOException {
+  void theMembersCertificateIsTakenIfClientsNeedOneUnlessItAuthenticates() {
     assertThat(
             complete("--quiet", MongodAccess.OPEN)
                 .tls()
@@ -75,21 +85,19 @@ class SidecarSecretsTest {
   }
 
   @Test
-  void aClientThatNeverLogsInGetsOnlyTls() throws IOException {
+  void aClientThatNeverLogsInGetsOnlyTls() {
     String text = SET.replace("OPTION", ANY_CLIENT);
     api.with("GET /apis/apps/v1/namespaces/shop/statefulsets/db", text);
     MongoSet set = MongoSet.of(Json.parse(text)).orElseThrow().withoutAuth();
-    try (Kube kube = Kube.open(api.kubeconfig(directory))) {
-      MongodAccess access = new SidecarSecrets(kube).complete(set, MongodAccess.OPEN);
+    MongodAccess access = new SidecarSecrets(kube).complete(set, MongodAccess.OPEN);
 
-      assertThat(access.tls()).isPresent();
-      assertThat(access.credentials()).isEmpty();
-      assertThat(access.keyFile()).isEmpty();
-    }
+    assertThat(access.tls()).isPresent();
+    assertThat(access.credentials()).isEmpty();
+    assertThat(access.keyFile()).isEmpty();
   }
 
   @Test
-  void withVariablesForEverythingNothingIsRead() throws IOException {
+  void withVariablesForEverythingNothingIsRead() {
     MongodAccess own =
         Access.of(
             new Environment(
@@ -106,7 +114,7 @@ class SidecarSecretsTest {
   }
 
   @Test
-  void aCallerWhoMayNotReadTheSecretContinuesWithoutIt() throws IOException {
+  void aCallerWhoMayNotReadTheSecretContinuesWithoutIt() {
     api.forbidding(SECRET, "ann cannot get secrets");
 
     assertThat(complete(ANY_CLIENT, MongodAccess.OPEN)).isEqualTo(MongodAccess.OPEN);

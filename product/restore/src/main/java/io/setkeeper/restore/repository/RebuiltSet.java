@@ -1,10 +1,10 @@
 package io.setkeeper.restore.repository;
 
-import io.setkeeper.engine.PrivateDirectory;
 import io.setkeeper.manifests.template.SecretEntry;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.Access;
+import io.setkeeper.remote.cluster.PrivateDirectory;
 import io.setkeeper.restore.common.Original;
 import java.util.HashMap;
 import java.util.List;

@@ -1,13 +1,13 @@
 package io.setkeeper.operations.security.rotate;
 
 import io.setkeeper.engine.OperationTarget;
-import io.setkeeper.engine.PrivateDirectory;
 import io.setkeeper.manifests.template.MongodSpec;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.connection.Credentials;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.mongodb.tls.CertificateText;
 import io.setkeeper.mongodb.tls.TlsSettings;
+import io.setkeeper.remote.cluster.PrivateDirectory;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Optional;

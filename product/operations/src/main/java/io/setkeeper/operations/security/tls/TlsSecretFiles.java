@@ -1,13 +1,13 @@
 package io.setkeeper.operations.security.tls;
 
 import io.setkeeper.engine.BlockedException;
-import io.setkeeper.engine.PrivateDirectory;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.pod.TlsSecret;
 import io.setkeeper.mongodb.tls.CertificateText;
 import io.setkeeper.mongodb.tls.TlsSettings;
 import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.remote.cluster.PrivateDirectory;
 import io.setkeeper.remote.cluster.Ref;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
