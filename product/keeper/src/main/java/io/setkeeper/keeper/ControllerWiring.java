@@ -7,6 +7,7 @@ import io.setkeeper.core.loop.Reconciliation;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.SidecarMemory;
+import io.setkeeper.history.Mark;
 import io.setkeeper.keeper.access.GuardedAccess;
 import io.setkeeper.keeper.access.MemberHostnames;
 import io.setkeeper.keeper.access.SidecarClusterAccess;
@@ -16,6 +17,7 @@ import io.setkeeper.keeper.http.Endpoints;
 import io.setkeeper.keeper.http.Health;
 import io.setkeeper.keeper.identity.SetFinder;
 import io.setkeeper.keeper.loop.ControlLoop;
+import io.setkeeper.keeper.loop.ControlLoop.Listener;
 import io.setkeeper.keeper.loop.WakeupSignal;
 import io.setkeeper.keeper.metrics.SidecarMetrics;
 import io.setkeeper.keeper.metrics.VitalsMonitor;
@@ -53,6 +55,10 @@ import java.util.function.Consumer;
 /**
  * The wiring of the control loop of one replica set. It creates the loop's parts and runs it.
  *
+ * <p>Each feature has a method that starts its threads and returns its listeners. The methods are
+ * in the order in which the loop calls these listeners after a pass. A listener that sends a
+ * command delays all that follow it.
+ *
  * @param podEvents writes the Events about this pod
  * @param endReporter reports the failures of this pod's mongod
  * @param backups the reports of this pod's backup process
@@ -68,6 +74,9 @@ record ControllerWiring(
     InstantSource clock,
     InstantSource steady,
     WakeupSignal wakeup,
+    Shutdown shutdown,
+    OwnPod ownPod,
+    SidecarMetrics meters,
     EventRecorder podEvents,
     MongodExitReporter endReporter,
     BackupReports backups,
@@ -89,9 +98,6 @@ record ControllerWiring(
    */
   void run(
       SidecarMemory memory,
-      Shutdown shutdown,
-      OwnPod ownPod,
-      SidecarMetrics meters,
       ArbiterRule arbiterRule,
       Health health,
       PodTermination podTermination,
@@ -99,154 +105,65 @@ record ControllerWiring(
       ForeignMemberRequests foreignMembers)
       throws UnusableSettings {
     SetScope scope = set.scope();
-    HostPort self = scope.host(settings.pod());
-    MemberHostnames names = new MemberHostnames(settings.ownMongod(), self.host());
+    MemberHostnames names = new MemberHostnames(settings.ownMongod(), self().host());
     try (Mongods mongods = mongods(names);
         // A connection of its own, so that no command of the control loop can delay or close it.
         Mongods sampled = new Mongods(settings.access(), FOR_SAMPLES, names::of, () -> {});
         HistoryWriter history =
             new HistoryWriter(new HistoryStore(client, scope, clock)::update, steady);
         InformerCache cluster = new InformerCache(client, scope, wakeup::ring)) {
-      ExitPreparation exit = new ExitPreparation(mongods, settings.ownMongod());
-      hook.beforeItEnds(exit::run);
+      // The parts that several features share.
+      Shared shared = new Shared(mongods, cluster, setEvents());
       StallMonitor stalls = stallMonitor(mongods, sampled);
-      meters.commitAge(stalls::commitAge);
-      shutdown.onHalt(stalls.start(shutdown::checkpoint)::interrupt);
-      arbiterRule.learn(() -> mongods.isArbiter(settings.ownMongod()));
-      copyOrder.readWith(() -> cluster.annotation(Annotations.BACKUP_REQUEST));
-      Events events = new Events(client, scope.namespace(), settings.pod(), clock);
-      EventRecorder setEvents = setEvents(events);
-      finalArchive.reportTo(result -> setEvents.record(BackupEvents.atShutdown(result)));
       RouterUsers routers = new RouterUsers(wakeup::ring);
-      UserWorker users = userWorker(names, routers, ownPod, setEvents, shutdown);
-      shutdown.onHalt(users::stop);
-      SidecarClusterAccess clusterAccess =
-          new SidecarClusterAccess(
-              new SidecarClusterAccess.Own(
-                  settings.pod(), settings.ownMongod(), settings.configServer()),
-              cluster,
-              new StateWriter(client, scope, cluster, settings.pod(), clock),
-              mongods,
-              users,
-              names,
-              stalls,
-              restarts,
-              hook::in,
-              outcome -> set.service().explain(outcome, self, settings),
-              text -> setEvents.record(new EventRecorder.Note(true, "writes-not-drained", text)));
-      TerminationHandler terminationHandler =
-          new TerminationHandler(podTermination, shutdown::stay);
-      List<ControlLoop.Listener> listeners = new ArrayList<>();
-      listeners.add((_, _) -> shutdown.checkpoint()); // some listeners send commands
-      listeners.add(health);
-      listeners.add(stalls);
-      listeners.add((step, _) -> exit.bypassIfStalled(step.snapshot()));
-      listeners.add(readinessReporter(health));
-      listeners.add((step, begun) -> reportEnd(step, cluster));
-      listeners.add(authReporter(mongods, meters));
-      listeners.add(
-          new AccessReporter(
-              podEvents::record,
-              AccessReporter.advice(scope.namespace(), scope.statefulSet()),
-              steady));
-      if (settings.access().tls().isPresent()) {
-        CertificateRenewal renewal = certificateRenewal(mongods, meters, cluster);
-        listeners.add(renewal);
-        shutdown.onHalt(renewal.start()::interrupt);
-        ActiveTlsWriter activeTls =
-            new ActiveTlsWriter(
-                client,
-                scope,
-                settings.pod(),
-                cluster::statefulSet,
-                foreignMembers::holdsForOtherSite,
-                setEvents::record,
-                clock);
-        shutdown.onHalt(activeTls.start(shutdown::checkpoint)::interrupt);
-      }
-      shutdown.onHalt(setEvents.start()::interrupt);
-      listeners.add(decisionReporter(setEvents, ownPod, meters, shutdown));
-      listeners.add(meters);
-      VitalsMonitor vitals =
-          meters.ofVitals(
-              new SidecarVitalsAccess(
-                  settings, mongods, cluster, ownPod, () -> meters.refused("pod-metadata")),
-              clock);
-      listeners.add(vitals);
-      shutdown.onHalt(vitals.start()::interrupt);
-      listeners.add(
-          new NodeReporter(scope.namespace(), setEvents::record, meters::nodesFailed, clock));
-      listeners.add(
-          new OwnNameCheck(
-              OwnNameCheck::connect, setEvents::record, meters::ownNameUnreachable, steady));
-      listeners.add(podTermination);
-      listeners.add(hook);
-      listeners.add(userCreation(mongods));
-      listeners.add(terminationHandler);
-      listeners.add(
-          new BackupLockRelease(
-              () -> cluster.hasBackup(settings.pod()),
-              inUse -> mongods.endBackupLock(settings.ownMongod(), inUse)));
-      listeners.add((_, _) -> expectBackups(cluster));
-      listeners.add(foreignMembers);
-      listeners.add(new BackupEvents(backups::latest, setEvents::record, clock));
-      shutdown.onHalt(history.start()::interrupt);
+      UserWorker users = userWorker(shared, names, routers);
+      ExitPreparation exit = new ExitPreparation(mongods, settings.ownMongod());
+      TerminationHandler termination = new TerminationHandler(podTermination, shutdown::stay);
       HistoryObserver observer =
           new HistoryObserver(cluster::objects, backups::latest, history::add, clock, steady);
-      listeners.add(new ConditionReporter(setEvents::record, observer::add, clock));
-      listeners.add(observer);
-      RollbackReporter rollbacks = rollbackReporter(mongods, cluster, ownPod, observer, meters);
-      listeners.add(rollbacks);
-      shutdown.onHalt(rollbacks.start()::interrupt);
-      OplogResizer oplog =
-          new OplogResizer(
-              cluster::statefulSet, () -> mongods.oplog(settings.ownMongod()), podEvents::record);
-      listeners.add(oplog);
-      shutdown.onHalt(oplog.start()::interrupt);
       MemberReporter reporter =
           new MemberReporter(
               new SidecarReportAccess(settings, mongods, cluster, ownPod), wakeup::ring, clock);
-      listeners.add(reporter);
-      serveReports.accept(reporter);
-      shutdown.onHalt(reporter.start()::interrupt);
-      listeners.add(
-          new CoordinatorWiring(settings, client, scope, clock, steady)
-              .listener(
-                  cluster::statefulSet,
-                  routers,
-                  List.of(meters.ofCluster(), reporter),
-                  setEvents,
-                  mark -> {
-                    observer.add(mark);
-                    wakeup.ring();
-                  },
-                  shutdown));
+
+      List<Listener> listeners = new ArrayList<>();
+      listeners.add((_, _) -> shutdown.checkpoint()); // some listeners send commands
+      listeners.addAll(forHealth(shared, health, arbiterRule, stalls, exit));
+      listeners.addAll(forAccess(shared));
+      listeners.addAll(forTls(shared, foreignMembers));
+      listeners.addAll(forMonitoring(shared));
+      listeners.addAll(forTermination(podTermination, hook, termination, exit));
+      listeners.add(forFirstUser(shared));
+      listeners.addAll(forBackups(shared, foreignMembers));
+      listeners.addAll(forHistory(shared, history, observer));
+      listeners.add(forRollbacks(shared, observer));
+      listeners.add(forOplog(shared));
+      listeners.add(forStatus(reporter));
+      listeners.add(forSharding(shared, routers, reporter, observer));
+
       ControlLoop loop =
           new ControlLoop(
-              new GuardedAccess(clusterAccess, shutdown::checkpoint),
+              clusterAccess(shared, users, names, stalls, hook),
               policy(),
               clock,
               steady,
               wakeup,
               settings.longestWait(),
               listeners);
-      shutdown.onRequest(() -> terminationHandler.asked(loop::stop));
+      shutdown.onRequest(() -> termination.asked(loop::stop));
       shutdown.onHalt(loop::stop);
       loop.run(memory);
     }
   }
 
-  /** Until the API server has shown this pod, nothing is known of its mongod's failures. */
-  private void reportEnd(Reconciliation step, InformerCache cluster) {
-    if (step.snapshot().selfPod().isPresent()) {
-      endReporter.see(cluster.mongodEnd(settings.pod()));
-    }
-  }
+  /**
+   * The parts that most features need.
+   *
+   * @param setEvents writes the Events about the StatefulSet
+   */
+  private record Shared(Mongods mongods, InformerCache cluster, EventRecorder setEvents) {}
 
-  private void expectBackups(InformerCache cluster) {
-    if (cluster.hasBackup(settings.pod())) {
-      backups.expect();
-    }
+  private HostPort self() {
+    return set.scope().host(settings.pod());
   }
 
   /**
@@ -261,23 +178,72 @@ record ControllerWiring(
     }
   }
 
-  private StallMonitor stallMonitor(Mongods mongods, Mongods sampled) {
-    HostPort own = settings.ownMongod();
-    return new StallMonitor(
-        (activity, freeSpace) -> sampled.progress(own).sample(activity, freeSpace),
-        () ->
-            !mongods.isArbiter(own)
-                && !mongods.lacksUser(own)
-                && !mongods.lacksCredentials()
-                && mongods.authRefusal(own).isEmpty(),
-        wakeup::ring,
-        clock,
-        steady);
+  private EventRecorder setEvents() {
+    Events events = new Events(client, set.scope().namespace(), settings.pod(), clock);
+    return new EventRecorder(
+        note ->
+            events.onStatefulSet(
+                set.scope().statefulSet(),
+                note.warning() ? Events.Type.WARNING : Events.Type.NORMAL,
+                note.rule(),
+                note.text()));
   }
 
-  private Policy policy() {
-    return new Policy(
-        set.setName(), Policy.of(set.setName()).promotionLag(), settings.configServer());
+  private StallMonitor stallMonitor(Mongods mongods, Mongods sampled) {
+    HostPort own = settings.ownMongod();
+    StallMonitor stalls =
+        new StallMonitor(
+            (activity, freeSpace) -> sampled.progress(own).sample(activity, freeSpace),
+            () ->
+                !mongods.isArbiter(own)
+                    && !mongods.lacksUser(own)
+                    && !mongods.lacksCredentials()
+                    && mongods.authRefusal(own).isEmpty(),
+            wakeup::ring,
+            clock,
+            steady);
+    meters.commitAge(stalls::commitAge);
+    shutdown.onHalt(stalls.start(shutdown::checkpoint)::interrupt);
+    return stalls;
+  }
+
+  private UserWorker userWorker(Shared shared, MemberHostnames names, RouterUsers routers) {
+    SetScope scope = set.scope();
+    UserWorker users =
+        new UserWorker(
+            snapshot ->
+                UserTask.of(snapshot, scope, settings.access().tls().isPresent())
+                    .map(task -> routers.route(task, settings.configServer())),
+            onChange ->
+                new SidecarUserAccess(
+                    new SecretCache(client, scope.namespace(), onChange),
+                    scope.statefulSet(),
+                    names::of,
+                    settings.ownMongod(),
+                    settings.access(),
+                    steady),
+            new UserReporter(
+                ownPod::publishUsers,
+                text -> shared.setEvents().record(new EventRecorder.Note(true, "users", text))),
+            wakeup::ring,
+            shutdown::checkpoint);
+    shutdown.onHalt(users::stop);
+    return users;
+  }
+
+  private List<Listener> forHealth(
+      Shared shared,
+      Health health,
+      ArbiterRule arbiterRule,
+      StallMonitor stalls,
+      ExitPreparation exit) {
+    arbiterRule.learn(() -> shared.mongods().isArbiter(settings.ownMongod()));
+    return List.of(
+        health,
+        stalls,
+        (step, _) -> exit.bypassIfStalled(step.snapshot()),
+        readinessReporter(health),
+        (step, _) -> reportEnd(step, shared.cluster()));
   }
 
   private ReadinessReporter readinessReporter(Health health) {
@@ -298,7 +264,23 @@ record ControllerWiring(
         .isPresent();
   }
 
-  private AuthFailureReporter authReporter(Mongods mongods, SidecarMetrics meters) {
+  /** Until the API server has shown this pod, nothing is known of its mongod's failures. */
+  private void reportEnd(Reconciliation step, InformerCache cluster) {
+    if (step.snapshot().selfPod().isPresent()) {
+      endReporter.see(cluster.mongodEnd(settings.pod()));
+    }
+  }
+
+  private List<Listener> forAccess(Shared shared) {
+    return List.of(
+        authReporter(shared.mongods()),
+        new AccessReporter(
+            podEvents::record,
+            AccessReporter.advice(set.scope().namespace(), set.scope().statefulSet()),
+            steady));
+  }
+
+  private AuthFailureReporter authReporter(Mongods mongods) {
     return new AuthFailureReporter(
         () -> {
           Optional<Mongod.Unknown> refusal = mongods.authRefusal(settings.ownMongod());
@@ -308,8 +290,26 @@ record ControllerWiring(
         text -> podEvents.record(new EventRecorder.Note(true, "login-refused", text)));
   }
 
-  private CertificateRenewal certificateRenewal(
-      Mongods mongods, SidecarMetrics meters, InformerCache cluster) {
+  private List<Listener> forTls(Shared shared, ForeignMemberRequests foreignMembers) {
+    if (settings.access().tls().isEmpty()) {
+      return List.of();
+    }
+    CertificateRenewal renewal = certificateRenewal(shared.mongods(), shared.cluster());
+    shutdown.onHalt(renewal.start()::interrupt);
+    ActiveTlsWriter activeTls =
+        new ActiveTlsWriter(
+            client,
+            set.scope(),
+            settings.pod(),
+            shared.cluster()::statefulSet,
+            foreignMembers::holdsForOtherSite,
+            shared.setEvents()::record,
+            clock);
+    shutdown.onHalt(activeTls.start(shutdown::checkpoint)::interrupt);
+    return List.of(renewal);
+  }
+
+  private CertificateRenewal certificateRenewal(Mongods mongods, InformerCache cluster) {
     return new CertificateRenewal(
         new ServedCertificate(
             () -> mongods.servedCertificate(settings.ownMongod()),
@@ -324,71 +324,37 @@ record ControllerWiring(
             CertificateEvents.restart(settings.namespace(), set.scope().statefulSet())));
   }
 
-  private EventRecorder setEvents(Events events) {
-    return new EventRecorder(
-        note ->
-            events.onStatefulSet(
-                set.scope().statefulSet(),
-                note.warning() ? Events.Type.WARNING : Events.Type.NORMAL,
-                note.rule(),
-                note.text()));
-  }
-
-  private static DecisionReporter decisionReporter(
-      EventRecorder recorder, OwnPod ownPod, SidecarMetrics meters, Shutdown shutdown) {
-    PodStatusPublisher publisher =
-        new PodStatusPublisher(ownPod, () -> meters.refused("pod-metadata"));
+  private List<Listener> forMonitoring(Shared shared) {
+    EventRecorder events = shared.setEvents();
+    shutdown.onHalt(events.start()::interrupt);
+    Runnable refused = () -> meters.refused("pod-metadata");
+    PodStatusPublisher publisher = new PodStatusPublisher(ownPod, refused);
     shutdown.onHalt(publisher.start()::interrupt);
-    return new DecisionReporter(publisher, recorder);
+    VitalsMonitor vitals =
+        meters.ofVitals(
+            new SidecarVitalsAccess(settings, shared.mongods(), shared.cluster(), ownPod, refused),
+            clock);
+    shutdown.onHalt(vitals.start()::interrupt);
+    return List.of(
+        new DecisionReporter(publisher, events),
+        meters,
+        vitals,
+        new NodeReporter(set.scope().namespace(), events::record, meters::nodesFailed, clock),
+        new OwnNameCheck(
+            OwnNameCheck::connect, events::record, meters::ownNameUnreachable, steady));
   }
 
-  private UserWorker userWorker(
-      MemberHostnames names,
-      RouterUsers routers,
-      OwnPod ownPod,
-      EventRecorder events,
-      Shutdown shutdown) {
-    SetScope scope = set.scope();
-    return new UserWorker(
-        snapshot ->
-            UserTask.of(snapshot, scope, settings.access().tls().isPresent())
-                .map(task -> routers.route(task, settings.configServer())),
-        onChange ->
-            new SidecarUserAccess(
-                new SecretCache(client, scope.namespace(), onChange),
-                scope.statefulSet(),
-                names::of,
-                settings.ownMongod(),
-                settings.access(),
-                steady),
-        new UserReporter(
-            ownPod::publishUsers,
-            text -> events.record(new EventRecorder.Note(true, "users", text))),
-        wakeup::ring,
-        shutdown::checkpoint);
+  private static List<Listener> forTermination(
+      PodTermination podTermination,
+      PreStopHook hook,
+      TerminationHandler termination,
+      ExitPreparation exit) {
+    hook.beforeItEnds(exit::run);
+    return List.of(podTermination, hook, termination);
   }
 
-  private RollbackReporter rollbackReporter(
-      Mongods mongods,
-      InformerCache cluster,
-      OwnPod ownPod,
-      HistoryObserver history,
-      SidecarMetrics meters) {
-    return new RollbackReporter(
-        settings.pod(),
-        () -> mongods.rollbacks(settings.ownMongod()),
-        new RollbackReporter.Outputs(
-            () -> RollbackAnnotation.of(cluster.objects().pods(), settings.pod()),
-            ownPod::publishRollbacks,
-            podEvents::record,
-            mark -> {
-              history.add(mark);
-              wakeup.ring();
-            },
-            meters::rolledBack));
-  }
-
-  private UserCreation userCreation(Mongods mongods) {
+  private Listener forFirstUser(Shared shared) {
+    Mongods mongods = shared.mongods();
     return new UserCreation(
         () -> mongods.lacksUser(settings.ownMongod()),
         () -> mongods.ensureUser(settings.ownMongod()),
@@ -400,5 +366,110 @@ record ControllerWiring(
                     "login-refused",
                     text
                         + AccessReporter.advice(settings.namespace(), set.scope().statefulSet()))));
+  }
+
+  private List<Listener> forBackups(Shared shared, ForeignMemberRequests foreignMembers) {
+    copyOrder.readWith(() -> shared.cluster().annotation(Annotations.BACKUP_REQUEST));
+    finalArchive.reportTo(result -> shared.setEvents().record(BackupEvents.atShutdown(result)));
+    return List.of(
+        new BackupLockRelease(
+            () -> shared.cluster().hasBackup(settings.pod()),
+            inUse -> shared.mongods().endBackupLock(settings.ownMongod(), inUse)),
+        (_, _) -> expectBackups(shared.cluster()),
+        foreignMembers,
+        new BackupEvents(backups::latest, shared.setEvents()::record, clock));
+  }
+
+  private void expectBackups(InformerCache cluster) {
+    if (cluster.hasBackup(settings.pod())) {
+      backups.expect();
+    }
+  }
+
+  private List<Listener> forHistory(
+      Shared shared, HistoryWriter history, HistoryObserver observer) {
+    shutdown.onHalt(history.start()::interrupt);
+    return List.of(
+        new ConditionReporter(shared.setEvents()::record, observer::add, clock), observer);
+  }
+
+  private Listener forRollbacks(Shared shared, HistoryObserver observer) {
+    RollbackReporter rollbacks =
+        new RollbackReporter(
+            settings.pod(),
+            () -> shared.mongods().rollbacks(settings.ownMongod()),
+            new RollbackReporter.Outputs(
+                () -> RollbackAnnotation.of(shared.cluster().objects().pods(), settings.pod()),
+                ownPod::publishRollbacks,
+                podEvents::record,
+                mark -> addToHistory(observer, mark),
+                meters::rolledBack));
+    shutdown.onHalt(rollbacks.start()::interrupt);
+    return rollbacks;
+  }
+
+  /** Adds a mark from another thread. The next pass records it. */
+  private void addToHistory(HistoryObserver observer, Mark mark) {
+    observer.add(mark);
+    wakeup.ring();
+  }
+
+  private Listener forOplog(Shared shared) {
+    OplogResizer oplog =
+        new OplogResizer(
+            shared.cluster()::statefulSet,
+            () -> shared.mongods().oplog(settings.ownMongod()),
+            podEvents::record);
+    shutdown.onHalt(oplog.start()::interrupt);
+    return oplog;
+  }
+
+  private Listener forStatus(MemberReporter reporter) {
+    serveReports.accept(reporter);
+    shutdown.onHalt(reporter.start()::interrupt);
+    return reporter;
+  }
+
+  private Listener forSharding(
+      Shared shared, RouterUsers routers, MemberReporter reporter, HistoryObserver observer) {
+    return new CoordinatorWiring(settings, client, set.scope(), clock, steady)
+        .listener(
+            shared.cluster()::statefulSet,
+            routers,
+            List.of(meters.ofCluster(), reporter),
+            shared.setEvents(),
+            mark -> addToHistory(observer, mark),
+            shutdown);
+  }
+
+  private GuardedAccess clusterAccess(
+      Shared shared,
+      UserWorker users,
+      MemberHostnames names,
+      StallMonitor stalls,
+      PreStopHook hook) {
+    return new GuardedAccess(
+        new SidecarClusterAccess(
+            new SidecarClusterAccess.Own(
+                settings.pod(), settings.ownMongod(), settings.configServer()),
+            shared.cluster(),
+            new StateWriter(client, set.scope(), shared.cluster(), settings.pod(), clock),
+            shared.mongods(),
+            users,
+            names,
+            stalls,
+            restarts,
+            hook::in,
+            outcome -> set.service().explain(outcome, self(), settings),
+            text ->
+                shared
+                    .setEvents()
+                    .record(new EventRecorder.Note(true, "writes-not-drained", text))),
+        shutdown::checkpoint);
+  }
+
+  private Policy policy() {
+    return new Policy(
+        set.setName(), Policy.of(set.setName()).promotionLag(), settings.configServer());
   }
 }

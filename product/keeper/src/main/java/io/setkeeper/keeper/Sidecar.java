@@ -272,6 +272,9 @@ final class Sidecar {
             clock,
             steady,
             wakeup,
+            shutdown,
+            ownPod,
+            meters,
             podEvents,
             endReporter,
             backups,
@@ -280,16 +283,7 @@ final class Sidecar {
             restarts,
             it -> reports = it);
     try {
-      wiring.run(
-          memory,
-          shutdown,
-          ownPod,
-          meters,
-          arbiterRule,
-          health,
-          podTermination,
-          preStopHook,
-          foreignMembers);
+      wiring.run(memory, arbiterRule, health, podTermination, preStopHook, foreignMembers);
       return 0;
     } catch (UnusableSettings e) {
       log.error(e.getMessage());
