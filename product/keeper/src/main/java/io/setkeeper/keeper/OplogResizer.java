@@ -9,7 +9,8 @@ import io.setkeeper.core.vitals.DiskUse;
 import io.setkeeper.core.vitals.OplogSpec;
 import io.setkeeper.core.vitals.OplogWindow;
 import io.setkeeper.keeper.loop.ControlLoop;
-import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.kubernetes.AnnotationReader;
+import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.model.OplogAnnotations;
 import io.setkeeper.mongodb.OplogCommands;
 import java.time.Duration;
@@ -60,19 +61,22 @@ final class OplogResizer implements ControlLoop.Listener {
             && !set.paused()
             && step.snapshot().ownMongod() instanceof Mongod.InSet own
             && own.state().readable();
-    // The cached StatefulSet may be newer than the snapshot, and paused by now.
-    OplogSpec now =
-        statefulSet
-            .get()
-            .filter(
-                it ->
-                    mayAct && Meta.annotation(it, Annotations.PAUSED).strip().matches("(?i)false|"))
-            .map(it -> OplogAnnotations.of(it).spec())
-            .orElse(OplogSpec.NONE);
+    OplogSpec now = mayAct ? declared() : OplogSpec.NONE;
     if (!now.equals(wanted)) {
       wanted = now;
       changes.release();
     }
+  }
+
+  /** The cached StatefulSet may be newer than the snapshot, and paused by now. */
+  private OplogSpec declared() {
+    Optional<ObjectNode> cached = statefulSet.get();
+    if (cached.isEmpty()
+        || AnnotationReader.read(Fields.strings(cached.get(), "metadata", "annotations"))
+            .paused()) {
+      return OplogSpec.NONE;
+    }
+    return OplogAnnotations.of(cached.get()).spec();
   }
 
   /** Starts the thread, which runs until it is interrupted. */

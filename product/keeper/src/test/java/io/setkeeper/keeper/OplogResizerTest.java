@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Optional;
 import org.bson.BsonDocument;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.node.ObjectNode;
 
 class OplogResizerTest {
@@ -46,9 +48,10 @@ class OplogResizerTest {
     assertThat(events).isEmpty();
   }
 
-  @Test
-  void aPausedSetIsNotChanged() {
-    annotations.put(Annotations.PAUSED, "true");
+  @ParameterizedTest
+  @ValueSource(strings = {"true", "False", ""})
+  void aPausedSetIsNotChanged(String paused) {
+    annotations.put(Annotations.PAUSED, paused);
     passes(MemberState.PRIMARY);
     assertThat(member.changes).isEmpty();
   }
