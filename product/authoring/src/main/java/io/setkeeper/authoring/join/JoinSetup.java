@@ -74,8 +74,13 @@ sealed interface JoinSetup permits MigrationSetup, StandbySetup {
   /** The workload in whose namespace clients of the new members are expected. */
   Optional<SourceWorkload> clientWorkload();
 
-  /** What the user should know about the set that was fitted to the source. */
+  /**
+   * What the user should know about the set that was fitted to the source.
+   *
+   * @param image the image of its mongod
+   */
   List<String> notes(
+      String image,
       CertificateSource certificates,
       Map<Principal.Kind, List<ObjectNode>> declarations,
       boolean declaresUser,

@@ -100,7 +100,9 @@ public final class JoiningSet {
     risks.forEach(it -> notes.add("You accepted a risk of the source: " + it.cause() + "."));
     List<ObjectNode> policies = setup.policies(network);
     notes.addAll(networkNotes(policies, cluster));
-    notes.addAll(setup.notes(certificates(), declarations(), declaresUser(), cluster));
+    NewSet.Members members = members();
+    notes.addAll(
+        setup.notes(members.image(), certificates(), declarations(), declaresUser(), cluster));
     notes.addAll(inherited.notes());
     memoryNote().ifPresent(notes::add);
     JoinSettings join =
@@ -123,7 +125,7 @@ public final class JoiningSet {
     return new NewSet(
         set.name(),
         set.domain(),
-        members(),
+        members,
         set.user(),
         certificates(),
         set.pullSecrets(),

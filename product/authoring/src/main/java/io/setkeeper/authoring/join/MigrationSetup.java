@@ -125,6 +125,7 @@ record MigrationSetup(JoinRequest request, JoinSource source, NewSet set) implem
 
   @Override
   public List<String> notes(
+      String image,
       CertificateSource certificates,
       Map<Principal.Kind, List<ObjectNode>> declarations,
       boolean declaresUser,

@@ -164,6 +164,7 @@ record StandbySetup(JoinRequest request, JoinSource source, NewSet set) implemen
 
   @Override
   public List<String> notes(
+      String image,
       CertificateSource certificates,
       Map<Principal.Kind, List<ObjectNode>> declarations,
       boolean declaresUser,
@@ -222,7 +223,6 @@ record StandbySetup(JoinRequest request, JoinSource source, NewSet set) implemen
               .formatted(String.join(" and ", pullSecrets)));
     }
     String active = activeSite().workload().container().image();
-    String image = image(server.survey().version().replaceFirst("[^\\d.].*", ""));
     if (!request.hasImage()
         && !image.equals(active)
         && !image.startsWith(KnownImages.OFFICIAL + ":")) {
