@@ -68,7 +68,15 @@ public final class SiteProgress {
 
   /** Returns if there is no {@link #obstacle}. */
   public static void require(OperationKind kind, ObservedSet set) {
-    Optional<StepReason> why = obstacle(kind, set);
+    throwIfPresent(obstacle(kind, set));
+  }
+
+  /** Returns if there is no {@link #obstacleToReplacing}. */
+  public static void requireReplaceable(int ordinal, ObservedSet set) {
+    throwIfPresent(obstacleToReplacing(ordinal, set));
+  }
+
+  private static void throwIfPresent(Optional<StepReason> why) {
     if (why.isPresent()) {
       throw BlockedException.unhealthy(why.get());
     }

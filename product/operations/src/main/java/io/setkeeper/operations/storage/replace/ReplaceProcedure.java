@@ -133,10 +133,7 @@ public final class ReplaceProcedure implements SetProcedure {
     MemberObjects member = member(set);
     ReplaceState state = state(member);
     if (state.stage() == Stage.NOT_BEGUN) {
-      Optional<StepReason> obstacle = SiteProgress.obstacleToReplacing(request.ordinal(), set);
-      if (obstacle.isPresent()) {
-        throw BlockedException.unhealthy(obstacle.get());
-      }
+      SiteProgress.requireReplaceable(request.ordinal(), set);
     }
     if (Replace.next(set.forPlan(), Replace.left(state), state)
         instanceof Next.Halt<ReplaceStep>(StepReason why)) {
