@@ -1,6 +1,7 @@
 package io.setkeeper.mongodb;
 
 import com.mongodb.MongoException;
+import io.setkeeper.core.decision.Action;
 import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.MongoVersion;
@@ -145,11 +146,11 @@ public final class Mongods implements AutoCloseable {
 
   /**
    * Runs {@code replSetReconfig} with {@code force}, if the config still has the (term, version) of
-   * {@code from}. This skips every safety rule of mongod, so it needs an explicit order from a
-   * person.
+   * the action's {@code from}. This skips every safety rule of mongod, so it needs an explicit
+   * order from a person. It does not raise the term.
    */
-  public Outcome forceReconfig(HostPort address, ReplicaSetConfig from, ReplicaSetConfig to) {
-    return ReplSetCommands.forceReconfig(connection(address), from, to);
+  public Outcome forceReconfig(HostPort address, Action.ForceReconfig action) {
+    return ReplSetCommands.forceReconfig(connection(address), action);
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.setkeeper.mongodb;
 
 import com.mongodb.MongoException;
+import io.setkeeper.core.decision.Action;
 import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.core.state.ConfigVersion;
 import io.setkeeper.core.state.ReplicaSetConfig;
@@ -25,6 +26,12 @@ final class ReplSetCommands {
   private static final Duration CATCH_UP_FROM_STALLED = Duration.ofSeconds(2);
   private static final Duration POLL = Duration.ofMillis(50);
 
+  private enum Mode {
+    SAFE,
+    FORCED,
+    FENCE
+  }
+
   private ReplSetCommands() {}
 
   static Outcome initiate(Commands mongod, ReplicaSetConfig config, boolean configServer) {
@@ -40,14 +47,22 @@ final class ReplSetCommands {
     } catch (MongoException e) {
       return unreadable(e);
     }
-    return reconfig(mongod, current, from, to, false);
+    return reconfig(mongod, current, from, to, Mode.SAFE);
   }
 
   /**
    * Forces a config on a secondary, or on a removed member. A removed member may refuse
    * replSetGetConfig, but has the config on its volume.
+   *
+   * <p>A fence has no {@code maxTimeMS}, so mongod continues after the sidecar has stopped waiting.
+   * MongoDB 5.0.3 first connects to every member of a new config, and waits 30 s for one that does
+   * not answer (measured). With a limit, the fence would fail after each wait, and mongod could win
+   * an election between two attempts. A late fence is safe: during a reconfig, mongod does not run
+   * for election and accepts no other config. A recovery keeps the limit, because a person may
+   * withdraw the request.
    */
-  static Outcome forceReconfig(Commands mongod, ReplicaSetConfig from, ReplicaSetConfig to) {
+  static Outcome forceReconfig(Commands mongod, Action.ForceReconfig action) {
+    Mode mode = action.isFence() ? Mode.FENCE : Mode.FORCED;
     Optional<BsonDocument> current;
     try {
       current =
@@ -57,7 +72,7 @@ final class ReplSetCommands {
       return unreadable(e);
     }
     return current
-        .map(document -> reconfig(mongod, document, from, to, true))
+        .map(document -> reconfig(mongod, document, action.from(), action.to(), mode))
         .orElseGet(() -> new Outcome.Stale("it has no config any more"));
   }
 
@@ -74,7 +89,7 @@ final class ReplSetCommands {
       BsonDocument current,
       ReplicaSetConfig from,
       ReplicaSetConfig to,
-      boolean force) {
+      Mode mode) {
     ReplicaSetConfig installed = Replies.config(current, Set.of());
     if (from.replicaSetId().isPresent() && !installed.replicaSetId().equals(from.replicaSetId())) {
       return new Outcome.Stale("the mongod now belongs to another set");
@@ -85,7 +100,7 @@ final class ReplSetCommands {
     }
     BsonDocument next = ConfigDocuments.next(current, from, to);
     BsonDocument command = new BsonDocument("replSetReconfig", next);
-    if (force) {
+    if (mode != Mode.SAFE) {
       // The term of a forced config belongs to no election. mongod drops it, and adds to the
       // version (recorded).
       next.remove("term");
@@ -94,25 +109,10 @@ final class ReplSetCommands {
           new BsonInt64(Math.max(to.version().version(), Replies.integer(next, "version", 1))));
       command.append("force", BsonBoolean.TRUE);
     }
-    if (!(force && isFence(from, to))) {
+    if (mode != Mode.FENCE) {
       command.append("maxTimeMS", new BsonInt64(Timeouts.RECONFIG.toMillis()));
     }
     return mongod.attempt(command, Failures::reconfigOutcome);
-  }
-
-  /**
-   * Whether a forced config fences the members that a recovery left out. Only a recovery chooses a
-   * new version.
-   *
-   * <p>A fence has no {@code maxTimeMS}, so mongod continues after the sidecar has stopped waiting.
-   * MongoDB 5.0.3 first connects to every member of a new config, and waits 30 s for one that does
-   * not answer (measured). With a limit, the fence would fail after each wait, and mongod could win
-   * an election between two attempts. A late fence is safe: during a reconfig, mongod does not run
-   * for election and accepts no other config. A recovery keeps the limit, because a person may
-   * withdraw the request.
-   */
-  private static boolean isFence(ReplicaSetConfig from, ReplicaSetConfig to) {
-    return to.version().equals(from.version());
   }
 
   /**

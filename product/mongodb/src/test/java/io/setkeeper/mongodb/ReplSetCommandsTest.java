@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.mongodb.MongoSocketReadException;
 import com.mongodb.ServerAddress;
+import io.setkeeper.core.decision.Action;
 import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Member;
@@ -141,8 +142,7 @@ class ReplSetCommandsTest {
   @Test
   void aForcedReconfigIsSentWithoutTermAndKeepsUnknownFields() {
     Script mongod = mongod();
-    assertThat(ReplSetCommands.forceReconfig(mongod, FROM, FROM.without(m -> m.id() == 0)))
-        .isEqualTo(new Outcome.Done());
+    assertThat(force(mongod, FROM, FROM.without(m -> m.id() == 0))).isEqualTo(new Outcome.Done());
     assertThat(mongod.told.getFirst().getBoolean("force")).isEqualTo(BsonBoolean.TRUE);
     assertThat(sent(mongod)).doesNotContainKey("term");
     assertThat(sent(mongod).getString("future").getValue()).isEqualTo("kept");
@@ -152,9 +152,9 @@ class ReplSetCommandsTest {
   @Test
   void aFenceHasNoTimeLimitButARecoveryHasOne() {
     Script mongod = mongod();
-    ReplSetCommands.forceReconfig(
-        mongod, FROM, FROM.change(0, m -> m.with(1, 0)).change(1, m -> m.with(1, 1)));
-    ReplSetCommands.forceReconfig(mongod, FROM, FROM.withVersion(1_000_000));
+    ReplicaSetConfig to = FROM.change(0, m -> m.with(1, 0)).change(1, m -> m.with(1, 1));
+    ReplSetCommands.forceReconfig(mongod, Action.ForceReconfig.fence(FROM, to));
+    force(mongod, FROM, to);
 
     assertThat(mongod.told).map(it -> it.containsKey("maxTimeMS")).containsExactly(false, true);
   }
@@ -167,7 +167,7 @@ class ReplSetCommandsTest {
         new Script()
             .reply("replSetGetConfig", Recordings.line("majority_lost", 217).reply())
             .reply("replSetReconfig", Recordings.line("majority_lost", 219).reply());
-    ReplSetCommands.forceReconfig(mongod, from, from.without(m -> m.id() != 0));
+    force(mongod, from, from.without(m -> m.id() != 0));
     BsonDocument recorded =
         Recordings.line("majority_lost", 219)
             .json()
@@ -190,8 +190,7 @@ class ReplSetCommandsTest {
                 new BsonDocument(
                     "cursor", new BsonDocument("firstBatch", new BsonArray(List.of(stored)))))
             .reply("replSetReconfig", "{ok: 1}");
-    assertThat(ReplSetCommands.forceReconfig(mongod, FROM, FROM.without(m -> m.id() == 0)))
-        .isEqualTo(new Outcome.Done());
+    assertThat(force(mongod, FROM, FROM.without(m -> m.id() == 0))).isEqualTo(new Outcome.Done());
     assertThat(sent(mongod).getArray("members").getFirst().asDocument())
         .doesNotContainKey("newlyAdded");
   }
@@ -201,7 +200,7 @@ class ReplSetCommandsTest {
     BsonDocument moved = CURRENT.clone();
     moved.put("term", new BsonInt32(3));
     Script mongod = new Script().reply("replSetGetConfig", new BsonDocument("config", moved));
-    assertThat(ReplSetCommands.forceReconfig(mongod, FROM, FROM.without(m -> m.id() == 0)))
+    assertThat(force(mongod, FROM, FROM.without(m -> m.id() == 0)))
         .isInstanceOf(Outcome.Stale.class);
     assertThat(mongod.told).isEmpty();
   }
@@ -213,8 +212,7 @@ class ReplSetCommandsTest {
             .fails(
                 "replSetReconfig",
                 new MongoSocketReadException("end of stream", new ServerAddress("mongo-0")));
-    assertThat(ReplSetCommands.forceReconfig(mongod, FROM, FROM))
-        .isInstanceOf(Outcome.Unknown.class);
+    assertThat(force(mongod, FROM, FROM)).isInstanceOf(Outcome.Unknown.class);
   }
 
   @Test
@@ -223,7 +221,7 @@ class ReplSetCommandsTest {
         new Script()
             .error("replSetGetConfig", 94, "no replset config has been received")
             .reply("find", "{cursor: {id: 0, firstBatch: []}, ok: 1}");
-    assertThat(ReplSetCommands.forceReconfig(mongod, FROM, FROM)).isInstanceOf(Outcome.Stale.class);
+    assertThat(force(mongod, FROM, FROM)).isInstanceOf(Outcome.Stale.class);
   }
 
   @Test
@@ -359,6 +357,10 @@ class ReplSetCommandsTest {
     Script mongod =
         new Script().error("replSetStepDown", Recordings.line("step_down", 341).error());
     assertThat(ReplSetCommands.stepDown(mongod)).isInstanceOf(Outcome.Refused.class);
+  }
+
+  private static Outcome force(Script mongod, ReplicaSetConfig from, ReplicaSetConfig to) {
+    return ReplSetCommands.forceReconfig(mongod, new Action.ForceReconfig(from, to, 0));
   }
 
   private static Script mongod() {

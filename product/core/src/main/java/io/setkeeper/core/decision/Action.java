@@ -42,10 +42,17 @@ public sealed interface Action {
    *
    * @param term the election term that the mongod must adopt first; 0 to keep its own. If the two
    *     configs are equal, only the term is raised.
+   * @param isFence whether it only keeps the members that a recovery left out from being elected.
+   *     Such a config is still safe if it takes effect late, so it is sent without a time limit.
    */
-  record ForceReconfig(ReplicaSetConfig from, ReplicaSetConfig to, long term) implements Action {
-    public ForceReconfig(ReplicaSetConfig from, ReplicaSetConfig to) {
-      this(from, to, 0);
+  record ForceReconfig(ReplicaSetConfig from, ReplicaSetConfig to, long term, boolean isFence)
+      implements Action {
+    public ForceReconfig(ReplicaSetConfig from, ReplicaSetConfig to, long term) {
+      this(from, to, term, false);
+    }
+
+    public static ForceReconfig fence(ReplicaSetConfig from, ReplicaSetConfig to) {
+      return new ForceReconfig(from, to, 0, true);
     }
   }
 

@@ -133,7 +133,7 @@ public record DryRun(
     return switch (action) {
       case Action.OnSource(var primary, Action sent) -> diff(sent);
       case Action.Reconfig(var from, var to) -> ConfigDiff.between(from, to);
-      case Action.ForceReconfig(var from, var to, _) -> ConfigDiff.between(from, to);
+      case Action.ForceReconfig(var from, var to, _, _) -> ConfigDiff.between(from, to);
       case Action.Initiate(var record, var config) ->
           ConfigDiff.between(ReplicaSetConfig.initial(config.setName(), List.of()), config);
       case Action.TakeLease lease -> List.of();

@@ -273,7 +273,7 @@ public final class Fencing {
     Reason reason = Reason.of(RULE, LEFT_OUT, why(snapshot, order));
     return next.equals(config)
         ? new Decision.Wait(reason)
-        : new Decision.Act(new Action.ForceReconfig(config, next), reason);
+        : new Decision.Act(Action.ForceReconfig.fence(config, next), reason);
   }
 
   private static String why(Snapshot snapshot, StartedRecovery order) {

@@ -51,7 +51,9 @@ class FencingTest {
 
   /** The old config is forced, and only the survivor can be elected in it. */
   private static void isFenced(Scene scene) {
-    ReplicaSetConfig config = Expect.action(scene, Action.ForceReconfig.class).to();
+    Action.ForceReconfig force = Expect.action(scene, Action.ForceReconfig.class);
+    assertThat(force.isFence()).isTrue();
+    ReplicaSetConfig config = force.to();
     assertThat(config.members()).extracting(Member::id).containsExactly(0, 1, 2);
     assertThat(config.members()).extracting(Member::priority).containsExactly(1.0, 0.0, 0.0);
   }

@@ -44,7 +44,10 @@ public final class Safety {
         assertThat(snapshot.ownMongod()).isInstanceOf(Mongod.InSet.class);
         checkReconfig(snapshot, set, (Mongod.InSet) snapshot.ownMongod(), from, to);
       }
-      case Action.ForceReconfig(var from, var to, _) -> checkForced(set, from, to);
+      case Action.ForceReconfig(var from, var to, _, var isFence) -> {
+        assertThat(isFence).as("a fence").isFalse();
+        checkForced(set, from, to);
+      }
       case Action.Initiate(var record, var config) -> {
         assertThat(record).isEqualTo(snapshot.record());
         checkInitiation(snapshot, config);

@@ -162,7 +162,7 @@ public final class SidecarClusterAccess implements ClusterAccess {
     Outcome raised =
         action.term() == 0 ? new Outcome.Done() : mongods.raiseTerm(self.mongod(), action.term());
     return raised instanceof Outcome.Done && !action.to().equals(action.from())
-        ? mongods.forceReconfig(self.mongod(), action.from(), action.to())
+        ? mongods.forceReconfig(self.mongod(), action)
         : raised;
   }
 

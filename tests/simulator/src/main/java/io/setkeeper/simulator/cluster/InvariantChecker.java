@@ -301,9 +301,9 @@ public final class InvariantChecker implements Observer, SidecarObserver {
               from,
               to,
               readStart);
-      case Action.ForceReconfig(var from, var to, _) when ForcedOnRequest.isFence(from, to) ->
+      case Action.ForceReconfig(var from, var to, _, _) when ForcedOnRequest.isFence(from, to) ->
           found(fenced(snapshot.self(), from));
-      case Action.ForceReconfig(var from, var to, _) ->
+      case Action.ForceReconfig(var from, var to, _, _) ->
           found(ForcedOnRequest.asked(snapshot.self(), from, to, orders(readStart)));
       case Action.TakeLease take -> {}
       case Action.WriteRecord write -> {}
@@ -361,7 +361,7 @@ public final class InvariantChecker implements Observer, SidecarObserver {
   private static boolean isFence(Action action) {
     return switch (action) {
       case Action.Freeze freeze -> true;
-      case Action.ForceReconfig(var from, var to, _) -> ForcedOnRequest.isFence(from, to);
+      case Action.ForceReconfig(var from, var to, _, _) -> ForcedOnRequest.isFence(from, to);
       case Action.WriteRecord(PersistedState.Initiated from, PersistedState.Initiated to) ->
           to.oldestVersion() < from.oldestVersion();
       default -> false;

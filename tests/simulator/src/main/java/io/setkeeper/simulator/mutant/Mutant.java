@@ -210,7 +210,7 @@ public enum Mutant implements KeeperMutation {
                   && healthy(own) < own.config().majority()
               ? new Decision.Act(
                   new Action.ForceReconfig(
-                      own.config(), own.config().without(m -> m.id() != own.selfId())),
+                      own.config(), own.config().without(m -> m.id() != own.selfId()), 0),
                   d.reason())
               : d),
   EMPTY_IS_CAUGHT_UP(

@@ -34,8 +34,10 @@ final class StandbyFlaws {
   }
 
   static Decision keepingTheTerm(Decision decision) {
-    return decision instanceof Decision.Act(Action.ForceReconfig(var from, var to, _), var reason)
-        ? new Decision.Act(new Action.ForceReconfig(from, to), reason)
+    return decision
+            instanceof
+            Decision.Act(Action.ForceReconfig(var from, var to, _, var isFence), var reason)
+        ? new Decision.Act(new Action.ForceReconfig(from, to, 0, isFence), reason)
         : decision;
   }
 

@@ -40,11 +40,11 @@ record ActionInvariants(SitePair pair, Site site) implements SidecarObserver {
       case Action.Reconfig sent -> checkReconfig(sent, snapshot.ownMongod(), wanted);
       case Action.OnSource(var primary, Action.Reconfig sent) ->
           checkReconfig(sent, Objects.requireNonNull(snapshot.sources().get(primary)), wanted);
-      case Action.ForceReconfig(var from, var to, _) when from.equals(to) ->
+      case Action.ForceReconfig(var from, var to, _, _) when from.equals(to) ->
           pair.marks().reached(StandbyMarks.TERM_RAISED_AGAIN);
-      case Action.ForceReconfig(var from, var to, _) when ForcedOnRequest.isFence(from, to) ->
+      case Action.ForceReconfig(var from, var to, _, _) when ForcedOnRequest.isFence(from, to) ->
           checkFence(from, to);
-      case Action.ForceReconfig(var from, var to, _) -> {
+      case Action.ForceReconfig(var from, var to, _, _) -> {
         ForcedOnRequest.asked(
                 snapshot.self(),
                 from,
