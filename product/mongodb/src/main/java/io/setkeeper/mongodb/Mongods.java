@@ -138,7 +138,7 @@ public final class Mongods implements AutoCloseable {
   /**
    * Runs {@code replSetReconfig}, if the config still has the (term, version) of {@code from}. It
    * changes what differs between the two, and keeps everything else in the config. It takes at most
-   * 15 s.
+   * 15 s, or 23 s with a long {@code heartbeatTimeoutSecs}.
    */
   public Outcome reconfig(HostPort address, ReplicaSetConfig from, ReplicaSetConfig to) {
     return ReplSetCommands.reconfig(connection(address), from, to);

@@ -10,7 +10,6 @@ import io.setkeeper.mongodb.connection.Connection;
 import io.setkeeper.mongodb.connection.ErrorCodes;
 import io.setkeeper.mongodb.connection.Failures;
 import io.setkeeper.mongodb.connection.Replies;
-import io.setkeeper.mongodb.connection.Timeouts;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -110,9 +109,14 @@ final class ReplSetCommands {
       command.append("force", BsonBoolean.TRUE);
     }
     if (mode != Mode.FENCE) {
-      command.append("maxTimeMS", new BsonInt64(Timeouts.RECONFIG.toMillis()));
+      command.append("maxTimeMS", timeLimit(to));
     }
     return mongod.attempt(command, Failures::reconfigOutcome);
+  }
+
+  /** The quorum check follows the settings of the new config. */
+  private static BsonInt64 timeLimit(ReplicaSetConfig next) {
+    return new BsonInt64(next.failover().reconfigTimeout().toMillis());
   }
 
   /**
@@ -146,11 +150,11 @@ final class ReplSetCommands {
    */
   static Outcome raiseConfigVersion(Commands mongod, long version) {
     try {
+      BsonDocument current = config(mongod);
       BsonDocument command =
           new BsonDocument(
-                  "replSetReconfig",
-                  config(mongod).clone().append("version", new BsonInt64(version)))
-              .append("maxTimeMS", new BsonInt64(Timeouts.RECONFIG.toMillis()));
+                  "replSetReconfig", current.clone().append("version", new BsonInt64(version)))
+              .append("maxTimeMS", timeLimit(Replies.config(current, Set.of())));
       return mongod.attempt(command, Failures::reconfigOutcome);
     } catch (MongoException e) {
       return unreadable(e);

@@ -4,11 +4,13 @@ import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.mongodb.connection.Timeouts;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -103,6 +105,30 @@ class MongodsTest {
       }
     }
     return SECONDARY;
+  }
+
+  /** The driver sends the time for which it will still wait. */
+  @Test
+  void aReconfigWithALongHeartbeatTimeoutOutlastsTheReadTimeoutAndMayHaveTakenEffect() {
+    BsonDocument config =
+        BsonDocument.parse(
+            """
+            {ok: 1, config: {_id: "rs0", version: 1, members: [{_id: 0, host: "mongo-0.mongo:27017"}],
+             settings: {heartbeatTimeoutSecs: 20}}}
+            """);
+    BsonDocument expired = BsonDocument.parse("{ok: 0, code: 50, errmsg: 'exceeded time limit'}");
+    Map<String, BsonDocument> replies =
+        Map.of("replSetGetConfig", config, "replSetReconfig", expired);
+    Timeouts patient = new Timeouts(Duration.ofMinutes(1), Duration.ofMinutes(1));
+    try (FakeMongod mongod =
+            FakeMongod.start(
+                client -> command -> replies.getOrDefault(command.getFirstKey(), SECONDARY));
+        Mongods mongods = new Mongods(MongodAccess.OPEN, patient, HostPort::host, () -> {})) {
+      assertThat(mongods.raiseConfigVersion(mongod.address(), 2))
+          .isInstanceOf(Outcome.Unknown.class);
+      assertThat(mongod.asked().getLast().getNumber("maxTimeMS").longValue())
+          .isBetween(15_001L, 23_000L);
+    }
   }
 
   /** The driver can't open a connection then, and reports only how its hello failed. */

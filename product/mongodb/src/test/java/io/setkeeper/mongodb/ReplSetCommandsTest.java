@@ -23,6 +23,7 @@ import org.bson.BsonInt64;
 import org.bson.BsonString;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ReplSetCommandsTest {
@@ -70,11 +71,19 @@ class ReplSetCommandsTest {
     assertThat(to.failover().catchUpTimeout()).contains(Duration.ofMinutes(1));
   }
 
-  @Test
-  void aReconfigHasATimeLimit() {
-    Script mongod = mongod();
-    ReplSetCommands.reconfig(mongod, FROM, FROM.change(1, m -> m.with(1, 1)));
-    assertThat(mongod.told.getFirst().getNumber("maxTimeMS").intValue()).isPositive();
+  @ParameterizedTest
+  @CsvSource({"1, 13000", "10, 13000", "15, 18000", "20, 23000", "3600, 23000"})
+  void theTimeLimitOfAReconfigFollowsTheHeartbeatTimeout(int seconds, long millis) {
+    BsonDocument current = CURRENT.clone();
+    current.getDocument("settings").put("heartbeatTimeoutSecs", new BsonInt32(seconds));
+    Script mongod = mongod().reply("replSetGetConfig", new BsonDocument("config", current));
+
+    ReplSetCommands.reconfig(mongod, FROM, Replies.config(current, Set.of()));
+    ReplSetCommands.raiseConfigVersion(mongod, 100);
+
+    assertThat(mongod.told)
+        .map(it -> it.getNumber("maxTimeMS").longValue())
+        .containsExactly(millis, millis);
   }
 
   @Test

@@ -31,6 +31,8 @@ public record FailoverSettings(
   /** The shortest election timeout with which a primary may still stand still for 2 s. */
   public static final Duration SHORTEST = Duration.ofSeconds(3);
 
+  private static final Duration LONGEST_QUORUM_CHECK = Duration.ofSeconds(20);
+
   /**
    * These settings with another election timeout, and with the heartbeats that go with it. The
    * limit of the catch-up stays.
@@ -52,6 +54,25 @@ public record FailoverSettings(
             timeout.dividedBy(20),
             Duration.ofSeconds((timeout.toSeconds() - 1) / 2),
             catchUpTimeout);
+  }
+
+  /**
+   * The time limit for a reconfig to a config with these settings, from 13 to 23 s. Unless it is
+   * forced, a reconfig waits for majorities, and without a limit forever (manual: replSetReconfig).
+   * When the time is up, the new config may or may not be installed.
+   *
+   * <p>It is longer than the heartbeat timeout, because the quorum check before the installation
+   * waits that long for a member that does not answer (measured). A shorter heartbeat timeout than
+   * MongoDB's does not shorten it, because the majorities take no less time. It has an upper bound,
+   * because the control loop waits for the reconfig, and may count as stuck after 30 s.
+   */
+  public Duration reconfigTimeout() {
+    long quorumCheck =
+        Math.clamp(
+            heartbeatTimeout.toSeconds(),
+            MONGODB.heartbeatTimeout.toSeconds(),
+            LONGEST_QUORUM_CHECK.toSeconds());
+    return Duration.ofSeconds(quorumCheck + 3);
   }
 
   /**

@@ -21,8 +21,6 @@ import java.util.Optional;
 
 /** The factory of the driver's clients for a single mongod. */
 public final class ClientFactory {
-  private static final Duration DONE = Timeouts.RECONFIG.plusSeconds(2);
-
   private ClientFactory() {}
 
   /**
@@ -77,7 +75,7 @@ public final class ClientFactory {
                 socket ->
                     socket
                         .connectTimeout(timeouts.open().toMillis(), MILLISECONDS)
-                        .readTimeout(DONE.toMillis(), MILLISECONDS))
+                        .readTimeout(Timeouts.READ.toMillis(), MILLISECONDS))
             .applyToConnectionPoolSettings(pool -> pool.maxSize(2).minSize(0));
     tls.ifPresent(t -> settings.applyToSslSettings(ssl -> apply(t, ssl)));
     return settings;

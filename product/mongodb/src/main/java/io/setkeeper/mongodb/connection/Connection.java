@@ -2,12 +2,15 @@ package io.setkeeper.mongodb.connection;
 
 import com.mongodb.MongoCommandException;
 import com.mongodb.MongoException;
+import com.mongodb.MongoOperationTimeoutException;
 import com.mongodb.MongoSecurityException;
 import com.mongodb.MongoSocketOpenException;
+import com.mongodb.MongoSocketReadTimeoutException;
 import com.mongodb.MongoTimeoutException;
 import com.mongodb.ServerAddress;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoCursor;
+import com.mongodb.client.MongoDatabase;
 import com.mongodb.connection.ServerDescription;
 import com.mongodb.connection.ServerType;
 import com.mongodb.event.ServerDescriptionChangedEvent;
@@ -19,6 +22,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -103,15 +107,22 @@ public final class Connection implements Commands, AutoCloseable {
     if (!connected) {
       checkPort();
     }
+    return run(to -> runWithin(timeouts.answer(), to.getDatabase(database), command, reply));
+  }
+
+  /** The limit replaces both the read timeout and the command's {@code maxTimeMS}. */
+  private static BsonDocument runWithin(
+      Duration limit,
+      MongoDatabase database,
+      BsonDocument command,
+      Class<? extends BsonDocument> reply) {
     // The driver adds its own time limit, and mongod rejects a command that has two.
     BsonDocument unlimited = new BsonDocument();
     unlimited.putAll(command);
     unlimited.remove("maxTimeMS");
-    return run(
-        to ->
-            to.getDatabase(database)
-                .withTimeout(timeouts.answer().toMillis(), TimeUnit.MILLISECONDS)
-                .runCommand(unlimited, reply));
+    return database
+        .withTimeout(limit.toMillis(), TimeUnit.MILLISECONDS)
+        .runCommand(unlimited, reply);
   }
 
   /** Reads small batches, because each entry has its collection's options, such as a schema. */
@@ -131,7 +142,20 @@ public final class Connection implements Commands, AutoCloseable {
 
   @Override
   public BsonDocument execute(String database, BsonDocument command) {
-    return run(to -> to.getDatabase(database).runCommand(command, BsonDocument.class));
+    Duration limit = Duration.ofMillis(Replies.integer(command, "maxTimeMS", 0));
+    if (limit.compareTo(Timeouts.READ) < 0) {
+      return run(to -> to.getDatabase(database).runCommand(command, BsonDocument.class));
+    }
+    return run(
+        to -> {
+          try {
+            return runWithin(limit, to.getDatabase(database), command, BsonDocument.class);
+          } catch (MongoOperationTimeoutException e) {
+            // The command may have taken effect, so the mongod must not count as unreached.
+            throw new MongoSocketReadTimeoutException(
+                "no answer in time", new ServerAddress(address().host(), address().port()), e);
+          }
+        });
   }
 
   /**

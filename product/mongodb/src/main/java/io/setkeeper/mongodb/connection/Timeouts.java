@@ -1,5 +1,6 @@
 package io.setkeeper.mongodb.connection;
 
+import io.setkeeper.core.state.FailoverSettings;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -13,14 +14,10 @@ import java.util.Optional;
  */
 public record Timeouts(Duration open, Duration answer, Optional<Duration> polling) {
   /**
-   * The time limit for a reconfig. Unless it is forced, it waits for majorities. Without a limit it
-   * waits forever (manual: replSetReconfig). When the time is up, the new config may or may not be
-   * installed.
-   *
-   * <p>It is longer than the default {@code heartbeatTimeoutSecs} of 10 s, because the quorum check
-   * before the installation waits that long for a member that does not answer (measured).
+   * The driver's read timeout. It outlasts a reconfig with MongoDB's default settings. A command
+   * with a longer {@code maxTimeMS} gets that time instead.
    */
-  public static final Duration RECONFIG = Duration.ofSeconds(13);
+  static final Duration READ = FailoverSettings.MONGODB.reconfigTimeout().plusSeconds(2);
 
   /** For a mongod in the same cluster. */
   public static final Timeouts NEAR = new Timeouts(Duration.ofSeconds(1), Duration.ofSeconds(2));

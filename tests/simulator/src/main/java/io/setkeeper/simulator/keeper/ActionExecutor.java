@@ -8,6 +8,7 @@ import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Pod;
+import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.simulator.kubernetes.ApiServer;
 import io.setkeeper.simulator.kubernetes.Names;
@@ -63,7 +64,7 @@ record ActionExecutor(
       case Action.WriteRecord(PersistedState from, PersistedState to) -> write(from, to, then);
       case Action.Initiate initiate -> initiate(initiate, then);
       case Action.Reconfig(var from, var to) ->
-          afterReading((m, answer) -> m.reconfig(from, to, answer), then);
+          afterReading(timeout(to), (m, answer) -> m.reconfig(from, to, answer), then);
       case Action.ForceReconfig forced -> force(forced, then);
       case Action.ChangeUser(var change) ->
           command(
@@ -91,7 +92,10 @@ record ActionExecutor(
   private void force(Action.ForceReconfig action, Consumer<Outcome> then) {
     Runnable reconfig =
         () ->
-            afterReading((m, answer) -> m.forceReconfig(action.from(), action.to(), answer), then);
+            afterReading(
+                action.isFence() ? MONGOD_TIMEOUT : timeout(action.to()),
+                (m, answer) -> m.forceReconfig(action.from(), action.to(), answer),
+                then);
     if (action.term() == 0) {
       reconfig.run();
       return;
@@ -182,7 +186,7 @@ record ActionExecutor(
    * Sends a reconfig after its mongod has returned its config. A frozen mongod may do so too late.
    */
   private void afterReading(
-      BiConsumer<SimulatedMongod, Consumer<Outcome>> order, Consumer<Outcome> then) {
+      long timeout, BiConsumer<SimulatedMongod, Consumer<Outcome>> order, Consumer<Outcome> then) {
     calls.<Boolean>call(
         target,
         READ_TIMEOUT,
@@ -198,18 +202,28 @@ record ActionExecutor(
         },
         got -> {
           if (got.orElse(false)) {
-            command(order, then);
+            command(timeout, order, then);
           } else {
             then.accept(new Outcome.Stale("the config can't be read again"));
           }
         });
   }
 
+  /** The driver waits for a reconfig at least until its time limit (module mongodb, Connection). */
+  private static long timeout(ReplicaSetConfig next) {
+    return Math.max(MONGOD_TIMEOUT, next.failover().reconfigTimeout().toMillis());
+  }
+
   private void command(
       BiConsumer<SimulatedMongod, Consumer<Outcome>> order, Consumer<Outcome> then) {
+    command(MONGOD_TIMEOUT, order, then);
+  }
+
+  private void command(
+      long timeout, BiConsumer<SimulatedMongod, Consumer<Outcome>> order, Consumer<Outcome> then) {
     calls.<Outcome>call(
         target,
-        MONGOD_TIMEOUT,
+        timeout,
         answer -> {
           if (context.mongods().refuses(target)) {
             answer.accept(new Outcome.Refused("Connection refused"));

@@ -18,9 +18,6 @@ import java.util.stream.Collectors;
  * _doReplSetReconfig).
  */
 final class Reconfiguration {
-  /** The {@code maxTimeMS} of a reconfig (module mongodb, ReplSetCommands). */
-  private static final long MAX_TIME = 13_000;
-
   private static final long FORCED_STEP = 10_000;
 
   private final MongodContext self;
@@ -87,10 +84,11 @@ final class Reconfiguration {
     } else if (!self.isPrimary()) {
       call.answer(Reply.NOT_WRITABLE_PRIMARY, "replSetReconfig needs a writable PRIMARY");
     } else {
-      long until = self.now() + MAX_TIME;
+      long maxTime = asked.failover().reconfigTimeout().toMillis();
+      long until = self.now() + maxTime;
       self.commitment.await(
           now.version().term() >= 0,
-          MAX_TIME,
+          maxTime,
           end -> {
             switch (end) {
               case COMMITTED -> checkQuorum(asked, until, call);
@@ -104,6 +102,10 @@ final class Reconfiguration {
     }
   }
 
+  /**
+   * {@code maxTimeMS} does not interrupt the quorum check. If it has expired by the end of the
+   * check, the config is dropped.
+   */
   private void checkQuorum(ReplicaSetConfig asked, long until, Call call) {
     ReplicaSetConfig now = self.config;
     if (now == null || !self.primacy.writable()) {

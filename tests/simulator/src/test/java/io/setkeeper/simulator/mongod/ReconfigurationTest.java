@@ -93,7 +93,7 @@ class ReconfigurationTest {
   }
 
   @ParameterizedTest(name = "{0} s")
-  @CsvSource({"1, true", "10, true", "20, false"})
+  @CsvSource({"1, true", "10, true", "20, true", "25, false"})
   void aSilentMemberDelaysAConfigByItsHeartbeatTimeout(int seconds, boolean isInTime) {
     Lab lab = Lab.whole(3);
     int primary = lab.primary().orElseThrow();
