@@ -1,6 +1,7 @@
 package io.setkeeper.mongodb;
 
 import com.mongodb.MongoException;
+import io.setkeeper.core.decision.Action;
 import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.MongoVersion;
@@ -137,7 +138,7 @@ public final class Mongods implements AutoCloseable {
   /**
    * Runs {@code replSetReconfig}, if the config still has the (term, version) of {@code from}. It
    * changes what differs between the two, and keeps everything else in the config. It takes at most
-   * 15 s.
+   * 15 s, or 23 s with a long {@code heartbeatTimeoutSecs}.
    */
   public Outcome reconfig(HostPort address, ReplicaSetConfig from, ReplicaSetConfig to) {
     return ReplSetCommands.reconfig(connection(address), from, to);
@@ -145,11 +146,11 @@ public final class Mongods implements AutoCloseable {
 
   /**
    * Runs {@code replSetReconfig} with {@code force}, if the config still has the (term, version) of
-   * {@code from}. This skips every safety rule of mongod, so it needs an explicit order from a
-   * person.
+   * the action's {@code from}. This skips every safety rule of mongod, so it needs an explicit
+   * order from a person. It does not raise the term.
    */
-  public Outcome forceReconfig(HostPort address, ReplicaSetConfig from, ReplicaSetConfig to) {
-    return ReplSetCommands.forceReconfig(connection(address), from, to);
+  public Outcome forceReconfig(HostPort address, Action.ForceReconfig action) {
+    return ReplSetCommands.forceReconfig(connection(address), action);
   }
 
   /**
