@@ -18,11 +18,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
+import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,7 +68,7 @@ final class EmbeddedCli {
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
     Thread thread = start(out, call.redirectErrorStream() ? out : err);
-    if (!await(exitCode, timeout)) {
+    if (!await(timeout)) {
       thread.interrupt();
       throw new AssertionError(
           "%s did not end within %s. Its output: %s%s"
@@ -78,10 +82,23 @@ final class EmbeddedCli {
    * on both streams up to there. The watch then finds its output closed, and stops.
    */
   List<String> watchUntil(Predicate<String> last, Duration limit) {
-    try (Lines lines = new Lines(last)) {
+    long deadline = System.nanoTime() + limit.toNanos();
+    List<String> seen = new ArrayList<>();
+    try (Lines lines = new Lines()) {
       var _ = start(lines, lines);
-      var _ = await(CompletableFuture.anyOf(lines.found, exitCode), limit);
-      return lines.soFar();
+      var _ = exitCode.whenComplete((_, _) -> lines.end());
+      // The condition runs on this thread, because the call's has another context class loader.
+      for (var line = lines.next(deadline); line.isPresent(); line = lines.next(deadline)) {
+        seen.add(line.get());
+        if (last.test(line.get())) {
+          return seen;
+        }
+      }
+      var _ = await(Duration.ZERO); // fails if the call has thrown an error
+      return seen;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException(e);
     }
   }
 
@@ -109,9 +126,9 @@ final class EmbeddedCli {
     return thread;
   }
 
-  private boolean await(CompletableFuture<?> result, Duration limit) {
+  private boolean await(Duration limit) {
     try {
-      result.get(limit.toNanos(), NANOSECONDS);
+      exitCode.get(limit.toNanos(), NANOSECONDS);
       return true;
     } catch (TimeoutException e) {
       return false;
@@ -123,54 +140,47 @@ final class EmbeddedCli {
     }
   }
 
-  /** The output of a watch, which closes itself after the last line. */
+  /** The output of a watch, which another thread reads line by line. */
   private static final class Lines extends java.io.Writer {
-    private final Predicate<String> last;
-    private final CompletableFuture<Boolean> found = new CompletableFuture<>();
-    private final List<String> lines = new ArrayList<>();
+    private final BlockingQueue<Optional<String>> unread = new LinkedBlockingQueue<>();
     private final StringBuilder line = new StringBuilder();
+    private volatile boolean isClosed;
 
-    Lines(Predicate<String> last) {
-      this.last = last;
+    /** The next line; empty at the end of the output, or after the deadline. */
+    Optional<String> next(long deadline) throws InterruptedException {
+      long left = deadline - System.nanoTime();
+      if (left <= 0) {
+        return Optional.empty();
+      }
+      return Objects.requireNonNullElse(unread.poll(left, NANOSECONDS), Optional.empty());
     }
 
-    synchronized List<String> soFar() {
-      return List.copyOf(lines);
+    void end() {
+      unread.add(Optional.empty());
     }
 
     @Override
     public synchronized void write(char[] text, int offset, int length) {
-      for (int i = offset; i < offset + length && !found.isDone(); i++) {
+      for (int i = offset; i < offset + length; i++) {
         if (text[i] == '\n') {
-          endLine();
+          unread.add(Optional.of(line.toString()));
+          line.setLength(0);
         } else {
           line.append(text[i]);
         }
       }
     }
 
-    private void endLine() {
-      lines.add(line.toString());
-      line.setLength(0);
-      try {
-        if (last.test(lines.getLast())) {
-          found.complete(true);
-        }
-      } catch (RuntimeException | AssertionError e) {
-        found.completeExceptionally(e);
-      }
-    }
-
     @Override
     public void flush() throws IOException {
-      if (found.isDone()) {
+      if (isClosed) {
         throw new IOException("closed");
       }
     }
 
     @Override
     public void close() {
-      found.complete(false);
+      isClosed = true;
     }
   }
 
@@ -179,6 +189,9 @@ final class EmbeddedCli {
     static final Method RUN = load();
 
     private static Method load() {
+      // A connection's thread may fail after its command, where a process would have exited.
+      // Awaitility would throw that in any test that is waiting.
+      Awaitility.doNotCatchUncaughtExceptionsByDefault();
       try {
         return new Loader(Cli.jar().toUri().toURL())
             .loadClass("io.setkeeper.cli.Main")
