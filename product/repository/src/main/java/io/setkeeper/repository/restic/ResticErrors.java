@@ -53,11 +53,16 @@ final class ResticErrors {
   private static final Pattern NO_BUCKET =
       Pattern.compile("(bucket|container) does(n't| not) exist|ContainerNotFound");
 
-  /** The storage has answered, but with wrong data, or without a pack that the index names. */
+  /**
+   * The storage has answered, but with wrong data, or without a pack that the index names. For a
+   * truncated pack, restic 0.14 only reports an early end in each attempt (measured). A single one
+   * may be a broken connection.
+   */
   private static final Pattern DAMAGE =
       Pattern.compile(
           "ciphertext verification failed|invalid hash|(invalid|wrong) data returned"
               + "|not found in (repository|index)"
+              + "|(Load\\(<data/[^)]*\\) returned error, retrying after \\S+ unexpected EOF ?){3}"
               + "|<data/\\w+>.*(no such file|too short|(?<!bucket |container )does(n't| not) exist)");
 
   private ResticErrors() {}

@@ -35,6 +35,18 @@ class ResticErrorsTest {
   }
 
   @Test
+  void aTruncatedPackIsDamageButOneBrokenDownloadIsNot() {
+    String current = "Fatal: cannot dump file: ReadFull(<data/e77f0b1e43>): file is too short";
+    String attempt = "Load(<data/e77f0b1e43>, 996, 0) returned error, retrying after 1.08s: ";
+    String early = attempt + "unexpected EOF\n";
+    String refused = attempt + "connection refused\n";
+
+    assertThat(List.of(current, early.repeat(10)))
+        .allMatch(it -> ResticErrors.isDamage(ResticErrors.reason(it, 1)));
+    assertThat(ResticErrors.isDamage(ResticErrors.reason(early + refused.repeat(9), 1))).isFalse();
+  }
+
+  @Test
   void aFullRepositoryHasTheSameReasonEachTime() {
     assertThat(ResticErrors.reason("write /r/locks/5-tmp-9: no space left on device\n", 1))
         .isEqualTo("no space left on device");
