@@ -48,7 +48,14 @@ class ReadmeIT {
    */
   private static String script(List<String> commands) {
     String start = "set -eux\ntrap './setkeeper down --volumes || true' EXIT\n";
-    String up = UP + " &\nfor i in {1..50}; do sleep 3; ./setkeeper status && break; done";
+    String up =
+        """
+        %s 2>&1 | tee "$XDG_STATE_HOME/up.log" &
+        for i in {1..150}; do
+          sleep 2; grep -q 'is healthy' "$XDG_STATE_HOME/up.log" && ./setkeeper status && break
+        done\
+        """
+            .formatted(UP);
     return commands.stream()
         .filter(command -> !command.equals(VERIFY))
         .map(command -> command.equals(UP) ? up : command)
