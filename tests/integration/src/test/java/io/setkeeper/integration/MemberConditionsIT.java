@@ -12,18 +12,23 @@ import io.setkeeper.testkit.Checkout;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
+import io.setkeeper.testkit.Writer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.awaitility.core.ConditionFactory;
 import org.bson.Document;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import tools.jackson.databind.JsonNode;
 
-/** Members that run, but don't work, in everything that a person may look at. */
+/** Members that are locked, full, hung or killed, in everything that a person may look at. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Needs(Need.MONGOD)
 class MemberConditionsIT {
   private static final int MOST_CONNECTIONS = 80;
@@ -94,6 +99,31 @@ class MemberConditionsIT {
         setkeeper,
         it -> Status.process(it, primary, "mongo").filter(now -> now != pid).isPresent());
     awaitRecords("Not responding", "NotResponding");
+  }
+
+  /** It runs after the other tests, because it restarts a mongod. */
+  @Test
+  @Order(Integer.MAX_VALUE)
+  @Tag("releases")
+  void aKilledPrimaryIsReplacedByRequestNotAfterATimeout() throws Exception {
+    JsonNode before = Status.awaitMembers(setkeeper, 3);
+    long pid = Status.pid(before, before.path("primary").asString(), "mongo");
+    try (Writer writer = Writer.start(setkeeper.ok("uri"), "killed")) {
+      assertThat(ProcessHandle.of(pid).map(ProcessHandle::destroyForcibly)).contains(true);
+      writer.awaitMore(10);
+      Document election = lastElection();
+      assertThat(election.get("electionTerm", Number.class).longValue())
+          .isGreaterThan(before.path("config").path("term").asLong());
+      assertThat(election.getString("lastElectionReason")).isEqualTo("stepUpRequest");
+      assertThat(writer.finish().missing()).isEmpty();
+    }
+  }
+
+  private static Document lastElection() {
+    try (MongoClient client = set.connect()) {
+      Document status = admin(client, new Document("replSetGetStatus", 1));
+      return status.get("electionCandidateMetrics", Document.class);
+    }
   }
 
   /** Unlike the recipe, Setkeeper's own manifests have the restart probe. */

@@ -24,16 +24,19 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
 import org.bson.Document;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The return of a majority that was given up. Its pods come back with their volumes while the
- * survivor is unreachable.
+ * The recipe's recovery from a killed sidecar, and from the loss of its majority. The tests of the
+ * sidecars run first, because they need a set in which no mongod has restarted.
  */
-@Tag("releases")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Needs({Need.KUBECTL, Need.MONGOD})
 class RecoveryIT {
   /** Longer than two election timeouts of a real mongod. */
@@ -46,6 +49,39 @@ class RecoveryIT {
   private static final Cli setkeeper = set.cli();
 
   @Test
+  @Order(1)
+  void eachSidecarHasItsOwnLogAlthoughAllShareAProcess() {
+    Status.awaitMembers(setkeeper, 3);
+    assertThat(setkeeper.ok("logs", "mongo-0", "-c", SIDECAR))
+        .contains("rs0 mongo-0 - Initiating rs0")
+        .doesNotContain("mongo-1 - ", "mongo-2 - ");
+    assertThat(setkeeper.state().resolve("server.log"))
+        .content()
+        .contains("Started container")
+        .doesNotContain("Initiating");
+  }
+
+  @Test
+  @Order(1)
+  void aKilledSidecarStartsAgainOnItsPortAndNoOtherContainerEnds() {
+    long pid = Status.pid(Status.awaitMembers(setkeeper, 3), "mongo-1", SIDECAR);
+
+    ProcessHandle.of(pid).orElseThrow().destroyForcibly();
+
+    Status.awaitHealthy(
+        setkeeper, now -> Status.process(now, "mongo-1", SIDECAR).orElse(pid) != pid);
+    Path log = setkeeper.state().resolve("pods/default/mongo-1", SIDECAR, "log");
+    await()
+        .atMost(TIMEOUT)
+        .untilAsserted(() -> assertThat(log).content().contains("Listening on", " is primary"));
+    JsonNode processes = Status.of(setkeeper).path("processes");
+    assertThat(processes.valueStream().map(it -> it.path("restarts").asInt()))
+        .containsExactlyInAnyOrder(0, 0, 0, 0, 0, 1);
+  }
+
+  /** The pods come back with their volumes while the survivor is unreachable. */
+  @Test
+  @Tag("releases")
   void aMajorityThatWasGivenUpDoesNotElectASecondPrimary() throws Exception {
     write(1);
     loseTheMajority();

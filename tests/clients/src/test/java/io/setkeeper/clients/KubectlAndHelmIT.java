@@ -3,6 +3,8 @@ package io.setkeeper.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.marcnuri.helm.Helm;
+import com.marcnuri.helm.Release;
 import io.setkeeper.fixture.Status;
 import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Background;
@@ -17,14 +19,23 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
-/** The sandbox's API server as kubectl sees it: commands, tables, messages and exit codes. */
-class KubectlIT {
+/**
+ * The sandbox's API server as kubectl and Helm see it: commands, tables, messages and exit codes.
+ */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class KubectlAndHelmIT {
+  private static final Path CHART = Checkout.ROOT.resolve("deploy/chart");
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   @RegisterExtension private static final TestSet set = TestSet.inSandbox().launcher().build();
@@ -179,5 +190,53 @@ class KubectlIT {
     List<String> command = new ArrayList<>(List.of("kubectl", "setkeeper"));
     command.addAll(List.of(arguments));
     return Run.of(set.directory(), environment, command);
+  }
+
+  /** It runs last, because it leaves its volumes in the sandbox. */
+  @Test
+  @Order(Integer.MAX_VALUE)
+  void aHelmReleaseIsInstalledScaledAndUninstalledButKeepsItsVolumes() {
+    Path kubeconfig = Path.of(set.cli().ok("kubeconfig"));
+    Release installed =
+        new Helm(CHART)
+            .install()
+            .withKubeConfig(kubeconfig)
+            .withName("orders")
+            .withNamespace("shop")
+            .createNamespace()
+            .set("replicas", 1)
+            .call();
+    assertThat(installed.getStatus()).isEqualTo("deployed");
+    awaitMembers(1);
+
+    new Helm(CHART)
+        .upgrade()
+        .withKubeConfig(kubeconfig)
+        .withName("orders")
+        .withNamespace("shop")
+        .set("replicas", 3)
+        .call();
+    awaitMembers(3);
+
+    Helm.uninstall("orders").withKubeConfig(kubeconfig).withNamespace("shop").call();
+    await("the pods gone")
+        .atMost(TIMEOUT)
+        .pollInterval(Duration.ofSeconds(1))
+        .until(() -> names("pods").isEmpty());
+    assertThat(names("persistentvolumeclaims").lines()).hasSize(3);
+    assertThat(names("configmaps")).contains("orders-setkeeper");
+  }
+
+  private static void awaitMembers(int members) {
+    set.cli()
+        .awaitStatus(line -> isHealthy(JsonMapper.shared().readTree(line), members), "-n", "shop");
+  }
+
+  private static boolean isHealthy(JsonNode status, int members) {
+    return status.path("healthy").asBoolean() && status.path("members").size() == members;
+  }
+
+  private static String names(String resource) {
+    return set.kubectl().run("get", resource, "-n", "shop", "-o", "name").succeeded().out();
   }
 }
