@@ -244,7 +244,7 @@ class ChangedTest(unittest.TestCase):
         self.assertIn(f'{SHORT} -Pintegration -Dit.test=io/setkeeper/integration/RestoreIT', calls)
         self.assertIn('check cli product/backup product/core', calls)
         self.assertCountEqual([re.sub(r' -D(it\.)?test=.*|(?<=^check ).*', '', it) for it in calls],
-                              [it for it in self.calls('.ci/run') if not it.startswith(('micromamba', 'play commands'))])
+                              [it for it in self.calls('.ci/run') if not it.startswith(('micromamba', 'mvn -B package', 'play commands'))])
 
     def test_a_changed_test_outside_the_complete_run_runs_where_it_can(self):
         self.java('e2e/OtherIT', a='sandbox', b='long cluster', c='long cluster sharding')

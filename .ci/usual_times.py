@@ -42,6 +42,7 @@ def update(checkout, file):
         return found[-1]
 
     table = {stage: elapsed(part) for stage, (part, _) in STAGES.items()}
+    table['verify'] += sum(seconds for name, seconds in rows['stage'] if name.startswith('mvn -B package'))
     for stage, (part, programs) in BACKGROUND.items():
         table[stage] = sum(seconds for name, seconds in rows['cpu'] if name.startswith(programs)) or elapsed(part)
 

@@ -43,8 +43,8 @@ class DocumentsTest {
     assertThat(Files.readAllLines(Checkout.ROOT.resolve(".ci/run")))
         .contains(
             "JAVA_HOME=$(jdk) stage mvn -B verify",
-            "  (stage when_idle .ci/check) || {",
-            "start checks check_and_simulate");
+            "start checks when_idle .ci/check",
+            "finish checks || code=$?");
   }
 
   @Test
