@@ -156,8 +156,14 @@ public record SandboxBackups(
   /** The patch that gives a StatefulSet these backups; empty if it has them. */
   Optional<ObjectNode> patch(ObjectNode there, String namespace, ConfigMaps configMaps) {
     Map<String, String> wanted = variables(SetBackups.every(there).orElse(DAILY));
-    if (SetBackups.variables(there).entrySet().containsAll(wanted.entrySet())) {
+    Map<String, String> present = SetBackups.variables(there);
+    if (present.entrySet().containsAll(wanted.entrySet())) {
       return Optional.empty();
+    }
+    for (String kept : List.of(ArchiveInterval.VARIABLE, Retention.VARIABLE)) {
+      if (present.containsKey(kept)) {
+        wanted.putIfAbsent(kept, present.get(kept));
+      }
     }
     ObjectNode changed = there.deepCopy();
     if (SetBackups.directory(there).isPresent()) {

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.pod.BackupContainer;
+import io.setkeeper.manifests.pod.PodEditor;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.status.backup.SetBackups;
 import java.nio.file.Path;
@@ -12,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.ObjectNode;
 
 class SandboxBackupsTest {
   private static final String VARIABLE = "SETKEEPER_BACKUP_ARCHIVE_EVERY";
@@ -46,6 +49,32 @@ class SandboxBackupsTest {
 
     assertThatThrownBy(() -> backups.addTo(List.of()))
         .hasMessageContaining("--backup-archive-every needs --backup");
+  }
+
+  @Test
+  void anOptionThatIsNotRepeatedKeepsItsValueWhenAnotherChanges() {
+    Optional<Path> path = Optional.of(Path.of("/backups"));
+    ObjectNode set = Json.parse(STATEFUL_SET);
+    PodEditor.of(set)
+        .containers()
+        .add(
+            BackupContainer.in(
+                    new SandboxBackups(
+                            path,
+                            Optional.empty(),
+                            Optional.of(Duration.ofSeconds(15)),
+                            Optional.of("3d"))
+                        .patch(set, "shop", _ -> Optional.empty())
+                        .orElseThrow())
+                .orElseThrow());
+
+    ObjectNode patch =
+        new SandboxBackups(
+                path, Optional.of(Duration.ofHours(1)), Optional.empty(), Optional.empty())
+            .patch(set, "shop", _ -> Optional.empty())
+            .orElseThrow();
+
+    assertThat(SetBackups.variables(patch)).containsEntry(VARIABLE, "15s").containsValue("3d");
   }
 
   private static Map<String, String> variables(Optional<Duration> archiveEvery) {
