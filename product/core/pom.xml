@@ -13,11 +13,6 @@
   <name>Setkeeper: core</name>
   <description>The snapshot, the reconciler and its safety rules, as pure functions and values.</description>
 
-  <properties>
-    <!-- Many modules wait for this one, so its tests run in two JVMs. -->
-    <forkCount>2</forkCount>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.soabase.record-builder</groupId>

@@ -13,11 +13,6 @@
   <name>Setkeeper: kubernetes</name>
   <description>The Kubernetes adapter, which reads and writes pods, StatefulSet, claims, Lease and record through the API server.</description>
 
-  <properties>
-    <!-- Many modules wait for this one, so its tests run in two JVMs. -->
-    <forkCount>2</forkCount>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.setkeeper</groupId>

@@ -13,11 +13,6 @@
   <name>Setkeeper: manifests</name>
   <description>Reads, checks and modernizes the manifests of MongoDB replica sets.</description>
 
-  <properties>
-    <!-- Many modules wait for this one, so its tests run in two JVMs. -->
-    <forkCount>2</forkCount>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.soabase.record-builder</groupId>

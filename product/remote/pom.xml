@@ -13,11 +13,6 @@
   <name>Setkeeper: remote</name>
   <description>The client that reaches a replica set from outside its pods.</description>
 
-  <properties>
-    <!-- Many modules wait for this one, so its tests run in two JVMs. -->
-    <forkCount>2</forkCount>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.setkeeper</groupId>

@@ -13,11 +13,6 @@
   <name>Setkeeper: status</name>
   <description>The health of a replica set, its problems, and the next change of its sidecars.</description>
 
-  <properties>
-    <!-- Many modules wait for this one, so its tests run in two JVMs. -->
-    <forkCount>2</forkCount>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.soabase.record-builder</groupId>
