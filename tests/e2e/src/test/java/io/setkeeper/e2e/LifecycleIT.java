@@ -134,8 +134,7 @@ class LifecycleIT {
       sockets = new SocketWatch(set);
       if (VARIANT.equals("create") && installation instanceof Installation.Created files) {
         files.install(
-            target.withMongod(firstImage),
-            it -> withFrequentArchiving(withParallelRestore(withSecondRepository(it))));
+            target.withMongod(firstImage), it -> withParallelRestore(withSecondRepository(it)));
       } else {
         installation.install(target.withMongod(firstImage));
       }
@@ -151,11 +150,6 @@ class LifecycleIT {
   private static String withSecondRepository(String manifest) {
     String source = new Page("docs/backup/repositories.md").block("yaml", "SECOND_");
     return manifest.replaceFirst("(?m)^ {12}name: shop-backup-password\n", "$0" + source.indent(8));
-  }
-
-  /** Restores and restarting steps wait for the archive. The other variants keep the default. */
-  private static String withFrequentArchiving(String manifest) {
-    return Backups.archivingEvery("15s", manifest);
   }
 
   /** All members restore the base backup, however small it is. */
