@@ -22,10 +22,26 @@ import java.util.stream.Stream;
  * deletion in the first repository is never repeated in the second, and a backup that is still to
  * be copied displaces none.
  *
- * @param current the replica set that is being backed up. Nothing of another one expires
+ * @param expires selects the replica sets to which the retention applies
  */
 public record CopyPlan(
-    Side first, Side second, String current, Retention kept, ZonedDateTime now, boolean isSharded) {
+    Side first,
+    Side second,
+    Predicate<String> expires,
+    Retention kept,
+    ZonedDateTime now,
+    boolean isSharded) {
+  /** A plan for the replica set that is being backed up. Nothing of another one expires. */
+  public CopyPlan(
+      Side first,
+      Side second,
+      String current,
+      Retention kept,
+      ZonedDateTime now,
+      boolean isSharded) {
+    this(first, second, current::equals, kept, now, isSharded);
+  }
+
   /** What identifies a snapshot in both repositories. A copy has another ID. */
   public record Content(String tags, long bytes) {}
 
@@ -105,26 +121,22 @@ public record CopyPlan(
   private StoredSet union(String statefulSet) {
     Set<Content> present = new HashSet<>(second.contents.values());
     Predicate<String> isCopied = id -> present.contains(first.contents.get(id));
-    StoredSet source = first.of(statefulSet);
+    StoredSet uncopied = first.of(statefulSet).filter(isCopied.negate());
     StoredSet own = second.of(statefulSet);
     return new StoredSet(
         statefulSet,
-        own.backups()
-            .union(
-                source
-                    .backups()
-                    .without(source.backups().ids().stream().filter(isCopied).toList())),
-        Stream.concat(
-                own.descriptions().stream(),
-                source.descriptions().stream().filter(it -> !isCopied.test(it.id())))
-            .toList());
+        own.backups().union(uncopied.backups()),
+        Stream.concat(own.descriptions().stream(), uncopied.descriptions().stream()).toList());
   }
 
   private List<String> dispensable(StoredSet stored) {
+    return stored.sets().stream().filter(expires).flatMap(set -> dispensable(stored, set)).toList();
+  }
+
+  private Stream<String> dispensable(StoredSet stored, String current) {
     List<String> ids =
         stored.backups().dispensable(current, now.toInstant(), kept, now.getZone(), isSharded);
     List<Window> left = stored.backups().only(current).without(ids).windows();
-    return Stream.concat(ids.stream(), stored.descriptionsOf(current).dispensable(left).stream())
-        .toList();
+    return Stream.concat(ids.stream(), stored.descriptionsOf(current).dispensable(left).stream());
   }
 }

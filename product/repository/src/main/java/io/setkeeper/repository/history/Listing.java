@@ -26,6 +26,18 @@ public final class Listing {
   private final Map<String, List<OplogSegment>> replaced = new HashMap<>();
   private final List<Verification> restoreTests = new ArrayList<>();
 
+  private final int mostReplaced;
+
+  /** A listing that keeps only some of the replaced segments. */
+  public Listing() {
+    this(MOST_REPLACED);
+  }
+
+  /** A listing that keeps this many replaced segments of each replica set. */
+  public Listing(int mostReplaced) {
+    this.mostReplaced = mostReplaced;
+  }
+
   /** Adds a base backup. */
   public void add(BaseBackup copy) {
     copies.add(copy);
@@ -44,7 +56,7 @@ public final class Listing {
   private OplogSegment longer(OplogSegment known, OplogSegment other) {
     boolean stays = other.isWithin(known);
     List<OplogSegment> ofSet = replaced.computeIfAbsent(known.set(), _ -> new ArrayList<>());
-    if (ofSet.size() < MOST_REPLACED) {
+    if (ofSet.size() < mostReplaced) {
       ofSet.add(stays ? other : known);
     }
     return stays ? known : other;

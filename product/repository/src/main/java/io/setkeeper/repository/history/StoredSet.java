@@ -3,6 +3,7 @@ package io.setkeeper.repository.history;
 import io.setkeeper.core.state.MongoVersion;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -43,6 +44,15 @@ public record StoredSet(
         .flatMap(ids -> ids)
         .distinct()
         .toList();
+  }
+
+  /** Only the snapshots whose IDs are wanted. */
+  public StoredSet filter(Predicate<String> isWanted) {
+    return new StoredSet(
+        of,
+        backups.without(backups.ids().stream().filter(isWanted.negate()).toList()),
+        descriptions.stream().filter(it -> isWanted.test(it.id())).toList(),
+        topologies.stream().filter(isWanted).toList());
   }
 
   /** The descriptions of one replica set. */

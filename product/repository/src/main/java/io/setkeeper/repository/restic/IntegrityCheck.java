@@ -4,9 +4,7 @@ import io.setkeeper.mongodb.backup.Integrity;
 import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.repository.history.Backups;
 import io.setkeeper.repository.history.StoredSet;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -75,20 +73,7 @@ public final class IntegrityCheck {
   /** Replaces the saved state. */
   public void save(Integrity state) throws InterruptedException {
     List<String> earlier = states(IntegrityCheck::id);
-    byte[] json = state.document().toJson().getBytes(StandardCharsets.UTF_8);
-    Path files = home.resolve("integrity");
-    try {
-      Files.write(Files.createDirectories(files).resolve("integrity.json"), json);
-    } catch (IOException e) {
-      throw new BackupFailure("the directory %s can't be used: %s".formatted(files, e), e);
-    }
-    String tags =
-        OWNER
-            + repository.of()
-            + ","
-            + STATE
-            + Base64.getUrlEncoder().withoutPadding().encodeToString(json);
-    var _ = restic.run(files, List.of("backup", "--host", repository.of(), "--tag", tags, "."));
+    repository.saveState(OWNER + repository.of() + "," + STATE, state.document());
     repository.delete(earlier);
   }
 

@@ -7,6 +7,7 @@ import io.setkeeper.repository.history.CopyPlan;
 import io.setkeeper.repository.history.Description;
 import io.setkeeper.repository.history.Listing;
 import io.setkeeper.repository.history.StoredSet;
+import io.setkeeper.repository.isolated.ReceivedBackups;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -20,7 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Consumer;
+import java.util.function.BiPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bson.BsonArray;
@@ -43,26 +44,58 @@ public record Inventory(Repository repository) {
 
   /** Lists all StatefulSets, by name. */
   public List<StoredSet> list() throws InterruptedException {
-    return repository.read(List.of("snapshots", "--json"), Inventory::parse);
+    return repository.read(
+        List.of("snapshots", "--json"),
+        json -> parse(json, (_, tags) -> repository.isListed(tags)));
+  }
+
+  /** Lists all StatefulSets, with what is known of them if the repository is an isolated one. */
+  public ReceivedBackups received() throws InterruptedException {
+    return repository.read(
+        List.of("snapshots", "--json"),
+        json -> {
+          Map<String, Long> receipts = new HashMap<>();
+          List<String> states = new ArrayList<>();
+          CopyPlan.Side side =
+              side(
+                  json,
+                  (id, tags) -> {
+                    Snapshots.receipt(tags).ifPresent(it -> receipts.put(id, it));
+                    tags.stream()
+                        .filter(it -> it.startsWith(PullRecords.STATE))
+                        .forEach(states::add);
+                    return repository.isListed(tags);
+                  });
+          return new ReceivedBackups(side, receipts, PullRecords.state(states));
+        });
   }
 
   /** Lists some StatefulSets, for a comparison with another repository. */
   public CopyPlan.Side side(List<String> statefulSets) throws InterruptedException {
     List<String> arguments = new ArrayList<>(List.of("snapshots", "--json"));
     statefulSets.forEach(of -> arguments.addAll(List.of("--tag", Snapshots.of(of))));
-    return repository.read(
-        arguments,
-        json -> {
-          Map<String, CopyPlan.Content> contents = new HashMap<>();
-          List<StoredSet> sets =
-              parse(json, it -> contents.put(it.getString("id").getValue(), content(it)));
-          return new CopyPlan.Side(sets, contents);
-        });
+    return repository.read(arguments, json -> side(json, (_, _) -> true));
   }
 
-  private static CopyPlan.Content content(BsonDocument snapshot) {
-    List<String> tags = Snapshots.tagsOf(snapshot);
-    return new CopyPlan.Content(String.join(",", tags), Snapshots.bytes(tags));
+  static CopyPlan.Side side(InputStream json, BiPredicate<String, List<String>> isListed)
+      throws IOException {
+    Map<String, CopyPlan.Content> contents = new HashMap<>();
+    List<StoredSet> sets =
+        parse(
+            json,
+            (id, tags) -> {
+              boolean isWanted = isListed.test(id, tags);
+              if (isWanted && !Snapshots.tag(tags, Snapshots.of("")).isEmpty()) {
+                contents.put(id, content(tags));
+              }
+              return isWanted;
+            });
+    return new CopyPlan.Side(sets, contents);
+  }
+
+  private static CopyPlan.Content content(List<String> tags) {
+    List<String> own = tags.stream().filter(it -> !it.startsWith(Snapshots.RECEIVED)).toList();
+    return new CopyPlan.Content(String.join(",", own), Snapshots.bytes(tags));
   }
 
   /** Reads the content of a description. */
@@ -127,32 +160,27 @@ public record Inventory(Repository repository) {
             it.release().map(release -> "," + RELEASE + release).orElse(""));
   }
 
-  /** Reads restic's list of snapshots. Those of other programs don't count. */
-  static List<StoredSet> parse(InputStream json) throws IOException {
-    return parse(json, _ -> {});
-  }
-
-  private static List<StoredSet> parse(InputStream json, Consumer<BsonDocument> each)
+  /**
+   * Reads restic's list of snapshots. Those of other programs don't count.
+   *
+   * @param isListed sees the ID and the tags of every snapshot
+   */
+  static List<StoredSet> parse(InputStream json, BiPredicate<String, List<String>> isListed)
       throws IOException {
     Map<String, Found> found = new TreeMap<>();
     JsonObjects.read(
         json,
-        snapshot ->
-            tag(snapshot, Snapshots.of(""))
-                .map(
-                    of ->
-                        found.computeIfAbsent(
-                            of, _ -> new Found(new Listing(), new ArrayList<>(), new TreeMap<>())))
-                .ifPresent(
-                    its -> {
-                      each.accept(snapshot);
-                      Snapshots.add(snapshot, its.listing());
-                      description(snapshot).ifPresent(its.descriptions()::add);
-                      tag(snapshot, TOPOLOGY)
-                          .ifPresent(
-                              time ->
-                                  its.topologies().put(time, snapshot.getString("id").getValue()));
-                    }));
+        snapshot -> {
+          String id = snapshot.getString("id").getValue();
+          List<String> tags = Snapshots.tagsOf(snapshot);
+          String of = Snapshots.tag(tags, Snapshots.of(""));
+          if (isListed.test(id, tags) && !of.isEmpty()) {
+            Found its = found.computeIfAbsent(of, _ -> new Found(tags));
+            Snapshots.add(snapshot, its.listing());
+            description(snapshot).ifPresent(its.descriptions()::add);
+            tag(snapshot, TOPOLOGY).ifPresent(time -> its.topologies().put(time, id));
+          }
+        });
     return found.entrySet().stream()
         .map(
             it ->
@@ -165,7 +193,15 @@ public record Inventory(Repository repository) {
   }
 
   private record Found(
-      Listing listing, List<Description> descriptions, SortedMap<String, String> topologies) {}
+      Listing listing, List<Description> descriptions, SortedMap<String, String> topologies) {
+    /** An isolated repository needs its replaced segments, for a restore from before a cutoff. */
+    Found(List<String> firstTags) {
+      this(
+          Snapshots.receipt(firstTags).isPresent() ? new Listing(Integer.MAX_VALUE) : new Listing(),
+          new ArrayList<>(),
+          new TreeMap<>());
+    }
+  }
 
   private static Optional<Description> description(BsonDocument snapshot) {
     return tag(snapshot, DESCRIPTION)

@@ -12,10 +12,12 @@ import io.setkeeper.repository.history.ReplayWork;
 import io.setkeeper.repository.history.RestoreRates;
 import io.setkeeper.repository.history.Verification;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,12 +37,15 @@ public final class Repository {
   /** With {@code true} in this variable, a read takes no lock, and so writes nothing. */
   public static final String READ_ONLY = "SETKEEPER_REPOSITORY_READ_ONLY";
 
+  /** With a second since 1970 in this variable, listings have only what was received before it. */
+  public static final String RECEIVED_BEFORE = "SETKEEPER_REPOSITORY_RECEIVED_BEFORE";
+
   private static final int ID_LENGTH = 64;
 
   private static final String SUMMARY = "\"message_type\":\"summary\"";
 
   /** The most snapshots in one command, whose length the system limits. */
-  private static final int AT_ONCE = 2000;
+  static final int AT_ONCE = 2000;
 
   /**
    * How long a base backup waits for a lock. The sets of a cluster are copied at once, and the
@@ -131,7 +136,7 @@ public final class Repository {
 
   /** Creates the repository. */
   public void create() throws InterruptedException {
-    var _ = run(directory, List.of("init"));
+    var _ = run(List.of("init"));
   }
 
   /** Everything that it has of the StatefulSet. A repository that does not exist is created. */
@@ -149,7 +154,22 @@ public final class Repository {
   /** Everything that it has of the StatefulSet. */
   public Backups list() throws InterruptedException {
     return restic.read(
-        home(), List.of("snapshots", "--json", "--tag", Snapshots.of(of)), Snapshots::parse);
+        home(),
+        List.of("snapshots", "--json", "--tag", Snapshots.of(of)),
+        json -> Snapshots.parse(json, this::isListed));
+  }
+
+  /** Whether a snapshot with these tags is within {@link #RECEIVED_BEFORE}. */
+  boolean isListed(List<String> tags) {
+    String cutoff = restic.environment().get(RECEIVED_BEFORE);
+    if (cutoff == null) {
+      return true;
+    }
+    if (!cutoff.matches("[0-9]{1,18}")) {
+      throw new BackupFailure(
+          "%s=%s is not a second since 1970".formatted(RECEIVED_BEFORE, cutoff));
+    }
+    return Snapshots.receipt(tags).filter(it -> it < Long.parseLong(cutoff)).isPresent();
   }
 
   /** Whether a read has certainly failed because of damaged data, and not of an outage. */
@@ -164,7 +184,7 @@ public final class Repository {
 
   /** Checks that something can be saved: restic writes a lock for this command. */
   public void checkWritable() throws InterruptedException {
-    var _ = run(directory, List.of("cat", "config"));
+    var _ = run(List.of("cat", "config"));
   }
 
   /** Saves a copy of a member's files. */
@@ -250,6 +270,20 @@ public final class Repository {
         .orElseThrow(() -> new BackupFailure("restic does not list the new snapshot " + prefix));
   }
 
+  /** Saves a snapshot that is no backup. Its tags end with the state, in base64. */
+  void saveState(String tags, BsonDocument state) throws InterruptedException {
+    byte[] json = state.toJson().getBytes(StandardCharsets.UTF_8);
+    Path files = directory.resolve("state");
+    try {
+      // The tags have everything, but restic saves no empty directory.
+      Files.write(Files.createDirectories(files).resolve("state.json"), json);
+    } catch (IOException e) {
+      throw new BackupFailure("the directory %s can't be used: %s".formatted(files, e), e);
+    }
+    String all = tags + Base64.getUrlEncoder().withoutPadding().encodeToString(json);
+    var _ = restic.run(files, List.of("backup", "--host", of, "--tag", all, "."));
+  }
+
   /** The sizes and the single files of its snapshots. */
   public Contents contents() {
     return new Contents(restic, home(), of);
@@ -304,12 +338,11 @@ public final class Repository {
             >= mostRepacked / 2.0;
   }
 
-  private String run(Path at, List<String> arguments) throws InterruptedException {
-    var _ = home();
-    return restic.run(at, arguments);
+  String run(List<String> arguments) throws InterruptedException {
+    return restic.run(home(), arguments);
   }
 
-  private Path home() {
+  Path home() {
     try {
       return Files.createDirectories(directory);
     } catch (IOException e) {

@@ -46,20 +46,26 @@ public record RepositoryVariables(Map<String, String> all) {
    * out of its original's first repository keeps out of the second one, too.
    */
   public Optional<RepositoryVariables> second() {
-    Map<String, String> second = new HashMap<>(first().all);
-    second
-        .keySet()
-        .removeIf(
-            it ->
-                it.matches(String.join("|", OF_REPOSITORY, OF_TLS, OF_STORAGE))
-                    && !it.matches(OF_IDENTITY));
-    matching(SECOND + ".+")
-        .forEach((name, value) -> second.put(name.substring(SECOND.length()), value));
+    Map<String, String> second = new HashMap<>(prefixed(SECOND).all);
     SEPARATE
         .matcher(address())
         .results()
         .forEach(suffix -> second.computeIfPresent(ADDRESS, (_, it) -> it + suffix.group()));
     return Optional.of(new RepositoryVariables(second)).filter(it -> !it.address().isBlank());
+  }
+
+  /** The variables of another repository, which have a prefix. It inherits as the second does. */
+  public RepositoryVariables prefixed(String prefix) {
+    Map<String, String> other = matching("(?!" + prefix + ").*");
+    other
+        .keySet()
+        .removeIf(
+            it ->
+                it.matches(String.join("|", OF_REPOSITORY, OF_TLS, OF_STORAGE))
+                    && !it.matches(OF_IDENTITY));
+    matching(prefix + ".+")
+        .forEach((name, value) -> other.put(name.substring(prefix.length()), value));
+    return new RepositoryVariables(other);
   }
 
   /** The address without a password. */

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bson.BsonDocument;
@@ -208,11 +209,16 @@ record Restic(
    * have the same name, and then it would be the lock of a process that runs.
    */
   private boolean areLocksAbandoned(Path directory) throws InterruptedException {
+    return areAllLocks(directory, Restic::isAbandoned);
+  }
+
+  /** Whether there are locks, and the JSON of each one meets a condition. */
+  boolean areAllLocks(Path directory, Predicate<String> condition) throws InterruptedException {
     List<String> ids =
         once(directory, List.of("list", "locks", "--no-lock")).output().orElse("").lines().toList();
     for (String id : ids) {
       Result<String> lock = once(directory, List.of("cat", "lock", id, "--no-lock"));
-      if (lock.output().filter(Restic::isAbandoned).isEmpty()) {
+      if (lock.output().filter(condition).isEmpty()) {
         return false;
       }
     }

@@ -13,12 +13,14 @@ import io.setkeeper.repository.history.Verification;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bson.BsonArray;
@@ -35,6 +37,9 @@ final class Snapshots {
   private static final String FEATURES = "fcv=";
   private static final String WORK = "work=";
   private static final String RATES = "rates=";
+
+  /** The tag that a pull adds to what it has copied. */
+  static final String RECEIVED = "received=";
 
   private Snapshots() {}
 
@@ -84,9 +89,15 @@ final class Snapshots {
   }
 
   /** Reads restic's list of snapshots. */
-  static Backups parse(InputStream json) throws IOException {
+  static Backups parse(InputStream json, Predicate<List<String>> isListed) throws IOException {
     Listing listing = new Listing();
-    JsonObjects.read(json, snapshot -> add(snapshot, listing));
+    JsonObjects.read(
+        json,
+        snapshot -> {
+          if (isListed.test(tagsOf(snapshot))) {
+            add(snapshot, listing);
+          }
+        });
     return listing.backups();
   }
 
@@ -97,8 +108,25 @@ final class Snapshots {
     return ids;
   }
 
+  static boolean isRestoreTest(List<String> tags) {
+    return !tag(tags, RESTORE_TEST).isEmpty();
+  }
+
+  /** The second in which a pull received a snapshot. */
+  static Optional<Long> receipt(List<String> tags) {
+    return numbers(tags, RECEIVED).stream().findFirst();
+  }
+
   /** Adds one of restic's snapshots, if it is a base backup, a segment or a restore test. */
   static void add(BsonDocument snapshot, Listing to) {
+    try {
+      addParsed(snapshot, to);
+    } catch (IllegalArgumentException | IndexOutOfBoundsException | DateTimeException notOurs) {
+      // Anybody with the password can write such tags. They must not hide the other backups.
+    }
+  }
+
+  private static void addParsed(BsonDocument snapshot, Listing to) {
     String id = snapshot.getString("id").getValue();
     List<String> tags = tagsOf(snapshot);
     // Thousands of snapshots have the same one.

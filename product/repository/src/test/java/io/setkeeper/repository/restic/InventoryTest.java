@@ -40,7 +40,8 @@ class InventoryTest {
                 description(),
                 snapshot("c1", "of=shop/mongo,set=rs,copy=1.100.1"),
                 snapshot("c2", "of=blog/db,set=other,copy=1.100.1"),
-                snapshot("x1", "photos")));
+                snapshot("x1", "photos")),
+            (_, _) -> true);
 
     assertThat(sets).extracting(StoredSet::of).containsExactly("blog/db", "shop/mongo");
     assertThat(sets.getFirst().descriptions()).isEmpty();
@@ -50,7 +51,7 @@ class InventoryTest {
 
   @Test
   void aDescriptionIsNoBackupNoOplogAndNoRestoreTest() throws IOException {
-    assertThat(Snapshots.parse(list(description()))).isEqualTo(Backups.NONE);
+    assertThat(Snapshots.parse(list(description()), _ -> true)).isEqualTo(Backups.NONE);
   }
 
   @Test
@@ -61,7 +62,8 @@ class InventoryTest {
                 list(
                     description(),
                     snapshot("c1", "of=shop/mongo,set=rs,copy=1.10.1,fcv=6.0"),
-                    snapshot("o1", "of=shop/mongo,set=rs,oplog=1.5.1-1.50.1")))
+                    snapshot("o1", "of=shop/mongo,set=rs,oplog=1.5.1-1.50.1")),
+                (_, _) -> true)
             .getFirst();
 
     assertThat(stored.releaseFor(20, Optional.empty())).isEqualTo(MongoVersion.parse("7.0"));

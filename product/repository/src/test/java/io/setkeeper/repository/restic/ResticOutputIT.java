@@ -34,7 +34,7 @@ class ResticOutputIT {
       System.out.print(
           command.contains("snapshots")
               ? restic
-                  .read(Path.of("."), command, Snapshots::parse)
+                  .read(Path.of("."), command, json -> Snapshots.parse(json, _ -> true))
                   .archived("rs")
                   .orElseThrow()
                   .seconds()

@@ -22,7 +22,8 @@ class SnapshotsTest {
         """;
 
     Backups backups =
-        Snapshots.parse(new ByteArrayInputStream(format4.getBytes(StandardCharsets.UTF_8)));
+        Snapshots.parse(
+            new ByteArrayInputStream(format4.getBytes(StandardCharsets.UTF_8)), _ -> true);
 
     assertThat(backups.rates()).isEqualTo(RestoreRates.UNMEASURED);
     assertThat(RecoveryEstimate.ofVolume(backups, backups.plans(19).getFirst()))
