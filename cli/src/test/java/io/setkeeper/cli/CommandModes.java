@@ -17,6 +17,7 @@ final class CommandModes {
   static final Set<String> WITHOUT_MONGOD =
       Set.of(
           "admission-policy",
+          "backup pull-cronjob",
           "completion",
           "glusterfs hook",
           "help",

@@ -13,11 +13,13 @@ import picocli.CommandLine.Option;
 /** {@code setkeeper backup}. */
 @Command(
     name = "backup",
-    description = "Takes, lists, searches, copies and moves backups.",
+    description = "Takes, lists, searches, pulls, copies and moves backups.",
     subcommands = {
       BackupNowCommand.class,
       BackupListCommand.class,
       BackupLogCommand.class,
+      BackupPullCommand.class,
+      PullCronJobCommand.class,
       BackupCommand.Copy.class,
       BackupCommand.Move.class
     })

@@ -18,7 +18,7 @@ public final class BackupKeepOption {
   private Optional<String> keep = Optional.empty();
 
   /** Refuses what the backup process would refuse. */
-  static final class Checked implements ITypeConverter<String> {
+  public static final class Checked implements ITypeConverter<String> {
     @Override
     public String convert(String text) {
       try {

@@ -3,22 +3,26 @@ package io.setkeeper.backup;
 import io.setkeeper.backup.agent.Agent;
 import io.setkeeper.backup.agent.SnapshotJob;
 import io.setkeeper.backup.collection.CollectionRestoreJob;
+import io.setkeeper.backup.pull.PullJob;
 import io.setkeeper.backup.restore.RestoreJob;
 import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.repository.BackupSettings;
 import io.setkeeper.repository.Installation;
 import io.setkeeper.repository.RestoreFailure;
 import io.setkeeper.repository.collection.WorkerProtocol;
+import io.setkeeper.repository.isolated.PullProtocol;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * The entry point of the backup process. Without an argument, it makes backups until it is asked to
  * end. With {@code restore}, it restores a member's data and ends, or runs a {@link
  * CollectionRestoreJob}. With {@code install} and a directory, it copies the program there. With
- * the arguments of a {@link SnapshotJob}, it runs that.
+ * the arguments of a {@link SnapshotJob}, it runs that, and with {@code pull} a {@link PullJob}.
  */
 public final class Main {
   private static final int FAILED = 1;
@@ -53,6 +57,11 @@ public final class Main {
       Thread.sleep(Long.MAX_VALUE);
     } else if (arguments.equals(List.of("restore"))) {
       new RestoreJob(settings, work, System.out::println).run();
+    } else if (arguments.equals(List.of(PullProtocol.COMMAND))) {
+      PullJob pull = new PullJob(settings, work, InstantSource.system(), System.err::println);
+      AtomicInteger code = new AtomicInteger();
+      untilAskedToEnd(() -> code.set(pull.run()));
+      System.exit(code.get());
     } else if (job.isPresent()) {
       untilAskedToEnd(() -> job.get().run(settings, work));
     } else {

@@ -1,7 +1,6 @@
 package io.setkeeper.backup.agent;
 
 import io.setkeeper.backup.disk.DiskSpace;
-import io.setkeeper.backup.restore.SpaceWatch;
 import io.setkeeper.backup.task.AbortedException;
 import io.setkeeper.backup.task.FailureReason;
 import io.setkeeper.backup.task.Interruption;
@@ -32,7 +31,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,9 +42,7 @@ import org.slf4j.LoggerFactory;
  */
 final class SecondRepository {
   private static final Logger LOG = LoggerFactory.getLogger(SecondRepository.class);
-  private static final int BATCH = 100;
   private static final Duration HOUR = Duration.ofHours(1);
-  private static final String COPYING = "the copy to the second repository";
 
   /**
    * What the backup process knows of its set.
@@ -57,17 +53,14 @@ final class SecondRepository {
    */
   record Source(String set, boolean isSharded, List<String> formerShards) {}
 
-  /**
-   * A snapshot that could not be copied. It is retried alone, so that a damaged one blocks no
-   * other.
-   */
+  /** A snapshot that could not be copied. */
   private record Failure(String why, Instant at, Duration pause) {}
 
   private final BackupSettings settings;
   private final String address;
   private final Repository first;
   private final Repository second;
-  private final SnapshotTransfer transfer;
+  private final SnapshotCopier copier;
   private final Path directory;
   private final BooleanSupplier isTakingBackup;
   private final InstantSource clock;
@@ -101,7 +94,11 @@ final class SecondRepository {
             .withStrictListings()
             .withoutLocks();
     this.directory = work.resolve("second");
-    this.transfer = new SnapshotTransfer(both.first(), own, directory);
+    this.copier =
+        new SnapshotCopier(
+            new SnapshotTransfer(both.first(), own, directory),
+            "the second repository",
+            this::yieldDisk);
     this.isTakingBackup = isTakingBackup;
     this.clock = clock;
     this.nextExpiry = clock.instant().plus(Duration.ofMinutes(30));
@@ -151,7 +148,7 @@ final class SecondRepository {
         if (plan.first().baseBackups().containsAll(batch)) {
           out.accept(report());
         }
-        String why = copy(batch, plan.first());
+        String why = copier.copy(batch, plan.first());
         plan = plan(source, plan.first(), list(source));
         batch.stream().filter(missing::contains).forEach(id -> failed(id, why));
         hasMore |= !missing.containsAll(batch);
@@ -231,7 +228,6 @@ final class SecondRepository {
   }
 
   private List<List<String>> batches(CopyPlan.Side from, List<String> heldBack) {
-    List<String> baseBackups = from.baseBackups();
     List<String> due = new ArrayList<>(missing);
     due.removeAll(heldBack);
     failures.forEach(
@@ -246,44 +242,7 @@ final class SecondRepository {
           .limit(1)
           .forEach(it -> due.remove(it.id()));
     }
-    Predicate<String> isAlone = id -> baseBackups.contains(id) || failures.containsKey(id);
-    List<String> small = new ArrayList<>();
-    long bytes = 0;
-    for (String id : due) {
-      if (!isAlone.test(id) && small.size() < BATCH && bytes < SetArchive.SEGMENT_SIZE) {
-        small.add(id);
-        bytes += from.bytes(id);
-      }
-    }
-    return Stream.of(small, due.stream().filter(isAlone).limit(1).toList())
-        .filter(it -> !it.isEmpty())
-        .toList();
-  }
-
-  /** Returns the reason for those of the snapshots that are still missing afterwards. */
-  private String copy(List<String> ids, CopyPlan.Side from) throws InterruptedException {
-    boolean isBaseBackup = from.baseBackups().containsAll(ids);
-    try {
-      if (transfer.isStaged()) {
-        long bytes = ids.stream().mapToLong(from::bytes).sum();
-        DiskSpace.ofProcess().check(directory, bytes, COPYING);
-        SpaceWatch.of(COPYING, directory)
-            .during(() -> transfer.copy(ids), () -> yieldDisk(isBaseBackup ? bytes : 0));
-      } else {
-        transfer.copy(ids);
-      }
-      if (isBaseBackup) {
-        LOG.info("Copied a base backup to the second repository");
-      }
-      return "restic has skipped it";
-    } catch (BackupFailure | AbortedException e) {
-      transfer.clear();
-      return String.valueOf(e.getMessage());
-    } finally {
-      if (isBaseBackup || DiskSpace.used(transfer.stagingDirectory()) > SetArchive.SEGMENT_SIZE) {
-        transfer.clear();
-      }
-    }
+    return SnapshotCopier.batches(due, from, failures::containsKey);
   }
 
   /** A new base backup is about as large as the staged one, and must not fail because of it. */
@@ -330,7 +289,7 @@ final class SecondRepository {
       return list(source);
     } catch (BackupFailure e) {
       // One that had backups a moment ago is unavailable, and must not be replaced.
-      if (windows.isEmpty() && transfer.createTarget()) {
+      if (windows.isEmpty() && copier.transfer().createTarget()) {
         return list(source);
       }
       throw e;

@@ -197,6 +197,12 @@ public record Backups(
     return archive(copy.set()).plan(copy, limit);
   }
 
+  /** What stays of a daily, weekly or monthly base backup; empty if it can't be restored. */
+  public Optional<RecoveryPlan> keptWith(BaseBackup copy, ZoneId zone, boolean isSharded) {
+    return Expiry.kept(archive(copy.set()), copy, zone, isSharded)
+        .filter(it -> it.limit().includes(copy.at()));
+  }
+
   /** The last entry to which the archive can bring a base backup. */
   public OpTime reach(BaseBackup copy) {
     return archive(copy.set()).reach(copy.at());

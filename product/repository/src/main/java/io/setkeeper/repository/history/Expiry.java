@@ -53,7 +53,10 @@ record Expiry(Backups own, long begin, Retention retention, ZoneId zone, boolean
         chosen(own.copies().stream().filter(copy -> ownSecond(archive, copy).isPresent()).toList());
     Set<OplogSegment> staying = new HashSet<>();
     older.forEach(
-        copy -> kept(archive, copy).map(RecoveryPlan::segments).ifPresent(staying::addAll));
+        copy ->
+            kept(archive, copy, zone, isSharded)
+                .map(RecoveryPlan::segments)
+                .ifPresent(staying::addAll));
     List<OplogSegment> needed = archive.needed();
     needed.stream().filter(segment -> !isOld(segment, first)).forEach(staying::add);
     needed.reversed().stream().limit(1).forEach(staying::add);
@@ -89,7 +92,8 @@ record Expiry(Backups own, long begin, Retention retention, ZoneId zone, boolean
     return List.copyOf(last.values());
   }
 
-  private Optional<RecoveryPlan> kept(OplogIndex archive, BaseBackup copy) {
+  static Optional<RecoveryPlan> kept(
+      OplogIndex archive, BaseBackup copy, ZoneId zone, boolean isSharded) {
     if (!isSharded) {
       return ownSecond(archive, copy);
     }

@@ -36,7 +36,7 @@ final class Activity {
           "dump",
           "Fetching from the repository",
           "copy",
-          "Copying to the second repository",
+          "Copying to the other repository",
           "check",
           "Checking the repository's integrity",
           "forget",
