@@ -9,13 +9,19 @@ import java.util.UUID;
  */
 final class S3Bucket implements AutoCloseable {
   private static final String NODE = "10.244.0.1";
-  private static final int PORT = 9603;
+  static final int PORT = 9603;
+  static final int FILER_PORT = 9602;
   static final String REPOSITORY = "s3:http://%s:%d/backups".formatted(NODE, PORT);
 
   private final String key = UUID.randomUUID().toString();
   private final Process process;
 
   S3Bucket(Path directory) throws IOException {
+    this(directory, NODE);
+  }
+
+  /** A server at another address, for a benchmark without the cluster. */
+  S3Bucket(Path directory, String address) throws IOException {
     Files.writeString(
         Files.createDirectories(directory).resolve("s3.json"),
         """
@@ -36,13 +42,13 @@ final class S3Bucket implements AutoCloseable {
                 "-volume.max=200",
                 "-master.port=9600",
                 "-volume.port=9601",
-                "-filer.port=9602",
+                "-filer.port=" + FILER_PORT,
                 "-filer.localSocket=" + directory.resolve("filer.sock"),
                 "-s3",
                 "-s3.config=s3.json",
                 "-s3.localSocket=" + directory.resolve("s3.sock"),
                 "-s3.port.iceberg=0",
-                "-s3.ip.bind=" + NODE,
+                "-s3.ip.bind=" + address,
                 "-s3.port=" + PORT)
             .directory(directory.toFile())
             .redirectErrorStream(true)
