@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.setkeeper.fixture.Backups;
 import io.setkeeper.fixture.Containers;
+import io.setkeeper.fixture.Mongods;
 import io.setkeeper.fixture.TestSet;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -62,6 +63,17 @@ record ReferenceSet(TestSet members) {
             tls.enabled(true)
                 .invalidHostNameAllowed(true)
                 .context(trusting(secret("shop-tls", "ca.crt"))));
+  }
+
+  /** Connections of another user, which the caller closes. */
+  Mongods as(MongoCredential user) {
+    return new Mongods(
+        members.client(),
+        "",
+        settings -> {
+          secure(settings);
+          settings.credential(user);
+        });
   }
 
   private static SSLContext trusting(String pem) {

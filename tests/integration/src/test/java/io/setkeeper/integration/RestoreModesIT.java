@@ -3,13 +3,18 @@ package io.setkeeper.integration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.mongodb.client.MongoClient;
+import io.setkeeper.fixture.Backups;
 import io.setkeeper.fixture.Connected;
 import io.setkeeper.fixture.Orders;
+import io.setkeeper.fixture.SandboxSetup;
 import io.setkeeper.fixture.SandboxSetup.BackupsBy;
 import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
+import io.setkeeper.testkit.Run;
+import io.setkeeper.testkit.Shell;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
@@ -53,7 +58,7 @@ class RestoreModesIT {
   }
 
   @Test
-  void thePastIsListedAndReadWithOnlyTheRepositoryAndItsPassword() {
+  void thePastIsListedWithOnlyTheRepositoryAndItsPassword() {
     set.backups().awaitArchived(time);
     assertThat(setkeeper.ok("backup", "list")).contains("can be restored");
     Cli elsewhere =
@@ -63,10 +68,64 @@ class RestoreModesIT {
                 Map.of("RESTIC_PASSWORD", set.secret("mongo-backup-password", "RESTIC_PASSWORD")));
     String from = "--from=" + set.backups().repository();
     assertThat(elsewhere.ok("backup", "list", from)).contains("mongo");
+  }
 
-    try (Connected past = Connected.of(elsewhere, "at", time.toString(), from, "--login")) {
+  /** The intruder works on a copy of the repository, because the other tests still need it. */
+  @Test
+  void thePastIsReadFromAnIsolatedRepositoryAfterItsSourceWasForgedAndErased() {
+    set.backups().awaitArchived(time);
+    Path source = set.directory().resolve("source");
+    Map<String, String> passwords =
+        Map.of(
+            "RESTIC_PASSWORD",
+            set.secret("mongo-backup-password", "RESTIC_PASSWORD"),
+            "ISOLATED_RESTIC_PASSWORD",
+            "isolated");
+    Shell intruder =
+        new Shell(
+            setkeeper.with(passwords).with(Map.of("RESTIC_REPOSITORY", source.toString())),
+            set.directory());
+    // A snapshot is written last, so it is copied first.
+    intruder.ok(
+        "mkdir source; cp -r backups/{snapshots,index,keys,config} source; cp -r backups/data source");
+    Cli puller =
+        setkeeper
+            .bare()
+            .with(passwords)
+            .at(
+                "--from=" + source,
+                "--to=" + set.directory().resolve("isolated"),
+                "--mongod=" + Cli.MONGOD);
+    assertThat(puller.ok("backup", "pull", "--no-restore-test", "--verify"))
+        .contains("Integrity check passed");
+    Instant arrival = Backups.thisSecond().plusSeconds(1);
+
+    intruder.ok(
+        """
+        real=$(restic snapshots --json --no-cache | grep -oE 'of=[^"]*","set=[^"]*","copy=[0-9]+' | tail -1 | tr -d '"')
+        rm source/snapshots/*
+        echo forged | restic backup --no-cache --stdin --tag "$real.%d.0"
+        """
+            .formatted(time.getEpochSecond()));
+
+    Run alarmed = puller.run("backup", "pull");
+    assertThat(alarmed.all())
+        .contains(
+            "it has lost backups of default/mongo",
+            "The restore test of default/mongo FAILED",
+            "Nothing expires");
+    assertThat(alarmed.exitCode()).isEqualTo(1);
+    Cli owner = setkeeper.bare().with(Map.of("RESTIC_PASSWORD", "isolated"));
+    String from = "--from=" + set.directory().resolve("isolated");
+    assertThat(owner.run("at", "latest", from).all())
+        .contains("may be forged", "--received-before");
+    try (Connected past =
+        Connected.of(
+            owner, "at", time.toString(), from, "--received-before=" + arrival, "--login")) {
       assertThat(Orders.of(past.client()).distinct("_id", String.class)).containsExactly("wanted");
+      assertThat(past.uri()).doesNotContain(SandboxSetup.PASSWORD);
     }
+    assertThat(puller.ok("backup", "pull", "--acknowledge")).contains("is acknowledged");
   }
 
   /** It runs last, because it restarts the members and their oplog archive. */

@@ -176,6 +176,30 @@ class RestoreVerifierIT {
 
   @Test
   @Tag("long")
+  void aStoredBackupPassesOnlyIfItFollowsFromThePreviousOneAndTheOplog() throws Exception {
+    try (BackedUpMongod set = new BackedUpMongod(directory)) {
+      Path old = directory.resolve("first");
+      BaseBackup first = saveShort(set, old);
+      var _ = set.insert("shop", "orders", "{_id: 'one'}");
+      BaseBackup second = saveShort(set, directory.resolve("second"));
+      OpTime last = set.insert("shop", "orders", "{_id: 'two'}");
+      set.archive(first.at(), last);
+      Repository repository = set.repository();
+      StoredRestoreTest test =
+          new StoredRestoreTest(Need.MONGOD.program(), repository, directory.resolve("test"));
+
+      test.run(repository.list(), second);
+      assertThat(repository.list().lastRestoreTest().orElseThrow().fault()).isEmpty();
+
+      BaseBackup forged = repository.save(old, BackedUpMongod.SET, last, Optional.empty());
+      test.run(repository.list(), forged);
+      assertThat(repository.list().lastRestoreTest().orElseThrow().fault()).isNotEmpty();
+      assertThat(repository.list().copies()).contains(forged);
+    }
+  }
+
+  @Test
+  @Tag("long")
   void aBackupOfFormat1WithItsWholeOplogAndWithoutASizeIsVerified() throws Exception {
     Path files = directory.resolve("second");
     try (BackedUpMongod set = new BackedUpMongod(directory)) {
