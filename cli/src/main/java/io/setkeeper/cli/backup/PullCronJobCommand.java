@@ -64,10 +64,7 @@ final class PullCronJobCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    Dist dist = Dist.ofProcess();
-    String program =
-        backupImage.orElseGet(
-            () -> BackupImageName.beside(dist.sidecarImage(), dist.version()).orElseThrow());
+    String program = backupImage.orElseGet(PullCronJobCommand::ownImage);
     List.of(options.source(), options.isolated()).forEach(PullCronJob::check);
     streams.print(
         new PullCronJob(name, options.variables(), schedule, image, program, size, storageClass)
@@ -80,5 +77,10 @@ final class PullCronJobCommand implements Callable<Integer> {
                   .formatted(program));
     }
     return ExitCode.OK;
+  }
+
+  private static String ownImage() {
+    Dist dist = Dist.ofProcess();
+    return BackupImageName.beside(dist.sidecarImage(), dist.version()).orElseThrow();
   }
 }

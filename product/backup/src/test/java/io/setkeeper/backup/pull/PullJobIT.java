@@ -11,10 +11,12 @@ import io.setkeeper.system.FileTree;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
 import io.setkeeper.testkit.S3Server;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -90,7 +92,14 @@ class PullJobIT {
     BaseBackup damaged =
         set.source()
             .save(set.files("damaged"), "rs", set.ago(Duration.ofHours(1)), Optional.empty());
-    FileTree.delete(directory.resolve("source/data"));
+    try (Stream<Path> packs = Files.walk(directory.resolve("source/data"))) {
+      for (Path pack : packs.filter(Files::isRegularFile).toList()) {
+        byte[] bytes = Files.readAllBytes(pack);
+        bytes[20] ^= 1;
+        Files.delete(pack);
+        Files.write(pack, bytes);
+      }
+    }
     BaseBackup intact = set.runForADay();
     BaseBackup future =
         set.source()
