@@ -630,6 +630,25 @@ groups:
         setkeeper status --context CONTEXT -n {{ $labels.namespace }} {{ $labels.statefulset }}
         (docs/operate/monitoring.md, SetkeeperBackupProofMissing)
 
+  # Where restore tests run, the alert above says the same.
+  - alert: SetkeeperBaseBackupMissing
+    expr: |-
+      time() - max by (cluster, namespace, statefulset) (label_replace(
+        last_over_time(setkeeper_backup_base_timestamp_seconds[30m])
+          unless last_over_time(setkeeper_backup_proof_timestamp_seconds[30m]),
+        "statefulset", "$1", "pod", "(.+)-[0-9]+"
+      )) > 26 * 3600
+    for: 1d
+    labels:
+      severity: warning
+    annotations:
+      summary: >-
+        The replica set {{ $labels.namespace }}/{{ $labels.statefulset }} has no recent base backup
+      description: >-
+        No base backup was taken for two days. This command says why:
+        setkeeper status --context CONTEXT -n {{ $labels.namespace }} {{ $labels.statefulset }}
+        (docs/operate/monitoring.md, SetkeeperBaseBackupMissing)
+
   - alert: SetkeeperBackupArchiveStopped
     expr: |-
       time() - max by (cluster, namespace, statefulset) (

@@ -42,6 +42,10 @@ read the data, and it connects to the mongods as the sidecar does.
   - name: SETKEEPER_BACKUP_KEEP
     value: {{ .Values.backup.keep | quote }}
   {{- end }}
+  {{- if eq (toString .Values.backup.restoreTest) "false" }}
+  - name: SETKEEPER_BACKUP_RESTORE_TEST
+    value: "false"
+  {{- end }}
   {{- if .Values.backup.caSecret }}
   - name: RESTIC_CACERT
     value: /etc/setkeeper/backup-ca/ca.crt
@@ -75,7 +79,7 @@ read the data, and it connects to the mongods as the sidecar does.
       optional: true
   {{- end }}
   {{- end }}
-  {{- with .Values.backup.resources }}
+  {{- with include "setkeeper.backupResources" . | fromYaml }}
   resources:
     {{- toYaml . | nindent 4 }}
   {{- end }}
@@ -106,6 +110,15 @@ read the data, and it connects to the mongods as the sidecar does.
     mountPath: /etc/setkeeper/backup-second-ca
     readOnly: true
   {{- end }}
+{{- end }}
+
+{{/* The backup container's resources. Without a restore test, the request of values-production.yaml is halved. */}}
+{{- define "setkeeper.backupResources" -}}
+{{- $all := deepCopy (.Values.backup.resources | default dict) -}}
+{{- if and (eq (toString .Values.backup.restoreTest) "false") (eq (toString ($all.requests).memory) "1Gi") -}}
+{{- $_ := set $all.requests "memory" "512Mi" -}}
+{{- end -}}
+{{ toYaml $all }}
 {{- end }}
 
 {{/* The container whose limit of ephemeral-storage is the pod's, if the backup container has none. */}}
@@ -155,7 +168,7 @@ setkeeper/backup:{{ .Chart.AppVersion }}
   - install
   - /program
   resources:
-    {{- .Values.backup.resources | default (dict "requests" (dict "cpu" "10m" "memory" "64Mi")) | toYaml | nindent 4 }}
+    {{- include "setkeeper.backupResources" . | fromYaml | default (dict "requests" (dict "cpu" "10m" "memory" "64Mi")) | toYaml | nindent 4 }}
   securityContext:
     runAsNonRoot: true
     readOnlyRootFilesystem: true

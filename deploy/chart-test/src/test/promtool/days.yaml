@@ -18,12 +18,25 @@ tests:
   input_series:
   - {series: 'setkeeper_backup_proof_timestamp_seconds{namespace="shop", pod="mongo-2"}', values: '600x200'}
   - {series: 'setkeeper_backup_proof_timestamp_seconds{namespace="shop", pod="mongo-1"}', values: '_x202 600x200'}
+  - {series: 'setkeeper_backup_base_timestamp_seconds{namespace="shop", pod="mongo-1"}', values: '_x202 600x200'}
   promql_expr_test:
   - {expr: 'ALERTS{alertstate="firing"}', eval_time: 49h, exp_samples: []}
   - expr: ALERTS{alertstate="firing"}
     eval_time: 51h
     exp_samples:
     - {labels: 'ALERTS{alertname="SetkeeperBackupProofMissing", alertstate="firing", severity="warning", namespace="shop", statefulset="mongo"}', value: 1}
+
+- name: without restore tests only missing base backups raise an alert
+  interval: 10m
+  input_series:
+  - {series: 'setkeeper_backup_base_timestamp_seconds{namespace="shop", pod="mongo-2"}', values: '3000x143 86400x143 172800x146'}
+  - {series: 'setkeeper_backup_base_timestamp_seconds{namespace="shop", pod="stuck-2"}', values: '600x432'}
+  promql_expr_test:
+  - {expr: 'ALERTS{alertstate="firing"}', eval_time: 49h, exp_samples: []}
+  - expr: ALERTS{alertstate="firing"}
+    eval_time: 71h
+    exp_samples:
+    - {labels: 'ALERTS{alertname="SetkeeperBaseBackupMissing", alertstate="firing", severity="warning", namespace="shop", statefulset="stuck"}', value: 1}
 
 - name: after a day, a drain without progress, a stopped balancer and an unfinished operation raise one alert each
   interval: 5m

@@ -25,6 +25,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -96,14 +97,17 @@ public final class BackupListCommand implements Callable<Integer> {
           "statefulset/%s has no backups".formatted(opened.set().name()),
           "Enable backups (docs/backup/configure.md), or specify a repository: --from REPOSITORY");
     }
+    Set<String> untested =
+        SetBackups.withoutRestoreTest(opened.kube().list(Kind.POD, opened.set().namespace()));
     Optional<BackupDirectory> directory =
         SetBackups.directory(statefulSet).filter(_ -> opened.runtime().isLocal());
     if (directory.isPresent()) {
-      return print(directory.get().open(streams.environment()).list());
+      return print(directory.get().open(streams.environment()).list().withUntested(untested));
     }
     ClusterRepository theirs = new ClusterRepository(opened.kube(), statefulSet);
     try (ExecutorService thread = Executors.newVirtualThreadPerTaskExecutor()) {
-      Callable<StoredSets> reading = () -> theirs.open(streams.environment()).list();
+      Callable<StoredSets> reading =
+          () -> theirs.open(streams.environment()).list().withUntested(untested);
       return print(thread.invokeAny(List.of(reading), FROM_HERE.toSeconds(), TimeUnit.SECONDS));
     } catch (TimeoutException e) {
       return otherwise.applyAsInt("The repository is not reachable from this machine");

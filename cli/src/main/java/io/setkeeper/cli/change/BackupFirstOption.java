@@ -54,7 +54,11 @@ final class BackupFirstOption {
   void before(MongoDeployment opened, boolean isDryRun, boolean offers)
       throws InterruptedException {
     if (wanted && isDryRun) {
-      streams.println("First: take a base backup, and run a restore test");
+      boolean isUntested =
+          BackupProcedure.backups(opened.kube(), opened.users())
+              .filter(BackupReport::isRestoreTestDisabled)
+              .isPresent();
+      streams.println("First: take a base backup" + (isUntested ? "" : ", and run a restore test"));
     } else if (wanted || (offers && !declined && isAccepted(opened, isDryRun))) {
       var _ = BackupNowCommand.run(opened, BackupNowCommand.TIMEOUT, streams);
     }

@@ -103,6 +103,12 @@ final class RuleOptions {
           "Gives each pod a temporary volume of this size for base backups and restore tests. By default, they use the node's disk.")
   private Optional<String> workVolume = Optional.empty();
 
+  @Option(
+      names = "--no-restore-test",
+      description =
+          "Turns the restore test off, for backups that are tested at an isolated repository. The backup container then requests 512Mi of memory instead of 1Gi.")
+  private boolean noRestoreTest;
+
   @Mixin private NetworkOptions network = new NetworkOptions();
   @Mixin private MaintenancePolicyOptions maintenance = new MaintenancePolicyOptions();
   @Mixin private OplogOptions oplog = new OplogOptions();
@@ -208,6 +214,7 @@ final class RuleOptions {
         network.wish(cluster),
         workVolume.flatMap(Quantity::parse),
         maintenance.options(isNewSet),
-        oplog.annotations());
+        oplog.annotations(),
+        noRestoreTest);
   }
 }

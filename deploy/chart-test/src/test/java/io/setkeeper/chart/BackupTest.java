@@ -136,4 +136,17 @@ class BackupTest {
         .contains("SETKEEPER_BACKUP_RECOVERY_TIME\",\"value\":\"30m");
     assertThat(Documents.pod(render()).toString()).doesNotContain("RECOVERY_TIME");
   }
+
+  @Test
+  void withoutARestoreTestOnlyTheDefaultMemoryRequestIsLowered() {
+    String request = "backup.resources.requests.memory=";
+    assertThat(Documents.pod(render("backup.restoreTest=false", request + "1Gi")).toString())
+        .contains("SETKEEPER_BACKUP_RESTORE_TEST\",\"value\":\"false", "512Mi")
+        .doesNotContain("1Gi");
+    assertThat(Documents.pod(render("backup.restoreTest=false", request + "3Gi")).toString())
+        .contains("3Gi")
+        .doesNotContain("512Mi");
+    assertThat(Documents.pod(render(request + "1Gi")).toString())
+        .doesNotContain("RESTORE_TEST", "512Mi");
+  }
 }

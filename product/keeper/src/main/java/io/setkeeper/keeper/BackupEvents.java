@@ -185,7 +185,8 @@ final class BackupEvents implements ControlLoop.Listener {
         .restoreTest()
         .map(RestoreTestResult::ended)
         .or(() -> begun)
-        .filter(last -> now.isAfter(last.plus(RESTORE_TEST_MISSING)))
+        .filter(
+            last -> !report.isRestoreTestDisabled() && now.isAfter(last.plus(RESTORE_TEST_MISSING)))
         .map("The backups have not been restore-tested since %s"::formatted);
   }
 

@@ -160,6 +160,15 @@ class BackupEventsTest {
   }
 
   @Test
+  void aDisabledRestoreTestIsNotMissingButABaseBackupIs() {
+    latest = Optional.of(BackupReport.NONE.withAt(now).withIsRestoreTestDisabled(true));
+    events.check();
+    check(Duration.ofDays(3));
+
+    assertThat(rules()).containsExactly("backup-missing");
+  }
+
+  @Test
   void aGapIsAWarningOnce() {
     report(Optional.empty());
     long begin = BEGIN.getEpochSecond();

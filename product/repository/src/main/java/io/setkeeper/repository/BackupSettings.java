@@ -1,6 +1,7 @@
 package io.setkeeper.repository;
 
 import io.setkeeper.core.backup.ArchiveInterval;
+import io.setkeeper.core.backup.RestoreTestSetting;
 import io.setkeeper.core.backup.Retention;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.mongodb.backup.BackupReport;
@@ -179,6 +180,15 @@ public record BackupSettings(Map<String, String> environment) {
       return Retention.parse(value(Retention.VARIABLE, Retention.DEFAULT.toString()));
     } catch (IllegalArgumentException e) {
       throw new BackupFailure(Retention.VARIABLE + ": " + e.getMessage(), e);
+    }
+  }
+
+  /** Whether a restore test follows each base backup. */
+  public boolean hasRestoreTest() {
+    try {
+      return RestoreTestSetting.parse(value(RestoreTestSetting.VARIABLE, ""));
+    } catch (IllegalArgumentException e) {
+      throw new BackupFailure(RestoreTestSetting.VARIABLE + ": " + e.getMessage(), e);
     }
   }
 

@@ -109,4 +109,14 @@ class BackupSettingsTest {
         .hasMessageStartingWith("SETKEEPER_BACKUP_KEEP: '6m' is neither")
         .hasMessageContaining("Use a value such as 14d");
   }
+
+  @Test
+  void theRestoreTestRunsUnlessItIsTurnedOff() {
+    String name = "SETKEEPER_BACKUP_RESTORE_TEST";
+    assertThat(new BackupSettings(Map.of()).hasRestoreTest()).isTrue();
+    assertThat(new BackupSettings(Map.of(name, "false")).hasRestoreTest()).isFalse();
+    assertThatThrownBy(new BackupSettings(Map.of(name, "off"))::hasRestoreTest)
+        .isInstanceOf(BackupFailure.class)
+        .hasMessage(name + ": 'off' is neither true nor false");
+  }
 }

@@ -85,6 +85,9 @@ public final class StatusJson {
     BackupReport report = backup.report();
     json.put("restoreNeedsAccount", backup.needsAccount());
     json.setAll(restorable(report.window(), report.restoreTest()));
+    if (report.isRestoreTestDisabled()) {
+      json.put("proofDisabled", true);
+    }
     json.put("trouble", report.trouble());
     json.put("step", report.progress().step());
     json.put("snapshotFault", report.snapshotFault());

@@ -4,6 +4,7 @@ import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.AuthMode;
 import io.setkeeper.core.plan.TlsUse;
 import io.setkeeper.engine.certificate.CertificateSource;
+import io.setkeeper.manifests.pod.BackupContainer;
 import io.setkeeper.manifests.pod.KeyDelivery;
 import io.setkeeper.manifests.pod.PodAuthentication;
 import io.setkeeper.manifests.pod.PodEditor;
@@ -227,9 +228,11 @@ record BaseManifest(NewSet set) {
               "# mongod sizes its cache by the memory limit. A CPU limit would delay heartbeats.\n"
                   + resources(Scalars.text(set.members().cpu()), memory, memory);
           case "backup" ->
-              "# A restore test runs a second mongod. Only a very large write makes it reach the"
-                  + " limit.\n"
-                  + resources("50m", "1Gi", "2560Mi");
+              set.options().disablesRestoreTest()
+                  ? "# The restore test is off. A restore of these backups has the same limit.\n"
+                      + resources("50m", BackupContainer.MEMORY_WITHOUT_TEST, "2560Mi")
+                  : "# A restore test runs a second mongod. Only a very large write makes it reach the limit.\n"
+                      + resources("50m", BackupContainer.MEMORY, "2560Mi");
           default -> resources("50m", "160Mi", "256Mi");
         };
     return PodEditor.addFields(container, entry);

@@ -57,6 +57,7 @@ public record JoinValues(NewSet set, JoinSettings join) {
           "--backup-keep",
           "--backup-snapshots",
           "--backup-work-volume",
+          "--no-restore-test",
           "--member-names",
           "--external-service",
           "--issuer",
@@ -161,6 +162,9 @@ public record JoinValues(NewSet set, JoinSettings join) {
     values.put("secret", Json.name(backupSecret(backup)));
     backup.keep().ifPresent(it -> values.put("keep", it));
     backup.ca().ifPresent(it -> values.put("caSecret", it));
+    if (options.disablesRestoreTest()) {
+      values.put("restoreTest", false);
+    }
     options.backupImage().ifPresent(it -> values.put("image", it));
     options.snapshotClass().ifPresent(it -> values.put("snapshotClass", it));
     options

@@ -77,7 +77,8 @@ public enum ExampleSet {
                             MaintenanceAnnotations.MAX_STORAGE,
                             "1Ti")
                         : Map.of()),
-                OplogAnnotations.NONE),
+                OplogAnnotations.NONE,
+                false),
             Optional.of(new NewSet.Sharding(1, 2)).filter(_ -> this == SHARDED)),
         Instant.EPOCH);
   }
@@ -112,7 +113,8 @@ public enum ExampleSet {
             NetworkSettings.NONE,
             Optional.empty(),
             new MaintenanceOptions(Optional.of(true), Map.of()),
-            OplogAnnotations.NONE);
+            OplogAnnotations.NONE,
+            false);
     SetFiles files =
         SetFiles.of(
             new NewSet(

@@ -100,6 +100,7 @@ public record Agent(BackupSettings settings, Path work) {
       Role role = new Role(mongods, settings.mongod(), foreign);
       BackupCatalog catalog = new BackupCatalog(reports, Optional.of(settings.keep().period()));
       catalog.hasTarget(settings.recoveryTarget());
+      catalog.hasRestoreTest(settings.hasRestoreTest());
       OplogSource source =
           new OplogSource(
               mongod,

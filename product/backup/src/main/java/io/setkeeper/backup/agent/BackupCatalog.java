@@ -59,6 +59,7 @@ final class BackupCatalog {
   private Optional<Integrity> integrity = Optional.empty();
   private RecoveryTarget target = new RecoveryTarget.Disabled();
   private int membersPerNode = 1;
+  private boolean hasRestoreTest = true;
   private long fulfilledRequests;
   private Optional<SecondReport> second = Optional.empty();
   private boolean onDuty;
@@ -204,13 +205,23 @@ final class BackupCatalog {
     target = now;
   }
 
+  /** Sets whether the following reports have the results and the rates of restore tests. */
+  synchronized void hasRestoreTest(boolean now) {
+    hasRestoreTest = now;
+  }
+
+  /** No later test would replace a result from before the tests were turned off. */
+  private Backups reported() {
+    return hasRestoreTest ? backups : new Backups(backups.copies(), backups.segments());
+  }
+
   /** Sets the most members that share a node, for the estimate in the following reports. */
   synchronized void hasMembersPerNode(int now) {
     membersPerNode = now;
   }
 
   synchronized Optional<RecoveryTime> recovery() {
-    return current.flatMap(set -> RecoveryEstimate.ofSet(backups, set, membersPerNode, target));
+    return current.flatMap(set -> RecoveryEstimate.ofSet(reported(), set, membersPerNode, target));
   }
 
   /** Notes that a base backup that a user requested is complete. */
@@ -255,7 +266,7 @@ final class BackupCatalog {
         backups.copies().stream()
             .reduce((_, later) -> later)
             .map(copy -> Instant.ofEpochSecond(copy.at().seconds())),
-        backups.lastRestoreTest(),
+        reported().lastRestoreTest(),
         trouble,
         current.map(backups::earlier).orElse(List.of()),
         snapshotFault,
@@ -265,6 +276,7 @@ final class BackupCatalog {
         List.copyOf(maintenanceFaults.values()),
         recovery(),
         integrity,
-        second);
+        second,
+        !hasRestoreTest);
   }
 }

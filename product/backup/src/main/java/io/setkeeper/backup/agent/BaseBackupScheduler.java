@@ -176,6 +176,10 @@ final class BaseBackupScheduler {
         order
             .map(_ -> "it was requested")
             .or(() -> DueBackup.why(backups, set, schedule, now))
+            .or(
+                () ->
+                    DueBackup.forRestoreTest(backups, set, now)
+                        .filter(_ -> settings.hasRestoreTest()))
             .or(() -> Optional.of(UNFINISHED).filter(_ -> retries.isUnfinished()))
             .or(
                 () ->

@@ -17,7 +17,7 @@ import java.nio.file.Path;
  */
 public record BaseBackupTrim(Path program, Path files) {
   /** The journal of the mongod that opens the files, and the entries that it writes again. */
-  private static final long ROOM = 300L * 1024 * 1024;
+  static final long ROOM = 300L * 1024 * 1024;
 
   /**
    * Checks that a directory has room for more files and for this step, so that no member is locked

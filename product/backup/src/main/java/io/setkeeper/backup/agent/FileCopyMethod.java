@@ -28,6 +28,9 @@ record FileCopyMethod(Path data, RestoreVerifier verifier, Path directory)
       BaseBackup copy =
           attempt.reporting().save(files, attempt.set(), moment.at(), moment.features());
       attempt.saved(copy);
+      if (!attempt.settings().hasRestoreTest()) {
+        return true;
+      }
       attempt.catalog().hasStep("Running the restore test");
       try {
         verifier.verify(copy, files);

@@ -66,8 +66,8 @@ public record SnapshotJob(String set, OpTime at, Optional<MongoVersion> features
   }
 
   /**
-   * Saves and verifies the base backup. A restore test that finds other data is a result, not a
-   * failure.
+   * Saves the base backup, and verifies it unless that is turned off. A restore test that finds
+   * other data is a result, not a failure.
    *
    * @param work a directory for restic's cache
    * @throws BackupFailure if the base backup or the result of its restore test is not in the
@@ -80,6 +80,9 @@ public record SnapshotJob(String set, OpTime at, Optional<MongoVersion> features
     new BaseBackupTrim(settings.program(), files).trim();
     BaseBackup copy = repository.save(files, set, at, features);
     LOG.info("Saved the snapshot of {}", at.words());
+    if (!settings.hasRestoreTest()) {
+      return;
+    }
     BackupCatalog catalog = new BackupCatalog(_ -> {});
     catalog.begin(onceArchived(repository), Optional.of(set));
     try {

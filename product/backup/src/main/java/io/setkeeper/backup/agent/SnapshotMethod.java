@@ -119,6 +119,11 @@ final class SnapshotMethod implements BaseBackupMethod {
     }
   }
 
+  /** The space on the pod's volume. A restore test needs the files once, and room for the oplog. */
+  static long volumeBytes(long files, boolean isTested) {
+    return files + (isTested ? files : BaseBackupTrim.ROOM);
+  }
+
   private SnapshotSteps newSteps() {
     return new SnapshotSteps(sidecar, UUID.randomUUID().toString());
   }
@@ -128,8 +133,8 @@ final class SnapshotMethod implements BaseBackupMethod {
       throws InterruptedException {
     attempt.catalog().hasStep("Taking a VolumeSnapshot");
     steps.await(Step.PREPARE, snapshotClass);
-    // The restore test needs the files once, and room for the oplog.
-    long leastBytes = 2 * DiskSpace.used(attempt.settings().data());
+    boolean isTested = attempt.settings().hasRestoreTest();
+    long leastBytes = volumeBytes(DiskSpace.used(attempt.settings().data()), isTested);
     long volume = attempt.settings().data().toFile().getTotalSpace();
     BaseBackupAttempt.Moment moment =
         attempt.whileLocked(
@@ -142,8 +147,11 @@ final class SnapshotMethod implements BaseBackupMethod {
         leastBytes,
         new SnapshotJob(attempt.set(), at, moment.features(), volume).arguments(),
         Poll.of(LARGER_VOLUME, LARGER_VOLUME)::isOver);
-    LOG.info("Uploading and verifying the VolumeSnapshot in a separate pod");
-    attempt.catalog().hasStep("Uploading and verifying the VolumeSnapshot in a separate pod");
+    String step =
+        (isTested ? "Uploading and verifying" : "Uploading")
+            + " the VolumeSnapshot in a separate pod";
+    LOG.info("{}", step);
+    attempt.catalog().hasStep(step);
     SnapshotResults results = new SnapshotResults(attempt, at);
     try {
       var _ = steps.await(Step.FINISH, List.of(), results::lookForCopy);
@@ -151,6 +159,9 @@ final class SnapshotMethod implements BaseBackupMethod {
       steps.repeatLog();
       results.read();
       if (results.hasCopy()) {
+        if (!isTested) {
+          return;
+        }
         // A copy of the files would lock the member for long, and save the same again.
         throw new BackupFailure(
             "the VolumeSnapshot was uploaded, but not verified: " + e.getMessage(), e);

@@ -11,7 +11,9 @@ import io.setkeeper.mongodb.backup.Window;
 import io.setkeeper.repository.history.Backups;
 import io.setkeeper.repository.history.BaseBackup;
 import io.setkeeper.repository.history.OplogSegment;
+import io.setkeeper.repository.history.RestoreRates;
 import io.setkeeper.repository.history.Verification;
+import io.setkeeper.repository.report.ReportText;
 import io.setkeeper.repository.restic.Repository;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -159,5 +161,25 @@ class BackupCatalogTest {
     return BackupReport.parse(reported.orElseThrow().withAt(RESTORE_TEST.ended()).json())
         .orElseThrow()
         .maintenanceFaults();
+  }
+
+  @Test
+  void withoutRestoreTestsAnOldFailureAndItsRatesAreNotReported() {
+    RestoreTestResult failed =
+        new RestoreTestResult(RESTORE_TEST.ended(), Duration.ZERO, "shop.orders differ");
+    catalog.begin(
+        new Backups(
+            List.of(new BaseBackup("copy", SET, at(0), Optional.empty(), 1L << 30)),
+            archivedTo(60).segments(),
+            List.of(new Verification("proof", SET, failed, new RestoreRates(1 << 20, 1000)))),
+        Optional.of(SET));
+    assertThat(catalog.state().recovery().orElseThrow().isMeasured()).isTrue();
+
+    catalog.hasRestoreTest(false);
+
+    BackupReport onThePod = BackupReport.parse(catalog.state().json()).orElseThrow();
+    assertThat(onThePod.isRestoreTestDisabled()).isTrue();
+    assertThat(onThePod.restoreTest()).isEmpty();
+    assertThat(ReportText.assurances(onThePod).getFirst()).contains("at assumed rates");
   }
 }

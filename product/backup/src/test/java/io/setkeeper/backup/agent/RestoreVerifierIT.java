@@ -16,6 +16,7 @@ import io.setkeeper.backup.oplog.SegmentParts;
 import io.setkeeper.backup.restore.FetchedBackup;
 import io.setkeeper.backup.restore.RestoreSpace;
 import io.setkeeper.core.state.OpTime;
+import io.setkeeper.repository.BackupSettings;
 import io.setkeeper.repository.history.Backups;
 import io.setkeeper.repository.history.BaseBackup;
 import io.setkeeper.repository.history.Limit;
@@ -29,7 +30,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
@@ -210,6 +213,27 @@ class RestoreVerifierIT {
       long bytes =
           SegmentParts.bytes(set.repository().contents().files(backups.copies().getLast().id()));
       assertThat(bytes < 15 * MEGABYTE).as("%d bytes", bytes).isEqualTo(isTrimmed());
+    }
+  }
+
+  @Test
+  @Tag("long")
+  void thePodOfASnapshotOnlySavesItIfTheRestoreTestIsOff() throws Exception {
+    Path volume = directory.resolve("snapshot");
+    try (BackedUpMongod set = new BackedUpMongod(directory)) {
+      BaseBackup first = set.saveCopy();
+      var _ = set.insert("shop", "orders", "{_id: 'one'}");
+      OpTime at = set.copyTo(volume);
+      set.archive(first.at(), at);
+      Map<String, String> variables = new HashMap<>(set.settings(volume).environment());
+      variables.put("SETKEEPER_BACKUP_RESTORE_TEST", "false");
+
+      new SnapshotJob(BackedUpMongod.SET, at, Optional.empty(), 1024 * MEGABYTE)
+          .run(new BackupSettings(variables), directory.resolve("work"));
+
+      Backups backups = set.repository().list();
+      assertThat(backups.copies()).extracting(BaseBackup::at).containsExactly(first.at(), at);
+      assertThat(backups.restoreTests()).isEmpty();
     }
   }
 

@@ -52,7 +52,14 @@ public final class BackupMetrics {
         SECONDS,
         "When the last restore test finished, as a Unix timestamp; 0 before the first one",
         report ->
-            Optional.of(report.restoreTest().map(p -> p.ended().getEpochSecond()).orElse(0L)));
+            Optional.of(report.restoreTest().map(p -> p.ended().getEpochSecond()).orElse(0L))
+                .filter(_ -> !report.isRestoreTestDisabled()));
+    add(
+        registry,
+        "base.timestamp",
+        SECONDS,
+        "The time of the newest base backup, as a Unix timestamp; 0 before the first one",
+        report -> Optional.of(report.copied().map(Instant::getEpochSecond).orElse(0L)));
     add(
         registry,
         "proof.duration",

@@ -23,6 +23,7 @@ import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.core.users.UserAnnotations;
 import io.setkeeper.core.users.UsersView;
 import io.setkeeper.keeper.Sets;
+import io.setkeeper.mongodb.backup.BackupReport;
 import java.lang.ref.WeakReference;
 import java.time.Instant;
 import java.util.List;
@@ -240,5 +241,18 @@ class SidecarMetricsTest {
     assertThat(registry.scrape())
         .contains("setkeeper_plans_unfinished{command=\"resize\"} 1.0")
         .contains("setkeeper_plans_unfinished{command=\"rotate key-file\"} 0.0");
+  }
+
+  @Test
+  void aDisabledRestoreTestHasNoMetricsThatAnAlertCouldMiss() {
+    PrometheusMeterRegistry own = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    BackupMetrics backups = new BackupMetrics(own);
+    backups.show(Optional.of(BackupReport.NONE));
+    assertThat(own.scrape()).contains("setkeeper_backup_proof_timestamp_seconds 0");
+
+    backups.show(Optional.of(BackupReport.NONE.withIsRestoreTestDisabled(true)));
+    assertThat(own.scrape())
+        .contains("setkeeper_backup_base_timestamp_seconds 0")
+        .doesNotContain("setkeeper_backup_proof");
   }
 }

@@ -1,6 +1,7 @@
 package io.setkeeper.manifests.check;
 
 import io.setkeeper.core.backup.ArchiveInterval;
+import io.setkeeper.core.backup.RestoreTestSetting;
 import io.setkeeper.core.backup.Retention;
 import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.manifests.CheckCode;
@@ -29,6 +30,13 @@ final class BackupCheck implements Check {
                         () ->
                             setting(
                                 set, container, ArchiveInterval.VARIABLE, ArchiveInterval::parse))
+                    .or(
+                        () ->
+                            setting(
+                                set,
+                                container,
+                                RestoreTestSetting.VARIABLE,
+                                RestoreTestSetting::parse))
                     .or(() -> eviction(set, container))
                     .or(() -> sizeLimit(set, container))
                     .stream());

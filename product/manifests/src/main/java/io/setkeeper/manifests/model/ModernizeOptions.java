@@ -20,6 +20,7 @@ import java.util.Optional;
  * @param network what the user says about the network
  * @param backupWorkVolume the size of a separate volume for the backups' work directory
  * @param oplog the oplog settings to declare
+ * @param disablesRestoreTest whether the restore test is to be turned off
  */
 @RecordBuilder
 public record ModernizeOptions(
@@ -34,7 +35,8 @@ public record ModernizeOptions(
     NetworkSettings network,
     Optional<Quantity> backupWorkVolume,
     MaintenanceOptions maintenance,
-    OplogAnnotations oplog)
+    OplogAnnotations oplog,
+    boolean disablesRestoreTest)
     implements ModernizeOptionsBuilder.With {
 
   /** The options without backups, and without network settings. */
@@ -56,7 +58,8 @@ public record ModernizeOptions(
         NetworkSettings.NONE,
         Optional.empty(),
         MaintenanceOptions.UNCHANGED,
-        OplogAnnotations.NONE);
+        OplogAnnotations.NONE,
+        false);
   }
 
   /** Whether the target version is known, and is that one or a later one. */

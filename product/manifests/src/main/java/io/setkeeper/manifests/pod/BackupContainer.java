@@ -1,10 +1,12 @@
 package io.setkeeper.manifests.pod;
 
+import io.setkeeper.core.backup.RestoreTestSetting;
 import io.setkeeper.core.backup.Retention;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.manifests.UnusableManifest;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.BackupOptions;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.StatefulSetObject;
@@ -36,6 +38,12 @@ public final class BackupContainer {
 
   /** The volume with the files that only a restore needs to open the repository. */
   public static final String RESTORE_FILES = "restore-repository";
+
+  /** The default memory request, with which a mongod can replay the oplog. */
+  public static final String MEMORY = "1Gi";
+
+  /** The default memory request if the restore test is turned off. */
+  public static final String MEMORY_WITHOUT_TEST = "512Mi";
 
   private static final String WORK = "backup-work";
   private static final String HOME = "/opt/setkeeper";
@@ -148,6 +156,24 @@ public final class BackupContainer {
     return container;
   }
 
+  /** Turns the restore test off, and lowers a default memory request. A restore needs the limit. */
+  public static void disableRestoreTest(PodEditor editor) {
+    ObjectNode container = editor.pod().backup().orElseThrow().tree().asObject();
+    if (hasRestoreTest(container)) {
+      put(container, RestoreTestSetting.VARIABLE, "false");
+    }
+    if (Json.text(container, "resources", "requests", "memory").equals(MEMORY)) {
+      Json.with(container, "resources", "requests").put("memory", MEMORY_WITHOUT_TEST);
+    }
+  }
+
+  private static boolean hasRestoreTest(JsonNode container) {
+    return !Container.of(container)
+        .variable(RestoreTestSetting.VARIABLE)
+        .orElse("")
+        .equals("false");
+  }
+
   /** Removes the containers for backups from a StatefulSet, and their volumes. */
   public static void removeFrom(ObjectNode statefulSet) {
     PodEditor editor = PodEditor.of(statefulSet);
@@ -226,7 +252,20 @@ public final class BackupContainer {
     Map<String, ObjectNode> mounts = mountsByPath(container);
     mountsByPath(member.container().tree()).forEach(mounts::replace);
     PodEditor.mounts(container).set(mounts.values());
+    if (!hasRestoreTest(container)) {
+      raiseMemory(container);
+    }
     return container;
+  }
+
+  /** A container without restore tests is not sized for replaying the oplog. */
+  private static void raiseMemory(ObjectNode container) {
+    long needed = Quantity.parse(MEMORY).orElseThrow().bytes();
+    for (String kind : List.of("requests", "limits")) {
+      Quantity.parse(Json.text(container, "resources", kind, "memory"))
+          .filter(it -> it.bytes() < needed)
+          .ifPresent(_ -> Json.with(container, "resources", kind).put("memory", MEMORY));
+    }
   }
 
   private static ObjectNode beside(MongodSpec member) {

@@ -90,6 +90,7 @@ public interface Rule {
           withRouters(new PolicyAdditions()),
           each(new BackupProcess()),
           each(new BackupWorkVolume()),
+          each(new NoRestoreTest()),
           each(new BackupOnNode()),
           each(new BackupSnapshots()),
           withRouters(new RestrictedNamespace()),

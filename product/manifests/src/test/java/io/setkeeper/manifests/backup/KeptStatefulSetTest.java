@@ -59,6 +59,7 @@ class KeptStatefulSetTest {
     "MONGO_TLS_KEY, /etc/tls.key",
     "MONGODB_PASSWORD, $(OTHER)",
     "SETKEEPER_BACKUP_ARCHIVE_EVERY, 15s",
+    "SETKEEPER_BACKUP_RESTORE_TEST, false",
     "SETKEEPER_BACKUP_KEEP, 14d"
   })
   void aPathOrASettingStays(String name, String value) {

@@ -106,6 +106,12 @@ class ChecksTest {
         .singleElement()
         .asString()
         .contains("SETKEEPER_BACKUP_ARCHIVE_EVERY", "'15m' is not an interval from 10s to 1m");
+    String withTest = text.replace("ARCHIVE_EVERY", "RESTORE_TEST");
+    assertThat(findings(withTest.replace("15s", "'false'"))).isEmpty();
+    assertThat(findings(withTest.replace("15s", "never")))
+        .singleElement()
+        .asString()
+        .contains("SETKEEPER_BACKUP_RESTORE_TEST", "'never' is neither true nor false");
   }
 
   @Test

@@ -31,7 +31,8 @@ class BackupWorkVolumeTest {
                 NetworkSettings.NONE,
                 Quantity.parse(size),
                 MaintenanceOptions.UNCHANGED,
-                OplogAnnotations.NONE))
+                OplogAnnotations.NONE,
+                false))
         .files();
   }
 

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bson.BsonArray;
+import org.bson.BsonBoolean;
 import org.bson.BsonDocument;
 import org.bson.BsonInt64;
 import org.bson.BsonInvalidOperationException;
@@ -39,6 +40,7 @@ import org.bson.json.JsonParseException;
  * @param recovery empty without a restorable base backup of a known size
  * @param integrity empty for a shard, whose config servers check the shared repository
  * @param second empty without a second repository
+ * @param isRestoreTestDisabled whether the user has turned the test off; there is no result then
  */
 @RecordBuilder
 public record BackupReport(
@@ -55,7 +57,8 @@ public record BackupReport(
     List<String> maintenanceFaults,
     Optional<RecoveryTime> recovery,
     Optional<Integrity> integrity,
-    Optional<SecondReport> second)
+    Optional<SecondReport> second,
+    boolean isRestoreTestDisabled)
     implements BackupReportBuilder.With {
   /** The most windows, and the most earlier sets, in a report: an annotation can't be large. */
   public static final int MOST = 50;
@@ -107,7 +110,8 @@ public record BackupReport(
         List.of(),
         Optional.empty(),
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        false);
   }
 
   static <T> List<T> last(List<T> all) {
@@ -196,7 +200,8 @@ public record BackupReport(
                   .toList(),
               part(json, "recovery").map(RecoveryTime::read),
               part(json, "integrity").map(Integrity::read),
-              part(json, "second").map(SecondReport::read)));
+              part(json, "second").map(SecondReport::read),
+              json.getBoolean("proofDisabled", BsonBoolean.FALSE).getValue()));
     } catch (JsonParseException | BsonInvalidOperationException | DateTimeException none) {
       return Optional.empty();
     }
@@ -230,6 +235,9 @@ public record BackupReport(
                 new BsonDocument("ended", seconds(p.ended()))
                     .append("seconds", new BsonInt64(p.took().toSeconds()))
                     .append("fault", new BsonString(p.fault()))));
+    if (isRestoreTestDisabled) {
+      json.append("proofDisabled", BsonBoolean.TRUE);
+    }
     if (!earlier.isEmpty()) {
       BsonArray sets = new BsonArray();
       earlier.forEach(

@@ -79,7 +79,15 @@ public final class BackupProcedure implements Procedure<List<JsonNode>> {
   @Override
   public Plan plan(List<JsonNode> pods) {
     return Plan.withoutSteps(List.of())
-        .after(sets(pods).stream().map(it -> BackupReason.REQUEST.with(it.name())).toList());
+        .after(
+            sets(pods).stream()
+                .map(
+                    it ->
+                        (report(it, pods).isRestoreTestDisabled()
+                                ? BackupReason.REQUEST_UNTESTED
+                                : BackupReason.REQUEST)
+                            .with(it.name()))
+                .toList());
   }
 
   @Override
@@ -284,7 +292,11 @@ public final class BackupProcedure implements Procedure<List<JsonNode>> {
               BackupReason.COPIED.with(text.words(copied)),
               restoreTest
                   .map(it -> BackupReason.VERIFIED.with(it.took()))
-                  .orElse(BackupReason.NO_RESTORE_TEST.with())));
+                  .orElse(
+                      (report.isRestoreTestDisabled()
+                              ? BackupReason.RESTORE_TEST_DISABLED
+                              : BackupReason.NO_RESTORE_TEST)
+                          .with())));
     }
   }
 }

@@ -23,6 +23,7 @@ public enum MigrateReason implements StepReason.Code {
   SOURCE_NOT_PAUSED("name sourceNamespace"),
   NO_BACKUPS(""),
   NO_RESTORE_TEST(""),
+  NOT_RESTORABLE(""),
   BACKUP_TROUBLE("trouble"),
   BACKUP_RUNNING("step"),
   REQUESTING_BACKUP(""),

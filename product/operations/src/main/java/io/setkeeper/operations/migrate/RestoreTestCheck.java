@@ -26,8 +26,16 @@ record RestoreTestCheck(BackupReport report) {
         : Optional.of(new StepResult.Waiting(MigrateReason.BACKUP_RUNNING.with(step), true));
   }
 
-  /** Empty if the last restore test has passed. */
+  /**
+   * Empty if the last restore test has passed. If it is disabled, a restorable backup is enough.
+   */
   Optional<StepResult> obstacle() {
+    if (report.isRestoreTestDisabled()) {
+      return report.window().isPresent()
+          ? Optional.empty()
+          : running()
+              .or(() -> Optional.of(new StepResult.Waiting(MigrateReason.NOT_RESTORABLE.with())));
+    }
     Optional<String> fault = report.restoreTest().map(RestoreTestResult::fault);
     if (fault.filter(String::isEmpty).isPresent()) {
       return Optional.empty();
@@ -48,6 +56,7 @@ record RestoreTestCheck(BackupReport report) {
   Optional<Instant> secondBackup() {
     return report
         .copied()
+        .filter(_ -> !report.isRestoreTestDisabled())
         .filter(_ -> report.restoreTest().isEmpty() && running().isEmpty())
         .map(it -> it.plusSeconds(1));
   }

@@ -87,4 +87,12 @@ class BackupOutcomeTest {
     assertThat(said(report(900, 950, "", "wrong password"), 21)).isEqualTo("fails: NOT_COPIED");
     assertThat(said(report(900, 950, "", ""), 181)).isEqualTo("fails: NO_ANSWER");
   }
+
+  @Test
+  void aSetWithoutRestoreTestsIsDoneWithTheBackup() {
+    BackupReport untested =
+        report(1002, 0, "", "").withRestoreTest(Optional.empty()).withIsRestoreTestDisabled(true);
+
+    assertThat(said(untested, 0)).isEqualTo("done: [COPIED, RESTORE_TEST_DISABLED]");
+  }
 }

@@ -7,9 +7,12 @@ import io.setkeeper.core.plan.migration.Migration.Goal;
 import io.setkeeper.core.state.Join.Phase;
 import io.setkeeper.engine.Operation;
 import io.setkeeper.engine.ProcedureFixture;
+import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.mongodb.ConnectedClient;
+import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.backup.RestoreTestResult;
+import io.setkeeper.mongodb.backup.Window;
 import io.setkeeper.testkit.FakeApi;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,6 +22,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.ObjectNode;
 
 class MigrateProcedureTest {
   private static final ConnectedClient REPORTS = new ConnectedClient("10.0.0.7", "reports", 1);
@@ -106,6 +110,22 @@ class MigrateProcedureTest {
         .doesNotContainKey(Annotations.JOIN_PHASE);
 
     set.backups(Optional.of(new RestoreTestResult(Instant.EPOCH, Duration.ZERO, "")));
+    assertThat(run(Goal.NEW_MEMBERS)).contains("TAKEN_OVER");
+  }
+
+  @Test
+  void withoutRestoreTestsTheMigrationWaitsOnlyForARestorableBackup() {
+    set.backups(Optional.empty());
+    BackupReport untested =
+        BackupReport.NONE.withCopied(Optional.of(Instant.EPOCH)).withIsRestoreTestDisabled(true);
+    ObjectNode annotations = Json.with(set.pod, "metadata", "annotations");
+    annotations.put(Annotations.BACKUP_REPORT, untested.json());
+    assertThat(run(Goal.NEW_MEMBERS))
+        .contains("NOT_RESTORABLE")
+        .doesNotContain("REQUESTING_BACKUP");
+
+    annotations.put(
+        Annotations.BACKUP_REPORT, untested.withWindows(List.of(new Window(0, 9))).json());
     assertThat(run(Goal.NEW_MEMBERS)).contains("TAKEN_OVER");
   }
 

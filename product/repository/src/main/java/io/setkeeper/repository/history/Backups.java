@@ -297,7 +297,8 @@ public record Backups(
 
   /**
    * The names of what can be deleted without losing a second that is kept: see {@link Expiry}. Of
-   * the restore tests, only the last one and the last successful one stay.
+   * the restore tests, only the last one and the last successful one stay, as long as a base backup
+   * from before them does.
    *
    * <p>Nothing of another replica set is ever among them. A new backup replaces an old one only if
    * it has the same data. A StatefulSet that was lost and created again has an empty set, so the
@@ -313,11 +314,17 @@ public record Backups(
     long begin = now.minus(kept.period()).getEpochSecond();
     return Stream.concat(
             new Expiry(own, begin, kept, zone, isSharded).ids().stream(),
-            own.restoreTests.reversed().stream()
-                .skip(1)
-                .filter(it -> !own.lastSuccess().equals(Optional.of(it)))
-                .map(Verification::id))
+            own.restoreTests.stream().filter(own::isObsolete).map(Verification::id))
         .toList();
+  }
+
+  private boolean isObsolete(Verification test) {
+    boolean isReplaced =
+        !test.equals(restoreTests.getLast()) && !lastSuccess().equals(Optional.of(test));
+    // After the tests are turned off, nothing replaces the last one.
+    return isReplaced
+        || (!copies.isEmpty()
+            && test.result().ended().getEpochSecond() < copies.getFirst().at().seconds());
   }
 
   /** The same for a set that is in no sharded cluster. */

@@ -44,9 +44,17 @@ public final class DueBackup {
     if (taken.plus(IDLE).isBefore(schedule.latest(now))) {
       return Optional.of("the last one dates from " + taken);
     }
-    return backups.restoreTestOf(copy).isEmpty() && !taken.plus(FIRST_RESTORE_TEST).isAfter(now)
-        ? Optional.of("the first restore test needs a second one")
-        : Optional.empty();
+    return Optional.empty();
+  }
+
+  /** Why the first restore test calls for a base backup; empty if it does not. */
+  public static Optional<String> forRestoreTest(Backups backups, String set, Instant now) {
+    return backups
+        .newest(set)
+        .filter(it -> backups.restoreTestOf(it).isEmpty())
+        .filter(
+            it -> !Instant.ofEpochSecond(it.at().seconds()).plus(FIRST_RESTORE_TEST).isAfter(now))
+        .map(_ -> "the first restore test needs a second one");
   }
 
   /** Whether the request for a base backup of a time or later is still to be fulfilled. */

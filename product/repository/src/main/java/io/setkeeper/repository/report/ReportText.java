@@ -177,6 +177,9 @@ public record ReportText(Instant now, ZoneId zone) {
   }
 
   private String restoreTest(BackupReport report) {
+    if (report.isRestoreTestDisabled()) {
+      return " The restore test is disabled.";
+    }
     return report
         .restoreTest()
         .map(

@@ -8,9 +8,11 @@ import io.setkeeper.repository.report.ReportText;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -30,8 +32,15 @@ import java.util.stream.Stream;
  */
 public record ClusterBackups(String config, Topology topology, Map<String, Saved> sets) {
   /** The seconds of one set, and its last restore test. */
-  public record Saved(List<Window> windows, Optional<RestoreTestResult> restoreTest) {
+  public record Saved(
+      List<Window> windows,
+      Optional<RestoreTestResult> restoreTest,
+      boolean isRestoreTestDisabled) {
     static final Saved NOTHING = new Saved(List.of(), Optional.empty());
+
+    public Saved(List<Window> windows, Optional<RestoreTestResult> restoreTest) {
+      this(windows, restoreTest, false);
+    }
   }
 
   public ClusterBackups {
@@ -49,6 +58,14 @@ public record ClusterBackups(String config, Topology topology, Map<String, Saved
                 Collectors.toMap(
                     StoredSet::name,
                     it -> new Saved(it.backups().windows(), it.backups().lastRestoreTest()))));
+  }
+
+  /** The same, given the StatefulSets whose restore test is turned off. */
+  public ClusterBackups withoutRestoreTests(Predicate<String> isDisabled) {
+    Map<String, Saved> all = new HashMap<>(sets);
+    all.replaceAll(
+        (name, it) -> isDisabled.test(name) ? new Saved(it.windows(), Optional.empty(), true) : it);
+    return new ClusterBackups(config, topology, all);
   }
 
   /** The seconds that can be restored, in order. */
@@ -179,7 +196,15 @@ public record ClusterBackups(String config, Topology topology, Map<String, Saved
                             ? "The last restore test of every replica set found identical data; the oldest ran "
                                 + text.words(it.ended())
                             : "A restore test FAILED: " + it.fault())
-                .orElse("No restore test yet for " + String.join(", ", unverified())));
+                .orElseGet(this::whyUnverified));
+  }
+
+  private String whyUnverified() {
+    List<String> due =
+        unverified().stream().filter(it -> !saved(it).isRestoreTestDisabled()).toList();
+    return due.isEmpty()
+        ? "The restore test is disabled for " + String.join(", ", unverified())
+        : "No restore test yet for " + String.join(", ", due);
   }
 
   private List<String> unverified() {

@@ -159,6 +159,20 @@ class BackupsTest {
   }
 
   @Test
+  void theLastRestoreTestExpiresAfterTheBaseBackupsBeforeIt() {
+    Instant now = Instant.ofEpochSecond(3000);
+    Backups backups =
+        Backups.NONE
+            .plus(new BaseBackup("tested", SET, new OpTime(1, 1000, 1)))
+            .plus(restoreTest("last", Instant.ofEpochSecond(1100)))
+            .plus(new BaseBackup("untested", SET, new OpTime(1, 2000, 1)));
+
+    assertThat(backups.dispensable(SET, now, Duration.ofDays(14))).isEmpty();
+    assertThat(backups.without(List.of("tested")).dispensable(SET, now, Duration.ofDays(14)))
+        .containsExactly("last");
+  }
+
+  @Test
   void whatFollowsTheLastSuccessfulRestoreTestStaysUnverifiedAfterATidying() {
     List<BaseBackup> copies =
         LongStream.of(100, 200, 300, 400)

@@ -25,14 +25,17 @@ class DueBackupTest {
   void theSecondBackupFollowsSoonForTheFirstRestoreTest() {
     Backups one = new Backups(List.of(FIRST), List.of(archive("11:59:00", "12:04:00")));
 
-    assertThat(DueBackup.why(one, SET, DAILY, Instant.parse("2026-12-17T12:04:59Z"))).isEmpty();
-    assertThat(DueBackup.why(one, SET, DAILY, Instant.parse("2026-12-17T12:05:00Z"))).isPresent();
+    Instant due = Instant.parse("2026-12-17T12:05:00Z");
+    assertThat(DueBackup.forRestoreTest(one, SET, due.minusSeconds(1))).isEmpty();
+    assertThat(DueBackup.forRestoreTest(one, SET, due)).isPresent();
+    assertThat(DueBackup.why(one, SET, DAILY, due)).isEmpty();
   }
 
   @Test
   void theNextCopyWaitsForTheNight() {
     Backups two = new Backups(List.of(FIRST, SECOND), List.of(archive("11:59:00", "23:59:00")));
 
+    assertThat(DueBackup.forRestoreTest(two, SET, Instant.parse("2026-12-18T02:59:59Z"))).isEmpty();
     assertThat(DueBackup.why(two, SET, DAILY, Instant.parse("2026-12-18T02:59:59Z"))).isEmpty();
     assertThat(DueBackup.why(two, SET, DAILY, Instant.parse("2026-12-18T03:00:00Z"))).isPresent();
   }

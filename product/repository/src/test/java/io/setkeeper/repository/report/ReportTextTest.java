@@ -175,4 +175,12 @@ class ReportTextTest {
         .endsWith(
             "go back to 1 January 1970 00:00:00 UTC or further. List them: setkeeper backup list");
   }
+
+  @Test
+  void aDisabledRestoreTestIsNotAnnounced() {
+    assertThat(
+            TEXT.of(
+                "shop", VERIFIED.withRestoreTest(Optional.empty()).withIsRestoreTestDisabled(true)))
+        .endsWith("UTC. The restore test is disabled.");
+  }
 }

@@ -115,6 +115,17 @@ class ClusterBackupsTest {
   }
 
   @Test
+  void aSetWithoutRestoreTestsIsNamedAndItsOldFailureIsNot() {
+    sets.put("b", saved(230, 990, "shop.orders differ"));
+
+    assertThat(
+            backups()
+                .withoutRestoreTests("b"::equals)
+                .sentence(new ReportText(Instant.ofEpochSecond(1000), ZoneOffset.UTC)))
+        .endsWith("The restore test is disabled for b.");
+  }
+
+  @Test
   void aShardWithoutBackupsEndsTheClustersSeconds() {
     look(502, "", shard("b", 400), shard("c", 500));
 

@@ -3,6 +3,7 @@ package io.setkeeper.status.backup;
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.pod.BackupContainer;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.backup.Topology;
@@ -19,6 +20,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
@@ -64,13 +67,27 @@ public final class SetBackups {
         pods.map(pod -> Json.text(pod, "metadata", "annotations", Annotations.BACKUP_REPORT)));
   }
 
+  /** The StatefulSets, as {@code namespace/name}, whose pods report a disabled restore test. */
+  public static Set<String> withoutRestoreTest(List<? extends JsonNode> pods) {
+    return pods.stream()
+        .collect(Collectors.groupingBy(it -> Meta.key(it).replaceFirst("-[0-9]+$", "")))
+        .entrySet()
+        .stream()
+        .filter(it -> report(it.getValue().stream()).isRestoreTestDisabled())
+        .map(Map.Entry::getKey)
+        .collect(Collectors.toSet());
+  }
+
   /** The backups of a cluster as its pods report them; empty until its config servers have. */
   public static Optional<ClusterBackups> ofCluster(
       ShardedCluster cluster, List<? extends JsonNode> pods) {
     Map<String, ClusterBackups.Saved> sets = new HashMap<>();
     for (MongoSet set : cluster.sets()) {
       BackupReport report = report(pods.stream().filter(it -> set.owns(Json.name(it))));
-      sets.put(set.name(), new ClusterBackups.Saved(report.windowsOfBoth(), report.restoreTest()));
+      sets.put(
+          set.name(),
+          new ClusterBackups.Saved(
+              report.windowsOfBoth(), report.restoreTest(), report.isRestoreTestDisabled()));
     }
     return cluster
         .config()

@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ArrayNode;
@@ -27,8 +28,15 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param repository its address, without a password
  * @param clusters the sharded clusters that they form
+ * @param untested those whose restore test is known to be disabled, as {@code namespace/name}
  */
-public record StoredSets(String repository, List<StoredSet> all, List<StoredCluster> clusters) {
+public record StoredSets(
+    String repository, List<StoredSet> all, List<StoredCluster> clusters, Set<String> untested) {
+  /** What the repository alone shows. */
+  public StoredSets(String repository, List<StoredSet> all, List<StoredCluster> clusters) {
+    this(repository, all, clusters, Set.of());
+  }
+
   /** Sets that form no cluster. */
   public StoredSets(String repository, List<StoredSet> all) {
     this(repository, all, List.of());
@@ -37,6 +45,23 @@ public record StoredSets(String repository, List<StoredSet> all, List<StoredClus
   public StoredSets {
     all = List.copyOf(all);
     clusters = List.copyOf(clusters);
+  }
+
+  /** The same with the StatefulSets whose restore test is disabled, which only their pods know. */
+  public StoredSets withUntested(Set<String> now) {
+    return new StoredSets(
+        repository,
+        all,
+        clusters.stream()
+            .map(
+                it ->
+                    new StoredCluster(
+                        it.namespace(),
+                        it.backups()
+                            .withoutRestoreTests(
+                                name -> now.contains(it.namespace() + "/" + name))))
+            .toList(),
+        now);
   }
 
   /**
@@ -68,7 +93,7 @@ public record StoredSets(String repository, List<StoredSet> all, List<StoredClus
                   namespace.map(" of the namespace '%s'"::formatted).orElse("")),
           "Specify one of these: " + choices());
     }
-    return new StoredSets(repository, meant, whole);
+    return new StoredSets(repository, meant, whole, untested);
   }
 
   /** The cluster, if there is only one, and every set is or was a part of it. */
@@ -129,7 +154,7 @@ public record StoredSets(String repository, List<StoredSet> all, List<StoredClus
     return lines;
   }
 
-  private static List<String> lines(StoredSet stored, String set, String title, ReportText text) {
+  private List<String> lines(StoredSet stored, String set, String title, ReportText text) {
     Backups own = stored.backups().only(set);
     List<List<String>> rows = new ArrayList<>();
     rows.add(
@@ -158,7 +183,10 @@ public record StoredSets(String repository, List<StoredSet> all, List<StoredClus
                 .orElse("none")));
     rows.add(
         List.of(
-            "Last restore test", own.lastRestoreTest().map(it -> words(it, text)).orElse("none")));
+            "Last restore test",
+            untested.contains(stored.of())
+                ? "disabled"
+                : own.lastRestoreTest().map(it -> words(it, text)).orElse("none")));
     return Columns.aligned(rows).stream().map(line -> "  " + line).toList();
   }
 
@@ -187,12 +215,18 @@ public record StoredSets(String repository, List<StoredSet> all, List<StoredClus
     for (StoredSet stored : all) {
       ObjectNode one =
           list.addObject().put("namespace", stored.namespace()).put("name", stored.name());
+      if (untested.contains(stored.of())) {
+        one.put("proofDisabled", true);
+      }
       ArrayNode sets = one.put("format", format(stored)).putArray("replicaSets");
       for (String set : stored.sets().reversed()) {
         Backups own = stored.backups().only(set);
         ObjectNode described = sets.addObject().put("id", set);
         release(stored, set).ifPresent(it -> described.put("release", it.toString()));
-        put(described, own.windows(), own.lastRestoreTest());
+        put(
+            described,
+            own.windows(),
+            own.lastRestoreTest().filter(_ -> !untested.contains(stored.of())));
         ArrayNode copies = described.putArray("copies");
         for (BaseBackup copy : own.copies()) {
           ObjectNode entry =
@@ -207,12 +241,15 @@ public record StoredSets(String repository, List<StoredSet> all, List<StoredClus
   /** As much of that JSON as the report on a set's pods shows. */
   public static ObjectNode json(MongoSet set, BackupReport report) {
     ObjectNode json = Json.object().put("source", "pods");
-    ArrayNode sets =
+    ObjectNode one =
         json.putArray("statefulSets")
             .addObject()
             .put("namespace", set.namespace())
-            .put("name", set.name())
-            .putArray("replicaSets");
+            .put("name", set.name());
+    if (report.isRestoreTestDisabled()) {
+      one.put("proofDisabled", true);
+    }
+    ArrayNode sets = one.putArray("replicaSets");
     long earlierUntil =
         report.earlier().stream().mapToLong(it -> it.seconds().to()).max().orElse(0);
     put(

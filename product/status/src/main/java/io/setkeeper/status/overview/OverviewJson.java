@@ -61,6 +61,9 @@ public final class OverviewJson {
         .standby()
         .ifPresent(it -> json.set("standby", it.json().remove(List.of("members", "warnings"))));
     json.put("hasBackups", summary.hasBackups());
+    if (summary.backups().filter(BackupReport::isRestoreTestDisabled).isPresent()) {
+      json.put("proofDisabled", true);
+    }
     Optional<RestoreTestResult> test = summary.backups().flatMap(BackupReport::restoreTest);
     json.set("proof", test.isPresent() ? StatusJson.restoreTest(test) : json.nullNode());
   }

@@ -92,7 +92,7 @@ public final class OverviewTable {
                 report
                     .restoreTest()
                     .map(restoreTest -> restoreTest(restoreTest, now))
-                    .orElse("none yet"))
+                    .orElse(report.isRestoreTestDisabled() ? "disabled" : "none yet"))
         .orElse(NONE);
   }
 

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.core.state.OpTime;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.repository.history.Backups;
 import io.setkeeper.repository.history.BaseBackup;
 import io.setkeeper.repository.history.Description;
@@ -17,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 class StoredSetsTest {
   private static final Backups BACKUPS =
@@ -64,5 +68,30 @@ class StoredSetsTest {
         .contains(
             "statefulset/mongo of the namespace blog, format 1: restore --from needs its manifests (-f)",
             "statefulset/mongo of the namespace shop, format 2");
+  }
+
+  @Test
+  void theNewestReportOfASetsPodsSaysThatItsRestoreTestIsDisabled() {
+    BackupReport off =
+        BackupReport.NONE.withAt(Instant.ofEpochSecond(9)).withIsRestoreTestDisabled(true);
+    StoredSets sets =
+        TWO.withUntested(
+            SetBackups.withoutRestoreTest(
+                List.of(
+                    pod("shop", "mongo-1", BackupReport.NONE),
+                    pod("shop", "mongo-2", off),
+                    pod("blog", "mongo-1", off),
+                    pod("blog", "mongo-2", BackupReport.NONE.withAt(Instant.ofEpochSecond(10))))));
+
+    assertThat(sets.lines(new ReportText(Instant.EPOCH, ZoneOffset.UTC)))
+        .filteredOn(it -> it.contains("restore test"))
+        .containsExactly("  Last restore test   none", "  Last restore test   disabled");
+    assertThat(sets.json().at("/statefulSets/1/proofDisabled").asBoolean()).isTrue();
+  }
+
+  private static JsonNode pod(String namespace, String name, BackupReport report) {
+    ObjectNode pod = Meta.create("v1", "Pod", namespace, name);
+    Json.with(pod, "metadata", "annotations").put("setkeeper.io/backup", report.json());
+    return pod;
   }
 }

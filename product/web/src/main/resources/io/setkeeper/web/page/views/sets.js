@@ -80,8 +80,9 @@ function row(set, { places, now }) {
     facts.map((fact, index) => h('td', { 'data-label': COLUMNS[index + 2] }, fact || (!set.sets && h('span.muted', '–')))));
 }
 
-function proof({ hasBackups, hasReport, proof: last }, now) {
+function proof({ hasBackups, hasReport, proofDisabled, proof: last }, now) {
   if (!hasBackups) return h('span.muted', 'No backups');
+  if (proofDisabled) return h('span.muted', 'Disabled');
   if (!last) return hasReport && h('span.muted', 'None yet');
   return h('span.labelled', { class: last.identical ? 'good' : 'bad' },
     icon(last.identical ? 'proof' : 'bad'), `${last.identical ? 'Passed' : 'Failed'} ${ago(last.ended, now)}`);
