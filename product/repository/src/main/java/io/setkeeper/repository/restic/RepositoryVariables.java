@@ -24,6 +24,9 @@ public record RepositoryVariables(Map<String, String> all) {
   private static final String OF_STORAGE =
       "(AWS|MINIO|AZURE|GOOGLE|B2|OS|ST|RCLONE|RESTIC_AWS|RESTIC_REST)_.*";
 
+  /** restic asks a bucket for its region if it is not given. */
+  private static final List<String> REGION = List.of("AWS_REGION", "AWS_DEFAULT_REGION");
+
   /** What a cloud's webhook adds to a pod. restic prefers keys to it. */
   private static final String OF_IDENTITY =
       "AWS_(ROLE_ARN|WEB_IDENTITY_TOKEN_FILE|CONTAINER_.*|STS_.*)|AZURE_(FEDERATED_TOKEN_FILE|AUTHORITY_HOST|CLIENT_ID|TENANT_ID)";
@@ -96,6 +99,7 @@ public record RepositoryVariables(Map<String, String> all) {
     boolean isSameKind =
         kind().equals(other.kind()) || address().isEmpty() || other.address().isEmpty();
     return differences(other).stream()
+        .filter(it -> !REGION.contains(it))
         .noneMatch(
             it ->
                 it.matches(OF_TLS)
@@ -107,10 +111,22 @@ public record RepositoryVariables(Map<String, String> all) {
   Map<String, String> copyingFrom(RepositoryVariables source) {
     Map<String, String> both = source.matching("(?!" + OF_REPOSITORY + ").*");
     both.putAll(all);
+    // One region would apply to both buckets. Other kinds of storage have no use for it.
+    if (mayBeS3() && source.mayBeS3()) {
+      differences(source).stream().filter(REGION::contains).forEach(both::remove);
+    } else if (source.mayBeS3()) {
+      REGION.forEach(both::remove);
+      both.putAll(source.matching(String.join("|", REGION)));
+    }
     source
         .matching(OF_REPOSITORY)
         .forEach((name, value) -> both.put(name.replace("RESTIC_", "RESTIC_FROM_"), value));
     return both;
+  }
+
+  /** An empty address may be in a file. */
+  private boolean mayBeS3() {
+    return address().isEmpty() || kind().equals("s3:");
   }
 
   private String kind() {

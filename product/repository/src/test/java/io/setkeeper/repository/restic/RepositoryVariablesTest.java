@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -45,5 +46,34 @@ class RepositoryVariablesTest {
             of("RESTIC_REPOSITORY=" + second)
                 .canBeOpenedWith(of("RESTIC_REPOSITORY=s3:a AWS_ACCESS_KEY_ID=1")))
         .isEqualTo(expected);
+  }
+
+  @Test
+  void oneIdentityOfEksOpensBothBucketsWithoutThePodsRegion() {
+    RepositoryVariables pod =
+        of(
+            "RESTIC_REPOSITORY=s3:a AWS_ROLE_ARN=r AWS_REGION=eu AWS_DEFAULT_REGION=eu SECOND_RESTIC_REPOSITORY=s3:b");
+    RepositoryVariables second = pod.second().orElseThrow();
+
+    assertThat(second.canBeOpenedWith(pod.first())).isTrue();
+    assertThat(second.copyingFrom(pod.first()))
+        .isEqualTo(of("RESTIC_REPOSITORY=s3:b RESTIC_FROM_REPOSITORY=s3:a AWS_ROLE_ARN=r").all());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "s3:a AWS_DEFAULT_REGION=eu, s3:b AWS_DEFAULT_REGION=eu, eu",
+    "s3:a AWS_DEFAULT_REGION=eu, s3:b AWS_DEFAULT_REGION=us,",
+    "s3:a, s3:b AWS_DEFAULT_REGION=us,",
+    "s3:a AWS_DEFAULT_REGION=eu, /staging, eu",
+    "/staging, s3:b AWS_DEFAULT_REGION=us, us",
+    "s3:a AWS_DEFAULT_REGION=eu, azure:b AWS_DEFAULT_REGION=us, eu"
+  })
+  void aCopyHasARegionOnlyIfItIsThatOfEveryBucket(String from, String to, @Nullable String region) {
+    RepositoryVariables source = of("RESTIC_REPOSITORY=" + from);
+    RepositoryVariables target = of("RESTIC_REPOSITORY=" + to);
+
+    assertThat(target.canBeOpenedWith(source)).isTrue();
+    assertThat(target.copyingFrom(source).get("AWS_DEFAULT_REGION")).isEqualTo(region);
   }
 }
