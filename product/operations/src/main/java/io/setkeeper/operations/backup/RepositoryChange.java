@@ -112,6 +112,20 @@ public record RepositoryChange(
     return type == ChangeType.COPY || (type == ChangeType.MOVE && !from.first().equals(to.first()));
   }
 
+  /**
+   * What to do with the Secrets that the pods lose. A repository that they leave keeps its backups.
+   */
+  Optional<StepReason> unusedSecrets() {
+    List<String> unused =
+        Stream.concat(from.first().stream(), from.second().stream())
+            .filter(it -> !to.first().contains(it) && !to.second().contains(it))
+            .map("secret/"::concat)
+            .toList();
+    RepositoryReason advice =
+        type.isRotation() ? RepositoryReason.UNUSED : RepositoryReason.KEEP_SECRETS;
+    return unused.isEmpty() ? Optional.empty() : Optional.of(advice.with(unused));
+  }
+
   /** The Secrets while it does. */
   BackupSecrets whileCopying() {
     return type == ChangeType.MOVE ? new BackupSecrets(from.first(), to.first()) : to;

@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -37,6 +39,19 @@ record RepositoryChecks(JsonNode statefulSet, ContainerVariables.Sources sources
   Optional<Map<String, String>> data(String secret) {
     return ContainerVariables.data(
         new ContainerVariables.Source(Kind.SECRET, secret, false), sources);
+  }
+
+  /** The assignments that give a command the password and the storage's keys in these Secrets. */
+  String credentials(List<String> secrets, BinaryOperator<String> printKey) {
+    Map<String, String> assignments = new TreeMap<>();
+    for (String secret : secrets) {
+      for (String key : data(secret).orElse(Map.of()).keySet()) {
+        if (RepositoryVariables.isCredential(key)) {
+          assignments.put(key, "%s=\"$(%s)\" ".formatted(key, printKey.apply(secret, key)));
+        }
+      }
+    }
+    return String.join("", assignments.values());
   }
 
   boolean hasOnlyPassword(String secret) {

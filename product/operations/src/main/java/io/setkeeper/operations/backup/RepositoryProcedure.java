@@ -419,18 +419,13 @@ public final class RepositoryProcedure implements SetProcedure {
           case MOVE -> RepositoryReason.BACKS_UP_TO.with(now.address());
           case PASSWORD, SECOND_PASSWORD -> RepositoryReason.ROTATED.with(savePassword());
         });
-    List<String> unused =
-        Stream.concat(change.from().first().stream(), change.from().second().stream())
-            .filter(it -> !change.to().first().contains(it) && !change.to().second().contains(it))
-            .map("secret/"::concat)
-            .toList();
-    if (!unused.isEmpty()) {
-      lines.add(RepositoryReason.UNUSED.with(unused));
-    }
+    change.unusedSecrets().ifPresent(lines::add);
     if (change.type() == ChangeType.MOVE && change.copies()) {
+      RepositoryChecks checks = checks(sets.getFirst());
       lines.add(
           RepositoryReason.FORMER_STAYS.with(
-              argument(checks(sets.getFirst()).variables(change.from()))));
+              checks.credentials(change.from().first(), commands()::secret),
+              argument(checks.variables(change.from()))));
     }
     return lines;
   }
@@ -440,8 +435,11 @@ public final class RepositoryProcedure implements SetProcedure {
   }
 
   private String passwordCommand() {
-    return new RemedyCommands(target.runtime(), target.set().namespace())
-        .secret(change().secret(), RepositoryVariables.PASSWORD);
+    return commands().secret(change().secret(), RepositoryVariables.PASSWORD);
+  }
+
+  private RemedyCommands commands() {
+    return new RemedyCommands(target.runtime(), target.set().namespace());
   }
 
   @Override

@@ -143,4 +143,27 @@ class RepositoryChangeTest {
                 .orElse("none"))
         .contains(expected);
   }
+
+  @Test
+  void theSecretsOfARepositoryThatStillHasBackupsAreToBeKept() {
+    assertThat(MOVE.unusedSecrets())
+        .contains(RepositoryReason.KEEP_SECRETS.with(List.of("secret/old", "secret/old-password")));
+    assertThat(RepositoryChange.copy(FROM, "new").unusedSecrets())
+        .contains(RepositoryReason.KEEP_SECRETS.with(List.of("secret/second")));
+    assertThat(ROTATION.unusedSecrets())
+        .contains(RepositoryReason.UNUSED.with(List.of("secret/old-password")));
+    assertThat(RepositoryChange.move(FROM, "old").unusedSecrets()).isEmpty();
+  }
+
+  @Test
+  void aPrintedCommandReadsTheLastPasswordAndTheKeysButNoPathOfThePod() {
+    target
+        .put("AWS_ACCESS_KEY_ID", "1")
+        .put("GOOGLE_APPLICATION_CREDENTIALS", "/etc/key.json")
+        .put("TZ", "UTC");
+
+    assertThat(checks.credentials(List.of("new", "rotated"), "get %s %s"::formatted))
+        .isEqualTo(
+            "AWS_ACCESS_KEY_ID=\"$(get new AWS_ACCESS_KEY_ID)\" RESTIC_PASSWORD=\"$(get rotated RESTIC_PASSWORD)\" ");
+  }
 }

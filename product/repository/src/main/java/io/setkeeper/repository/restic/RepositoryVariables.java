@@ -38,6 +38,12 @@ public record RepositoryVariables(Map<String, String> all) {
     all = Map.copyOf(all);
   }
 
+  /** Whether a variable helps to open a repository on any machine. The path of a file does not. */
+  public static boolean isCredential(String name) {
+    return name.equals(PASSWORD)
+        || (name.matches(OF_STORAGE) && name.matches("\\w+(?<!_FILE|_CREDENTIALS)"));
+  }
+
   /** The variables without those of the second repository. */
   public RepositoryVariables first() {
     return new RepositoryVariables(matching("(?!" + SECOND + ").*"));
