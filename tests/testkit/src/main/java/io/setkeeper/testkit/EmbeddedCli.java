@@ -189,9 +189,7 @@ final class EmbeddedCli {
     static final Method RUN = load();
 
     private static Method load() {
-      // A connection's thread may fail after its command, where a process would have exited.
-      // Awaitility would throw that in any test that is waiting.
-      Awaitility.doNotCatchUncaughtExceptionsByDefault();
+
       try {
         return new Loader(Cli.jar().toUri().toURL())
             .loadClass("io.setkeeper.cli.Main")
@@ -205,7 +203,16 @@ final class EmbeddedCli {
   }
 
   /** Turns the logs off, as the options of the command's own JVM do. */
-  private static final class Loader extends URLClassLoader {
+  static final class Loader extends URLClassLoader {
+    static {
+      // A connection's thread may fail after its command, where a process would have exited.
+      // Awaitility would throw that in any test that is waiting. It asks on the failed thread,
+      // which has
+      // inherited the loader. A thread group would miss virtual threads.
+      Awaitility.ignoreExceptionsByDefaultMatching(
+          _ -> Thread.currentThread().getContextClassLoader() instanceof Loader);
+    }
+
     Loader(URL jar) {
       super(new URL[] {jar}, ClassLoader.getPlatformClassLoader());
     }
