@@ -309,4 +309,14 @@ class CreateCommandTest {
     assertThat(run.err()).contains(message).hasLineCount(2).doesNotContain("bug");
     assertThat(directory).isEmptyDirectory();
   }
+
+  @Test
+  void withoutARestoreTestTheBackupContainerRequestsHalfTheMemory() {
+    create("shop --backup=s3:https://s3.example.org/shop --no-restore-test").succeeded();
+
+    assertThat(directory.resolve("statefulset.yaml"))
+        .content()
+        .contains("SETKEEPER_BACKUP_RESTORE_TEST", "memory: 512Mi", "memory: 2560Mi")
+        .doesNotContain("memory: 1Gi");
+  }
 }

@@ -62,7 +62,14 @@ class BackupRepositoriesIT {
   @Order(2)
   void aSecondRepositoryIsAddedToTheSetAndItsManifests() {
     set.putSecret(
-        "second", Map.of("RESTIC_REPOSITORY", second.toString(), "RESTIC_PASSWORD", "two"));
+        "second",
+        Map.of(
+            "RESTIC_REPOSITORY",
+            second.toString(),
+            "RESTIC_PASSWORD",
+            "two",
+            "SETKEEPER_BACKUP_RESTORE_TEST",
+            "false"));
     assertThat(set.refused("backup", "copy", "--to=typo").all()).contains("no Secret 'typo'");
     var _ = orders.add("copied");
 
@@ -99,6 +106,30 @@ class BackupRepositoriesIT {
 
     set.backups().awaitArchived(written);
     assertThat(set.backups().report().path("windows")).hasSize(1);
+  }
+
+  /** The Secret of the repository to which the set has moved turns the test off. */
+  @Test
+  @Order(5)
+  void aBaseBackupIsNotTestedIfTheRestoreTestIsOff() {
+    String before = storedRestoreTests();
+
+    assertThat(set.cli().ok("backup", "now")).contains("The restore test is disabled");
+
+    assertThat(storedRestoreTests()).isEqualTo(before);
+    assertThat(set.cli().run("status").out()).contains("The restore test is disabled.");
+    assertThat(set.cli().ok("backup", "list")).contains("The restore test is disabled.");
+  }
+
+  private String storedRestoreTests() {
+    return set.cli()
+        .bare()
+        .with(Map.of("RESTIC_PASSWORD", "two"))
+        .ok("backup", "list", "--from=" + second)
+        .lines()
+        .filter(it -> it.contains("Last restore test"))
+        .findFirst()
+        .orElseThrow();
   }
 
   private Run list(String password) {

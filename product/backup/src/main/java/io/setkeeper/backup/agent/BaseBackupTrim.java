@@ -12,12 +12,14 @@ import java.nio.file.Path;
  * The step before a base backup is saved. The archive has the oplog, so the base backup keeps only
  * the entries that its recovery needs.
  *
+ * <p>A set without restore tests skips it: its container has no memory for a mongod (measured).
+ *
  * @param program the mongod
  * @param files the copied files, which are changed
  */
 public record BaseBackupTrim(Path program, Path files) {
   /** The journal of the mongod that opens the files, and the entries that it writes again. */
-  static final long ROOM = 300L * 1024 * 1024;
+  private static final long ROOM = 300L * 1024 * 1024;
 
   /**
    * Checks that a directory has room for more files and for this step, so that no member is locked

@@ -22,13 +22,16 @@ record FileCopyMethod(Path data, RestoreVerifier verifier, Path directory)
     try {
       Path files = DataFiles.empty(directory);
       BaseBackupAttempt.Moment moment = mirror(attempt, files);
-      attempt.catalog().hasStep("Removing the archived oplog from the base backup");
-      new BaseBackupTrim(verifier.program(), files).trim();
+      boolean isTested = attempt.settings().hasRestoreTest();
+      if (isTested) {
+        attempt.catalog().hasStep("Removing the archived oplog from the base backup");
+        new BaseBackupTrim(verifier.program(), files).trim();
+      }
       attempt.catalog().hasStep("Uploading the base backup to the repository");
       BaseBackup copy =
           attempt.reporting().save(files, attempt.set(), moment.at(), moment.features());
       attempt.saved(copy);
-      if (!attempt.settings().hasRestoreTest()) {
+      if (!isTested) {
         return true;
       }
       attempt.catalog().hasStep("Running the restore test");

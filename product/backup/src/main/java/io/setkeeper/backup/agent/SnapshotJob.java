@@ -77,7 +77,9 @@ public record SnapshotJob(String set, OpTime at, Optional<MongoVersion> features
     Repository repository =
         new Repository(settings.environment(), settings.of(), work.resolve("restic"));
     Path files = SnapshotFiles.gather(settings.data());
-    new BaseBackupTrim(settings.program(), files).trim();
+    if (settings.hasRestoreTest()) {
+      new BaseBackupTrim(settings.program(), files).trim();
+    }
     BaseBackup copy = repository.save(files, set, at, features);
     LOG.info("Saved the snapshot of {}", at.words());
     if (!settings.hasRestoreTest()) {

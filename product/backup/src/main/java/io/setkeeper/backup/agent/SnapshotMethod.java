@@ -119,11 +119,6 @@ final class SnapshotMethod implements BaseBackupMethod {
     }
   }
 
-  /** The space on the pod's volume. A restore test needs the files once, and room for the oplog. */
-  static long volumeBytes(long files, boolean isTested) {
-    return files + (isTested ? files : BaseBackupTrim.ROOM);
-  }
-
   private SnapshotSteps newSteps() {
     return new SnapshotSteps(sidecar, UUID.randomUUID().toString());
   }
@@ -134,7 +129,8 @@ final class SnapshotMethod implements BaseBackupMethod {
     attempt.catalog().hasStep("Taking a VolumeSnapshot");
     steps.await(Step.PREPARE, snapshotClass);
     boolean isTested = attempt.settings().hasRestoreTest();
-    long leastBytes = volumeBytes(DiskSpace.used(attempt.settings().data()), isTested);
+    // The restore test needs the files once, and room for the oplog.
+    long leastBytes = isTested ? 2 * DiskSpace.used(attempt.settings().data()) : 0;
     long volume = attempt.settings().data().toFile().getTotalSpace();
     BaseBackupAttempt.Moment moment =
         attempt.whileLocked(

@@ -130,10 +130,4 @@ class SnapshotMethodTest {
       assertThat(sizes).containsExactly("4096", "0");
     }
   }
-
-  @Test
-  void withoutARestoreTestTheVolumeNeedsNoRoomForASecondCopy() {
-    assertThat(SnapshotMethod.volumeBytes(10_000L << 20, true)).isEqualTo(20_000L << 20);
-    assertThat(SnapshotMethod.volumeBytes(10_000L << 20, false)).isEqualTo(10_300L << 20);
-  }
 }
