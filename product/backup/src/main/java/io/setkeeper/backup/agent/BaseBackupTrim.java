@@ -12,6 +12,8 @@ import java.nio.file.Path;
  * The step before a base backup is saved. The archive has the oplog, so the base backup keeps only
  * the entries that its recovery needs.
  *
+ * <p>A set without restore tests skips it: its container has no memory for a mongod (measured).
+ *
  * @param program the mongod
  * @param files the copied files, which are changed
  */
