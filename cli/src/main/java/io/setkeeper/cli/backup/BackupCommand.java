@@ -18,6 +18,7 @@ import picocli.CommandLine.Option;
       BackupNowCommand.class,
       BackupListCommand.class,
       BackupLogCommand.class,
+      BackupAcknowledgeCommand.class,
       BackupCommand.Copy.class,
       BackupCommand.Move.class
     })

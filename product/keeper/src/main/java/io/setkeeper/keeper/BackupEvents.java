@@ -106,6 +106,14 @@ final class BackupEvents implements ControlLoop.Listener {
                   .flatMap(Integrity::damage)
                   .map(damage -> "The backup repository is damaged: " + damage.text()),
               now);
+          warn(
+              "backup-lost",
+              it.loss()
+                  .map(
+                      loss ->
+                          "Backup loss: %s. setkeeper status shows what to do"
+                              .formatted(loss.text(it))),
+              now);
           reportLock(it, now);
           warn("backup-missing", missing(it, now), now);
           warn("backup-archive-stopped", stopped(it, now), now);
@@ -144,6 +152,7 @@ final class BackupEvents implements ControlLoop.Listener {
   private void reportGap(BackupReport old, BackupReport report) {
     List<Window> windows = report.windows();
     if (windows.size() > 1
+        && old.loss().equals(report.loss())
         && old.window().filter(it -> it.to() < windows.getLast().from()).isPresent()) {
       String text =
           "The oplog archive has a gap: point-in-time recovery is not possible between %s and %s"

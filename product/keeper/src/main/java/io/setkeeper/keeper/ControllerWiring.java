@@ -64,6 +64,7 @@ import java.util.function.Consumer;
  * @param backups the reports of this pod's backup process
  * @param finalArchive waits for that process if the set is shutting down
  * @param copyOrder tells that process which base backup is requested
+ * @param acknowledgedLoss tells it which loss of backups is acknowledged
  * @param restarts has the kubelet restart this pod's mongod
  * @param serveReports takes the receiver of the requests for this member's report
  */
@@ -82,6 +83,7 @@ record ControllerWiring(
     BackupReports backups,
     FinalArchiveGate finalArchive,
     StatefulSetRequests copyOrder,
+    StatefulSetRequests acknowledgedLoss,
     RestartRequests restarts,
     Consumer<Endpoints.Receiver> serveReports) {
   /** The samples themselves show whether mongod answers, so the driver need not ask often. */
@@ -370,6 +372,7 @@ record ControllerWiring(
 
   private List<Listener> forBackups(Shared shared, ForeignMemberRequests foreignMembers) {
     copyOrder.readWith(() -> shared.cluster().annotation(Annotations.BACKUP_REQUEST));
+    acknowledgedLoss.readWith(() -> shared.cluster().annotation(Annotations.ACKNOWLEDGED_LOSS));
     finalArchive.reportTo(result -> shared.setEvents().record(BackupEvents.atShutdown(result)));
     return List.of(
         new BackupLockRelease(

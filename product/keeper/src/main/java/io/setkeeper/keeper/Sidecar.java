@@ -30,6 +30,7 @@ import io.setkeeper.keeper.prestop.PodTermination;
 import io.setkeeper.keeper.prestop.PreStopHook;
 import io.setkeeper.keeper.settings.SidecarSettings;
 import io.setkeeper.keeper.stall.RestartRequests;
+import io.setkeeper.kubernetes.CheckpointStore;
 import io.setkeeper.kubernetes.Events;
 import io.setkeeper.kubernetes.OwnPod;
 import io.setkeeper.kubernetes.OwnerResolver;
@@ -82,6 +83,8 @@ final class Sidecar {
   private final StatefulSetRequests statefulSet = new StatefulSetRequests();
   private final StatefulSetRequests related = new StatefulSetRequests();
   private final StatefulSetRequests copyOrder = new StatefulSetRequests();
+  private final StatefulSetRequests acknowledgedLoss = new StatefulSetRequests();
+  private final StatefulSetRequests checkpoint = new StatefulSetRequests();
   private final ForeignMemberRequests foreignMembers = new ForeignMemberRequests();
   private final RestartRequests restarts = new RestartRequests();
   private volatile Endpoints.Receiver reports =
@@ -167,6 +170,8 @@ final class Sidecar {
             entry(SidecarPaths.STATEFUL_SET, statefulSet),
             entry(SidecarPaths.RELATED, related),
             entry(SidecarPaths.COPY_ORDER, copyOrder),
+            entry(SidecarPaths.ACKNOWLEDGED_LOSS, acknowledgedLoss),
+            entry(SidecarPaths.CHECKPOINT, checkpoint),
             entry(SidecarPaths.FOREIGN_MEMBERS, foreignMembers),
             entry(SidecarPaths.STALLED_MEMBERS, _ -> foreignMembers.stalled()),
             entry(SidecarPaths.MEMBERS_PER_NODE, _ -> foreignMembers.perNode()),
@@ -263,6 +268,7 @@ final class Sidecar {
     StatefulSetReader reader = new StatefulSetReader(client, set.scope());
     related.readWith(reader::readRelated);
     statefulSet.readWith(reader::read);
+    checkpoint.answerWith(new CheckpointStore(client, set.scope())::exchange);
     set.service().warning().ifPresent(log::warn);
     ControllerWiring wiring =
         new ControllerWiring(
@@ -280,6 +286,7 @@ final class Sidecar {
             backups,
             finalArchive,
             copyOrder,
+            acknowledgedLoss,
             restarts,
             it -> reports = it);
     try {

@@ -3,6 +3,7 @@ package io.setkeeper.keeper;
 import io.setkeeper.keeper.http.EndpointResponse;
 import io.setkeeper.keeper.http.Endpoints;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -10,17 +11,22 @@ import java.util.function.Supplier;
  * permissions at the API server.
  */
 final class StatefulSetRequests implements Endpoints.Receiver {
-  private volatile Supplier<Optional<String>> reader = Optional::empty;
+  private volatile Function<String, Optional<String>> reader = _ -> Optional.empty();
 
   /** Answers with what this reader returns from now on. */
   void readWith(Supplier<Optional<String>> found) {
-    reader = found;
+    reader = _ -> found.get();
+  }
+
+  /** The same for an answer that depends on the request. */
+  void answerWith(Function<String, Optional<String>> answer) {
+    reader = answer;
   }
 
   @Override
-  public EndpointResponse receive(String ignored) {
+  public EndpointResponse receive(String request) {
     return reader
-        .get()
+        .apply(request)
         .map(text -> new EndpointResponse(200, "text/plain; charset=utf-8", text))
         .orElseGet(() -> EndpointResponse.unavailable("the StatefulSet is not known"));
   }

@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
+import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -41,7 +42,10 @@ final class Leases {
     }
   }
 
-  /** The Lease as its new holder writes it, with times by its own clock. The history stays. */
+  /**
+   * The Lease as its new holder writes it, with times by its own clock. The history and the
+   * checkpoint of the backups stay.
+   */
   static ObjectNode taken(SetScope scope, Optional<ObjectNode> before, String pod, Instant now) {
     ObjectNode lease =
         Meta.create(
@@ -50,9 +54,11 @@ final class Leases {
         it ->
             Json.with(lease, "metadata")
                 .put("resourceVersion", Json.text(it, "metadata", "resourceVersion")));
-    before
-        .flatMap(it -> Fields.optional(it, "metadata", "annotations", Annotations.HISTORY))
-        .ifPresent(it -> Json.with(lease, "metadata", "annotations").put(Annotations.HISTORY, it));
+    for (String key : List.of(Annotations.HISTORY, Annotations.BACKUP_CHECKPOINT)) {
+      before
+          .flatMap(it -> Fields.optional(it, "metadata", "annotations", key))
+          .ifPresent(it -> Json.with(lease, "metadata", "annotations").put(key, it));
+    }
     lease
         .putObject("spec")
         .put("holderIdentity", pod)

@@ -49,6 +49,15 @@ public record BackupFaults(BackupReport report, List<Pod> pods, Instant now) {
             + backupNow;
     List<Diagnostic> all = new ArrayList<>();
     report
+        .loss()
+        .ifPresent(
+            it ->
+                all.add(
+                    StatusCode.BACKUP_LOST.warning(
+                        it.text(report),
+                        "Find out what deleted them (docs/operate/troubleshooting.md#backups-have-disappeared). Old backups are kept until you acknowledge the loss: "
+                            + backupNow.replace("backup now", "backup acknowledge"))));
+    report
         .restoreTest()
         .map(RestoreTestResult::fault)
         .filter(it -> !it.isEmpty())
@@ -64,6 +73,12 @@ public record BackupFaults(BackupReport report, List<Pod> pods, Instant now) {
       all.add(
           StatusCode.OPLOG_ARCHIVING_STOPPED.warning(
               "oplog archiving has stopped, so recent writes can't be restored", retry));
+    }
+    if (ReportText.isUnconfirmed(report, now)) {
+      all.add(
+          StatusCode.BACKUP_UNCONFIRMED.warning(
+              "the backups can't be confirmed in the repository, so it is unknown whether they can be restored",
+              "Check the storage. The backup container's log has the details."));
     }
     if (isSilent()) {
       all.add(

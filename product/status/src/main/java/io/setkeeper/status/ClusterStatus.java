@@ -209,6 +209,21 @@ public record ClusterStatus(
           "A replica set has no pod that reports on its backups. See what can be restored: "
               + routing.command("backup list"));
     }
+    List<String> unconfirmed =
+        needed()
+            .flatMap(
+                set ->
+                    set
+                        .status()
+                        .backup()
+                        .map(BackupStatus::report)
+                        .filter(it -> ReportText.isUnconfirmed(it, at))
+                        .map(it -> new ReportText(at, zone).unconfirmed(set.name(), it))
+                        .stream())
+            .toList();
+    if (!unconfirmed.isEmpty()) {
+      return Optional.of(String.join(" ", unconfirmed));
+    }
     String lack =
         config().flatMap(it -> it.status().backup()).isPresent()
             ? " yet: its config servers have not reported on their backups."

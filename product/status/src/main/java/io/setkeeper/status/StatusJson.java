@@ -1,6 +1,7 @@
 package io.setkeeper.status;
 
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.mongodb.backup.BackupLoss;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.backup.EarlierSet;
 import io.setkeeper.mongodb.backup.Integrity;
@@ -13,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -80,6 +82,24 @@ public final class StatusJson {
         .put("fault", last.map(RestoreTestResult::fault).orElse(null));
   }
 
+  private static ObjectNode loss(BackupLoss loss, BackupReport report) {
+    ObjectNode json =
+        Json.object()
+            .put("noticed", loss.noticed().getEpochSecond())
+            .put("traced", loss.isTraced());
+    loss.what().forEach(json.putArray("what")::add);
+    json.set("times", windows(loss.times()));
+    return json.set("notInSecond", loss.notInSecond(report).map(StatusJson::windows).orElse(null));
+  }
+
+  private static ArrayNode windows(List<Window> all) {
+    return Json.array()
+        .addAll(
+            all.stream()
+                .map(it -> Json.object().put("from", it.from()).put("to", it.to()))
+                .toList());
+  }
+
   /** Only a set with backups has this object. Times are seconds since 1970. */
   private static void put(ObjectNode json, BackupStatus backup) {
     BackupReport report = backup.report();
@@ -99,6 +119,8 @@ public final class StatusJson {
                     .setAll(restorable(it.window(), Optional.empty()).retain("restorable")));
     report.recovery().ifPresent(it -> json.set("recovery", recovery(it)));
     report.integrity().ifPresent(it -> json.set("integrity", integrity(it, report.at())));
+    json.put("seen", report.seen().map(Instant::getEpochSecond).orElse(null));
+    json.set("loss", report.loss().map(it -> loss(it, report)).orElse(null));
     var earlier = json.putArray("earlier");
     for (EarlierSet set : report.earlier()) {
       earlier

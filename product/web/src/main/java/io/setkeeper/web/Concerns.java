@@ -32,7 +32,10 @@ record Concerns(SetDetail detail) {
     String remedy =
         "List the backups in the repository: %s\nAfter you fix the cause, take a new base backup: %s"
             .formatted(detail.command("backup list"), detail.command("backup now"));
-    detail.row().backupFaults(detail.at()).forEach(it -> all.add(it.withRemedy(remedy)));
+    detail
+        .row()
+        .backupFaults(detail.at(), detail.command("backup now"))
+        .forEach(it -> all.add(it.is(StatusCode.BACKUP_LOST) ? it : it.withRemedy(remedy)));
     return all;
   }
 

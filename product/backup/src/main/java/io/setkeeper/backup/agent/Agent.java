@@ -4,6 +4,7 @@ import com.mongodb.client.MongoClient;
 import io.setkeeper.backup.disk.DataFiles;
 import io.setkeeper.backup.log.LogServer;
 import io.setkeeper.backup.log.RecentOplog;
+import io.setkeeper.backup.mongod.StorageOptions;
 import io.setkeeper.core.backup.SetShutdown;
 import io.setkeeper.core.backup.SnapshotAnswer;
 import io.setkeeper.core.backup.SnapshotRequest;
@@ -18,11 +19,13 @@ import io.setkeeper.repository.BackupSettings;
 import io.setkeeper.repository.history.Backups;
 import io.setkeeper.repository.history.Schedule;
 import io.setkeeper.repository.restic.Repository;
+import io.setkeeper.repository.restic.StoredFiles;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
@@ -120,9 +123,27 @@ public record Agent(BackupSettings settings, Path work) {
           new SnapshotMethod(settings.snapshotClass(), new SnapshotClient(settings.sidecar()));
       List<BaseBackupMethod> methods =
           List.of(snapshots, new FileCopyMethod(settings.data(), verifier, copied));
+      LossWatch losses =
+          new LossWatch(
+              repository,
+              catalog,
+              settings.keep(),
+              () -> StorageOptions.role(mongod).isPresent(),
+              this::askSidecar,
+              archiver::reopen,
+              InstantSource.system());
       BaseBackupScheduler copier =
           new BaseBackupScheduler(
-              settings, mongod, role, repository, catalog, archiver, methods, schedule, work);
+              settings,
+              mongod,
+              role,
+              repository,
+              catalog,
+              archiver,
+              methods,
+              schedule,
+              losses,
+              work);
       List<Thread> threads = new ArrayList<>();
       RepositoryFollower follower = new RepositoryFollower(settings, mongod, catalog, work);
       List<Thread> archiving =
@@ -136,7 +157,7 @@ public record Agent(BackupSettings settings, Path work) {
                 mongod,
                 repository,
                 archiver::active,
-                catalog::backups,
+                catalog,
                 work.resolve("description"));
         threads.add(start("describe", describer::run));
         RecentOplog recent = new RecentOplog(mongod, role::set, archiver::hurry);
@@ -157,6 +178,9 @@ public record Agent(BackupSettings settings, Path work) {
                 it ->
                     threads.add(
                         start("second-integrity", () -> it.run(follower::hasBackups, mongod))));
+        threads.add(start("losses", losses::run));
+        DataWatch data = new DataWatch(new StoredFiles(repository), catalog, losses);
+        threads.add(start("data", () -> data.run(mongod)));
         threads.add(start("sweep", snapshots::sweep));
         new CountDownLatch(1).await();
       } finally {
@@ -175,6 +199,22 @@ public record Agent(BackupSettings settings, Path work) {
           follower.finish();
         }
       }
+    }
+  }
+
+  /** The answer is empty if the sidecar does not listen, or is too old for the path. */
+  private String askSidecar(String path, String text) {
+    if (settings.sidecar().isEmpty()) {
+      return "";
+    }
+    try {
+      SidecarClient.Answer answer = new SidecarClient(settings.sidecar().get()).post(path, text);
+      if (!answer.isOk() && answer.status() != HttpURLConnection.HTTP_NOT_FOUND) {
+        throw new BackupFailure("the sidecar returned HTTP status " + answer.status());
+      }
+      return answer.text();
+    } catch (IOException e) {
+      throw new BackupFailure("the sidecar does not answer: " + e.getMessage(), e);
     }
   }
 

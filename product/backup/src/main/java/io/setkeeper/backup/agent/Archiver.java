@@ -147,7 +147,7 @@ final class Archiver {
                     .andThen(cause -> catalog.cantBegin("the repository is delayed: " + cause))));
     try {
       // A repository that had backups a moment ago is unavailable, and must not be replaced by an
-      // empty one.
+      // empty one, until the LossWatch has found it missing for minutes and reported that.
       Optional<Backups> read =
           catalog.backups().equals(Backups.NONE)
               ? open(telling, () -> role.duty().equals(set), BEFORE_CREATION)
@@ -212,6 +212,11 @@ final class Archiver {
     if (ended.isPresent()) {
       ended.get().end();
     }
+  }
+
+  /** Has the repository read again. If the catalog is empty, a missing one is created. */
+  void reopen() {
+    listed = Optional.empty();
   }
 
   /** The set whose oplog is being archived now. */

@@ -1,11 +1,13 @@
 package io.setkeeper.backup.agent;
 
+import io.setkeeper.mongodb.backup.BackupLoss;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.backup.BaseBackupProgress;
 import io.setkeeper.mongodb.backup.Integrity;
 import io.setkeeper.mongodb.backup.RecoveryTime;
 import io.setkeeper.mongodb.backup.SecondReport;
 import io.setkeeper.mongodb.backup.Topology;
+import io.setkeeper.mongodb.backup.Window;
 import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.repository.history.Backups;
 import io.setkeeper.repository.history.BaseBackup;
@@ -61,6 +63,15 @@ final class BackupCatalog {
   private int membersPerNode = 1;
   private long fulfilledRequests;
   private Optional<SecondReport> second = Optional.empty();
+  private Optional<BackupLoss> loss = Optional.empty();
+  private Optional<Instant> seen = Optional.empty();
+  private long losses;
+  private long term;
+  private List<Window> atTakeover = List.of();
+
+  /** The base backup of the present attempt, which its restore test may discard. */
+  private List<String> onTrial = List.of();
+
   private boolean onDuty;
 
   /**
@@ -86,6 +97,9 @@ final class BackupCatalog {
    */
   synchronized void begin(Backups read, Optional<String> set) {
     backups = read;
+    term++;
+    seen = Optional.of(Instant.now());
+    atTakeover = read.windows();
     current = set;
     failing.clear();
     maintenanceFaults.clear();
@@ -100,6 +114,56 @@ final class BackupCatalog {
     report();
   }
 
+  synchronized boolean isOnDuty() {
+    return onDuty;
+  }
+
+  /** A number that changes whenever this process begins again. */
+  synchronized long term() {
+    return term;
+  }
+
+  /** The seconds that the repository had then. */
+  synchronized List<Window> atTakeover() {
+    return atTakeover;
+  }
+
+  /** The {@code replicaSetId}; an empty text if it is not known. */
+  synchronized String set() {
+    return current.orElse("");
+  }
+
+  /** These backups without the base backups that were discarded, or may still be. */
+  synchronized Backups withoutDiscardable(Backups all) {
+    return all.without(discarded).without(onTrial);
+  }
+
+  synchronized Optional<BackupLoss> loss() {
+    return loss;
+  }
+
+  /** The number of losses that this process has found. */
+  synchronized long losses() {
+    return losses;
+  }
+
+  synchronized void lost(BackupLoss next) {
+    losses++;
+    hasLoss(Optional.of(loss.map(it -> it.plus(next)).orElse(next)));
+  }
+
+  synchronized void hasLoss(Optional<BackupLoss> now) {
+    if (!now.equals(loss)) {
+      loss = now;
+      report();
+    }
+  }
+
+  synchronized void wasSeen(Instant now) {
+    seen = Optional.of(now);
+    report();
+  }
+
   synchronized Backups backups() {
     return backups;
   }
@@ -111,6 +175,7 @@ final class BackupCatalog {
 
   synchronized void add(BaseBackup copy) {
     backups = backups.plus(copy);
+    onTrial = List.of(copy.id());
     trouble = "";
     report();
   }
@@ -230,6 +295,7 @@ final class BackupCatalog {
   /** Notes how far the present base backup has come. */
   synchronized void hasProgress(UnaryOperator<BaseBackupProgress> change) {
     progress = change.apply(progress);
+    onTrial = isIdle() ? List.of() : onTrial;
     report();
   }
 
@@ -265,6 +331,8 @@ final class BackupCatalog {
         List.copyOf(maintenanceFaults.values()),
         recovery(),
         integrity,
-        second);
+        second,
+        loss,
+        seen);
   }
 }

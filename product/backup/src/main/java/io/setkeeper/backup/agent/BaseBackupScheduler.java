@@ -53,6 +53,7 @@ final class BaseBackupScheduler {
   private final BackupRequests orders;
   private final OplogGrowth growth;
   private String reported = "";
+  private long knownLosses;
 
   /**
    * The last order that was tried. A later one ends the pause after a failure. A request from
@@ -76,6 +77,7 @@ final class BaseBackupScheduler {
       Archiver archiver,
       List<BaseBackupMethod> methods,
       Schedule schedule,
+      LossWatch losses,
       Path work) {
     this.settings = settings;
     this.mongod = mongod;
@@ -99,7 +101,8 @@ final class BaseBackupScheduler {
             repository,
             catalog,
             retries::isUnfinished,
-            () -> StorageOptions.role(mongod).isPresent());
+            () -> StorageOptions.role(mongod).isPresent(),
+            losses::beforeDeletion);
   }
 
   /**
@@ -123,6 +126,11 @@ final class BaseBackupScheduler {
           .filter(it -> it.matches("[1-9][0-9]?"))
           .map(Integer::valueOf)
           .ifPresent(catalog::hasMembersPerNode);
+      if (knownLosses != catalog.losses()) {
+        // The loss may have caused the last failure, and may call for a base backup.
+        knownLosses = catalog.losses();
+        pausedUntil = Instant.MIN;
+      }
       Optional<Instant> order = dueOrder(set.get());
       if (Instant.now().isBefore(pausedUntil) && order.filter(tried::isBefore).isEmpty()) {
         if (reported.isEmpty()) {

@@ -79,7 +79,7 @@ final class IntegrityTask {
   }
 
   /** The sets of a sharded cluster share a repository, which only the config servers check. */
-  private static boolean isResponsible(MongoClient mongod) {
+  static boolean isResponsible(MongoClient mongod) {
     try {
       return !StorageOptions.role(mongod).equals(Optional.of("shardsvr"));
     } catch (MongoException reportedByTheArchiver) {

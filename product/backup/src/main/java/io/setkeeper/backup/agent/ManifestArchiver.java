@@ -54,18 +54,19 @@ final class ManifestArchiver {
   private final MongoClient mongod;
   private final Repository repository;
   private final Supplier<Optional<String>> duty;
-  private final Supplier<Backups> backups;
+  private final BackupCatalog catalog;
   private final Path directory;
   private Optional<Descriptions> known = Optional.empty();
   private Optional<MongoVersion> release = Optional.empty();
   private Instant tidied = Instant.now();
   private String reported = "";
+  private long knownLosses;
 
   /**
    * A describer that has not begun.
    *
    * @param duty the {@code replicaSetId} while this process writes to the repository
-   * @param backups what the repository has
+   * @param catalog what the repository has
    * @param directory a directory for one small file
    */
   ManifestArchiver(
@@ -73,13 +74,13 @@ final class ManifestArchiver {
       MongoClient mongod,
       Repository repository,
       Supplier<Optional<String>> duty,
-      Supplier<Backups> backups,
+      BackupCatalog catalog,
       Path directory) {
     this.settings = settings;
     this.mongod = mongod;
     this.repository = repository;
     this.duty = duty;
-    this.backups = backups;
+    this.catalog = catalog;
     this.directory = directory;
   }
 
@@ -91,6 +92,10 @@ final class ManifestArchiver {
       if (set.isEmpty()) {
         known = Optional.empty();
         continue;
+      }
+      if (knownLosses != catalog.losses()) {
+        knownLosses = catalog.losses();
+        known = Optional.empty();
       }
       try {
         describe(set.get());
@@ -117,7 +122,7 @@ final class ManifestArchiver {
             statefulSet(settings), related(), settings.environment(), StorageOptions.of(mongod));
     release = release.or(() -> Versions.release(settings.program()));
     String digest = DescriptionText.digest(content, release);
-    long copied = backups.get().newest(set).map(copy -> copy.at().seconds()).orElse(0L);
+    long copied = catalog.backups().newest(set).map(copy -> copy.at().seconds()).orElse(0L);
     long now = Instant.now().getEpochSecond();
     if (known.filter(it -> it.due(digest, copied, now).isEmpty()).isPresent()) {
       return;
@@ -157,9 +162,9 @@ final class ManifestArchiver {
 
   /** As in {@link RetentionTask}, the catalog and a new listing must agree. */
   private void deleteUnused(Descriptions all, String set) throws InterruptedException {
-    Backups before = backups.get();
+    Backups before = catalog.backups();
     List<String> unused = new ArrayList<>(all.dispensable(before.only(set).windows()));
-    if (!unused.isEmpty()) {
+    if (!unused.isEmpty() && catalog.loss().isEmpty()) {
       Backups listed = repository.withStrictListings().list();
       BackupCatalog.checkPlausible(before, listed);
       unused.retainAll(all.dispensable(listed.only(set).windows()));

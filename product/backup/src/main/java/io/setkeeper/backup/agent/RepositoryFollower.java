@@ -85,7 +85,10 @@ final class RepositoryFollower {
     Optional<String> set = duty.get();
     Backups known = catalog.backups();
     // A new first repository may not exist yet. If it has failed, the second is still reported.
-    if (set.isEmpty() || (known.equals(Backups.NONE) && catalog.state().trouble().isEmpty())) {
+    if (set.isEmpty()
+        || (known.equals(Backups.NONE)
+            && catalog.state().trouble().isEmpty()
+            && catalog.loss().isEmpty())) {
       source = Optional.empty();
       repository.release();
       catalog.hasSecond(Optional.empty());

@@ -7,11 +7,13 @@ import io.setkeeper.core.backup.Retention;
 import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.repository.history.Backups;
 import io.setkeeper.repository.restic.Repository;
+import io.setkeeper.repository.restic.StoredFiles;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,6 +44,7 @@ final class RetentionTask {
   private final BackupCatalog catalog;
   private final BooleanSupplier isUnfinished;
   private final BooleanSupplier isSharded;
+  private final BiConsumer<Backups, Backups> refresh;
   private Instant tidied = Instant.EPOCH;
 
   /** Whether snapshots were deleted since the last complete prune. */
@@ -58,6 +61,7 @@ final class RetentionTask {
    * @param zone decides where a day ends
    * @param isUnfinished whether the last base backup or its restore test was not completed
    * @param isSharded whether the set belongs to a sharded cluster
+   * @param refresh does a {@link BackupCatalog#refresh}, or fails if nothing may be deleted
    */
   RetentionTask(
       Retention kept,
@@ -65,13 +69,15 @@ final class RetentionTask {
       Repository repository,
       BackupCatalog catalog,
       BooleanSupplier isUnfinished,
-      BooleanSupplier isSharded) {
+      BooleanSupplier isSharded,
+      BiConsumer<Backups, Backups> refresh) {
     this.kept = kept;
     this.zone = zone;
     this.repository = repository.withStrictListings();
     this.catalog = catalog;
     this.isUnfinished = isUnfinished;
     this.isSharded = isSharded;
+    this.refresh = refresh;
   }
 
   /**
@@ -102,11 +108,15 @@ final class RetentionTask {
 
   private void prune() throws InterruptedException {
     nextRound = Instant.now().plus(EVERY); // if this round fails
+    if (catalog.loss().isPresent()) {
+      return;
+    }
+    new StoredFiles(repository).deleteLost();
     hasUnusedData = repository.prune();
     nextRound = hasUnusedData ? Instant.now().plus(BETWEEN_ROUNDS) : Instant.MAX;
   }
 
-  private interface Work {
+  interface Work {
     void run() throws InterruptedException;
   }
 
@@ -136,9 +146,11 @@ final class RetentionTask {
       repository.checkDeletable();
     }
     refresh();
+    Set<String> spared = catalog.loss().isPresent() ? spared(set) : Set.of();
     List<String> ids =
         catalog.backups().dispensable(set, now, kept, zone, sharded).stream()
             .filter(expired::contains)
+            .filter(id -> !spared.contains(id))
             .toList();
     hasUnusedData |= !ids.isEmpty();
     try {
@@ -151,8 +163,14 @@ final class RetentionTask {
     catalog.remove(ids);
   }
 
+  /** After a loss, the rest may be needed for a recovery. Only replaced saves of a segment go. */
+  private Set<String> spared(String set) {
+    Backups all = catalog.backups();
+    return Set.copyOf(new Backups(all.copies(), all.segments(set)).ids());
+  }
+
   private void refresh() throws InterruptedException {
     Backups before = catalog.backups();
-    catalog.refresh(before, repository.list());
+    refresh.accept(before, repository.list());
   }
 }

@@ -57,6 +57,7 @@ final class TopologyWriter {
   private Optional<Topology> saved = Optional.empty();
   private Instant due = Instant.MIN;
   private String reported = "";
+  private long knownLosses;
 
   /** A writer that has not begun. The directory gets one small file. */
   TopologyWriter(
@@ -122,6 +123,11 @@ final class TopologyWriter {
             .map(it -> new TopologyUpdate(seen).continuing(it.topology(), now))
             .orElse(seen);
     note(next);
+    if (knownLosses != catalog.losses()) {
+      knownLosses = catalog.losses();
+      saved = Optional.empty();
+      due = Instant.MIN;
+    }
     if (!next.equals(before) || due.isBefore(Instant.now())) {
       save(set, next);
       catalog.succeeded(BackupCatalog.Maintenance.TOPOLOGY);

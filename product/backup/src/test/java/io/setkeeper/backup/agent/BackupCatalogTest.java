@@ -47,7 +47,7 @@ class BackupCatalogTest {
   void aProcessThatTakesOverReportsTheRestoreTestOfTheOneBefore() {
     catalog.begin(archivedTo(60), Optional.of(SET));
 
-    assertThat(reported)
+    assertThat(reported.map(it -> it.withSeen(Optional.empty())))
         .contains(
             new BackupReport(
                 Instant.EPOCH,
@@ -123,7 +123,13 @@ class BackupCatalogTest {
         new Repository(Map.of(), "shop/mongo", Files.createFile(directory.resolve("file")));
     RetentionTask retention =
         new RetentionTask(
-            Retention.parse("1d"), ZoneOffset.UTC, unusable, catalog, () -> false, () -> false);
+            Retention.parse("1d"),
+            ZoneOffset.UTC,
+            unusable,
+            catalog,
+            () -> false,
+            () -> false,
+            catalog::refresh);
     catalog.begin(archivedTo(60), Optional.of(SET));
     catalog.add(new OplogSegment("superseded", SET, at(0), at(30)));
     Instant later = RESTORE_TEST.ended().plus(Duration.ofHours(12));

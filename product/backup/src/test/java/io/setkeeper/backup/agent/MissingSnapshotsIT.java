@@ -143,7 +143,8 @@ class MissingSnapshotsIT {
             repository,
             catalog,
             () -> false,
-            () -> false)
+            () -> false,
+            catalog::refresh)
         .ifDue("rs", Instant.ofEpochSecond(at(42 * DAY).seconds()));
   }
 

@@ -70,7 +70,8 @@ class RetentionTaskIT {
     catalog.add(new BaseBackup("gone", "rs", night("2026-01-31", 30)));
     Retention kept = new BackupSettings(environment).keep();
 
-    new RetentionTask(kept, ZoneOffset.UTC, repository, catalog, () -> false, () -> false)
+    new RetentionTask(
+            kept, ZoneOffset.UTC, repository, catalog, () -> false, () -> false, catalog::refresh)
         .afterCopy("rs", Instant.parse("2026-02-10T04:00:00Z"));
 
     assertThat(repository.list().copies())

@@ -183,6 +183,7 @@ public final class Annotations {
 
   public static final String SHARDS_REPORT = "setkeeper.io/shards";
   public static final String HISTORY = "setkeeper.io/history";
+  public static final String BACKUP_CHECKPOINT = "backup.setkeeper.io/checkpoint";
   public static final String SNAPSHOT_ATTEMPT = "setkeeper.io/attempt";
 
   /**
@@ -195,6 +196,9 @@ public final class Annotations {
 
   /** The request for a base backup. */
   public static final String BACKUP_REQUEST = "backup.setkeeper.io/copy-after";
+
+  /** The time at which the acknowledged loss of backups was noticed. */
+  public static final String ACKNOWLEDGED_LOSS = "backup.setkeeper.io/acknowledged-loss";
 
   /** The unfinished change of the backup repositories or of their passwords. */
   public static final String REPOSITORY_CHANGE = "backup.setkeeper.io/repository-change";

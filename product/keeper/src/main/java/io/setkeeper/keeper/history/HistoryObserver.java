@@ -174,6 +174,20 @@ public final class HistoryObserver implements ControlLoop.Listener {
                 restoreTest ->
                     marks.add(restoreTest(restoreTest).named(restoreTest.ended().toString())));
       }
+      report
+          .loss()
+          .filter(it -> it.isTraced() && !before.loss().equals(report.loss()))
+          .ifPresent(
+              it ->
+                  marks.add(
+                      Mark.of(
+                              it.noticed(),
+                              Mark.Kind.COPY,
+                              "",
+                              "Backups were lost",
+                              it.effect(report))
+                          .warning(true)
+                          .named("loss " + it.noticed())));
       if (!report.trouble().isEmpty() && !report.trouble().equals(before.trouble())) {
         marks.add(
             Mark.of(report.at(), Mark.Kind.COPY, "", "Backup is delayed", report.trouble())

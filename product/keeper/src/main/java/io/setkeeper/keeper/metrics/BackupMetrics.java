@@ -97,6 +97,12 @@ public final class BackupMetrics {
         report -> report.integrity().map(it -> it.damage().isPresent() ? 1L : 0L));
     add(
         registry,
+        "lost",
+        "",
+        "1 if backups have disappeared from the repository, until that is acknowledged",
+        report -> Optional.of(report.loss().isPresent() ? 1L : 0L));
+    add(
+        registry,
         "second.restorable.to.timestamp",
         SECONDS,
         "End of the second repository's recovery window, as a Unix timestamp",

@@ -39,6 +39,8 @@ import org.bson.json.JsonParseException;
  * @param recovery empty without a restorable base backup of a known size
  * @param integrity empty for a shard, whose config servers check the shared repository
  * @param second empty without a second repository
+ * @param loss empty if there is none, or if it is acknowledged
+ * @param seen when the repository was last seen to have these backups; empty if it is not known
  */
 @RecordBuilder
 public record BackupReport(
@@ -55,7 +57,9 @@ public record BackupReport(
     List<String> maintenanceFaults,
     Optional<RecoveryTime> recovery,
     Optional<Integrity> integrity,
-    Optional<SecondReport> second)
+    Optional<SecondReport> second,
+    Optional<BackupLoss> loss,
+    Optional<Instant> seen)
     implements BackupReportBuilder.With {
   /** The most windows, and the most earlier sets, in a report: an annotation can't be large. */
   public static final int MOST = 50;
@@ -105,6 +109,8 @@ public record BackupReport(
         BaseBackupProgress.NONE,
         Optional.empty(),
         List.of(),
+        Optional.empty(),
+        Optional.empty(),
         Optional.empty(),
         Optional.empty(),
         Optional.empty());
@@ -196,7 +202,9 @@ public record BackupReport(
                   .toList(),
               part(json, "recovery").map(RecoveryTime::read),
               part(json, "integrity").map(Integrity::read),
-              part(json, "second").map(SecondReport::read)));
+              part(json, "second").map(SecondReport::read),
+              part(json, "loss").map(BackupLoss::read),
+              json.containsKey("seen") ? Optional.of(time(json, "seen")) : Optional.empty()));
     } catch (JsonParseException | BsonInvalidOperationException | DateTimeException none) {
       return Optional.empty();
     }
@@ -249,6 +257,8 @@ public record BackupReport(
     }
     recovery.ifPresent(it -> json.append("recovery", it.document()));
     second.ifPresent(it -> json.append("second", it.document()));
+    loss.ifPresent(it -> json.append("loss", it.document()));
+    seen.ifPresent(time -> json.append("seen", seconds(time)));
     integrity.ifPresent(it -> json.append("integrity", it.document()));
     topology.ifPresent(it -> json.append("topology", it.document()));
     period.ifPresent(kept -> json.append("period", new BsonInt64(kept.toSeconds())));

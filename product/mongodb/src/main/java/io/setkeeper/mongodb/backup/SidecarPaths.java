@@ -20,5 +20,11 @@ public final class SidecarPaths {
   /** The largest number of the StatefulSet's pods that share a node. */
   public static final String MEMBERS_PER_NODE = "/members-per-node";
 
+  /** Stores a {@link BackupCheckpoint}, unless the request is empty, and returns the stored one. */
+  public static final String CHECKPOINT = "/backup-checkpoint";
+
+  /** The time at which the acknowledged {@link BackupLoss} was noticed. */
+  public static final String ACKNOWLEDGED_LOSS = "/acknowledged-loss";
+
   private SidecarPaths() {}
 }

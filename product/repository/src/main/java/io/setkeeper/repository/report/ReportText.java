@@ -50,9 +50,15 @@ public record ReportText(Instant now, ZoneId zone) {
     }
     if (report.window().isEmpty()) {
       String why =
-          report.trouble().isEmpty() ? "the first base backup has not finished" : report.trouble();
+          report.trouble().isEmpty()
+              ? (report.loss().isPresent() ? "a new" : "the first")
+                  + " base backup has not finished"
+              : report.trouble();
       return "%s can't be restored yet: %s.%s%s"
           .formatted(set, why, withoutSnapshot(report), inProgress(report));
+    }
+    if (isUnconfirmed(report, now)) {
+      return unconfirmed(set, report);
     }
     return "%s can be restored to any point in time %s.%s%s%s%s"
         .formatted(
@@ -62,6 +68,23 @@ public record ReportText(Instant now, ZoneId zone) {
             gap(report),
             trouble(report),
             earlier(report.earlier()));
+  }
+
+  /** Whether the backups have not been seen in the repository recently, or may lack data. */
+  public static boolean isUnconfirmed(BackupReport report, Instant now) {
+    return report.window().isPresent()
+        && (report.seen().filter(it -> it.plus(SILENCE).isBefore(now)).isPresent()
+            || report.loss().filter(it -> !it.isTraced()).isPresent());
+  }
+
+  /** What is said in place of the restorable times then. */
+  public String unconfirmed(String name, BackupReport report) {
+    return "It is unknown whether %s can be restored. Its backups were last seen%s, and covered the time %s.%s"
+        .formatted(
+            name,
+            report.seen().map(it -> " " + words(it)).orElse(" before the loss"),
+            words(report.window().orElseThrow()),
+            trouble(report));
   }
 
   /**
@@ -120,6 +143,9 @@ public record ReportText(Instant now, ZoneId zone) {
 
   /** The same for a shard or for config servers, which are restored only with their cluster. */
   public String ofSharded(String set, BackupReport report) {
+    if (isUnconfirmed(report, now)) {
+      return unconfirmed(set, report);
+    }
     return "%s belongs to a sharded cluster, so it can't be restored alone (docs/concepts/backups.md#shards). %s%s"
         .formatted(
             set,

@@ -211,7 +211,7 @@ public final class IntegrityCheck {
   }
 
   /** The IDs of the snapshots that use these objects. */
-  private List<String> find(String type, List<String> ids) throws InterruptedException {
+  List<String> find(String type, List<String> ids) throws InterruptedException {
     if (ids.isEmpty()) {
       return List.of();
     }
@@ -235,8 +235,7 @@ public final class IntegrityCheck {
                 .map(field));
   }
 
-  private <T> List<T> snapshots(Function<BsonDocument, Optional<T>> select)
-      throws InterruptedException {
+  <T> List<T> snapshots(Function<BsonDocument, Optional<T>> select) throws InterruptedException {
     return restic.read(
         home,
         List.of("snapshots", "--json", "--no-lock"),

@@ -100,6 +100,11 @@ public final class Repository {
     return of;
   }
 
+  /** The address, without a password. */
+  public String address() {
+    return new RepositoryVariables(restic.environment()).address();
+  }
+
   /** The same repository, whose reads take no lock, and so never delay a deletion. */
   public Repository withoutLocks() {
     Map<String, String> all = new HashMap<>(restic.environment());
@@ -229,8 +234,18 @@ public final class Repository {
       throws InterruptedException {
     var _ = home();
     String tags = Snapshots.tags(of, set, what) + "," + Contents.tag(files);
-    String output =
-        restic.run(files, List.of("backup", "--json", "--host", of, "--tag", tags, "."), wait);
+    List<String> command =
+        new ArrayList<>(List.of("backup", "--json", "--host", of, "--tag", tags, "."));
+    String output;
+    try {
+      output = restic.run(files, command, wait);
+    } catch (BackupFailure e) {
+      if (!ResticErrors.lacksParent(String.valueOf(e.getMessage()))) {
+        throw e;
+      }
+      command.add("--force");
+      output = restic.run(files, command, wait);
+    }
     String id =
         output
             .lines()
@@ -309,7 +324,7 @@ public final class Repository {
     return restic.run(at, arguments);
   }
 
-  private Path home() {
+  Path home() {
     try {
       return Files.createDirectories(directory);
     } catch (IOException e) {

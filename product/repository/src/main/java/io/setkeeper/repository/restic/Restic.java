@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -269,6 +270,12 @@ record Restic(
   /** Runs a command once. Any exit code is a result. */
   Result<String> once(Path directory, List<String> arguments) throws InterruptedException {
     return start(directory, arguments).text();
+  }
+
+  /** The same, while a reader sees every line of the standard error. */
+  Result<String> once(Path directory, List<String> arguments, Consumer<String> errors)
+      throws InterruptedException {
+    return start(directory, arguments).text(errors);
   }
 
   private ResticRun start(Path directory, List<String> arguments) {

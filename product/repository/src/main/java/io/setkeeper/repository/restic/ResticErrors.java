@@ -79,6 +79,12 @@ final class ResticErrors {
     return NO_BUCKET.matcher(errors).find();
   }
 
+  /** Whether a save has failed because the snapshot before it has lost data. */
+  static boolean lacksParent(String reason) {
+    return reason.contains("the repository could be damaged")
+        || reason.contains("not found in the repository index");
+  }
+
   /** Whether a request has failed only because there is no repository yet. */
   static boolean isAbsence(String line) {
     return lacksBucket(line) || line.matches("(?s).*Stat\\(<config/.*does(n't| not) exist.*");

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
@@ -28,6 +29,7 @@ final class ResticRun {
 
   private final Process process;
   private final Activity activity;
+  private Consumer<String> errorReader = _ -> {};
 
   /**
    * The end of a run.
@@ -50,6 +52,12 @@ final class ResticRun {
   /** Waits for the end, with the last lines of the output as the result. */
   Result<String> text() throws InterruptedException {
     return await(() -> Lines.last(process.getInputStream(), activity::printed));
+  }
+
+  /** The same, while a reader sees every line of the standard error. */
+  Result<String> text(Consumer<String> errors) throws InterruptedException {
+    errorReader = errors;
+    return text();
   }
 
   /** Waits for the end, while a reader takes the output. */
@@ -91,6 +99,7 @@ final class ResticRun {
 
   private boolean complained(String line) {
     activity.complained(line);
+    errorReader.accept(line);
     return true;
   }
 

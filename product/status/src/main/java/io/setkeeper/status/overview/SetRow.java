@@ -112,16 +112,16 @@ public record SetRow(
   }
 
   /** The failures of the backups, the worst first. */
-  public List<Diagnostic> backupFaults(Instant now) {
+  public List<Diagnostic> backupFaults(Instant now, String backupNow) {
     List<Pod> pods = answers.map(it -> BackupFaults.podsOf(it.snapshot())).orElse(List.of());
     return summary
         .backups()
-        .map(it -> new BackupFaults(it, pods, now).warnings("setkeeper backup now"))
+        .map(it -> new BackupFaults(it, pods, now).warnings(backupNow))
         .orElse(List.of());
   }
 
   private Optional<String> backupFault(Instant now) {
-    return backupFaults(now).stream().map(Diagnostic::cause).findFirst();
+    return backupFaults(now, "setkeeper backup now").stream().map(Diagnostic::cause).findFirst();
   }
 
   /** The fields of {@link OverviewJson}, with the condition, the primary and the longest lag. */

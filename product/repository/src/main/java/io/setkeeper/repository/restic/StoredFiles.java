@@ -1,0 +1,156 @@
+package io.setkeeper.repository.restic;
+
+import io.setkeeper.repository.BackupFailure;
+import java.io.BufferedReader;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The files of a whole repository: which exist, and which backups need one that is missing. */
+public record StoredFiles(Repository repository) {
+  /** The tag that replaces {@code of=} on a snapshot whose data is missing. */
+  private static final String LOST = "lost=";
+
+  private static final Pattern MISSING_PACK =
+      Pattern.compile("^pack ([0-9a-f]{64}): does not exist");
+  private static final Pattern TREE = Pattern.compile("^error for tree ([0-9a-f]{8})");
+  private static final Pattern NOT_INDEXED = Pattern.compile("not found in (repository|index)");
+  private static final int AT_ONCE = 1000;
+
+  /** What a check has found: the packs that don't exist, and the trees with unindexed content. */
+  private record Findings(Set<String> packs, Set<String> trees) {}
+
+  /** The names of the files of a type: {@code snapshots}, {@code index} or {@code packs}. */
+  public Set<String> names(String type) throws InterruptedException {
+    return repository
+        .withoutLocks()
+        .read(List.of("list", type), in -> lines(in).collect(Collectors.toSet()));
+  }
+
+  /**
+   * Whether a read has failed because the storage says that the repository does not exist. restic
+   * 0.14 would create a new one over the keys of a repository that only lacks its config file.
+   */
+  public boolean isGone(BackupFailure failure) {
+    String why = String.valueOf(failure.getMessage());
+    if (why.contains("unable to open config file") && why.contains("no such file")) {
+      return !Files.exists(Path.of(repository.address().replaceFirst("^local:", ""), "keys"));
+    }
+    return why.contains("repository does not exist") || ResticErrors.lacksBucket(why);
+  }
+
+  /** Whether data is missing. As in the {@link IntegrityCheck}, two runs must find the same. */
+  public boolean lacksData() throws InterruptedException {
+    Findings first = check();
+    if (first.packs.isEmpty() && users(first.trees).isEmpty()) {
+      return false;
+    }
+    Findings second = check();
+    first.packs.retainAll(second.packs);
+    first.trees.retainAll(second.trees);
+    return !first.packs.isEmpty() || !users(first.trees).isEmpty();
+  }
+
+  /**
+   * Rebuilds the index from the packs that exist, because a new backup would otherwise refer to the
+   * missing ones. Snapshots that lack data after that get another tag, and so are no backups.
+   *
+   * <p>Why this is safe: no pack and no snapshot is deleted, and restic refuses to prune while a
+   * snapshot lacks data. Both steps can be undone when the packs are back.
+   */
+  public void repair() throws InterruptedException {
+    run(List.of("rebuild-index"), List.of());
+    Set<String> trees = check().trees;
+    trees.retainAll(check().trees);
+    for (Map.Entry<String, List<String>> set : users(trees).entrySet()) {
+      List<String> command =
+          List.of("tag", "--remove", Snapshots.of(set.getKey()), "--add", LOST + set.getKey());
+      for (int from = 0; from < set.getValue().size(); from += AT_ONCE) {
+        run(command, set.getValue().stream().skip(from).limit(AT_ONCE).toList());
+      }
+    }
+  }
+
+  /** Deletes the snapshots of the StatefulSet that a {@link #repair} has given up. */
+  public void deleteLost() throws InterruptedException {
+    repository.delete(
+        repository.read(
+            List.of("snapshots", "--json", "--tag", LOST + repository.of()), Snapshots::ids));
+  }
+
+  private void run(List<String> command, List<String> ids) throws InterruptedException {
+    var _ =
+        repository
+            .restic()
+            .run(repository.home(), Stream.concat(command.stream(), ids.stream()).toList());
+  }
+
+  /** Checks the structure. With the cache, restic downloads only new index files and trees. */
+  private Findings check() throws InterruptedException {
+    Findings found = new Findings(ConcurrentHashMap.newKeySet(), ConcurrentHashMap.newKeySet());
+    List<String> tree = new ArrayList<>(List.of(""));
+    ResticRun.Result<String> result =
+        repository
+            .restic()
+            .once(
+                repository.home(),
+                List.of("check", "--no-lock", "--with-cache"),
+                line -> {
+                  MISSING_PACK.matcher(line).results().forEach(it -> found.packs.add(it.group(1)));
+                  TREE.matcher(line).results().forEach(it -> tree.set(0, it.group(1)));
+                  if (!tree.getFirst().isEmpty() && NOT_INDEXED.matcher(line).find()) {
+                    found.trees.add(tree.getFirst());
+                  }
+                });
+    if (result.exitCode() != 0
+        && found.packs.isEmpty()
+        && !result.errors().contains("repository contains errors")) {
+      throw new BackupFailure(ResticErrors.reason(result.errors(), result.exitCode()));
+    }
+    return found;
+  }
+
+  /** The IDs of the backups that use one of these trees, by StatefulSet. */
+  private Map<String, List<String>> users(Set<String> trees) throws InterruptedException {
+    Map<String, List<String>> users = new HashMap<>();
+    if (trees.isEmpty()) {
+      return users;
+    }
+    List<StoredTree> all =
+        repository
+            .integrity()
+            .snapshots(
+                it ->
+                    Optional.of(
+                        new StoredTree(
+                            it.getString("id").getValue(),
+                            Snapshots.tag(Snapshots.tagsOf(it), Snapshots.of("")),
+                            it.getString("tree").getValue().substring(0, 8))));
+    Set<String> inner = new HashSet<>(trees);
+    all.forEach(it -> inner.remove(it.root));
+    Set<String> withInner = Set.copyOf(repository.integrity().find("--tree", List.copyOf(inner)));
+    all.stream()
+        .filter(it -> !it.of.isEmpty() && (trees.contains(it.root) || withInner.contains(it.id)))
+        .forEach(it -> users.computeIfAbsent(it.of, _ -> new ArrayList<>()).add(it.id));
+    return users;
+  }
+
+  private record StoredTree(String id, String of, String root) {}
+
+  private static Stream<String> lines(InputStream in) {
+    return new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8)).lines();
+  }
+}
