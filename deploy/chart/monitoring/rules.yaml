@@ -668,6 +668,22 @@ groups:
         setkeeper status --context CONTEXT -n {{ $labels.namespace }} {{ $labels.statefulset }}
         (docs/operate/monitoring.md, SetkeeperSecondRepositoryFailed)
 
+  # The metric is absent while the backups move to another pod.
+  - alert: SetkeeperBackupsLost
+    expr: |-
+      max by (cluster, namespace, statefulset) (label_replace(
+        max_over_time(setkeeper_backup_lost[5m]), "statefulset", "$1", "pod", "(.+)-[0-9]+"
+      )) == 1
+    labels:
+      severity: critical
+    annotations:
+      summary: >-
+        Backups of {{ $labels.namespace }}/{{ $labels.statefulset }} have disappeared from the repository
+      description: >-
+        This command names the lost times, and says whether the second repository has them:
+        setkeeper status --context CONTEXT -n {{ $labels.namespace }} {{ $labels.statefulset }}
+        (docs/operate/monitoring.md, SetkeeperBackupsLost)
+
   - alert: SetkeeperBackupDamaged
     expr: |-
       max by (cluster, namespace, statefulset) (label_replace(

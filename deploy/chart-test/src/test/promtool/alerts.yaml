@@ -410,6 +410,23 @@ tests:
     - {labels: 'ALERTS{alertname="SetkeeperSecondRepositoryFailed", alertstate="firing", severity="warning", namespace="shop", statefulset="behind"}', value: 1}
     - {labels: 'ALERTS{alertname="SetkeeperSecondRepositoryFailed", alertstate="firing", severity="warning", namespace="shop", statefulset="failing"}', value: 1}
 
+- name: lost backups are reported at once, and through a change of the pod, until they are acknowledged
+  interval: 1m
+  input_series:
+  - {series: 'setkeeper_backup_lost{namespace="shop", pod="mongo-2"}', values: '0x4 1x5 stale'}
+  - {series: 'setkeeper_backup_lost{namespace="shop", pod="mongo-1"}', values: '_x13 0 1x6 0x10'}
+  promql_expr_test:
+  - {expr: 'ALERTS{alertstate="firing"}', eval_time: 4m, exp_samples: []}
+  - expr: ALERTS{alertstate="firing"}
+    eval_time: 5m
+    exp_samples:
+    - {labels: 'ALERTS{alertname="SetkeeperBackupsLost", alertstate="firing", severity="critical", namespace="shop", statefulset="mongo"}', value: 1}
+  - expr: ALERTS{alertstate="firing"}
+    eval_time: 13m
+    exp_samples:
+    - {labels: 'ALERTS{alertname="SetkeeperBackupsLost", alertstate="firing", severity="critical", namespace="shop", statefulset="mongo"}', value: 1}
+  - {expr: 'ALERTS{alertstate="firing"}', eval_time: 27m, exp_samples: []}
+
 - name: damage and a missed recovery time are reported while they last
   interval: 1m
   input_series:

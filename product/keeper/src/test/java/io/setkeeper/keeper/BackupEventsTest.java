@@ -190,6 +190,21 @@ class BackupEventsTest {
   }
 
   @Test
+  void aLossIsOneWarningWithItsTimes() {
+    latest =
+        BackupReport.parse(
+            "{at: 1, windows: [], trouble: '', loss: {noticed: 99, what: ['snapshots'], times: [{from: 0, to: 60}], traced: true}}");
+    check(Duration.ZERO);
+    check(Duration.ofHours(1));
+
+    assertThat(rules()).containsExactly("backup-lost");
+    assertThat(written.getFirst().warning()).isTrue();
+    assertThat(written.getFirst().text())
+        .contains(
+            "from 1970-01-01T00:00:00Z to 1970-01-01T00:01:00Z. No second repository has them");
+  }
+
+  @Test
   void failedMaintenanceIsOneWarning() {
     latest =
         BackupReport.parse(

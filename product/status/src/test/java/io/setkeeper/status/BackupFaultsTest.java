@@ -5,12 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.MongodContainer;
 import io.setkeeper.core.state.Pod;
+import io.setkeeper.mongodb.backup.BackupLoss;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.backup.RestoreTestResult;
+import io.setkeeper.mongodb.backup.SecondReport;
 import io.setkeeper.mongodb.backup.Window;
+import io.setkeeper.repository.report.ReportText;
 import io.setkeeper.status.problem.StatusCode;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -72,6 +76,50 @@ class BackupFaultsTest {
     assertThat(new BackupFaults(report, List.of(first), NOW).warnings(""))
         .singleElement()
         .matches(it -> it.is(code));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "0 | 99 | The second repository has them",
+        "0 | 14 | The second repository has them, except from 1970-01-01T00:00:15Z to 1970-01-01T00:00:20Z",
+        "50 | 99 | The second repository has none of them"
+      })
+  void aLossNamesItsTimesTheSecondRepositoryAndTheCommand(long from, long to, String second) {
+    BackupReport sent =
+        BackupReport.NONE
+            .withAt(NOW)
+            .withLoss(
+                Optional.of(
+                    new BackupLoss(NOW, List.of("snapshots"), List.of(new Window(10, 20)), true)))
+            .withSecond(
+                Optional.of(new SecondReport("second", List.of(new Window(from, to)), 0, "")));
+    BackupReport report = BackupReport.parse(sent.json()).orElseThrow();
+
+    var warning =
+        new BackupFaults(report, List.of(), NOW)
+            .warnings("setkeeper backup now cluster/shop")
+            .getFirst();
+
+    assertThat(warning.cause())
+        .contains("from 1970-01-01T00:00:10Z to 1970-01-01T00:00:20Z")
+        .endsWith(second);
+    assertThat(warning.remedy()).endsWith(": setkeeper backup acknowledge cluster/shop");
+  }
+
+  @Test
+  void backupsThatWereNotSeenRecentlyAreNotCalledRestorable() {
+    BackupReport report =
+        BackupReport.NONE.withAt(NOW).withWindows(List.of(new Window(0, NOW.getEpochSecond())));
+    ReportText text = new ReportText(NOW, ZoneOffset.UTC);
+    BackupReport unseen = report.withSeen(Optional.of(NOW.minusSeconds(301)));
+
+    assertThat(text.of("rs0", report.withSeen(Optional.of(NOW)))).startsWith("rs0 can be restored");
+    assertThat(text.of("rs0", unseen)).startsWith("It is unknown whether rs0 can be restored.");
+    assertThat(new BackupFaults(unseen, List.of(), NOW).warnings(""))
+        .singleElement()
+        .matches(it -> it.is(StatusCode.BACKUP_UNCONFIRMED));
   }
 
   @Test

@@ -129,6 +129,9 @@ class ClusterUpgradeAndRestoreIT {
 
   private ConnectionString restore(ConnectionString original, String... transfers) {
     step("backup", "now", TIMEOUT);
+    assertThat(step("backup", "acknowledge"))
+        .contains("reports no lost backups")
+        .doesNotContain("Acknowledged");
     ConnectionString restored =
         lastLine(step("restore", "--to=latest", "--into=restored", "--replicas=1", TIMEOUT));
 

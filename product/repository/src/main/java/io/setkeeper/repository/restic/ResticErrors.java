@@ -81,7 +81,9 @@ final class ResticErrors {
 
   /** Whether a save has failed because the snapshot before it has lost data. */
   static boolean lacksParent(String reason) {
-    return reason.contains("the repository could be damaged")
+    // restic 0.14 names only the item.
+    return reason.contains("\"during\":\"archival\",\"item\":\"/\"")
+        || reason.contains("the repository could be damaged")
         || reason.contains("not found in the repository index");
   }
 

@@ -45,10 +45,11 @@ public record StoredFiles(Repository repository) {
    * 0.14 would create a new one over the keys of a repository that only lacks its config file.
    */
   public boolean isGone(BackupFailure failure) {
-    String why = String.valueOf(failure.getMessage());
-    if (why.contains("unable to open config file") && why.contains("no such file")) {
-      return !Files.exists(Path.of(repository.address().replaceFirst("^local:", ""), "keys"));
+    String directory = repository.address().replaceFirst("^local:", "");
+    if (directory.startsWith("/")) {
+      return Files.notExists(Path.of(directory, "keys"));
     }
+    String why = String.valueOf(failure.getMessage());
     return why.contains("repository does not exist") || ResticErrors.lacksBucket(why);
   }
 

@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class CopyPlanTest {
@@ -58,6 +59,18 @@ class CopyPlanTest {
   @Test
   void aDeletionInTheFirstRepositoryIsNotRepeated() {
     assertThat(plan(side("", "rs", 9), "14d", 6, 7, 8, 9).expired(OF)).isEmpty();
+  }
+
+  @Test
+  void aLossNeverMakesTheSecondRepositoryDeleteMoreThanItsOwnRetentionDoes() {
+    List<String> own = plan(side("", "rs", 4, 5, 6, 7, 8), "3d", 4, 5, 6, 7, 8).expired(OF);
+    assertThat(own).isNotEmpty();
+    // Each subset of the days is left in the first repository, with or without a new base backup.
+    for (int subset = 0; subset < 64; subset++) {
+      int left = subset;
+      int[] days = IntStream.range(4, 10).filter(day -> (left >> (day - 4) & 1) == 1).toArray();
+      assertThat(plan(side("", "rs", days), "3d", 4, 5, 6, 7, 8).expired(OF)).isSubsetOf(own);
+    }
   }
 
   @Test
