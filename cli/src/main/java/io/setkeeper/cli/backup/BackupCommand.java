@@ -20,6 +20,7 @@ import picocli.CommandLine.Option;
       BackupLogCommand.class,
       BackupPullCommand.class,
       PullCronJobCommand.class,
+      BackupAcknowledgeCommand.class,
       BackupCommand.Copy.class,
       BackupCommand.Move.class
     })

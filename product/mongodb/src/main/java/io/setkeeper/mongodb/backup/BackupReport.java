@@ -40,6 +40,8 @@ import org.bson.json.JsonParseException;
  * @param recovery empty without a restorable base backup of a known size
  * @param integrity empty for a shard, whose config servers check the shared repository
  * @param second empty without a second repository
+ * @param loss empty if there is none, or if it is acknowledged
+ * @param seen when the repository was last seen to have these backups; empty if it is not known
  * @param isRestoreTestDisabled whether the user has turned the test off; there is no result then
  */
 @RecordBuilder
@@ -58,6 +60,8 @@ public record BackupReport(
     Optional<RecoveryTime> recovery,
     Optional<Integrity> integrity,
     Optional<SecondReport> second,
+    Optional<BackupLoss> loss,
+    Optional<Instant> seen,
     boolean isRestoreTestDisabled)
     implements BackupReportBuilder.With {
   /** The most windows, and the most earlier sets, in a report: an annotation can't be large. */
@@ -108,6 +112,8 @@ public record BackupReport(
         BaseBackupProgress.NONE,
         Optional.empty(),
         List.of(),
+        Optional.empty(),
+        Optional.empty(),
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
@@ -201,6 +207,8 @@ public record BackupReport(
               part(json, "recovery").map(RecoveryTime::read),
               part(json, "integrity").map(Integrity::read),
               part(json, "second").map(SecondReport::read),
+              part(json, "loss").map(BackupLoss::read),
+              json.containsKey("seen") ? Optional.of(time(json, "seen")) : Optional.empty()),
               json.getBoolean("proofDisabled", BsonBoolean.FALSE).getValue()));
     } catch (JsonParseException | BsonInvalidOperationException | DateTimeException none) {
       return Optional.empty();
@@ -257,6 +265,8 @@ public record BackupReport(
     }
     recovery.ifPresent(it -> json.append("recovery", it.document()));
     second.ifPresent(it -> json.append("second", it.document()));
+    loss.ifPresent(it -> json.append("loss", it.document()));
+    seen.ifPresent(time -> json.append("seen", seconds(time)));
     integrity.ifPresent(it -> json.append("integrity", it.document()));
     topology.ifPresent(it -> json.append("topology", it.document()));
     period.ifPresent(kept -> json.append("period", new BsonInt64(kept.toSeconds())));

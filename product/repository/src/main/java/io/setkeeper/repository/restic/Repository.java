@@ -108,6 +108,11 @@ public final class Repository {
     return of;
   }
 
+  /** The address, without a password. */
+  public String address() {
+    return new RepositoryVariables(restic.environment()).address();
+  }
+
   /** The same repository, whose reads take no lock, and so never delay a deletion. */
   public Repository withoutLocks() {
     Map<String, String> all = new HashMap<>(restic.environment());
@@ -252,8 +257,18 @@ public final class Repository {
       throws InterruptedException {
     var _ = home();
     String tags = Snapshots.tags(of, set, what) + "," + Contents.tag(files);
-    String output =
-        restic.run(files, List.of("backup", "--json", "--host", of, "--tag", tags, "."), wait);
+    List<String> command =
+        new ArrayList<>(List.of("backup", "--json", "--host", of, "--tag", tags, "."));
+    String output;
+    try {
+      output = restic.run(files, command, wait);
+    } catch (BackupFailure e) {
+      if (!ResticErrors.lacksParent(String.valueOf(e.getMessage()))) {
+        throw e;
+      }
+      command.add("--force");
+      output = restic.run(files, command, wait);
+    }
     String id =
         output
             .lines()
