@@ -60,10 +60,12 @@ public final class BackupListCommand implements Callable<Integer> {
   @Option(names = "--from", paramLabel = "REPOSITORY", description = FromOption.REPOSITORY)
   private Optional<String> from = Optional.empty();
 
+  @Mixin private ReceivedBeforeOption receivedBefore = new ReceivedBeforeOption();
   @Mixin private FormatOption format = new FormatOption();
 
   @Override
   public Integer call() throws InterruptedException {
+    Optional<Instant> cutoff = receivedBefore.with(from);
     if (from.isEmpty()) {
       return set.readingAny(
           PERMISSIONS,
@@ -71,7 +73,7 @@ public final class BackupListCommand implements Callable<Integer> {
               opened -> listOwn(opened, why -> printReport(opened, why)), this::listCluster));
     }
     DirectRepositoryReader repository =
-        new DirectRepositoryReader(from.get(), streams.environment());
+        new DirectRepositoryReader(from.get(), streams.environment(), cutoff);
     return print(repository.list().only(set.runtime().givenNamespace(), set.named()));
   }
 

@@ -59,19 +59,21 @@ public final class BackupLogCommand implements Callable<Integer> {
   @Option(names = "--from", paramLabel = "REPOSITORY", description = FromOption.REPOSITORY)
   private Optional<String> from = Optional.empty();
 
+  @Mixin private ReceivedBeforeOption receivedBefore = new ReceivedBeforeOption();
   @Mixin private FormatOption format = new FormatOption();
 
   @Override
   public Integer call() throws InterruptedException {
     Instant start = Since.of(since, Instant.now(), ZoneId.systemDefault());
     EventFilter filter = new EventFilter(new LogQuery(start, minimum), collection, all);
+    Optional<Instant> cutoff = receivedBefore.with(from);
     if (from.isEmpty()) {
       return set.readingAny(
           KubernetesPermissions.TO_SEARCH_THE_OPLOG,
           it -> print(BackupLog.of(it, filter, streams.environment(), streams.err()::println)));
     }
     DirectRepositoryReader repository =
-        new DirectRepositoryReader(from.get(), streams.environment());
+        new DirectRepositoryReader(from.get(), streams.environment(), cutoff);
     StoredSets meant = repository.list().only(set.runtime().givenNamespace(), set.named());
     return print(BackupLog.of(repository, meant, set.runtime().givenOptions(), filter));
   }

@@ -76,6 +76,8 @@ final class FromOption {
       })
   private Optional<String> from = Optional.empty();
 
+  @Mixin private ReceivedBeforeOption receivedBefore = new ReceivedBeforeOption();
+
   @Option(
       names = {"-f", "--filename"},
       paramLabel = "FILE|DIR|-",
@@ -175,11 +177,12 @@ final class FromOption {
     }
     Overrides overrides = overrides();
     List<JsonNode> given = StoredDeployment.readFiles(files, out::println);
-    DirectRepositoryReader repository = new DirectRepositoryReader(from.get(), environment);
+    DirectRepositoryReader repository =
+        new DirectRepositoryReader(from.get(), environment, receivedBefore.with(from));
     StoredDeployment stored =
         StoredDeployment.read(
             repository,
-            select(repository.list(), set, request.into()),
+            all -> select(all, set, request.into()),
             given,
             request,
             environment,
@@ -188,7 +191,7 @@ final class FromOption {
     if (!set.runtime().isCluster()) {
       return inSandbox(stored, set.runtime().state(), isDryRun, out, work);
     }
-    RepositoryAddress address = stored.addressInCluster(inCluster);
+    RepositoryAddress address = StoredDeployment.addressInCluster(repository.address(), inCluster);
     stored.checkImage();
     return set.runtime()
         .with(
@@ -306,7 +309,7 @@ final class FromOption {
                             it.namespace().equals(namespace)
                                 && it.name().startsWith(set.named().orElse(""))));
     StoredSets meant =
-        (set.name().isStatefulSet() ? new StoredSets(all.repository(), all.all()) : all)
+        (set.name().isStatefulSet() ? all.withoutClusters() : all)
             .only(set.runtime().givenNamespace().or(() -> own), set.named());
     if (set.name().isCluster() && meant.clusters().isEmpty()) {
       throw new CommandException(
@@ -366,6 +369,7 @@ final class FromOption {
       throw new CommandException(
           "--mongod is for a sandbox", "On a cluster, specify an image: --mongodb-image IMAGE");
     }
+    var _ = receivedBefore.with(from);
     var _ = overrides(); // fails before the kubeconfig is read
   }
 }

@@ -4,6 +4,8 @@ import io.setkeeper.cli.option.ExitCode;
 import io.setkeeper.cli.option.Streams;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.remote.cluster.MongoDeployment;
+import io.setkeeper.restore.CredentialCommands;
+import io.setkeeper.restore.common.LeakedCredentials;
 import io.setkeeper.restore.newset.RestoreProcedure;
 import io.setkeeper.restore.newset.RestoredDeployment;
 import io.setkeeper.status.view.StatusWatch;
@@ -65,7 +67,12 @@ final class NewSetRestore {
         summary = restored.summary(watch.untilHealthy(timeout, members::isBusy));
       }
       arguments.permanent().finish(restored, streams);
+      List<String> commands =
+          LeakedCredentials.in(restored.state())
+              .map(it -> CredentialCommands.read(at, restored.access(), it, false).lines())
+              .orElse(List.of());
       restored.complete().forEach(streams.err()::println);
+      commands.forEach(streams::println);
       summary.forEach(streams::println);
       return ExitCode.OK;
     } catch (RuntimeException e) {

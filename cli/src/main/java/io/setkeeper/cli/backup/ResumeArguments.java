@@ -46,6 +46,13 @@ final class ResumeArguments {
 
   private static List<String> words(OptionSpec option) {
     String name = option.longestName();
+    if (name.equals(ReceivedBeforeOption.NAME)) {
+      return List.of(
+          name,
+          "@"
+              + ReceivedBeforeOption.parse(option.originalStringValues().getLast())
+                  .getEpochSecond());
+    }
     return option.arity().max() == 0
         ? List.of(name)
         : option.originalStringValues().stream()

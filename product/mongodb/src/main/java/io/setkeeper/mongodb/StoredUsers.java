@@ -100,6 +100,17 @@ public final class StoredUsers {
     return hasUsers;
   }
 
+  /** Asks for all users who have a password, whoever has made them. */
+  public List<UsersView.Stored> withPasswords() throws IOException {
+    try {
+      return batch(find("system.users", BsonDocument.parse("{db: {$ne: '$external'}}"))).stream()
+          .map(UserDocuments::stored)
+          .toList();
+    } catch (MongoException e) {
+      throw new IOException(Failures.words(e), e);
+    }
+  }
+
   public List<UsersView.Stored> all() {
     return documents.values().stream().map(UserDocuments::stored).toList();
   }

@@ -57,6 +57,12 @@ public record BackupSettings(Map<String, String> environment) {
    */
   public static final String RESTORE_BEFORE = "SETKEEPER_RESTORE_BEFORE";
 
+  /**
+   * Replaces {@link #RESTORE_TO} or {@link #RESTORE_BEFORE} in a restore from an isolated
+   * repository. An earlier version then fails, instead of ignoring the cutoff.
+   */
+  public static final String RESTORE_RECEIVED_TO = "SETKEEPER_RESTORE_RECEIVED_TO";
+
   /** The first member of the restored set, as {@code host:port}. */
   public static final String RESTORE_AS = "SETKEEPER_RESTORE_AS";
 
@@ -203,7 +209,11 @@ public record BackupSettings(Map<String, String> environment) {
 
   /** Where the replay of the oplog stops. */
   public Limit restoreTo() {
-    String before = value(RESTORE_BEFORE, "");
+    String received = value(RESTORE_RECEIVED_TO, "");
+    if (received.matches("[0-9]+")) {
+      return Limit.endOf(Long.parseLong(received));
+    }
+    String before = value(RESTORE_BEFORE, received);
     if (before.isEmpty()) {
       return Limit.endOf(Long.parseLong(required(RESTORE_TO)));
     }

@@ -18,6 +18,7 @@ public enum RestoreReason implements StepReason.Code {
   CONFIG_SHARD(""),
   NO_ROLE("name"),
   WHOLE_SECONDS_ONLY(""),
+  NO_CUTOFF(""),
   OLD_BACKUP_IMAGE("name"),
   OLD_ADDRESS("object copy"),
   HIDDEN_CONFIG_DB("routers"),

@@ -42,6 +42,11 @@ public interface RestoreSource {
     return List.of();
   }
 
+  /** Present if the backups come from an isolated repository. */
+  default Optional<LeakedCredentials> leaked() {
+    return Optional.empty();
+  }
+
   /**
    * What is known of the recovery windows. The restoring pod finds out the rest.
    *

@@ -13,6 +13,7 @@ import io.setkeeper.manifests.template.SidecarContract;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.repository.BackupSettings;
 import io.setkeeper.repository.RestoreProtocol;
+import io.setkeeper.repository.restic.Repository;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +48,7 @@ public record RestoringContainer(Original from, RestoreRequest request, String n
                 from.of(),
                 RestoreProtocol.ID,
                 id,
-                point.variable(),
+                hasCutoff() ? BackupSettings.RESTORE_RECEIVED_TO : point.variable(),
                 point.value(),
                 RestoreProtocol.LATEST,
                 Boolean.toString(point.orLater()),
@@ -73,6 +74,10 @@ public record RestoringContainer(Original from, RestoreRequest request, String n
       PodEditor.env(restore).put(PodEditor.variable(BackupSettings.ANYWAY, "true"));
     }
     return restore;
+  }
+
+  private boolean hasCutoff() {
+    return from.template().backup().orElseThrow().hasVariable(Repository.RECEIVED_BEFORE);
   }
 
   private static void addState(ObjectNode restore, String variable, String configMap) {

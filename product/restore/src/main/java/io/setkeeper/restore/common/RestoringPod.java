@@ -189,7 +189,7 @@ public record RestoringPod(JsonNode pod) {
     }
     return RestoreFailure.parse(Json.text(end, "message"))
         .map(it -> reason(it, last))
-        .orElseGet(() -> LegacyRestoreLog.failure(last, Json.name(pod)));
+        .orElseGet(() -> LegacyRestoreLog.failure(last, pod));
   }
 
   private static StepReason reason(RestoreFailure failure, String message) {

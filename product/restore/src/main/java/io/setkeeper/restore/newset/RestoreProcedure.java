@@ -9,6 +9,7 @@ import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.RuntimeTarget;
+import io.setkeeper.restore.common.LeakedCredentials;
 import io.setkeeper.restore.common.RestoreReason;
 import io.setkeeper.restore.common.RestoreRequest;
 import io.setkeeper.restore.common.RestoreSource;
@@ -193,7 +194,14 @@ public final class RestoreProcedure implements Procedure<RestoreProcedure.Phase>
     RestoreState state = StartedRestore.describe(parts, choice.point(), invocation);
     List<String> hints =
         from.hints().apply(planner.original().set().inNamespace(state.namespace()));
-    planned = Optional.of(state.with(HINTS, String.join("\n", hints)));
+    RestoreState hinted = state.with(HINTS, String.join("\n", hints));
+    planned =
+        Optional.of(
+            planner
+                .source()
+                .leaked()
+                .map(it -> hinted.with(LeakedCredentials.DETAIL, it.json()))
+                .orElse(hinted));
     return choice.notes().isEmpty()
         ? openNamespace()
         : new StepResult.Applied(choice.notes().getFirst());

@@ -51,11 +51,13 @@ record KeyGenerator(PodEntries pod, SecretsAndConfigMaps contents, List<AccessFi
     return !all.stream().allMatch(contents::has) && all.stream().noneMatch(contents::isGiven);
   }
 
-  /** Makes the key file, if it is lost. */
-  void fillKey() {
-    if (areLost(file -> !file.isForTls())) {
+  /** Makes the key file if it is lost, and returns whether it was. */
+  boolean fillKey() {
+    boolean isLost = areLost(file -> !file.isForTls());
+    if (isLost) {
       offer(AccessFile.Use.KEY_FILE, RandomSecrets.memberKey());
     }
+    return isLost;
   }
 
   /**

@@ -5,6 +5,7 @@ import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.Access;
 import io.setkeeper.remote.cluster.PrivateDirectory;
+import io.setkeeper.restore.common.LeakedCredentials;
 import io.setkeeper.restore.common.Original;
 import java.util.HashMap;
 import java.util.List;
@@ -30,6 +31,7 @@ public record RebuiltSet(
    * @param users the Secrets of the declared users who get a new password
    * @param storedKeys the Secret in which the backups keep the command's storage credentials
    * @param hasNewPolicy whether its NetworkPolicy is generated
+   * @param leaked present if the repository is an isolated one
    */
   public record Notes(
       List<String> leftOut,
@@ -37,7 +39,8 @@ public record RebuiltSet(
       Optional<SecretEntry> authority,
       List<String> users,
       Optional<String> storedKeys,
-      boolean hasNewPolicy) {}
+      boolean hasNewPolicy,
+      Optional<LeakedCredentials> leaked) {}
 
   /** The name of the sidecar's user; empty if it has none. */
   public Optional<String> user() {

@@ -6,6 +6,10 @@ import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.pod.BackupContainer;
 import io.setkeeper.manifests.pod.PodEditor;
 import io.setkeeper.manifests.template.Container;
+import io.setkeeper.repository.restic.Repository;
+import io.setkeeper.repository.restic.RepositoryVariables;
+import io.setkeeper.status.backup.DirectRepositoryReader;
+import io.setkeeper.status.backup.RepositoryAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,8 +25,10 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param variables restic's variables with their values
  * @param files restic's variables that name a file, with its content
+ * @param receivedBefore the cutoff, if the repository is an isolated one
  */
-public record RepositorySecret(Map<String, String> variables, Map<String, String> files) {
+public record RepositorySecret(
+    Map<String, String> variables, Map<String, String> files, Optional<Long> receivedBefore) {
   private static final String DIRECTORY = "/etc/setkeeper-repository";
 
   /** The variables that name a file with keys, and all that are of no use without that file. */
@@ -30,6 +36,22 @@ public record RepositorySecret(Map<String, String> variables, Map<String, String
       Map.of(
           "AWS_SHARED_CREDENTIALS_FILE", "AWS_(SHARED_CREDENTIALS_FILE|PROFILE)",
           "GOOGLE_APPLICATION_CREDENTIALS", "GOOGLE_APPLICATION_CREDENTIALS");
+
+  /** The way to an ordinary repository. */
+  public RepositorySecret(Map<String, String> variables, Map<String, String> files) {
+    this(variables, files, Optional.empty());
+  }
+
+  static RepositorySecret of(
+      DirectRepositoryReader repository,
+      RepositoryAddress address,
+      boolean isLocal,
+      StoredChoice choice) {
+    return new RepositorySecret(
+        repository.variablesFor(address, isLocal),
+        repository.filesFor(address, isLocal),
+        choice.receivedBefore());
+  }
 
   /**
    * Gives the container this Secret in place of the original's. The references are optional, so the
@@ -46,12 +68,25 @@ public record RepositorySecret(Map<String, String> variables, Map<String, String
       SecretsAndConfigMaps contents) {
     // An earlier restore into the same namespace may have left one with other credentials.
     Entry secret = unusedSecret(name + "-restore-repository", contents);
-    container.putArray("envFrom").addAll(Fields.objects(sidecar.tree(), "envFrom"));
+    PodEditor.env(container)
+        .removeIf(it -> !PodEntries.ofVariable(it).stream().allMatch(contents::has));
+    dropLostFiles(container, pod, contents);
+    useIn(container, List.of(sidecar), secret, pod, contents);
+    return secret.object();
+  }
+
+  /** Makes the Secret, and lets the container read no repository but this one. */
+  void useIn(
+      ObjectNode container,
+      List<Container> sidecars,
+      Entry secret,
+      PodEntries pod,
+      SecretsAndConfigMaps contents) {
+    ArrayNode sources = container.putArray("envFrom");
+    sidecars.stream().limit(1).forEach(it -> sources.addAll(Fields.objects(it.tree(), "envFrom")));
     PodEditor.NamedList env = PodEditor.env(container);
     env.remove(
         it -> it.startsWith("RESTIC_") || variables.containsKey(it) || files.containsKey(it));
-    env.removeIf(it -> !PodEntries.ofVariable(it).stream().allMatch(contents::has));
-    dropLostFiles(container, pod, contents);
     variables.forEach((key, value) -> contents.offer(secret.with(key), value));
     files.forEach((key, content) -> contents.offer(secret.with(key), content));
     for (String key : new TreeSet<>(variables.keySet())) {
@@ -59,8 +94,12 @@ public record RepositorySecret(Map<String, String> variables, Map<String, String
       Json.with(variable, "valueFrom", "secretKeyRef").put("optional", true);
       env.add(variable);
     }
+    // A restore would fall back to the second repository, in which anything can be forged.
+    receivedBefore.ifPresent(
+        cutoff ->
+            env.remove(it -> it.startsWith(RepositoryVariables.SECOND))
+                .put(PodEditor.variable(Repository.RECEIVED_BEFORE, cutoff.toString())));
     mountFiles(container, pod, BackupContainer.RESTORE_FILES, secret, files.keySet());
-    return secret.object();
   }
 
   /** Mounts a file from a Secret for each of these variables. */

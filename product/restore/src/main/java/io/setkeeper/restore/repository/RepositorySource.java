@@ -12,6 +12,7 @@ import io.setkeeper.mongodb.backup.Window;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.repository.sharding.ClusterBackups;
 import io.setkeeper.restore.common.DerivedParts;
+import io.setkeeper.restore.common.LeakedCredentials;
 import io.setkeeper.restore.common.Original;
 import io.setkeeper.restore.common.RestoreReason;
 import io.setkeeper.restore.common.RestoreSource;
@@ -130,6 +131,17 @@ public record RepositorySource(
       hints.add(RestoreReason.NEW_NETWORK_POLICY.with(namespaces));
     }
     return hints;
+  }
+
+  @Override
+  public Optional<LeakedCredentials> leaked() {
+    List<String> users = sets.stream().flatMap(it -> it.notes().users().stream()).toList();
+    return sets.getFirst()
+        .notes()
+        .leaked()
+        .map(
+            it ->
+                new LeakedCredentials(it.replaced(), users, it.backupSecrets(), it.inManifests()));
   }
 
   private static StepReason command(SecretEntry entry) {

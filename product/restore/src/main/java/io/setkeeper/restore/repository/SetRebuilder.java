@@ -14,8 +14,11 @@ import io.setkeeper.manifests.template.SecretEntry;
 import io.setkeeper.manifests.template.SidecarContract;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
+import io.setkeeper.remote.ShellWord;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.restore.common.LeakedCredentials;
+import io.setkeeper.restore.common.LeakedCredentials.Part;
 import io.setkeeper.restore.common.Original;
 import io.setkeeper.restore.common.RestoreRequest;
 import java.time.Instant;
@@ -96,21 +99,28 @@ public final class SetRebuilder {
           it -> sandbox.mountAsVolume(member().container(), configPath().orElse(""), it));
     }
     KeyGenerator made = new KeyGenerator(pod, contents, files);
-    made.fillKey();
+    List<Part> replaced = new ArrayList<>();
+    if (made.fillKey()) {
+      replaced.add(Part.KEY_FILE);
+    }
+    password.ifPresent(_ -> replaced.add(Part.SIDECAR_PASSWORD));
     Optional<String> subject =
         CredentialsGenerator.first(variables, CredentialsGenerator.USER)
             .filter(_ -> CredentialsGenerator.isByCertificate(variables));
     Optional<Entry> authority =
         made.fillTls(owner, options.now(), options.hosts().apply(set()), subject);
+    authority.ifPresent(_ -> replaced.add(Part.CA));
     List<Entry> needed = new ArrayList<>(made.entries());
     config.ifPresent(needed::add);
     if (options.isLocal()) {
       leftOut.addAll(sandbox.reduceTo(member().container(), sidecar));
     }
     ObjectNode restoring = backupContainer();
+    // No credential of an isolated repository may stay, and the intruder knows the old repository.
+    boolean isIsolated = options.repository().receivedBefore().isPresent();
     Optional<ObjectNode> backup =
         Optional.of(restoring.deepCopy())
-            .filter(_ -> options.backups() != RestoreRequest.BackupMode.OFF);
+            .filter(_ -> options.backups() != RestoreRequest.BackupMode.OFF && !isIsolated);
     Optional<String> storedKeys =
         backup.flatMap(it -> new BackupAccess(it, owner, pod, contents).restore(sidecar, options));
     String credentials = options.repository().giveTo(restoring, sidecar, name, pod, contents);
@@ -144,9 +154,34 @@ public final class SetRebuilder {
             inSecret(authority),
             objects.lostUsers(),
             storedKeys,
-            objects.generatesPolicy()),
+            objects.generatesPolicy(),
+            Optional.of(leaked(replaced, objects.lostUsers())).filter(_ -> isIsolated)),
         variablesForAuth,
         made.textsOf(sidecar));
+  }
+
+  /** The user's manifests will also need the Secrets with the backup container's files. */
+  private LeakedCredentials leaked(List<Part> replaced, List<String> users) {
+    if (options.backups() == RestoreRequest.BackupMode.OFF) {
+      return new LeakedCredentials(replaced, users, List.of(), List.of());
+    }
+    LeakedCredentials old = LeakedCredentials.of(lost.statefulSet());
+    PodTemplate template = PodTemplate.of(lost.statefulSet());
+    Container backup = template.backup().orElseThrow();
+    List<String> secrets = new ArrayList<>(old.backupSecrets());
+    for (String variable : PodEditor.env(backup.tree()).names()) {
+      backup
+          .variable(variable)
+          .filter(_ -> variable.matches("\\w+"))
+          .flatMap(path -> SecretEntry.ofFile(template.spec(), backup, path))
+          .filter(it -> !pod.refersTo(Kind.SECRET.kind(), it.secret()))
+          .ifPresent(
+              it ->
+                  secrets.add(
+                      "%s --from-file=%s=\"${NEW_%s:?}\""
+                          .formatted(ShellWord.of(it.secret()), ShellWord.of(it.key()), variable)));
+    }
+    return new LeakedCredentials(replaced, users, secrets, old.inManifests());
   }
 
   /** The lost cluster may have had only IPv4. */

@@ -11,8 +11,6 @@ import io.setkeeper.manifests.template.ImageVersion;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.SecretEntry;
 import io.setkeeper.manifests.text.ParsedFile;
-import io.setkeeper.mongodb.backup.Topology;
-import io.setkeeper.mongodb.backup.Window;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.ShellWord;
@@ -23,22 +21,18 @@ import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.repository.history.BaseBackup;
 import io.setkeeper.repository.history.Description;
 import io.setkeeper.repository.history.StoredSet;
-import io.setkeeper.repository.report.ReplicaSetLineage;
 import io.setkeeper.repository.report.ReportText;
-import io.setkeeper.repository.sharding.ClusterBackups;
 import io.setkeeper.restore.common.RestoreRequest;
-import io.setkeeper.restore.common.RestoreTarget;
 import io.setkeeper.status.backup.DirectRepositoryReader;
 import io.setkeeper.status.backup.RepositoryAddress;
-import io.setkeeper.status.backup.StoredCluster;
 import io.setkeeper.status.backup.StoredSets;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
@@ -64,7 +58,7 @@ public record StoredDeployment(
    */
   public static StoredDeployment read(
       DirectRepositoryReader repository,
-      StoredSets meant,
+      UnaryOperator<StoredSets> select,
       List<JsonNode> given,
       RestoreRequest request,
       Environment environment,
@@ -72,9 +66,12 @@ public record StoredDeployment(
       Consumer<String> notes)
       throws InterruptedException {
     ReportText text = new ReportText(now, ZoneId.systemDefault());
-    StoredChoice choice = StoredChoice.of(meant, request.to(), text);
-    if (request.to() instanceof RestoreTarget.Latest) {
-      whichSet(choice.sets().getFirst(), request.readOnly(), text).ifPresent(notes);
+    StoredChoice choice = StoredChoice.read(repository, select, request, text, notes);
+    if (choice.receivedBefore().isPresent()
+        && request.backups() == RestoreRequest.BackupMode.SEPARATE) {
+      throw new CommandException(
+          "--backups separate would write to the isolated repository",
+          "Omit it. The restored set makes no backups until you give it a new repository");
     }
     List<LostSet> lost = new ArrayList<>();
     for (StoredSet stored : choice.sets()) {
@@ -111,15 +108,6 @@ public record StoredDeployment(
       notes.accept("The volumes get the size that they had at the target time");
       return content;
     }
-  }
-
-  /** Says of which replica set the latest second is, or refuses to choose. */
-  private static Optional<String> whichSet(StoredSet stored, boolean isToRead, ReportText text) {
-    Optional<ReplicaSetLineage> sets = ReplicaSetLineage.of(stored.backups().restorable());
-    if (sets.isPresent() && sets.get().isYoung(text.now())) {
-      throw new CommandException(sets.get().problem(text), sets.get().choice(text, isToRead));
-    }
-    return sets.map(it -> it.note(text, isToRead));
   }
 
   /** A name such as {@code mongo} may stand for a newer release by now. The pod checks that. */
@@ -202,6 +190,7 @@ public record StoredDeployment(
     List<String> names = choice.sets().stream().map(StoredSet::name).toList();
     boolean continues =
         backups() == RestoreRequest.BackupMode.ON
+            && choice.receivedBefore().isEmpty()
             && names.stream()
                 .allMatch(it -> kube.find(Ref.to(Kind.STATEFUL_SET, namespace(), it)).isEmpty());
     return continues ? names.stream().map(it -> namespace() + "/" + it).toList() : List.of();
@@ -292,99 +281,19 @@ public record StoredDeployment(
             isLocal,
             ipv6,
             differences,
-            new RepositorySecret(
-                repository.variablesFor(address, isLocal), repository.filesFor(address, isLocal)),
+            RepositorySecret.of(repository, address, isLocal, choice),
             environment,
             this::hosts,
             now,
             // A sandbox never writes to a repository that it has only been given to read.
             isLocal ? RestoreRequest.BackupMode.OFF : backups());
     List<LostSet> all = lost.stream().map(it -> it.beside(existing)).toList();
-    List<Window> windows =
-        choice
-            .cluster()
-            .map(ClusterBackups::windows)
-            .orElseGet(choice.sets().getFirst().backups()::windows);
-    return RepositorySource.of(windows, choice.cluster(), all, options);
+    return RepositorySource.of(choice.windows(), choice.cluster(), all, options);
   }
 
   private List<String> hosts(MongoSet set) {
     Optional<String> cluster = choice.cluster().map(it -> it.topology().cluster());
     return RepositorySource.certificateNames(set, cluster, lost, namespace());
-  }
-
-  /**
-   * What {@code --from} restores. Pure.
-   *
-   * @param sets a replica set; or the config servers of a cluster, and then its shards of that
-   *     second
-   * @param second one that the repository has of all of them
-   */
-  record StoredChoice(List<StoredSet> sets, Optional<ClusterBackups> cluster, long second) {
-    /**
-     * Chooses among the StatefulSets that the user means.
-     *
-     * @throws CommandException if it lacks the StatefulSet, the cluster or the second
-     */
-    static StoredChoice of(StoredSets meant, RestoreTarget target, ReportText text) {
-      Optional<ClusterBackups> cluster = meant.cluster().map(StoredCluster::backups);
-      if (cluster.isPresent()) {
-        return ofCluster(meant, cluster.get(), target, text);
-      }
-
-      StoredSet stored = meant.one();
-      List<Window> windows = stored.backups().windows();
-      Instant second = second("statefulset/" + stored.name(), windows, target);
-      if (windows.stream().noneMatch(window -> window.has(second.getEpochSecond()))) {
-        throw new CommandException(
-            "statefulset/%s can't be restored to %s".formatted(stored.name(), text.words(second)),
-            text.instead(windows));
-      }
-      return new StoredChoice(List.of(stored), Optional.empty(), second.getEpochSecond());
-    }
-
-    private static StoredChoice ofCluster(
-        StoredSets meant, ClusterBackups cluster, RestoreTarget target, ReportText text) {
-      Instant at = second("cluster/" + cluster.topology().cluster(), cluster.windows(), target);
-      long second = at.getEpochSecond();
-      if (cluster.obstacle(second).isPresent()) {
-        throw new CommandException(cluster.refusal(at, text), cluster.instead(at, text));
-      }
-      StoredSets single = new StoredSets(meant.repository(), meant.all());
-      return new StoredChoice(
-          Stream.concat(
-                  Stream.of(cluster.config()),
-                  cluster.topology().shardsAt(second).stream().map(Topology.Shard::statefulSet))
-              .distinct()
-              .map(name -> single.only(Optional.empty(), Optional.of(name)).one())
-              .toList(),
-          Optional.of(cluster),
-          second);
-    }
-
-    private static Instant second(String what, List<Window> windows, RestoreTarget target) {
-      if (windows.isEmpty()) {
-        throw new CommandException(
-            "The repository has no complete backup of " + what,
-            "See what it has: setkeeper backup list --from REPOSITORY");
-      }
-      return target.second().orElse(Instant.ofEpochSecond(windows.getLast().to()));
-    }
-
-    /**
-     * The set whose base backup has the oldest featureCompatibilityVersion, and so limits the
-     * release.
-     */
-    StoredSet oldest() {
-      return sets.stream()
-          .filter(it -> features(it).isPresent())
-          .min(Comparator.comparing(it -> features(it).orElseThrow()))
-          .orElse(sets.getFirst());
-    }
-
-    private Optional<MongoVersion> features(StoredSet set) {
-      return set.copyFor(second).flatMap(BaseBackup::features);
-    }
   }
 
   /** Reads the objects in the user's files. */
@@ -405,8 +314,8 @@ public record StoredDeployment(
   }
 
   /** The repository's address for the pods of a Kubernetes cluster. */
-  public RepositoryAddress addressInCluster(Optional<String> inCluster) {
-    RepositoryAddress here = repository.address();
+  public static RepositoryAddress addressInCluster(
+      RepositoryAddress here, Optional<String> inCluster) {
     if (inCluster.isEmpty() && !here.isReachedByResticAlone()) {
       throw new CommandException(
           "The pods of a cluster can't reach the repository " + here,

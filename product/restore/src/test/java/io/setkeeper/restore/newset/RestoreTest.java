@@ -427,7 +427,8 @@ public class RestoreTest {
                     Optional.empty(),
                     List.of(),
                     Optional.empty(),
-                    false),
+                    false,
+                    Optional.empty()),
                 Map.of(),
                 Map.of())),
         List.of());

@@ -5,6 +5,7 @@ import io.setkeeper.remote.Environment;
 import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.repository.history.Description;
 import io.setkeeper.repository.history.StoredSet;
+import io.setkeeper.repository.isolated.ReceivedBackups;
 import io.setkeeper.repository.log.LogQuery;
 import io.setkeeper.repository.log.LogReceiver;
 import io.setkeeper.repository.log.OplogScan;
@@ -15,6 +16,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -33,14 +35,24 @@ public final class DirectRepositoryReader {
   private final RepositoryAddress address;
   private final Environment environment;
   private final String password;
+  private final Optional<Instant> receivedBefore;
+
+  /** A reader of all that the repository has. */
+  public DirectRepositoryReader(String address, Environment environment)
+      throws InterruptedException {
+    this(address, environment, Optional.empty());
+  }
 
   /**
    * Finds restic and the password.
    *
+   * @param receivedBefore hides what an isolated repository has received since
    * @throws CommandException if one of them is missing
    */
-  public DirectRepositoryReader(String address, Environment environment)
+  public DirectRepositoryReader(
+      String address, Environment environment, Optional<Instant> receivedBefore)
       throws InterruptedException {
+    this.receivedBefore = receivedBefore;
     this.address = RepositoryAddress.of(address);
     this.environment = environment;
     if (environment.onPath("restic").isEmpty()) {
@@ -56,6 +68,10 @@ public final class DirectRepositoryReader {
 
   public RepositoryAddress address() {
     return address;
+  }
+
+  public Optional<Instant> receivedBefore() {
+    return receivedBefore;
   }
 
   /** The password that the repository is opened with. */
@@ -133,7 +149,39 @@ public final class DirectRepositoryReader {
 
   /** Lists them with the sharded clusters that they form. */
   public StoredSets list() throws InterruptedException {
-    List<StoredSet> all = sets();
+    return list(Optional.empty());
+  }
+
+  /** The same for a restore. An isolated repository is {@link #narrow}ed to the target. */
+  public StoredSets list(Optional<Instant> target) throws InterruptedException {
+    ReceivedBackups received;
+    try {
+      received = inventory().received();
+    } catch (BackupFailure e) {
+      throw refusal(String.valueOf(e.getMessage()));
+    }
+    if (received.state().isPresent()) {
+      Receipts receipts = new Receipts(received, received.state().get(), receivedBefore);
+      return target.isPresent()
+          ? narrow(receipts, target.get().getEpochSecond())
+          : withClusters(receipts.sets(), Optional.of(receipts));
+    }
+    if (receivedBefore.isPresent()) {
+      throw new CommandException(
+          "The repository %s is not an isolated one, so it does not know when it received its backups"
+              .formatted(address),
+          "Omit --received-before, or specify the repository that backup pull writes to");
+    }
+    return withClusters(received.side().sets(), Optional.empty());
+  }
+
+  /** Each StatefulSet of an isolated repository as it was when a second became restorable. */
+  public StoredSets narrow(Receipts receipts, long second) throws InterruptedException {
+    return withClusters(receipts.setsFor(second), Optional.of(receipts));
+  }
+
+  private StoredSets withClusters(List<StoredSet> all, Optional<Receipts> isolated)
+      throws InterruptedException {
     List<StoredCluster> clusters = new ArrayList<>();
     for (StoredSet set : all) {
       try {
@@ -143,17 +191,21 @@ public final class DirectRepositoryReader {
                 it ->
                     clusters.add(
                         new StoredCluster(set.namespace(), ClusterBackups.of(set, it, all))));
-      } catch (BackupFailure e) {
+      } catch (RuntimeException e) {
+        // A forged one can have any content.
         throw new CommandException(
             "The list of the shards of %s in %s can't be read: %s"
                 .formatted(set.of(), address, e.getMessage()),
-            set.topologies().size() > 1
-                ? "Try again. If it is damaged, revert to the previous list: restic forget "
-                    + set.topologies().getLast()
-                : "Try again, or check the repository for corruption: restic check --read-data");
+            isolated.isPresent()
+                ? "Try again. To ignore it, add --received-before @"
+                    + isolated.get().all().receipt(set.topologies().getLast())
+                : set.topologies().size() > 1
+                    ? "Try again. If it is damaged, revert to the previous list: restic forget "
+                        + set.topologies().getLast()
+                    : "Try again, or check the repository for corruption: restic check --read-data");
       }
     }
-    return new StoredSets(address.toString(), all, clusters);
+    return new StoredSets(address.toString(), all, clusters, isolated);
   }
 
   /** Reads the content of a description. */
@@ -190,6 +242,8 @@ public final class DirectRepositoryReader {
     Map<String, String> all = new HashMap<>(environment.variables());
     all.keySet().removeAll(List.of(PASSWORD_FILE, PASSWORD_COMMAND, "RESTIC_REPOSITORY_FILE"));
     all.putAll(own(address.text()));
+    receivedBefore.ifPresent(
+        it -> all.put(Repository.RECEIVED_BEFORE, Long.toString(Math.max(0, it.getEpochSecond()))));
     return new Repository(all, of, environment.cacheHome().resolve("restic"));
   }
 

@@ -27,11 +27,16 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param repository its address, without a password
  * @param clusters the sharded clusters that they form
+ * @param isolated present if the repository is an isolated one
  */
-public record StoredSets(String repository, List<StoredSet> all, List<StoredCluster> clusters) {
+public record StoredSets(
+    String repository,
+    List<StoredSet> all,
+    List<StoredCluster> clusters,
+    Optional<Receipts> isolated) {
   /** Sets that form no cluster. */
   public StoredSets(String repository, List<StoredSet> all) {
-    this(repository, all, List.of());
+    this(repository, all, List.of(), Optional.empty());
   }
 
   public StoredSets {
@@ -68,7 +73,12 @@ public record StoredSets(String repository, List<StoredSet> all, List<StoredClus
                   namespace.map(" of the namespace '%s'"::formatted).orElse("")),
           "Specify one of these: " + choices());
     }
-    return new StoredSets(repository, meant, whole);
+    return new StoredSets(repository, meant, whole, isolated);
+  }
+
+  /** The same StatefulSets, each on its own. */
+  public StoredSets withoutClusters() {
+    return new StoredSets(repository, all, List.of(), isolated);
   }
 
   /** The cluster, if there is only one, and every set is or was a part of it. */
@@ -85,7 +95,11 @@ public record StoredSets(String repository, List<StoredSet> all, List<StoredClus
    */
   public StoredSet one() {
     if (all.isEmpty()) {
-      throw new CommandException(empty(), "Check its address");
+      throw new CommandException(
+          empty(),
+          isolated.flatMap(Receipts::receivedBefore).isPresent()
+              ? "Specify a later time with --received-before"
+              : "Check its address");
     }
     if (all.size() > 1) {
       throw new CommandException(
@@ -96,7 +110,11 @@ public record StoredSets(String repository, List<StoredSet> all, List<StoredClus
   }
 
   private String empty() {
-    return "The repository %s has no backups of a replica set".formatted(repository);
+    return "The repository %s has no backups of a replica set".formatted(repository)
+        + isolated
+            .flatMap(Receipts::receivedBefore)
+            .map(it -> " that it received before " + it)
+            .orElse("");
   }
 
   private String choices() {
@@ -110,10 +128,11 @@ public record StoredSets(String repository, List<StoredSet> all, List<StoredClus
 
   /** The lines for people. */
   public List<String> lines(ReportText text) {
-    if (all.isEmpty()) {
-      return List.of(empty() + ".");
-    }
     List<String> lines = new ArrayList<>();
+    isolated.ifPresent(it -> lines.addAll(it.lines(text)));
+    if (all.isEmpty()) {
+      lines.add(empty() + ".");
+    }
     clusters.forEach(it -> lines.addAll(it.lines(text)));
     for (StoredSet stored : all) {
       lines.add(
@@ -129,7 +148,7 @@ public record StoredSets(String repository, List<StoredSet> all, List<StoredClus
     return lines;
   }
 
-  private static List<String> lines(StoredSet stored, String set, String title, ReportText text) {
+  private List<String> lines(StoredSet stored, String set, String title, ReportText text) {
     Backups own = stored.backups().only(set);
     List<List<String>> rows = new ArrayList<>();
     rows.add(
@@ -156,6 +175,7 @@ public record StoredSets(String repository, List<StoredSet> all, List<StoredClus
                                 own.copies().size(),
                                 text.words(Instant.ofEpochSecond(last.at().seconds()))))
                 .orElse("none")));
+    isolated.ifPresent(it -> rows.addAll(it.rows(own.copies(), text)));
     rows.add(
         List.of(
             "Last restore test", own.lastRestoreTest().map(it -> words(it, text)).orElse("none")));
@@ -182,6 +202,7 @@ public record StoredSets(String repository, List<StoredSet> all, List<StoredClus
   /** The same as JSON. Times are seconds since 1970. */
   public ObjectNode json() {
     ObjectNode json = Json.object().put("source", "repository").put("repository", repository);
+    isolated.ifPresent(it -> json.set("isolated", it.json()));
     clusters.forEach(it -> Json.list(json, "clusters").add(it.json()));
     ArrayNode list = json.putArray("statefulSets");
     for (StoredSet stored : all) {
@@ -197,6 +218,7 @@ public record StoredSets(String repository, List<StoredSet> all, List<StoredClus
         for (BaseBackup copy : own.copies()) {
           ObjectNode entry =
               copies.addObject().put("snapshot", copy.id()).put("at", copy.at().seconds());
+          isolated.ifPresent(it -> entry.put("received", it.all().receipt(copy.id())));
           copy.features().ifPresent(it -> entry.put("featureCompatibilityVersion", it.toString()));
         }
       }

@@ -94,9 +94,13 @@ public final class BackupLog {
                         .toList())
             .orElseGet(() -> List.of(meant.one()));
     String options =
-        " --from %s -n %s%s"
+        " --from %s%s -n %s%s"
             .formatted(
                 ShellWord.of(meant.repository()),
+                repository
+                    .receivedBefore()
+                    .map(it -> " --received-before @" + it.getEpochSecond())
+                    .orElse(""),
                 ShellWord.of(meant.all().getFirst().namespace()),
                 runtime);
     String ref = cluster.map(it -> "cluster/" + it.name()).orElseGet(() -> meant.one().name());

@@ -1,6 +1,7 @@
 package io.setkeeper.status.backup.log;
 
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.remote.MongoshCommand;
 import io.setkeeper.repository.log.OplogEvent;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -23,9 +24,6 @@ final class IndexScript {
 
   private static final Pattern NEEDS_MAP = Pattern.compile("\\d+|__proto__");
 
-  /** The characters that a terminal or its encoding could change. Only strings have them. */
-  private static final Pattern NOT_ASCII = Pattern.compile("[^ -~]");
-
   private IndexScript() {}
 
   static String of(OplogEvent drop) {
@@ -40,9 +38,7 @@ final class IndexScript {
                 StringNode.valueOf(drop.database()),
                 StringNode.valueOf(drop.collection()),
                 literal(index));
-    return NOT_ASCII
-        .matcher(script)
-        .replaceAll(it -> "\\\\u{%x}".formatted(it.group().codePointAt(0)));
+    return MongoshCommand.escaped(script);
   }
 
   private static String literal(JsonNode value) {

@@ -1,6 +1,7 @@
 package io.setkeeper.status.backup.log;
 
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.remote.MongoshCommand;
 import io.setkeeper.remote.ShellWord;
 import io.setkeeper.repository.log.OplogEvent;
 import io.setkeeper.repository.log.OplogEvent.EventType;
@@ -77,10 +78,6 @@ record UndoCommands(String ref, String options, Mode mode) {
 
   /** A restore with {@code --missing} would also bring back the documents deleted since. */
   private String createIndex(OplogEvent event) {
-    String script = ShellWord.of(IndexScript.of(event));
-    return mode == Mode.SANDBOX
-        ? "mongosh \"$(setkeeper uri %s --login%s)\" --eval %s".formatted(ref, options, script)
-        : "setkeeper connect %s%s -- sh -c 'mongosh \"$MONGODB_URI\" --eval \"$0\"' %s"
-            .formatted(ref, options, script);
+    return MongoshCommand.of(IndexScript.of(event), ref, options, mode == Mode.SANDBOX);
   }
 }
