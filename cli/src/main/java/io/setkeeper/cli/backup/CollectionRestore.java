@@ -12,7 +12,6 @@ import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.restore.collection.CollectionRequest;
 import io.setkeeper.restore.collection.CollectionRestoreProcedure;
 import io.setkeeper.restore.collection.LiveCollections;
-import io.setkeeper.restore.common.LiveSource;
 import io.setkeeper.restore.common.RestoreRequest;
 import io.setkeeper.restore.common.RestoreSource;
 import io.setkeeper.restore.newset.RestoreProcedure;
@@ -30,13 +29,12 @@ import picocli.CommandLine.Spec;
 final class CollectionRestore implements RestoreMode {
   private static final String PERMISSIONS =
       "create, patch and delete on statefulsets.apps and configmaps, create and delete on"
-          + " persistentvolumeclaims, delete on pods, get on pods/log, "
+          + " persistentvolumeclaims, delete on pods, get on pods/log, with --from get, create and delete on secrets, "
           + KubernetesPermissions.TO_READ;
 
   /** The options that describe a new replica set. */
   private static final List<String> OF_A_NEW_SET =
       List.of(
-          "--from",
           "--into",
           "--service-account",
           "--replicas",
@@ -47,8 +45,7 @@ final class CollectionRestore implements RestoreMode {
           "--storage-class",
           "--sidecar-image",
           "--any-node",
-          "--new-ca",
-          "--repository-in-cluster");
+          "--new-ca");
 
   private static final int CONFLICTS = 1;
 
@@ -103,10 +100,10 @@ final class CollectionRestore implements RestoreMode {
     Optional<String> other = firstGiven(OF_A_NEW_SET);
     if (other.isPresent()) {
       throw new CommandException(
-          other.get()
-              + " can't be combined with --collection, which restores a running set's own backups into that set",
+          other.get() + " can't be combined with --collection, which restores into the running set",
           "Omit " + other.get());
     }
+    arguments.options().from().checkRunning();
     RestoreRequest restore = arguments.request();
     CollectionRequest request =
         new CollectionRequest(
@@ -122,7 +119,7 @@ final class CollectionRestore implements RestoreMode {
       throws InterruptedException {
     Environment environment = at.environment();
     Clock clock = Clock.system(ZoneId.systemDefault());
-    RestoreSource source = LiveSource.of(at, environment, clock, arguments.streams()::println);
+    RestoreSource source = arguments.options().from().forRunning(at, request::restore, clock);
     CollectionRestoreProcedure restore =
         new CollectionRestoreProcedure(
             at,
@@ -137,6 +134,7 @@ final class CollectionRestore implements RestoreMode {
     if (stop.isPresent()) {
       throw wording.refusal(StepResult.Blocked.refused(stop.get()));
     }
+    source.leaked().ifPresent(it -> arguments.printReplacement(at, it, false));
     return restore.hasConflicts() ? CONFLICTS : ExitCode.OK;
   }
 

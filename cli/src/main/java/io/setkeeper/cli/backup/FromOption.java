@@ -13,6 +13,7 @@ import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.Access;
 import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.PrivateDirectory;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.remote.cluster.RuntimeTarget;
@@ -24,6 +25,7 @@ import io.setkeeper.restore.newset.RestoreProcedure;
 import io.setkeeper.restore.repository.HistoryWatch;
 import io.setkeeper.restore.repository.Overrides;
 import io.setkeeper.restore.repository.RepositorySource;
+import io.setkeeper.restore.repository.RunningSource;
 import io.setkeeper.restore.repository.StoredDeployment;
 import io.setkeeper.server.Dist;
 import io.setkeeper.server.RecordedMongod;
@@ -36,6 +38,7 @@ import io.setkeeper.status.backup.RepositoryAddress;
 import io.setkeeper.status.backup.StoredSets;
 import io.setkeeper.system.Poll;
 import java.io.PrintWriter;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -72,7 +75,7 @@ final class FromOption {
       paramLabel = "REPOSITORY",
       description = {
         REPOSITORY,
-        "The StatefulSet need not exist. A sandbox is started if none runs."
+        "For a new set, the StatefulSet need not exist, and a sandbox is started if none runs."
       })
   private Optional<String> from = Optional.empty();
 
@@ -208,6 +211,38 @@ final class FromOption {
               }
               return run(Optional.of(at.kube()), at.runtime(), source, out, work);
             });
+  }
+
+  /**
+   * Refuses the options that a restore into a running deployment takes only with {@code --from}.
+   */
+  void checkRunning() {
+    var _ = receivedBefore.with(from);
+    if (inCluster.isPresent() && from.isEmpty()) {
+      throw new CommandException(
+          "--repository-in-cluster needs --from", "Specify the repository: --from REPOSITORY");
+    }
+  }
+
+  boolean isGiven() {
+    return from.isPresent();
+  }
+
+  /** The source for a restore into a running deployment: its own repository, or the named one. */
+  RestoreSource forRunning(MongoDeployment at, Supplier<RestoreRequest> request, Clock clock)
+      throws InterruptedException {
+    if (from.isEmpty()) {
+      return LiveSource.of(at, at.environment(), clock, streams::println);
+    }
+    DirectRepositoryReader repository =
+        new DirectRepositoryReader(from.get(), streams.environment(), receivedBefore.with(from));
+    RepositoryAddress address =
+        at.runtime().isLocal()
+            ? repository.address()
+            : StoredDeployment.addressInCluster(repository.address(), inCluster);
+    Overrides image = new Overrides(Optional.empty(), Optional.empty(), backupImage, false);
+    return RunningSource.read(
+        at, repository, address, image, request.get(), clock, streams::println);
   }
 
   /** The Secrets of a terminating namespace must not count as prepared, nor its set as running. */

@@ -7,7 +7,6 @@ import io.setkeeper.engine.StepResult;
 import io.setkeeper.engine.wording.Wording;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.MongoDeployment;
-import io.setkeeper.restore.common.LiveSource;
 import io.setkeeper.restore.common.RestoreSource;
 import io.setkeeper.restore.inplace.InPlaceProcedure;
 import io.setkeeper.restore.inplace.InPlaceReason;
@@ -32,6 +31,10 @@ final class InPlaceRestore implements RestoreMode {
           "--finish",
           "--to",
           "--yes",
+          "--from",
+          ReceivedBeforeOption.NAME,
+          "--repository-in-cluster",
+          "--backup-image",
           "--any-node",
           "--dry-run",
           "--timeout",
@@ -60,6 +63,8 @@ final class InPlaceRestore implements RestoreMode {
           "With --in-place: deletes the volumes that are not in use. You can't undo this.")
   private boolean finish;
 
+  private final Clock clock = Clock.system(ZoneId.systemDefault());
+
   @Override
   public Optional<String> chosenBy() {
     return Optional.of(inPlace ? "--in-place" : step()).filter(_ -> inPlace || back || finish);
@@ -77,12 +82,15 @@ final class InPlaceRestore implements RestoreMode {
         .withAny(
             KubernetesPermissions.TO_RESTORE_IN_PLACE,
             deployment -> {
-              Optional<InPlaceRequest> next =
-                  perform(deployment, request, arguments).confirmation();
+              RestoreSource source =
+                  arguments.options().from().forRunning(deployment, arguments::request, clock);
+              InPlaceProcedure last = perform(deployment, source, request, arguments);
+              Optional<InPlaceRequest> next = last.confirmation();
               if (next.isPresent()) {
                 confirm(InPlaceProcedure.wording(deployment));
-                var _ = perform(deployment, next.get(), arguments);
+                last = perform(deployment, source, next.get(), arguments);
               }
+              last.leaked().ifPresent(it -> arguments.printReplacement(deployment, it, true));
               return ExitCode.OK;
             });
   }
@@ -97,6 +105,17 @@ final class InPlaceRestore implements RestoreMode {
             "--in-place and %s can't be combined".formatted(option.longestName()),
             "Omit one of them. An in-place restore takes its settings from the StatefulSet");
       }
+    }
+    FromOption from = arguments.options().from();
+    from.checkRunning();
+    if (!from.isGiven()
+        && command.commandLine().getParseResult().hasMatchedOption("--backup-image")) {
+      throw new CommandException(
+          "--backup-image needs --from", "Specify the repository: --from REPOSITORY");
+    }
+    if (from.isGiven() && arguments.to().isEmpty()) {
+      throw new CommandException(
+          "--from needs --to", "Specify the target time. To resume, return or finish, omit --from");
     }
     if ((back && finish) || ((back || finish) && arguments.to().isPresent())) {
       throw new CommandException(
@@ -116,10 +135,8 @@ final class InPlaceRestore implements RestoreMode {
   }
 
   private InPlaceProcedure perform(
-      MongoDeployment it, InPlaceRequest request, RestoreArguments arguments)
+      MongoDeployment it, RestoreSource source, InPlaceRequest request, RestoreArguments arguments)
       throws InterruptedException {
-    Clock clock = Clock.system(ZoneId.systemDefault());
-    RestoreSource source = LiveSource.of(it, it.environment(), clock, arguments.streams()::println);
     boolean anyNode = command.findOption("--any-node").getValue();
     InPlaceProcedure procedure =
         new InPlaceProcedure(it, source, set -> it.open(set).access(), request, anyNode, clock);

@@ -69,7 +69,7 @@ final class NewSetRestore {
       arguments.permanent().finish(restored, streams);
       List<String> commands =
           LeakedCredentials.in(restored.state())
-              .map(it -> CredentialCommands.read(at, restored.access(), it, false).lines())
+              .map(it -> CredentialCommands.read(at, _ -> restored.access(), it, false).lines())
               .orElse(List.of());
       restored.complete().forEach(streams.err()::println);
       commands.forEach(streams::println);

@@ -7,6 +7,9 @@ import io.setkeeper.engine.Operation;
 import io.setkeeper.engine.Procedure;
 import io.setkeeper.engine.wording.Wording;
 import io.setkeeper.remote.CommandException;
+import io.setkeeper.remote.cluster.MongoDeployment;
+import io.setkeeper.restore.CredentialCommands;
+import io.setkeeper.restore.common.LeakedCredentials;
 import io.setkeeper.restore.common.RestoreRequest;
 import java.time.Duration;
 import java.util.Optional;
@@ -38,6 +41,15 @@ record RestoreArguments(
                 new CommandException(
                     "Missing required option: '--to=TIME'", "See: setkeeper restore --help"));
     return permanent.addTo(options.request(time, false, replicas));
+  }
+
+  /** Prints the commands that replace a running deployment's credentials. */
+  void printReplacement(MongoDeployment at, LeakedCredentials leaked, boolean hasSpareVolumes) {
+    if (!options.isDryRun()) {
+      CredentialCommands.read(at, it -> at.open(it).access(), leaked, hasSpareVolumes)
+          .lines()
+          .forEach(streams::println);
+    }
   }
 
   /** Runs the procedure of a mode, or prints its plan. */

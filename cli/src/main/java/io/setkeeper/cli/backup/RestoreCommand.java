@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
           + " modernize --backup REPOSITORY.",
       "A sharded cluster is restored as a whole, with the shards that it had at the target time.",
       "With --in-place, it replaces the data of the original, and keeps the previous volumes.",
-      "With --from, it needs only the repository and its password.",
+      "With --from, it reads that repository. A new set then needs nothing else but its password.",
       "With --collection, it copies collections back into the running set instead.",
       "If the terminal or the connection is lost, the restore continues in the cluster, and the same command resumes it."
     },

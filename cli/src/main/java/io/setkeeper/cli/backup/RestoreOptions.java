@@ -83,6 +83,10 @@ final class RestoreOptions {
   @Spec(Spec.Target.MIXEE)
   private CommandSpec command = CommandSpec.create();
 
+  FromOption from() {
+    return from;
+  }
+
   boolean isDryRun() {
     return dryRun;
   }

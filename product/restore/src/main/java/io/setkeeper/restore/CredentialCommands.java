@@ -15,6 +15,7 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.StringNode;
@@ -40,13 +41,13 @@ public record CredentialCommands(
   /** Reads the deployment. */
   public static CredentialCommands read(
       MongoDeployment deployment,
-      MongodAccess access,
+      Function<MongoSet, MongodAccess> access,
       LeakedCredentials leaked,
       boolean hasSpareVolumes) {
     List<DeploymentUsers.User> users = new ArrayList<>();
     List<String> silent = new ArrayList<>();
     for (MongoSet set : deployment.replicaSets().stream().filter(MongoSet::requiresAuth).toList()) {
-      new DeploymentUsers(deployment, access)
+      new DeploymentUsers(deployment, access.apply(set))
           .read(set)
           .ifPresentOrElse(users::addAll, () -> silent.add(set.name()));
     }

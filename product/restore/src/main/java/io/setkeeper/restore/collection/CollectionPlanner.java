@@ -5,6 +5,7 @@ import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.OperationGuard;
 import io.setkeeper.engine.Plan;
+import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.mongodb.backup.Topology;
 import io.setkeeper.remote.ShellWord;
@@ -22,6 +23,7 @@ import io.setkeeper.restore.common.TargetTime;
 import io.setkeeper.restore.common.VolumeSizes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The checks, the target time and the objects of a new collection restore. It only reads. */
 record CollectionPlanner(
@@ -90,8 +92,12 @@ record CollectionPlanner(
     MongoSet servers = deployment.servers();
     List<String> hosts = servers.podNames().stream().map(servers::host).toList();
     Container mongod = withData.template().member().orElseThrow().container();
-    return new WorkerManifests(id, original, mongod, parts, shardBytes, hosts, request)
-        .at(point, time.zone());
+    Original pattern = source.withRepository(original, WorkerManifests.name(id));
+    return Stream.concat(
+            pattern.credentialsSecret().map(it -> Original.manifest(Kind.SECRET, it)).stream(),
+            new WorkerManifests(id, pattern, mongod, parts, shardBytes, hosts, request)
+                .at(point, time.zone()).stream())
+        .toList();
   }
 
   /** The steps of the whole restore. A time that is not archived yet is planned as if it were. */

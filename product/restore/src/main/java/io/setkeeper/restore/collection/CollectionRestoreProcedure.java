@@ -144,6 +144,8 @@ public final class CollectionRestoreProcedure implements Procedure<Optional<Coll
                 request.restore().to().argument(),
                 CollectionWorker.SELECTION,
                 request.selection().toJson(),
+                RestoreState.ORIGIN,
+                planner.source().origin(),
                 RestoreState.PODS,
                 WorkerManifests.name(id) + "-0"));
     own = Optional.of(state);
@@ -176,6 +178,7 @@ public final class CollectionRestoreProcedure implements Procedure<Optional<Coll
             .state()
             .detail(CollectionWorker.TO)
             .equals(Optional.of(request.restore().to().argument()))
+        || !worker.state().detail(RestoreState.ORIGIN).orElse("").equals(planner.source().origin())
         || !(hasStopped || worker.selection().equals(request.selection()))) {
       String command = worker.state().resumeCommand();
       throw new BlockedException(

@@ -22,6 +22,7 @@ import io.setkeeper.restore.state.RestoreStore;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -79,7 +80,12 @@ public record CollectionWorker(Kube kube, RestoreState state) {
     }
     RestoreState current = stored.get();
     if (new RestoringPod(pod()).hasOtherData()) {
-      current = current.withObjects(List.of(ref().path()));
+      current =
+          current.withObjects(
+              Stream.of(Ref.to(Kind.SECRET, state.namespace(), ref().name()), ref())
+                  .map(Ref::path)
+                  .filter(current.objects()::contains)
+                  .toList());
       store.update(current);
     }
     store.deleteObjects(current);

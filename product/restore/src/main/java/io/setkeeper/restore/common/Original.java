@@ -109,6 +109,11 @@ public record Original(
         .findFirst();
   }
 
+  /** The Secret of {@link #credentials}. */
+  public Optional<ObjectNode> credentialsSecret() {
+    return credentials.flatMap(it -> find(Kind.SECRET, it));
+  }
+
   /** The pod template, with mongod's config file if that is in a ConfigMap. */
   public PodTemplate template() {
     return new StatefulSetObject(statefulSet).template(name -> find(Kind.CONFIG_MAP, name));

@@ -42,6 +42,19 @@ public interface RestoreSource {
     return List.of();
   }
 
+  /** The options that name another repository than a running deployment's own; else empty. */
+  default String origin() {
+    return "";
+  }
+
+  /**
+   * A running set as the pattern for pods that read this source's repository, if need be with a new
+   * Secret of this name.
+   */
+  default Original withRepository(Original running, String secret) {
+    return running;
+  }
+
   /** Present if the backups come from an isolated repository. */
   default Optional<LeakedCredentials> leaked() {
     return Optional.empty();

@@ -20,6 +20,8 @@ import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.restore.common.LeakedCredentials;
+import io.setkeeper.restore.common.RestoreSource;
 import io.setkeeper.restore.inplace.InPlaceState.Side;
 import io.setkeeper.restore.inplace.InPlaceState.Volume;
 import io.setkeeper.restore.state.RestoreState;
@@ -46,9 +48,11 @@ final class InPlaceClient {
   private final MongoDeployment deployment;
   private final Kube kube;
   private final Wording wording;
+  private final RestoreSource source;
   private Optional<ObjectNode> stored = Optional.empty();
 
-  InPlaceClient(MongoDeployment deployment) {
+  InPlaceClient(MongoDeployment deployment, RestoreSource source) {
+    this.source = source;
     this.deployment = deployment;
     this.kube = deployment.kube();
     this.wording = InPlaceProcedure.wording(deployment);
@@ -185,7 +189,34 @@ final class InPlaceClient {
     return object;
   }
 
+  /** The Secret with which the staging pods read a repository that the user has named. */
+  Ref credentials(InPlaceState state) {
+    return ref(Kind.SECRET, "setkeeper-restore-" + state.id());
+  }
+
+  /** See {@link RestoreSource#origin}. It is that of the command which began the restore. */
+  String origin() {
+    return stored.isPresent() ? detail(RestoreState.ORIGIN).orElse("") : source.origin();
+  }
+
+  /** The same for {@link RestoreSource#leaked}. */
+  Optional<LeakedCredentials> leaked() {
+    return stored.isPresent()
+        ? stored.flatMap(RestoreState::of).flatMap(LeakedCredentials::in)
+        : source.leaked();
+  }
+
+  private Optional<String> detail(String name) {
+    return stored.flatMap(RestoreState::of).flatMap(it -> it.detail(name));
+  }
+
   private void save(InPlaceState state) {
+    if (!origin().isEmpty()
+        && detail(RestoreState.PODS).isPresent()
+        && state.phase() != InPlacePhase.STAGING) {
+      kube.find(credentials(state))
+          .ifPresent(it -> kube.deleteIfSame(credentials(state).path(), it));
+    }
     String goal = state.phase().isMovingVolumes() ? state.goal().word() : "";
     new RestoreStore(kube).replace(stored, describe(state), Map.of(InPlaceSwitch.KEY, goal));
   }
@@ -203,6 +234,8 @@ final class InPlaceClient {
                 state.target().requested(),
                 "stage",
                 wording.of(InPlacePlan.stage(state))));
+    details.put(RestoreState.ORIGIN, origin());
+    leaked().ifPresent(it -> details.put(LeakedCredentials.DETAIL, it.json()));
     if (state.phase() == InPlacePhase.STAGING) {
       details.put(
           RestoreState.PODS,
@@ -243,7 +276,10 @@ final class InPlaceClient {
             denied(Kind.CONFIG_MAP, "", "create", "patch", "delete"),
             denied(Kind.STATEFUL_SET, "", "create", "patch", "delete"),
             denied(Kind.STATEFUL_SET, "scale", "get", "update"),
-            denied(Kind.POD, "", "delete"))
+            denied(Kind.POD, "", "delete"),
+            source.origin().isEmpty()
+                ? Stream.<String>empty()
+                : denied(Kind.SECRET, "", "get", "create", "delete"))
         .flatMap(Function.identity())
         .toList();
   }

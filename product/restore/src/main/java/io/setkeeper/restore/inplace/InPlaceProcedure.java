@@ -19,6 +19,7 @@ import io.setkeeper.operations.backup.BackupProcedure;
 import io.setkeeper.operations.inventory.UnfinishedOperation;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.restore.common.LeakedCredentials;
 import io.setkeeper.restore.common.RestorePoint;
 import io.setkeeper.restore.common.RestoreRequest;
 import io.setkeeper.restore.common.RestoreSource;
@@ -56,6 +57,7 @@ public final class InPlaceProcedure implements Procedure<Optional<InPlaceState>>
   private final Servers servers;
   private final TargetTime time;
   private final Staging staging;
+  private final String origin;
   private List<Diagnostic> problems = List.of();
   private List<StepReason> leftovers = List.of();
   private boolean hasBegun;
@@ -85,7 +87,8 @@ public final class InPlaceProcedure implements Procedure<Optional<InPlaceState>>
     this.request = request;
     this.anyNode = anyNode;
     this.clock = clock;
-    this.client = new InPlaceClient(deployment);
+    this.client = new InPlaceClient(deployment, source);
+    this.origin = source.origin();
     this.servers = new Servers(deployment, access);
     RestoreRequest restore = restore().orElse(requestFor(new RestoreTarget.Latest()));
     this.time = new TargetTime(source, restore, clock);
@@ -114,6 +117,13 @@ public final class InPlaceProcedure implements Procedure<Optional<InPlaceState>>
   /** The request that confirms the time shown, if the operation has ended before a switch. */
   public Optional<InPlaceRequest> confirmation() {
     return confirmation;
+  }
+
+  /** Present if the members now have data from an isolated repository. */
+  public Optional<LeakedCredentials> leaked() {
+    return read()
+        .filter(it -> it.phase() == InPlacePhase.SWITCHED && it.active() == Side.RESTORED)
+        .flatMap(_ -> client.leaked());
   }
 
   private Optional<RestoreRequest> restore() {
@@ -188,6 +198,9 @@ public final class InPlaceProcedure implements Procedure<Optional<InPlaceState>>
               ? InPlaceReason.OTHER_STAGED
               : InPlaceReason.OTHER_SWITCHED;
       throw new BlockedException(why.with(words(state.get().target().point())));
+    }
+    if (!origin.isEmpty() && !origin.equals(client.origin())) {
+      throw new BlockedException(InPlaceReason.OTHER_REPOSITORY.with());
     }
     List<String> missing = task == Task.NONE ? List.of() : client.missingPermissions();
     if (!missing.isEmpty()) {

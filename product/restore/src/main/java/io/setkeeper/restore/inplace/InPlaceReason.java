@@ -19,6 +19,8 @@ public enum InPlaceReason implements StepReason.Code {
   STAGING_CREATED("names"),
   STAGING_POD("pod what"),
   UNSCHEDULED("pod what"),
+  OTHER_REPOSITORY(""),
+  NEEDS_REPOSITORY("time origin"),
   NO_EGRESS("failure label"),
   VERIFIED(""),
   STAGING_REMOVED(""),

@@ -16,6 +16,7 @@ import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.repository.BackupSettings;
 import io.setkeeper.repository.RestoreProtocol;
+import io.setkeeper.repository.history.Limit;
 import io.setkeeper.repository.sharding.ClusterAddresses;
 import io.setkeeper.restore.common.Original;
 import io.setkeeper.restore.common.RestoreAttempts;
@@ -181,6 +182,7 @@ final class Staging {
                         .isEmpty())
             .toList();
     if (!missing.isEmpty()) {
+      checkOrigin(state);
       return client.perform(
           create(
               state,
@@ -215,6 +217,16 @@ final class Staging {
         ? unfinished(results)
             .orElseGet(() -> client.perform(new SpareVolumes(state, seen).recordStaged()))
         : new StepResult.Running(log, Duration.ZERO);
+  }
+
+  /** A command without the credentials must not let the pods read the set's own repository. */
+  private void checkOrigin(InPlaceState state) {
+    Limit target = state.target().point().limit();
+    if (!client.origin().isEmpty()
+        && (source.origin().isEmpty() || !time.choose().point().limit().equals(target))) {
+      throw new BlockedException(
+          InPlaceReason.NEEDS_REPOSITORY.with(target.argument(), client.origin()));
+    }
   }
 
   private Optional<StepReason> shrinkIfStuck(InPlaceState state, ObservedRestore seen) {
@@ -265,8 +277,14 @@ final class Staging {
     List<JsonNode> policies = deployment.kube().list(Kind.NETWORK_POLICY, deployment.namespace());
     List<Write> writes = new ArrayList<>();
     List<String> restored = setsAt(state.target().point());
+    Ref credentials = client.credentials(state);
     for (MongoSet set : missing) {
-      Original original = Original.read(deployment.kube(), set);
+      Original original =
+          source.withRepository(Original.read(deployment.kube(), set), credentials.name());
+      original
+          .credentialsSecret()
+          .filter(_ -> writes.isEmpty() && deployment.kube().find(credentials).isEmpty())
+          .ifPresent(it -> writes.add(new Write.Create(Kind.SECRET, client.owned(it))));
       StagingSet staging = new StagingSet(set, original.statefulSet(), state);
       policies.stream()
           .flatMap(it -> staging.egressPolicy(it).stream())

@@ -65,6 +65,9 @@ public record RestoreState(
   /** The detail with the value of {@code --to}, if the command resumes without it. */
   public static final String TARGET = "target";
 
+  /** The detail with the options that name another repository than a running deployment's own. */
+  public static final String ORIGIN = "origin";
+
   static final String FORMAT = "1";
 
   private static final String KEY = "restore.json";

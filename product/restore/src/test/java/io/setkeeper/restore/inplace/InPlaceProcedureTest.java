@@ -28,6 +28,7 @@ import io.setkeeper.restore.inplace.InPlaceState.Side;
 import io.setkeeper.restore.inplace.InPlaceState.Volume;
 import java.time.Clock;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
@@ -94,7 +95,10 @@ class InPlaceProcedureTest {
     deployment =
         new MongoDeployment.ReplicaSet(
             fixture.kube(), fixture.runtime(), MongoSet.in(fixture.kube(), "shop").getFirst());
-    client = new InPlaceClient(deployment);
+    client =
+        new InPlaceClient(
+            deployment,
+            LiveSource.of(deployment, new Environment(Map.of()), InstantSource.system(), _ -> {}));
   }
 
   @Test

@@ -70,8 +70,9 @@ public final class DirectRepositoryReader {
     return address;
   }
 
-  public Optional<Instant> receivedBefore() {
-    return receivedBefore;
+  /** The cutoff as an option of a command, with a space before it; empty without one. */
+  public String cutoffOption() {
+    return receivedBefore.map(it -> " --received-before @" + it.getEpochSecond()).orElse("");
   }
 
   /** The password that the repository is opened with. */

@@ -97,10 +97,7 @@ public final class BackupLog {
         " --from %s%s -n %s%s"
             .formatted(
                 ShellWord.of(meant.repository()),
-                repository
-                    .receivedBefore()
-                    .map(it -> " --received-before @" + it.getEpochSecond())
-                    .orElse(""),
+                repository.cutoffOption(),
                 ShellWord.of(meant.all().getFirst().namespace()),
                 runtime);
     String ref = cluster.map(it -> "cluster/" + it.name()).orElseGet(() -> meant.one().name());
