@@ -90,7 +90,7 @@ public final class KubernetesPermissions {
       "get and patch on persistentvolumes; create, patch and delete on persistentvolumeclaims,"
           + " configmaps and statefulsets.apps, get and update on"
           + " statefulsets.apps/scale, list and create on networkpolicies, delete on pods, get on"
-          + " pods/log and secrets, "
+          + " pods/log and secrets, with --from create and delete on secrets, "
           + TO_READ;
 
   public static final String TO_REQUEST_A_BACKUP =

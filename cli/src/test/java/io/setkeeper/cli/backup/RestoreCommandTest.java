@@ -123,6 +123,10 @@ class RestoreCommandTest {
     "--in-place, no in-place restore to resume",
     "--in-place --back, there are no previous volumes",
     "--in-place --finish --to latest, Use only one of them",
+    "--in-place --from /backups, --from needs --to",
+    "--in-place --to latest --received-before 14:00, --received-before needs --from",
+    "--in-place --to latest --backup-image mine, --backup-image needs --from",
+    "--in-place --to latest --from /backups --received-before latest, time before the intruder",
     "--in-place --to latest --into mine, --in-place and --into"
   })
   void aMistakenInPlaceRestoreIsRefused(String options, String message) {

@@ -3,6 +3,7 @@ package io.setkeeper.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.core.state.OpTime;
 import io.setkeeper.engine.Operation;
 import io.setkeeper.engine.Procedure;
 import io.setkeeper.engine.ProcedureFixture;
@@ -11,6 +12,7 @@ import io.setkeeper.engine.wording.Wording;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.remote.Environment;
@@ -22,6 +24,11 @@ import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.repository.RestoreFailure;
 import io.setkeeper.repository.collection.CollectionName;
+import io.setkeeper.repository.history.Backups;
+import io.setkeeper.repository.history.BaseBackup;
+import io.setkeeper.repository.history.OplogSegment;
+import io.setkeeper.repository.history.StoredSet;
+import io.setkeeper.repository.restic.Repository;
 import io.setkeeper.restore.collection.CollectionRequest;
 import io.setkeeper.restore.collection.CollectionRestoreProcedure;
 import io.setkeeper.restore.collection.LiveCollections;
@@ -33,6 +40,10 @@ import io.setkeeper.restore.inplace.InPlaceProcedure;
 import io.setkeeper.restore.inplace.InPlaceRequest;
 import io.setkeeper.restore.newset.RestoreProcedure;
 import io.setkeeper.restore.newset.StartedRestore;
+import io.setkeeper.restore.repository.Overrides;
+import io.setkeeper.restore.repository.RepositorySecret;
+import io.setkeeper.restore.repository.RunningSource;
+import io.setkeeper.restore.repository.StoredChoice;
 import io.setkeeper.restore.state.Invocation;
 import io.setkeeper.restore.state.RestoreState;
 import io.setkeeper.restore.state.RestoreState.Mode;
@@ -55,7 +66,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -64,7 +75,14 @@ import tools.jackson.databind.node.ObjectNode;
  * {@code VolumeSwitchTest} covers the switch that follows in place.
  */
 @ParameterizedClass
-@EnumSource(Mode.class)
+@CsvSource({
+  "NEW_SET,false",
+  "AT,false",
+  "COLLECTIONS,false",
+  "IN_PLACE,false",
+  "COLLECTIONS,true",
+  "IN_PLACE,true"
+})
 class RestoreContractTest {
   private static final String SET =
       """
@@ -74,7 +92,8 @@ class RestoreContractTest {
           {'name': 'mongo', 'image': 'mongo', 'command': ['mongod', '--replSet', 'rs0'],
            'volumeMounts': [{'name': 'data', 'mountPath': '/data/db'}]},
           {'name': 'backup', 'image': 'mongo', 'command': ['java'],
-           'env': [{'name': 'SETKEEPER_BACKUP_OF', 'value': 'shop/db'}]}]}}}}""";
+           'envFrom': [{'secretRef': {'name': 'leaked'}}],
+         'env': [{'name': 'SETKEEPER_BACKUP_OF', 'value': 'shop/db'}]}]}}}}""";
   private static final String RUNNING = "'state': {'running': {}}";
   private static final String RESTARTED =
       RUNNING + ", 'restartCount': 3, 'lastState': {'terminated': {'exitCode': 137}}";
@@ -86,7 +105,9 @@ class RestoreContractTest {
   private final Kube kube = fixture.kube();
   private final Mode mode;
   private final MongoDeployment deployment;
-  private final RestoreSource source;
+  private final boolean isIsolated;
+  private final RestoreSource live;
+  private RestoreSource source;
   private final RestoreRequest request;
   private final List<String> before;
   private final List<StepReason> output = new ArrayList<>();
@@ -104,7 +125,8 @@ class RestoreContractTest {
     }
   }
 
-  RestoreContractTest(Mode mode) {
+  RestoreContractTest(Mode mode, boolean isIsolated) {
+    this.isIsolated = isIsolated;
     this.mode = mode;
     fixture.create(Kind.STATEFUL_SET, "shop", "db", SET);
     fixture.create(Kind.SERVICE, "shop", "db", "{}");
@@ -114,7 +136,8 @@ class RestoreContractTest {
     deployment =
         new MongoDeployment.ReplicaSet(
             kube, fixture.runtime(), MongoSet.in(kube, "shop").getFirst());
-    source = LiveSource.of(deployment, new Environment(Map.of()), CLOCK, _ -> {});
+    live = LiveSource.of(deployment, new Environment(Map.of()), CLOCK, _ -> {});
+    source = isIsolated ? isolated(live, "--from isolated") : live;
     request = Requests.of(TIME, mode == Mode.AT, Optional.empty());
     before = api.stored();
   }
@@ -268,6 +291,71 @@ class RestoreContractTest {
     assertThat(run())
         .contains(StepResult.Blocked.refused(RestoreReason.UNSAFE_SECOND.with("resharding")));
     assertThat(printed()).contains("Fetching", "in other words").doesNotContain("UNSAFE_TIME");
+  }
+
+  @Test
+  void onlyAPodForAnIsolatedRepositoryGetsACutoffAndASecretUntilItIsDone() {
+    assertContinues();
+    Container restore =
+        PodTemplate.of(statefulSet()).allContainers().stream()
+            .filter(Container::isBackup)
+            .findFirst()
+            .orElseThrow();
+
+    assertThat(restore.variable(Repository.RECEIVED_BEFORE))
+        .isEqualTo(Optional.of("1701").filter(_ -> isIsolated));
+    assertThat(restore.tree().path("envFrom")).hasSize(isIsolated ? 0 : 1);
+    assertThat(kube.list(Kind.SECRET, "")).hasSize(isIsolated ? 1 : 0);
+    assertFinishes();
+    assertThat(kube.list(Kind.SECRET, "")).isEmpty();
+  }
+
+  @Test
+  void anImageThatDoesNotKnowTheTargetsVariableFailsWithARemedy() {
+    assertContinues();
+    pod(
+        "'state': {'terminated': {'exitCode': 1, 'message': 'SETKEEPER_RESTORE_TO is not set'}}, 'restartCount': 1",
+        "");
+
+    RestoreReason why = isIsolated ? RestoreReason.NO_CUTOFF : RestoreReason.WHOLE_SECONDS_ONLY;
+    assertThat(run()).contains(StepResult.Blocked.refused(why.with()));
+  }
+
+  @Test
+  void aRestoreIntoTheRunningSetIsNotResumedFromAnotherRepository() {
+    assertContinues();
+    source = isolated(live, "--from isolated --received-before @1800");
+    newCommand();
+
+    assertThat(run().filter(StepResult.Blocked.class::isInstance).isPresent())
+        .isEqualTo(mode == Mode.COLLECTIONS || mode == Mode.IN_PLACE);
+  }
+
+  @Test
+  void anInPlaceRestoreThatIsResumedWithoutItsRepositoryNeverReadsTheSetsOwn() {
+    assertThat(killAfter(1, this::run)).isTrue();
+    source = live;
+    newCommand();
+
+    assertThat(run().filter(StepResult.Blocked.class::isInstance).isPresent())
+        .isEqualTo(isIsolated && mode == Mode.IN_PLACE);
+  }
+
+  private static RestoreSource isolated(RestoreSource live, String origin) {
+    Backups backups =
+        new Backups(
+            List.of(new BaseBackup("copy", "rs", new OpTime(1, 1000, 1))),
+            List.of(
+                new OplogSegment("oplog", "rs", new OpTime(1, 900, 1), new OpTime(1, 1600, 1))));
+    Optional<Long> cutoff = Optional.of(1701L);
+    return new RunningSource(
+        live,
+        new StoredChoice(
+            List.of(new StoredSet("shop/db", backups, List.of())), Optional.empty(), 1500, cutoff),
+        new RepositorySecret(Map.of("RESTIC_PASSWORD", "sesame"), Map.of(), cutoff),
+        Overrides.NONE,
+        origin,
+        Optional.empty());
   }
 
   /** What the CLI runs: it resumes the restore that it finds. */

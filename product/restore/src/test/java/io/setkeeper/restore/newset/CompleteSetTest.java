@@ -38,10 +38,12 @@ import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.repository.BackupSettings;
 import io.setkeeper.repository.history.Backups;
 import io.setkeeper.repository.history.StoredSet;
 import io.setkeeper.repository.restic.Repository;
 import io.setkeeper.restore.Requests;
+import io.setkeeper.restore.common.LeakedCredentials;
 import io.setkeeper.restore.common.LiveSource;
 import io.setkeeper.restore.common.Original;
 import io.setkeeper.restore.common.RestorePoint;
@@ -84,6 +86,8 @@ class CompleteSetTest {
   private boolean hasRelated = true;
   private String address = ADDRESS;
   private String password = "sesame";
+  private Optional<Long> cutoff = Optional.empty();
+  private Optional<LeakedCredentials> leaked = Optional.empty();
 
   @Test
   void aLostSetGetsEveryObjectOfCreate() {
@@ -390,7 +394,8 @@ class CompleteSetTest {
                 "mine",
                 Repository.READ_ONLY,
                 "true"),
-            Map.of());
+            Map.of(),
+            cutoff);
     SetRebuilder.Options options =
         new SetRebuilder.Options(
             false,
@@ -401,10 +406,10 @@ class CompleteSetTest {
             set -> RepositorySource.certificateNames(set, Optional.empty(), List.of(lost), "prod"),
             Instant.now(),
             mode);
-    return restore(
-        RepositorySource.of(List.of(new Window(0, 9000)), Optional.empty(), List.of(lost), options),
-        "prod",
-        BackupMode.AUTO);
+    RepositorySource source =
+        RepositorySource.of(List.of(new Window(0, 9000)), Optional.empty(), List.of(lost), options);
+    leaked = source.leaked();
+    return restore(source, "prod", BackupMode.AUTO);
   }
 
   private List<ObjectNode> live(BackupMode mode) {
@@ -447,6 +452,44 @@ class CompleteSetTest {
 
   private static String id(JsonNode object) {
     return Meta.kind(object) + "/" + Json.name(object);
+  }
+
+  @Test
+  void aSetFromAnIsolatedRepositoryHasNoBackupsAndOnlyItsTemporarySecretHasTheCredentials() {
+    cutoff = Optional.of(1701L);
+
+    List<ObjectNode> restored = lost(BackupMode.ON);
+
+    PodTemplate pod = PodTemplate.of(find(restored, "StatefulSet/shop"));
+    assertThat(pod.containers()).noneMatch(Container::isBackup);
+    Container restore = pod.initContainers().getLast();
+    assertThat(restore.variable(Repository.RECEIVED_BEFORE)).contains("1701");
+    assertThat(restore.variable(BackupSettings.RESTORE_RECEIVED_TO)).contains("1500");
+    assertThat(restore.hasVariable(BackupSettings.RESTORE_TO)).isFalse();
+    assertThat(restored)
+        .filteredOn(
+            it ->
+                it.path("data").has("RESTIC_PASSWORD") || it.path("data").has("RESTIC_REPOSITORY"))
+        .map(CompleteSetTest::id)
+        .containsExactly("Secret/shop-restore-repository");
+    LeakedCredentials known = leaked.orElseThrow();
+    assertThat(known.replaced()).containsExactly(LeakedCredentials.Part.values());
+    assertThat(known.newPasswords()).containsExactly("shop-app");
+    assertThat(known.backupSecrets())
+        .map(it -> it.split(" ", 2)[0])
+        .containsExactly("shop-backup", "shop-backup-password");
+  }
+
+  @Test
+  void savedSecretsAreLeakedAndThoseOfTheOldRepositoryAreNotCreated() {
+    cutoff = Optional.of(1701L);
+    given = CREATED;
+
+    assertThat(lost(BackupMode.ON))
+        .map(CompleteSetTest::id)
+        .noneMatch(it -> it.startsWith("Secret/shop-backup"));
+    assertThat(leaked.orElseThrow().replaced()).isEmpty();
+    assertThat(leaked.orElseThrow().newPasswords()).isEmpty();
   }
 
   @Test
