@@ -55,7 +55,8 @@ public record RunningSource(
       throws InterruptedException {
     ReportText text = new ReportText(clock.instant(), clock.getZone());
     StoredChoice choice =
-        StoredChoice.read(repository, all -> select(all, deployment), request, text, notes);
+        StoredChoice.read(
+            repository.listing(), all -> select(all, deployment), request, text, notes);
     return new RunningSource(
         LiveSource.of(deployment, deployment.environment(), clock, notes),
         choice,

@@ -11,9 +11,9 @@ import io.setkeeper.repository.report.ReportText;
 import io.setkeeper.repository.sharding.ClusterBackups;
 import io.setkeeper.restore.common.RestoreRequest;
 import io.setkeeper.restore.common.RestoreTarget;
-import io.setkeeper.status.backup.DirectRepositoryReader;
 import io.setkeeper.status.backup.Receipts;
 import io.setkeeper.status.backup.StoredCluster;
+import io.setkeeper.status.backup.StoredListing;
 import io.setkeeper.status.backup.StoredSets;
 import java.time.Instant;
 import java.util.Comparator;
@@ -41,20 +41,20 @@ public record StoredChoice(
     long second,
     Optional<Long> receivedBefore) {
   /**
-   * Reads the repository, and chooses.
+   * Chooses the backups, and says what the user must know of them.
    *
    * @param select keeps the StatefulSets that the user means
    * @throws CommandException if it lacks the StatefulSet, the cluster or the second
    */
   public static StoredChoice read(
-      DirectRepositoryReader repository,
+      StoredListing listing,
       UnaryOperator<StoredSets> select,
       RestoreRequest request,
       ReportText text,
       Consumer<String> notes)
       throws InterruptedException {
     RestoreTarget target = request.to();
-    StoredSets all = repository.list(target.second());
+    StoredSets all = listing.sets(target.second());
     all.isolated()
         .filter(it -> it.receivedBefore().isEmpty())
         .flatMap(it -> it.suspicion(text))
@@ -64,7 +64,10 @@ public record StoredChoice(
       whichSet(choice.sets.getFirst(), request.readOnly(), text).ifPresent(notes);
       if (all.isolated().isPresent()) {
         choice =
-            of(select.apply(repository.narrow(all.isolated().get(), choice.second)), target, text);
+            of(
+                select.apply(listing.sets(Optional.of(Instant.ofEpochSecond(choice.second)))),
+                target,
+                text);
       }
     }
     return all.isolated().map(choice::withCutoff).orElse(choice);

@@ -66,7 +66,7 @@ public record StoredDeployment(
       Consumer<String> notes)
       throws InterruptedException {
     ReportText text = new ReportText(now, ZoneId.systemDefault());
-    StoredChoice choice = StoredChoice.read(repository, select, request, text, notes);
+    StoredChoice choice = StoredChoice.read(repository.listing(), select, request, text, notes);
     if (choice.receivedBefore().isPresent()
         && request.backups() == RestoreRequest.BackupMode.SEPARATE) {
       throw new CommandException(

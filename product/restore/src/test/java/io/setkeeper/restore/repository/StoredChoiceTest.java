@@ -3,34 +3,33 @@ package io.setkeeper.restore.repository;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.setkeeper.manifests.json.Json;
+import io.setkeeper.core.state.OpTime;
 import io.setkeeper.mongodb.backup.Topology;
-import io.setkeeper.remote.CommandException;
-import io.setkeeper.remote.Environment;
+import io.setkeeper.repository.history.Backups;
+import io.setkeeper.repository.history.BaseBackup;
+import io.setkeeper.repository.history.CopyPlan;
+import io.setkeeper.repository.history.Description;
+import io.setkeeper.repository.history.OplogSegment;
 import io.setkeeper.repository.history.StoredSet;
 import io.setkeeper.repository.isolated.PullState;
+import io.setkeeper.repository.isolated.ReceivedBackups;
 import io.setkeeper.repository.report.ReportText;
 import io.setkeeper.restore.Requests;
 import io.setkeeper.restore.common.RestoreRequest;
 import io.setkeeper.restore.common.RestoreTarget;
-import io.setkeeper.status.backup.DirectRepositoryReader;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
+import io.setkeeper.status.backup.StoredListing;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
-import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
 
 /** What is read of an isolated repository into which forged snapshots arrived at second 5000. */
 class StoredChoiceTest {
@@ -38,82 +37,84 @@ class StoredChoiceTest {
       new ReportText(Instant.ofEpochSecond(90_000), ZoneOffset.UTC);
   private static final RestoreTarget TARGET = new RestoreTarget.Second(Instant.ofEpochSecond(1500));
 
-  @TempDir private Path directory = Path.of("");
-  private final ArrayNode snapshots = Json.array();
+  private final Map<String, StoredSet> sets = new TreeMap<>();
+  private final Map<String, Long> receipts = new HashMap<>();
+  private final Map<String, Topology> topologies = new HashMap<>();
   private final List<String> notes = new ArrayList<>();
+  private Optional<PullState> state = Optional.empty();
   private Optional<Instant> cutoff = Optional.empty();
 
-  private void add(String id, String statefulSet, String what, long received) {
-    snapshots
-        .addObject()
-        .put("id", id)
-        .putArray("tags")
-        .add("of=shop/" + statefulSet)
-        .add("set=rs")
-        .add(what)
-        .add("received=" + received);
+  private void add(String name, String id, long copied, long archived, long received) {
+    StoredSet old = sets.getOrDefault(name, new StoredSet("shop/" + name, Backups.NONE, List.of()));
+    Backups backups =
+        old.backups()
+            .plus(new BaseBackup(id + "-copy", "rs", new OpTime(1, copied, 1)))
+            .plus(
+                new OplogSegment(
+                    id + "-oplog", "rs", new OpTime(1, 900, 1), new OpTime(1, archived + 1, 1)));
+    Description description =
+        new Description(id + "-description", "rs", copied, copied, id, Optional.empty());
+    sets.put(
+        name,
+        new StoredSet(
+            old.of(),
+            backups,
+            Stream.concat(old.descriptions().stream(), Stream.of(description)).toList()));
+    List.of("-copy", "-oplog", "-description").forEach(it -> receipts.put(id + it, received));
   }
 
-  private void backUp(String statefulSet, long received) {
-    add(statefulSet + "-copy", statefulSet, "copy=1.1000.1", 1100);
-    add(statefulSet + "-description", statefulSet, "description=1000.1000.real", 1100);
-    add(statefulSet + "-oplog", statefulSet, "oplog=1.900.1-1.1601.1", received);
-  }
-
-  private void topology(String id, long received, String... shards) throws IOException {
-    add(id, "config", "topology=" + received + "000", received);
-    Topology topology =
-        new Topology(
-            "shop", Stream.of(shards).map(it -> new Topology.Shard(it, it, 0)).toList(), List.of());
-    Files.writeString(directory.resolve(id), topology.document().toJson());
-  }
-
-  private void isolate(Optional<String> suspicion) {
-    PullState first = PullState.first(Instant.EPOCH);
-    PullState state =
-        new PullState(
-            suspicion.map(it -> new PullState.Suspicion(Instant.ofEpochSecond(5000), it)),
-            Map.of(),
-            first.acknowledged(),
-            Instant.EPOCH,
-            "");
-    byte[] json = state.document().toJson().getBytes(StandardCharsets.UTF_8);
-    snapshots
-        .addObject()
-        .put("id", "state")
-        .putArray("tags")
-        .add("pull1=1." + Base64.getUrlEncoder().encodeToString(json));
-  }
-
-  private DirectRepositoryReader repository() throws Exception {
-    Files.writeString(directory.resolve("snapshots"), snapshots.toString());
-    Files.writeString(directory.resolve("config"), "");
-    String script =
-        "#!/bin/sh\nfor word; do [ -f \"%1$s/$word\" ] && exec /bin/cat \"%1$s/$word\"; done"
-            .formatted(directory);
-    Files.setPosixFilePermissions(
-        Files.writeString(directory.resolve("restic"), script),
-        PosixFilePermissions.fromString("rwx------"));
-    Map<String, String> variables =
-        Map.of(
-            "PATH",
-            directory.toString(),
-            "RESTIC_PASSWORD",
-            "sesame",
-            "XDG_CACHE_HOME",
-            directory.toString());
-    return new DirectRepositoryReader(directory.toString(), new Environment(variables), cutoff);
-  }
-
-  private StoredChoice choose(RestoreTarget target) throws Exception {
-    RestoreRequest request = Requests.of(Instant.EPOCH, false, Optional.empty()).withTo(target);
-    return StoredChoice.read(repository(), all -> all, request, TEXT, notes::add);
+  private void backUp(String name, long received) {
+    add(name, name, 1000, 1600, received);
   }
 
   private void forge() {
-    add("forged-copy", "db", "copy=1.1400.1", 5000);
-    add("forged-description", "db", "description=1400.1400.forged", 5000);
-    add("forged-oplog", "db", "oplog=1.800.1-1.4001.1", 5000);
+    add("db", "forged", 1400, 4000, 5000);
+  }
+
+  /** Adds a topology to the config servers. One without shards is unreadable. */
+  private void topology(String id, long received, String... shards) {
+    receipts.put(id, received);
+    sets.computeIfPresent(
+        "config",
+        (_, it) ->
+            new StoredSet(
+                it.of(),
+                it.backups(),
+                it.descriptions(),
+                Stream.concat(it.topologies().stream(), Stream.of(id)).toList()));
+    Stream.of(shards)
+        .forEach(
+            it ->
+                topologies.put(
+                    id, new Topology("shop", List.of(new Topology.Shard(it, it, 0)), List.of())));
+  }
+
+  private void isolate(Optional<String> suspicion) {
+    state =
+        Optional.of(
+            new PullState(
+                suspicion.map(it -> new PullState.Suspicion(Instant.ofEpochSecond(5000), it)),
+                Map.of(),
+                PullState.first(Instant.EPOCH).acknowledged(),
+                Instant.EPOCH,
+                ""));
+  }
+
+  private StoredListing listing() {
+    return new StoredListing(
+        "isolated",
+        new ReceivedBackups(
+            new CopyPlan.Side(List.copyOf(sets.values()), Map.of()), receipts, state),
+        cutoff,
+        set ->
+            set.topologies().reversed().stream()
+                .findFirst()
+                .map(id -> Objects.requireNonNull(topologies.get(id))));
+  }
+
+  private StoredChoice choose(RestoreTarget target) throws InterruptedException {
+    RestoreRequest request = Requests.of(Instant.EPOCH, false, Optional.empty()).withTo(target);
+    return StoredChoice.read(listing(), all -> all, request, TEXT, notes::add);
   }
 
   @Test
@@ -127,7 +128,7 @@ class StoredChoiceTest {
     assertThat(choice.receivedBefore()).contains(1701L);
     assertThat(choice.sets().getFirst().backups().ids()).containsExactly("db-copy", "db-oplog");
     assertThat(choice.sets().getFirst().descriptionFor(1500).orElseThrow().digest())
-        .isEqualTo("real");
+        .isEqualTo("db");
     assertThat(notes).isEmpty();
   }
 
@@ -156,7 +157,8 @@ class StoredChoiceTest {
     isolate(Optional.empty());
     cutoff = Optional.of(Instant.ofEpochSecond(1700));
 
-    assertThatThrownBy(() -> choose(TARGET)).isInstanceOf(CommandException.class);
+    assertThatThrownBy(() -> choose(TARGET))
+        .hasMessageContaining("no backups of a replica set that it received before");
   }
 
   @Test
@@ -173,15 +175,15 @@ class StoredChoiceTest {
     backUp("config", 1700);
     backUp("db", 1800);
     topology("real", 1100, "db");
-    add("garbage", "config", "topology=5000000", 5000);
-    Files.writeString(directory.resolve("garbage"), "{");
+    topology("garbage", 5000);
     isolate(Optional.empty());
 
     StoredChoice choice = choose(TARGET);
 
     assertThat(choice.sets()).map(StoredSet::name).containsExactly("config", "db");
     assertThat(choice.receivedBefore()).contains(1801L);
-    assertThatThrownBy(() -> repository().list()).hasMessageContaining("--received-before @5000");
+    assertThatThrownBy(() -> listing().sets(Optional.empty()))
+        .hasMessageContaining("--received-before @5000");
   }
 
   @Test
@@ -200,15 +202,15 @@ class StoredChoiceTest {
     forge();
     isolate(Optional.of("it has lost its backups"));
 
-    assertThat(String.join("\n", repository().list().lines(TEXT)))
+    assertThat(String.join("\n", listing().sets(Optional.empty()).lines(TEXT)))
         .contains("This is an isolated repository", "it has lost its backups")
         .containsPattern(
-            "from .*00:23:20 UTC, received .*01:23:20 UTC\n.*from .*00:16:40 UTC, received .*00:18:20 UTC");
+            "from .*00:23:20 UTC, received .*01:23:20 UTC\n.*from .*00:16:40 UTC, received .*00:28:20 UTC");
     cutoff = Optional.of(Instant.ofEpochSecond(5000));
-    JsonNode json = repository().list().json();
+    JsonNode json = listing().sets(Optional.empty()).json();
     assertThat(json.path("isolated"))
         .hasToString(
             "{\"lastReceived\":5000,\"receivedBefore\":5000,\"ignored\":3,\"suspicion\":{\"seen\":5000,\"what\":\"it has lost its backups\"}}");
-    assertThat(json.findValuesAsString("received")).containsExactly("1100");
+    assertThat(json.findValuesAsString("received")).containsExactly("1700");
   }
 }

@@ -5,19 +5,16 @@ import io.setkeeper.remote.Environment;
 import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.repository.history.Description;
 import io.setkeeper.repository.history.StoredSet;
-import io.setkeeper.repository.isolated.ReceivedBackups;
 import io.setkeeper.repository.log.LogQuery;
 import io.setkeeper.repository.log.LogReceiver;
 import io.setkeeper.repository.log.OplogScan;
 import io.setkeeper.repository.restic.Inventory;
 import io.setkeeper.repository.restic.Repository;
-import io.setkeeper.repository.sharding.ClusterBackups;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -150,63 +147,21 @@ public final class DirectRepositoryReader {
 
   /** Lists them with the sharded clusters that they form. */
   public StoredSets list() throws InterruptedException {
-    return list(Optional.empty());
+    return listing().sets(Optional.empty());
   }
 
-  /** The same for a restore. An isolated repository is {@link #narrow}ed to the target. */
-  public StoredSets list(Optional<Instant> target) throws InterruptedException {
-    ReceivedBackups received;
+  /**
+   * Lists the snapshots.
+   *
+   * @throws CommandException if the repository can't be read
+   */
+  public StoredListing listing() throws InterruptedException {
     try {
-      received = inventory().received();
+      return new StoredListing(
+          address.toString(), inventory().received(), receivedBefore, inventory()::topology);
     } catch (BackupFailure e) {
       throw refusal(String.valueOf(e.getMessage()));
     }
-    if (received.state().isPresent()) {
-      Receipts receipts = new Receipts(received, received.state().get(), receivedBefore);
-      return target.isPresent()
-          ? narrow(receipts, target.get().getEpochSecond())
-          : withClusters(receipts.sets(), Optional.of(receipts));
-    }
-    if (receivedBefore.isPresent()) {
-      throw new CommandException(
-          "The repository %s is not an isolated one, so it does not know when it received its backups"
-              .formatted(address),
-          "Omit --received-before, or specify the repository that backup pull writes to");
-    }
-    return withClusters(received.side().sets(), Optional.empty());
-  }
-
-  /** Each StatefulSet of an isolated repository as it was when a second became restorable. */
-  public StoredSets narrow(Receipts receipts, long second) throws InterruptedException {
-    return withClusters(receipts.setsFor(second), Optional.of(receipts));
-  }
-
-  private StoredSets withClusters(List<StoredSet> all, Optional<Receipts> isolated)
-      throws InterruptedException {
-    List<StoredCluster> clusters = new ArrayList<>();
-    for (StoredSet set : all) {
-      try {
-        inventory()
-            .topology(set)
-            .ifPresent(
-                it ->
-                    clusters.add(
-                        new StoredCluster(set.namespace(), ClusterBackups.of(set, it, all))));
-      } catch (RuntimeException e) {
-        // A forged one can have any content.
-        throw new CommandException(
-            "The list of the shards of %s in %s can't be read: %s"
-                .formatted(set.of(), address, e.getMessage()),
-            isolated.isPresent()
-                ? "Try again. To ignore it, add --received-before @"
-                    + isolated.get().all().receipt(set.topologies().getLast())
-                : set.topologies().size() > 1
-                    ? "Try again. If it is damaged, revert to the previous list: restic forget "
-                        + set.topologies().getLast()
-                    : "Try again, or check the repository for corruption: restic check --read-data");
-      }
-    }
-    return new StoredSets(address.toString(), all, clusters, isolated);
   }
 
   /** Reads the content of a description. */

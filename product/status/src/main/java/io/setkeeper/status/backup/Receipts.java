@@ -22,17 +22,10 @@ import tools.jackson.databind.node.ObjectNode;
  * @param receivedBefore the user's cutoff
  */
 public record Receipts(ReceivedBackups all, PullState state, Optional<Instant> receivedBefore) {
-  /** The StatefulSets as they were before the user's cutoff. */
-  List<StoredSet> sets() {
-    return sets(_ -> limit());
-  }
-
-  /** Each StatefulSet as it was when a second became restorable. */
-  List<StoredSet> setsFor(long second) {
-    return sets(it -> cutoffFor(it, second));
-  }
-
-  private List<StoredSet> sets(ToLongFunction<String> cutoff) {
+  /** Each StatefulSet as it was when the target became restorable, or else before the cutoff. */
+  List<StoredSet> sets(Optional<Instant> target) {
+    ToLongFunction<String> cutoff =
+        of -> target.map(it -> cutoffFor(of, it.getEpochSecond())).orElseGet(this::limit);
     return all.side().sets().stream()
         .map(it -> all.before(cutoff.applyAsLong(it.of()), it.of()))
         .filter(it -> !it.sets().isEmpty())
