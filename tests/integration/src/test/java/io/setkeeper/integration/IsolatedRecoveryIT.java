@@ -8,6 +8,7 @@ import io.setkeeper.fixture.Orders;
 import io.setkeeper.fixture.SandboxSetup;
 import io.setkeeper.fixture.SandboxSetup.BackupsBy;
 import io.setkeeper.fixture.TestSet;
+import io.setkeeper.manifests.json.Json;
 import io.setkeeper.remote.ShellWord;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Need;
@@ -67,7 +68,7 @@ class IsolatedRecoveryIT {
     set.backups().awaitArchived(orders.add("accident"));
     TestSet.patiently("a description")
         .until(() -> restic("snapshots", "--json").contains("description="));
-    pull();
+    var _ = pull().succeeded();
     arrival = orders.add("intrusion").plusSeconds(1);
     set.backups().awaitArchived(arrival);
     Matcher real =
@@ -79,7 +80,10 @@ class IsolatedRecoveryIT {
           "of=default/mongo," + real.group(1) + "," + what.formatted(time.getEpochSecond());
       restic("backup", "--tag", tags, junk.toString());
     }
-    pull();
+    Run second = pull();
+    assertThat(Json.parse(setkeeper.ok("backup", "list", from, "-o=json")).findValuesAsString("at"))
+        .as(second.out())
+        .contains(Long.toString(time.getEpochSecond()));
   }
 
   @Test
@@ -161,11 +165,11 @@ class IsolatedRecoveryIT {
     var _ = Run.of(builder.command("sh", "-c", function + command)).succeeded();
   }
 
-  private void pull() {
-    set.cli()
+  private Run pull() {
+    return set.cli()
         .bare()
         .with(Map.of("RESTIC_PASSWORD", password(), "ISOLATED_RESTIC_PASSWORD", "isolated"))
-        .ok(
+        .run(
             "backup",
             "pull",
             "--from=" + source,
@@ -179,11 +183,11 @@ class IsolatedRecoveryIT {
 
   private String restic(String... words) {
     List<String> command =
-        Stream.concat(
-                Stream.of("restic", "--no-cache", "--retry-lock=1m", "-r", source),
-                Stream.of(words))
-            .toList();
-    return Run.of(set.directory(), Map.of("RESTIC_PASSWORD", password()), command)
+        Stream.concat(Stream.of("restic", "--no-cache", "-r", source), Stream.of(words)).toList();
+    return TestSet.patiently("an unlocked repository")
+        .until(
+            () -> Run.of(set.directory(), Map.of("RESTIC_PASSWORD", password()), command),
+            it -> !it.all().contains("locked"))
         .succeeded()
         .out();
   }
