@@ -13,6 +13,7 @@ import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.Access;
 import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.PrivateDirectory;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.remote.cluster.RuntimeTarget;
@@ -24,6 +25,7 @@ import io.setkeeper.restore.newset.RestoreProcedure;
 import io.setkeeper.restore.repository.HistoryWatch;
 import io.setkeeper.restore.repository.Overrides;
 import io.setkeeper.restore.repository.RepositorySource;
+import io.setkeeper.restore.repository.RunningSource;
 import io.setkeeper.restore.repository.StoredDeployment;
 import io.setkeeper.server.Dist;
 import io.setkeeper.server.RecordedMongod;
@@ -36,6 +38,7 @@ import io.setkeeper.status.backup.RepositoryAddress;
 import io.setkeeper.status.backup.StoredSets;
 import io.setkeeper.system.Poll;
 import java.io.PrintWriter;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -72,9 +75,11 @@ final class FromOption {
       paramLabel = "REPOSITORY",
       description = {
         REPOSITORY,
-        "The StatefulSet need not exist. A sandbox is started if none runs."
+        "For a new set, the StatefulSet need not exist, and a sandbox is started if none runs."
       })
   private Optional<String> from = Optional.empty();
+
+  @Mixin private ReceivedBeforeOption receivedBefore = new ReceivedBeforeOption();
 
   @Option(
       names = {"-f", "--filename"},
@@ -175,11 +180,12 @@ final class FromOption {
     }
     Overrides overrides = overrides();
     List<JsonNode> given = StoredDeployment.readFiles(files, out::println);
-    DirectRepositoryReader repository = new DirectRepositoryReader(from.get(), environment);
+    DirectRepositoryReader repository =
+        new DirectRepositoryReader(from.get(), environment, receivedBefore.with(from));
     StoredDeployment stored =
         StoredDeployment.read(
             repository,
-            select(repository.list(), set, request.into()),
+            all -> select(all, set, request.into()),
             given,
             request,
             environment,
@@ -188,7 +194,7 @@ final class FromOption {
     if (!set.runtime().isCluster()) {
       return inSandbox(stored, set.runtime().state(), isDryRun, out, work);
     }
-    RepositoryAddress address = stored.addressInCluster(inCluster);
+    RepositoryAddress address = StoredDeployment.addressInCluster(repository.address(), inCluster);
     stored.checkImage();
     return set.runtime()
         .with(
@@ -205,6 +211,38 @@ final class FromOption {
               }
               return run(Optional.of(at.kube()), at.runtime(), source, out, work);
             });
+  }
+
+  /**
+   * Refuses the options that a restore into a running deployment takes only with {@code --from}.
+   */
+  void checkRunning() {
+    var _ = receivedBefore.with(from);
+    if (inCluster.isPresent() && from.isEmpty()) {
+      throw new CommandException(
+          "--repository-in-cluster needs --from", "Specify the repository: --from REPOSITORY");
+    }
+  }
+
+  boolean isGiven() {
+    return from.isPresent();
+  }
+
+  /** The source for a restore into a running deployment: its own repository, or the named one. */
+  RestoreSource forRunning(MongoDeployment at, Supplier<RestoreRequest> request, Clock clock)
+      throws InterruptedException {
+    if (from.isEmpty()) {
+      return LiveSource.of(at, at.environment(), clock, streams::println);
+    }
+    DirectRepositoryReader repository =
+        new DirectRepositoryReader(from.get(), streams.environment(), receivedBefore.with(from));
+    RepositoryAddress address =
+        at.runtime().isLocal()
+            ? repository.address()
+            : StoredDeployment.addressInCluster(repository.address(), inCluster);
+    Overrides image = new Overrides(Optional.empty(), Optional.empty(), backupImage, false);
+    return RunningSource.read(
+        at, repository, address, image, request.get(), clock, streams::println);
   }
 
   /** The Secrets of a terminating namespace must not count as prepared, nor its set as running. */
@@ -306,7 +344,7 @@ final class FromOption {
                             it.namespace().equals(namespace)
                                 && it.name().startsWith(set.named().orElse(""))));
     StoredSets meant =
-        (set.name().isStatefulSet() ? new StoredSets(all.repository(), all.all()) : all)
+        (set.name().isStatefulSet() ? all.withoutClusters() : all)
             .only(set.runtime().givenNamespace().or(() -> own), set.named());
     if (set.name().isCluster() && meant.clusters().isEmpty()) {
       throw new CommandException(
@@ -366,6 +404,7 @@ final class FromOption {
       throw new CommandException(
           "--mongod is for a sandbox", "On a cluster, specify an image: --mongodb-image IMAGE");
     }
+    var _ = receivedBefore.with(from);
     var _ = overrides(); // fails before the kubeconfig is read
   }
 }

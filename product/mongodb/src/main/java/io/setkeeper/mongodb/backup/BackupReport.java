@@ -208,7 +208,7 @@ public record BackupReport(
               part(json, "integrity").map(Integrity::read),
               part(json, "second").map(SecondReport::read),
               part(json, "loss").map(BackupLoss::read),
-              json.containsKey("seen") ? Optional.of(time(json, "seen")) : Optional.empty()),
+              json.containsKey("seen") ? Optional.of(time(json, "seen")) : Optional.empty(),
               json.getBoolean("proofDisabled", BsonBoolean.FALSE).getValue()));
     } catch (JsonParseException | BsonInvalidOperationException | DateTimeException none) {
       return Optional.empty();

@@ -10,12 +10,11 @@ import io.setkeeper.repository.log.LogReceiver;
 import io.setkeeper.repository.log.OplogScan;
 import io.setkeeper.repository.restic.Inventory;
 import io.setkeeper.repository.restic.Repository;
-import io.setkeeper.repository.sharding.ClusterBackups;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,14 +32,24 @@ public final class DirectRepositoryReader {
   private final RepositoryAddress address;
   private final Environment environment;
   private final String password;
+  private final Optional<Instant> receivedBefore;
+
+  /** A reader of all that the repository has. */
+  public DirectRepositoryReader(String address, Environment environment)
+      throws InterruptedException {
+    this(address, environment, Optional.empty());
+  }
 
   /**
    * Finds restic and the password.
    *
+   * @param receivedBefore hides what an isolated repository has received since
    * @throws CommandException if one of them is missing
    */
-  public DirectRepositoryReader(String address, Environment environment)
+  public DirectRepositoryReader(
+      String address, Environment environment, Optional<Instant> receivedBefore)
       throws InterruptedException {
+    this.receivedBefore = receivedBefore;
     this.address = RepositoryAddress.of(address);
     this.environment = environment;
     if (environment.onPath("restic").isEmpty()) {
@@ -56,6 +65,11 @@ public final class DirectRepositoryReader {
 
   public RepositoryAddress address() {
     return address;
+  }
+
+  /** The cutoff as an option of a command, with a space before it; empty without one. */
+  public String cutoffOption() {
+    return receivedBefore.map(it -> " --received-before @" + it.getEpochSecond()).orElse("");
   }
 
   /** The password that the repository is opened with. */
@@ -133,27 +147,21 @@ public final class DirectRepositoryReader {
 
   /** Lists them with the sharded clusters that they form. */
   public StoredSets list() throws InterruptedException {
-    List<StoredSet> all = sets();
-    List<StoredCluster> clusters = new ArrayList<>();
-    for (StoredSet set : all) {
-      try {
-        inventory()
-            .topology(set)
-            .ifPresent(
-                it ->
-                    clusters.add(
-                        new StoredCluster(set.namespace(), ClusterBackups.of(set, it, all))));
-      } catch (BackupFailure e) {
-        throw new CommandException(
-            "The list of the shards of %s in %s can't be read: %s"
-                .formatted(set.of(), address, e.getMessage()),
-            set.topologies().size() > 1
-                ? "Try again. If it is damaged, revert to the previous list: restic forget "
-                    + set.topologies().getLast()
-                : "Try again, or check the repository for corruption: restic check --read-data");
-      }
+    return listing().sets(Optional.empty());
+  }
+
+  /**
+   * Lists the snapshots.
+   *
+   * @throws CommandException if the repository can't be read
+   */
+  public StoredListing listing() throws InterruptedException {
+    try {
+      return new StoredListing(
+          address.toString(), inventory().received(), receivedBefore, inventory()::topology);
+    } catch (BackupFailure e) {
+      throw refusal(String.valueOf(e.getMessage()));
     }
-    return new StoredSets(address.toString(), all, clusters);
   }
 
   /** Reads the content of a description. */
@@ -190,6 +198,8 @@ public final class DirectRepositoryReader {
     Map<String, String> all = new HashMap<>(environment.variables());
     all.keySet().removeAll(List.of(PASSWORD_FILE, PASSWORD_COMMAND, "RESTIC_REPOSITORY_FILE"));
     all.putAll(own(address.text()));
+    receivedBefore.ifPresent(
+        it -> all.put(Repository.RECEIVED_BEFORE, Long.toString(Math.max(0, it.getEpochSecond()))));
     return new Repository(all, of, environment.cacheHome().resolve("restic"));
   }
 

@@ -29,17 +29,26 @@ import tools.jackson.databind.node.ObjectNode;
  * @param repository its address, without a password
  * @param clusters the sharded clusters that they form
  * @param untested those whose restore test is known to be disabled, as {@code namespace/name}
+ * @param isolated present if the repository is an isolated one
  */
 public record StoredSets(
-    String repository, List<StoredSet> all, List<StoredCluster> clusters, Set<String> untested) {
+    String repository,
+    List<StoredSet> all,
+    List<StoredCluster> clusters,
+    Set<String> untested,
+    Optional<Receipts> isolated) {
   /** What the repository alone shows. */
-  public StoredSets(String repository, List<StoredSet> all, List<StoredCluster> clusters) {
-    this(repository, all, clusters, Set.of());
+  public StoredSets(
+      String repository,
+      List<StoredSet> all,
+      List<StoredCluster> clusters,
+      Optional<Receipts> isolated) {
+    this(repository, all, clusters, Set.of(), isolated);
   }
 
   /** Sets that form no cluster. */
   public StoredSets(String repository, List<StoredSet> all) {
-    this(repository, all, List.of());
+    this(repository, all, List.of(), Optional.empty());
   }
 
   public StoredSets {
@@ -61,7 +70,8 @@ public record StoredSets(
                             .withoutRestoreTests(
                                 name -> now.contains(it.namespace() + "/" + name))))
             .toList(),
-        now);
+        now,
+        isolated);
   }
 
   /**
@@ -93,7 +103,12 @@ public record StoredSets(
                   namespace.map(" of the namespace '%s'"::formatted).orElse("")),
           "Specify one of these: " + choices());
     }
-    return new StoredSets(repository, meant, whole, untested);
+    return new StoredSets(repository, meant, whole, untested, isolated);
+  }
+
+  /** The same StatefulSets, each on its own. */
+  public StoredSets withoutClusters() {
+    return new StoredSets(repository, all, List.of(), untested, isolated);
   }
 
   /** The cluster, if there is only one, and every set is or was a part of it. */
@@ -110,7 +125,11 @@ public record StoredSets(
    */
   public StoredSet one() {
     if (all.isEmpty()) {
-      throw new CommandException(empty(), "Check its address");
+      throw new CommandException(
+          empty(),
+          isolated.flatMap(Receipts::receivedBefore).isPresent()
+              ? "Specify a later time with --received-before"
+              : "Check its address");
     }
     if (all.size() > 1) {
       throw new CommandException(
@@ -121,7 +140,11 @@ public record StoredSets(
   }
 
   private String empty() {
-    return "The repository %s has no backups of a replica set".formatted(repository);
+    return "The repository %s has no backups of a replica set".formatted(repository)
+        + isolated
+            .flatMap(Receipts::receivedBefore)
+            .map(it -> " that it received before " + it)
+            .orElse("");
   }
 
   private String choices() {
@@ -135,10 +158,11 @@ public record StoredSets(
 
   /** The lines for people. */
   public List<String> lines(ReportText text) {
-    if (all.isEmpty()) {
-      return List.of(empty() + ".");
-    }
     List<String> lines = new ArrayList<>();
+    isolated.ifPresent(it -> lines.addAll(it.lines(text)));
+    if (all.isEmpty()) {
+      lines.add(empty() + ".");
+    }
     clusters.forEach(it -> lines.addAll(it.lines(text)));
     for (StoredSet stored : all) {
       lines.add(
@@ -181,6 +205,7 @@ public record StoredSets(
                                 own.copies().size(),
                                 text.words(Instant.ofEpochSecond(last.at().seconds()))))
                 .orElse("none")));
+    isolated.ifPresent(it -> rows.addAll(it.rows(own.copies(), text)));
     rows.add(
         List.of(
             "Last restore test",
@@ -210,6 +235,7 @@ public record StoredSets(
   /** The same as JSON. Times are seconds since 1970. */
   public ObjectNode json() {
     ObjectNode json = Json.object().put("source", "repository").put("repository", repository);
+    isolated.ifPresent(it -> json.set("isolated", it.json()));
     clusters.forEach(it -> Json.list(json, "clusters").add(it.json()));
     ArrayNode list = json.putArray("statefulSets");
     for (StoredSet stored : all) {
@@ -231,6 +257,7 @@ public record StoredSets(
         for (BaseBackup copy : own.copies()) {
           ObjectNode entry =
               copies.addObject().put("snapshot", copy.id()).put("at", copy.at().seconds());
+          isolated.ifPresent(it -> entry.put("received", it.all().receipt(copy.id())));
           copy.features().ifPresent(it -> entry.put("featureCompatibilityVersion", it.toString()));
         }
       }
