@@ -112,8 +112,7 @@ class IntruderIT {
                 "changed suspiciously", "it has lost backups of intruder/shop", "Nothing expires");
       }
       assertThat(awaitTheSetsOwnAlarm(terminal)).contains("backup acknowledge");
-      members.deleteNamespace();
-      bucket.close();
+      destroy(members, bucket);
 
       try (Bucket fresh = bucket("c")) {
         String said = recover(terminal, isolated, arrival);
@@ -234,6 +233,11 @@ class IntruderIT {
             "RESTIC_CACHE_DIR",
             terminal.shell().directory().resolve("cache").toString()));
     terminal.with(variables).type(FORGERY.formatted(date.getEpochSecond() - 5));
+  }
+
+  private static void destroy(TestSet members, Bucket bucket) {
+    members.deleteNamespace();
+    bucket.close();
   }
 
   private static String awaitTheSetsOwnAlarm(Terminal terminal) {
