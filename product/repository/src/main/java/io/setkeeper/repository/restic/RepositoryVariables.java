@@ -136,6 +136,11 @@ public record RepositoryVariables(Map<String, String> all) {
     return both;
   }
 
+  /** Whether the repository's files may be on this machine. */
+  boolean mayBeDirectory() {
+    return !kind().matches("(s3|b2|azure|gs|swift):");
+  }
+
   /** An empty address may be in a file. */
   private boolean mayBeS3() {
     return address().isEmpty() || kind().equals("s3:");

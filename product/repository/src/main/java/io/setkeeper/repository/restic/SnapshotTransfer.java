@@ -68,13 +68,24 @@ public final class SnapshotTransfer {
 
   /** Copies snapshots, which get new IDs. restic skips one that no longer exists. */
   public void copy(List<String> ids) throws InterruptedException {
-    List<String> named = Stream.concat(COPY.stream(), ids.stream()).toList();
+    List<String> named = Stream.concat(copyCommand(target).stream(), ids.stream()).toList();
     if (isStaged()) {
       var _ = restic(openStaging().copyingFrom(source)).run(directory, named);
       var _ = restic(target.copyingFrom(staging)).run(directory, COPY);
     } else {
       var _ = restic(target.copyingFrom(source)).run(directory, named);
     }
+  }
+
+  /**
+   * restic names a cache directory after the ID in the repository's config, which it does not
+   * check, and deletes the packs there that the repository lacks (source: cache.New,
+   * Repository.prepareCache). A source whose ID is the path of the target would so erase that.
+   */
+  static List<String> copyCommand(RepositoryVariables target) {
+    return target.mayBeDirectory()
+        ? Stream.concat(COPY.stream(), Stream.of("--no-cache")).toList()
+        : COPY;
   }
 
   /** Frees the disk. */
