@@ -26,16 +26,11 @@ public final class Listing {
   private final Map<String, List<OplogSegment>> replaced = new HashMap<>();
   private final List<Verification> restoreTests = new ArrayList<>();
 
-  private final int mostReplaced;
+  private int mostReplaced = MOST_REPLACED;
 
-  /** A listing that keeps only some of the replaced segments. */
-  public Listing() {
-    this(MOST_REPLACED);
-  }
-
-  /** A listing that keeps this many replaced segments of each replica set. */
-  public Listing(int mostReplaced) {
-    this.mostReplaced = mostReplaced;
+  /** Drops no replaced segment from now on. */
+  public void keepAllReplaced() {
+    mostReplaced = Integer.MAX_VALUE;
   }
 
   /** Adds a base backup. */

@@ -42,6 +42,9 @@ public record Inventory(Repository repository) {
   private static final String RELEASE = "release=";
   private static final Pattern PARTS = Pattern.compile("(\\d{1,18})\\.(\\d{1,18})\\.(\\w+)");
 
+  /** A forged description or topology can have any size. */
+  private static final int LARGEST_FILE = 32 << 20;
+
   /** Lists all StatefulSets, by name. */
   public List<StoredSet> list() throws InterruptedException {
     return repository.read(
@@ -59,8 +62,8 @@ public record Inventory(Repository repository) {
           CopyPlan.Side side =
               side(
                   json,
-                  (id, tags) -> {
-                    Snapshots.receipt(tags).ifPresent(it -> receipts.put(id, it));
+                  (snapshot, tags) -> {
+                    Snapshots.receipt(tags).ifPresent(it -> receipts.put(id(snapshot), it));
                     tags.stream()
                         .filter(it -> it.startsWith(PullRecords.STATE))
                         .forEach(states::add);
@@ -77,16 +80,16 @@ public record Inventory(Repository repository) {
     return repository.read(arguments, json -> side(json, (_, _) -> true));
   }
 
-  static CopyPlan.Side side(InputStream json, BiPredicate<String, List<String>> isListed)
+  static CopyPlan.Side side(InputStream json, BiPredicate<BsonDocument, List<String>> isListed)
       throws IOException {
     Map<String, CopyPlan.Content> contents = new HashMap<>();
     List<StoredSet> sets =
         parse(
             json,
-            (id, tags) -> {
-              boolean isWanted = isListed.test(id, tags);
+            (snapshot, tags) -> {
+              boolean isWanted = isListed.test(snapshot, tags);
               if (isWanted && !Snapshots.tag(tags, Snapshots.of("")).isEmpty()) {
-                contents.put(id, content(tags));
+                contents.put(id(snapshot), content(tags));
               }
               return isWanted;
             });
@@ -121,7 +124,13 @@ public record Inventory(Repository repository) {
   private String dump(String id, String file) throws InterruptedException {
     return repository.read(
         List.of("dump", id, "/" + file),
-        in -> new String(in.readAllBytes(), StandardCharsets.UTF_8));
+        in -> {
+          byte[] bytes = in.readNBytes(LARGEST_FILE);
+          if (in.read() >= 0) {
+            throw new BackupFailure("the file %s is too large".formatted(file));
+          }
+          return new String(bytes, StandardCharsets.UTF_8);
+        });
   }
 
   /**
@@ -163,22 +172,26 @@ public record Inventory(Repository repository) {
   /**
    * Reads restic's list of snapshots. Those of other programs don't count.
    *
-   * @param isListed sees the ID and the tags of every snapshot
+   * @param isListed sees every snapshot, and its tags
    */
-  static List<StoredSet> parse(InputStream json, BiPredicate<String, List<String>> isListed)
+  static List<StoredSet> parse(InputStream json, BiPredicate<BsonDocument, List<String>> isListed)
       throws IOException {
     Map<String, Found> found = new TreeMap<>();
     JsonObjects.read(
         json,
         snapshot -> {
-          String id = snapshot.getString("id").getValue();
           List<String> tags = Snapshots.tagsOf(snapshot);
           String of = Snapshots.tag(tags, Snapshots.of(""));
-          if (isListed.test(id, tags) && !of.isEmpty()) {
-            Found its = found.computeIfAbsent(of, _ -> new Found(tags));
+          if (isListed.test(snapshot, tags) && !of.isEmpty()) {
+            Found its = found.computeIfAbsent(of, _ -> new Found());
+            // A restore with a cutoff needs the segments that were replaced after it.
+            Snapshots.receipt(tags).ifPresent(_ -> its.listing().keepAllReplaced());
             Snapshots.add(snapshot, its.listing());
             description(snapshot).ifPresent(its.descriptions()::add);
-            tag(snapshot, TOPOLOGY).ifPresent(time -> its.topologies().put(time, id));
+            // Sorted by the number. One with the same time must not hide another.
+            tag(snapshot, TOPOLOGY)
+                .map(time -> "%20s %s".formatted(time, id(snapshot)))
+                .ifPresent(order -> its.topologies().put(order, id(snapshot)));
           }
         });
     return found.entrySet().stream()
@@ -194,13 +207,13 @@ public record Inventory(Repository repository) {
 
   private record Found(
       Listing listing, List<Description> descriptions, SortedMap<String, String> topologies) {
-    /** An isolated repository needs its replaced segments, for a restore from before a cutoff. */
-    Found(List<String> firstTags) {
-      this(
-          Snapshots.receipt(firstTags).isPresent() ? new Listing(Integer.MAX_VALUE) : new Listing(),
-          new ArrayList<>(),
-          new TreeMap<>());
+    Found() {
+      this(new Listing(), new ArrayList<>(), new TreeMap<>());
     }
+  }
+
+  static String id(BsonDocument snapshot) {
+    return snapshot.getString("id").getValue();
   }
 
   private static Optional<Description> description(BsonDocument snapshot) {
@@ -210,7 +223,7 @@ public record Inventory(Repository repository) {
         .map(
             parts ->
                 new Description(
-                    snapshot.getString("id").getValue(),
+                    id(snapshot),
                     tag(snapshot, "set=").orElse(""),
                     Long.parseLong(parts.group(1)),
                     Long.parseLong(parts.group(2)),

@@ -28,7 +28,10 @@ import java.util.regex.Pattern;
  */
 public record SourceListing(CopyPlan.Side side, SortedMap<String, String> refused) {
   private static final int MOST_SNAPSHOTS = 50_000;
-  private static final int LONGEST_TAGS = 1000;
+
+  /** restic holds all snapshots in memory, also in a restoring pod. A real one has about 1,200. */
+  private static final int LONGEST_SNAPSHOT = 4000;
+
   private static final String SECOND = "([0-9]{1,10})";
   private static final String POSITION = "[0-9]{1,18}\\." + SECOND + "\\.[0-9]{1,10}";
 
@@ -56,7 +59,7 @@ public record SourceListing(CopyPlan.Side side, SortedMap<String, String> refuse
     CopyPlan.Side side =
         Inventory.side(
             json,
-            (id, tags) -> {
+            (snapshot, tags) -> {
               if (count.incrementAndGet() > MOST_SNAPSHOTS) {
                 throw new BackupFailure("it has more than %d snapshots".formatted(MOST_SNAPSHOTS));
               }
@@ -64,8 +67,12 @@ public record SourceListing(CopyPlan.Side side, SortedMap<String, String> refuse
                   || Snapshots.isRestoreTest(tags)) {
                 return false;
               }
-              objection(tags, now).ifPresent(why -> refused.put(id, why));
-              return !refused.containsKey(id);
+              Optional<String> objection =
+                  snapshot.toJson().length() > LONGEST_SNAPSHOT
+                      ? Optional.of("has oversized metadata")
+                      : objection(tags, now);
+              objection.ifPresent(why -> refused.put(Inventory.id(snapshot), why));
+              return objection.isEmpty();
             });
     return new SourceListing(side, refused);
   }
@@ -86,9 +93,7 @@ public record SourceListing(CopyPlan.Side side, SortedMap<String, String> refuse
       return Optional.of("has a tag that only a pull writes");
     }
     List<String> kinds = values.keySet().stream().filter(KINDS::containsKey).toList();
-    if (kinds.size() != 1
-        || String.join(",", tags).length() > LONGEST_TAGS
-        || !OF.matcher(values.getOrDefault("of", "")).matches()) {
+    if (kinds.size() != 1 || !OF.matcher(values.getOrDefault("of", "")).matches()) {
       return malformed;
     }
     Matcher dates =

@@ -11,6 +11,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -67,5 +68,34 @@ class InventoryTest {
             .getFirst();
 
     assertThat(stored.releaseFor(20, Optional.empty())).isEqualTo(MongoVersion.parse("7.0"));
+  }
+
+  @Test
+  void topologiesAreInTheOrderOfTheirTimesAndNoneHidesAnother() throws IOException {
+    StoredSet stored =
+        Inventory.parse(
+                list(
+                    snapshot("t1", "of=shop/config,topology=1800000000000"),
+                    snapshot("t2", "of=shop/config,topology=1800000000000"),
+                    snapshot("t3", "of=shop/config,topology=9999")),
+                (_, _) -> true)
+            .getFirst();
+
+    assertThat(stored.topologies()).containsExactly("t3", "t1", "t2");
+  }
+
+  @Test
+  void anIsolatedRepositoryListsEveryReplacedSegmentAlsoAfterAKilledPull() throws IOException {
+    String[] snapshots = new String[4000];
+    Arrays.setAll(
+        snapshots,
+        it ->
+            snapshot(
+                "o" + it,
+                "of=shop/mongo,set=rs,oplog=1.1.1-1.%d.1%s"
+                    .formatted(it + 2, it == 0 ? "" : ",received=5")));
+
+    assertThat(Inventory.parse(list(snapshots), (_, _) -> true).getFirst().backups().segments())
+        .hasSize(snapshots.length);
   }
 }

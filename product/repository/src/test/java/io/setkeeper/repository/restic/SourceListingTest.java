@@ -124,4 +124,17 @@ class SourceListingTest {
     assertThatThrownBy(() -> SourceListing.parse(json(Collections.nCopies(50_001, "photos")), NOW))
         .hasMessage("it has more than 50000 snapshots");
   }
+
+  @Test
+  void aSnapshotThatWouldBloatEveryListingIsRefused() throws IOException {
+    String json =
+        "[{\"id\": \"0\", \"tags\": [\"of=shop/mongo\", \"copy=1.1.1\"], \"paths\": [\"%s\"]}]"
+            .formatted("x".repeat(5000));
+
+    SourceListing listing =
+        SourceListing.parse(new ByteArrayInputStream(json.getBytes(StandardCharsets.UTF_8)), NOW);
+
+    assertThat(listing.side().sets()).isEmpty();
+    assertThat(listing.refused()).containsEntry("0", "has oversized metadata");
+  }
 }
