@@ -22,8 +22,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.bson.BSONException;
-import org.bson.json.JsonParseException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -262,7 +260,7 @@ final class IsolatedRepository {
   }
 
   private SourceCheck check(SourceListing listing) {
-    return new SourceCheck(listing.side(), listing.refused(), own.side(), state(), clock.instant());
+    return new SourceCheck(listing.side(), listing.refused(), own.side(), state(), listing.at());
   }
 
   private PullPlan plan(CopyPlan.Side from) {
@@ -272,13 +270,18 @@ final class IsolatedRepository {
   private List<String> stopped(SourceListing listing) throws InterruptedException {
     Map<String, Boolean> isShard = new HashMap<>();
     for (StoredSet stored : own.side().sets()) {
+      // The last topology never expires here, so a forged one would fail every later pull.
+      if (listing.side().of(stored.of()).topologies().isEmpty()) {
+        continue;
+      }
       try {
         for (Topology.Shard shard :
             new Inventory(repository).topology(stored).map(Topology::shards).orElse(List.of())) {
           isShard.merge(
               stored.namespace() + "/" + shard.statefulSet(), !shard.hasLeft(), Boolean::logicalOr);
         }
-      } catch (BackupFailure | BSONException | JsonParseException e) {
+      } catch (RuntimeException e) {
+        Interruption.check();
         return List.of("the list of the shards of %s can't be read".formatted(stored.of()));
       }
     }

@@ -25,8 +25,9 @@ import java.util.regex.Pattern;
  *
  * @param side the snapshots that may be copied. The source's restore tests are not among them
  * @param refused why a snapshot may not be copied, by its ID
+ * @param at when it was made. The copying that follows can take hours
  */
-public record SourceListing(CopyPlan.Side side, SortedMap<String, String> refused) {
+public record SourceListing(CopyPlan.Side side, SortedMap<String, String> refused, Instant at) {
   private static final int MOST_SNAPSHOTS = 50_000;
 
   /** restic holds all snapshots in memory, also in a restoring pod. A real one has about 1,200. */
@@ -74,7 +75,7 @@ public record SourceListing(CopyPlan.Side side, SortedMap<String, String> refuse
               objection.ifPresent(why -> refused.put(Inventory.id(snapshot), why));
               return objection.isEmpty();
             });
-    return new SourceListing(side, refused);
+    return new SourceListing(side, refused, now);
   }
 
   /**
