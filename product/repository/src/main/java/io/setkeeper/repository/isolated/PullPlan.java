@@ -5,8 +5,10 @@ import io.setkeeper.repository.history.CopyPlan;
 import io.setkeeper.repository.history.StoredSet;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -19,9 +21,16 @@ public record PullPlan(
   /** The limit of a flood. A set that is pulled every ten minutes needs about 170. */
   public static final int MOST_A_DAY = 10_000;
 
-  /** The IDs to copy, the newest first. */
+  /**
+   * The IDs to copy, the newest first. Topologies come before all, because a restore distrusts one
+   * that arrived after a shard's backups.
+   */
   public List<String> missing() {
-    return plan().missing();
+    Set<String> topologies =
+        source.sets().stream().flatMap(it -> it.topologies().stream()).collect(Collectors.toSet());
+    return plan().missing().stream()
+        .sorted(Comparator.comparing(id -> !topologies.contains(id)))
+        .toList();
   }
 
   /** How many more snapshots may be copied now. */

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.setkeeper.core.backup.Retention;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.mongodb.backup.Window;
+import io.setkeeper.repository.history.Backups;
 import io.setkeeper.repository.history.BaseBackup;
 import io.setkeeper.repository.history.Description;
 import io.setkeeper.repository.history.Limit;
@@ -200,5 +201,17 @@ class PullPlanTest {
     assertThat(set.own.backups().ids()).containsAll(first);
     assertThat(set.received().before(set.now + 1, OF).backups().ids())
         .doesNotContainAnyElementsOf(first);
+  }
+
+  @Test
+  void aClustersTopologyIsCopiedBeforeTheBackupsOfAnyShard() {
+    PulledSet shard = new PulledSet("2d", "2d");
+    shard.run(HOUR);
+    StoredSet config = new StoredSet("shop/z", Backups.NONE, List.of(), List.of("topology"));
+    PullPlan plan =
+        new PullPlan(
+            PulledSet.side(shard.source, config), shard.received(), shard.keep, shard.plan().now());
+
+    assertThat(plan.missing()).hasSizeGreaterThan(1).startsWith("topology");
   }
 }

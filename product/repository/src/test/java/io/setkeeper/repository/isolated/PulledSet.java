@@ -156,9 +156,11 @@ final class PulledSet {
         Stream.of(sets)
             .flatMap(
                 it ->
-                    Stream.concat(
-                        it.backups().ids().stream(),
-                        it.descriptions().stream().map(Description::id)))
+                    Stream.of(
+                            it.backups().ids(),
+                            it.descriptions().stream().map(Description::id).toList(),
+                            it.topologies())
+                        .flatMap(List::stream))
             .collect(
                 Collectors.toMap(
                     id -> id, id -> new CopyPlan.Content(id.replace(COPY, ""), 1), (a, _) -> a)));
