@@ -39,7 +39,7 @@ import picocli.CommandLine.Option;
 final class BackupPullCommand implements Callable<Integer> {
   /** restic runs in another directory. */
   private static final String FILES =
-      "(ISOLATED_)?(RESTIC_PASSWORD_FILE|GOOGLE_APPLICATION_CREDENTIALS|AWS_SHARED_CREDENTIALS_FILE)";
+      "(ISOLATED_)?(RESTIC_(PASSWORD_FILE|CACERT|TLS_CLIENT_CERT)|GOOGLE_APPLICATION_CREDENTIALS|AWS_SHARED_CREDENTIALS_FILE)";
 
   @Mixin private Streams streams = new Streams();
   @Mixin private PullOptions options = new PullOptions();
