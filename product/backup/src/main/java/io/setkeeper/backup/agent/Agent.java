@@ -130,6 +130,7 @@ public record Agent(BackupSettings settings, Path work) {
               catalog,
               settings.keep(),
               () -> StorageOptions.role(mongod).isPresent(),
+              () -> role.set().isPresent(),
               this::askSidecar,
               archiver::reopen,
               InstantSource.system());

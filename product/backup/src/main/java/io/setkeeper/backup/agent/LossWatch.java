@@ -51,6 +51,7 @@ final class LossWatch {
   private final BackupCatalog catalog;
   private final Retention kept;
   private final BooleanSupplier isSharded;
+  private final BooleanSupplier knowsDuty;
   private final BinaryOperator<String> sidecar;
   private final Runnable reopen;
   private final InstantSource clock;
@@ -71,6 +72,7 @@ final class LossWatch {
   private String logged = "";
 
   /**
+   * @param knowsDuty false while this pod's mongod is silent
    * @param sidecar posts a text to a path. The answer is empty if no sidecar knows the path
    * @param reopen has the repository read again, and created if the catalog is empty
    */
@@ -79,6 +81,7 @@ final class LossWatch {
       BackupCatalog catalog,
       Retention kept,
       BooleanSupplier isSharded,
+      BooleanSupplier knowsDuty,
       BinaryOperator<String> sidecar,
       Runnable reopen,
       InstantSource clock) {
@@ -86,6 +89,7 @@ final class LossWatch {
     this.catalog = catalog;
     this.kept = kept;
     this.isSharded = isSharded;
+    this.knowsDuty = knowsDuty;
     this.sidecar = sidecar;
     this.reopen = reopen;
     this.clock = clock;
@@ -103,6 +107,11 @@ final class LossWatch {
     if (!catalog.isOnDuty()) {
       term = -1;
       catalog.hasLoss(catalog.loss().filter(_ -> !isLossStored));
+      return;
+    }
+    if (!knowsDuty.getAsBoolean()) {
+      // Another pod may have taken over. A report from here would replace its newer one.
+      term = -1;
       return;
     }
     attempt(this::takeOver);

@@ -1,6 +1,7 @@
 package io.setkeeper.backup.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 
 import io.setkeeper.core.backup.Retention;
 import io.setkeeper.core.state.OpTime;
@@ -43,6 +44,26 @@ class BackupCatalogTest {
         List.of(new BaseBackup("copy", SET, at(0))),
         List.of(new OplogSegment("oplog", SET, at(0), at(second))),
         List.of(new Verification("proof", SET, RESTORE_TEST)));
+  }
+
+  @Test
+  void aProcessWhoseMongodIsSilentLeavesTheReportAndTheCheckpointToItsSuccessor(
+      @TempDir Path directory) throws InterruptedException {
+    catalog.begin(archivedTo(60), Optional.of(SET));
+    Optional<BackupReport> before = reported;
+
+    new LossWatch(
+            new Repository(Map.of(), "shop/mongo", directory),
+            catalog,
+            Retention.parse("14d"),
+            () -> false,
+            () -> false,
+            (path, _) -> fail("It asked for " + path),
+            () -> {},
+            Instant::now)
+        .step();
+
+    assertThat(reported).isEqualTo(before);
   }
 
   @Test

@@ -64,6 +64,7 @@ class LossWatchIT {
               catalog,
               kept,
               () -> false,
+              () -> true,
               LossWatchIT.this::sidecar,
               () -> reopened++,
               () -> now);
