@@ -344,7 +344,8 @@ final class BackupCatalog {
         integrity,
         second,
         loss,
-        seen,
+        // Without backups, a report that changes every minute would pass for progress.
+        seen.filter(_ -> !backups.windows().isEmpty()),
         !hasRestoreTest);
   }
 }

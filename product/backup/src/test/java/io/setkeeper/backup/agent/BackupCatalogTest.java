@@ -67,6 +67,16 @@ class BackupCatalogTest {
   }
 
   @Test
+  void aLookAtARepositoryWithoutBackupsIsNoProgress() {
+    catalog.begin(Backups.NONE, Optional.of(SET));
+    Optional<BackupReport> before = reported;
+
+    catalog.wasSeen(Instant.now().plusSeconds(60));
+
+    assertThat(reported).isEqualTo(before);
+  }
+
+  @Test
   void aProcessThatTakesOverReportsTheRestoreTestOfTheOneBefore() {
     catalog.begin(archivedTo(60), Optional.of(SET));
 
