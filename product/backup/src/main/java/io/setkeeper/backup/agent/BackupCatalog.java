@@ -191,6 +191,12 @@ final class BackupCatalog {
     report();
   }
 
+  /** Removes snapshots that are gone. The pod before this one may have saved a longer segment. */
+  synchronized void replace(List<String> gone, List<OplogSegment> listed) {
+    backups = backups.union(new Backups(List.of(), listed));
+    remove(gone);
+  }
+
   /** Removes a base backup that mongod can't open. It stays removed even if its deletion fails. */
   synchronized void discard(BaseBackup copy) {
     discarded.add(copy.id());

@@ -226,7 +226,7 @@ final class LossWatch {
         .flatMap(it -> missing(it, left).stream())
         .forEach(times -> add(new BackupLoss(clock.instant(), List.of(what), times, true)));
     inherited = Optional.empty();
-    catalog.remove(ids);
+    catalog.replace(ids, listed.segments());
   }
 
   /** The seconds that these backups lack; empty if they lack no base backup either. */

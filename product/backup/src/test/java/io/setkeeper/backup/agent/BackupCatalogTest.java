@@ -77,6 +77,18 @@ class BackupCatalogTest {
   }
 
   @Test
+  void aSaveThatTheFormerPodReplacesLeavesNoGap() {
+    catalog.begin(archivedTo(60), Optional.of(SET));
+    catalog.add(new OplogSegment("own", SET, at(60), at(120)));
+
+    catalog.replace(List.of("oplog"), List.of(new OplogSegment("longer", SET, at(0), at(70))));
+
+    assertThat(catalog.backups().ids()).doesNotContain("oplog");
+    assertThat(catalog.state().windows())
+        .containsExactly(new Window(at(0).seconds(), at(119).seconds()));
+  }
+
+  @Test
   void aProcessThatTakesOverReportsTheRestoreTestOfTheOneBefore() {
     catalog.begin(archivedTo(60), Optional.of(SET));
 
