@@ -108,10 +108,15 @@ final class RetentionTask {
 
   private void prune() throws InterruptedException {
     nextRound = Instant.now().plus(EVERY); // if this round fails
+    List<String> lost = new StoredFiles(repository).lost();
+    if (!lost.isEmpty()) {
+      // Another set of the repository may have given them up a moment ago.
+      refresh();
+    }
     if (catalog.loss().isPresent()) {
       return;
     }
-    new StoredFiles(repository).deleteLost();
+    repository.delete(lost);
     hasUnusedData = repository.prune();
     nextRound = hasUnusedData ? Instant.now().plus(BETWEEN_ROUNDS) : Instant.MAX;
   }

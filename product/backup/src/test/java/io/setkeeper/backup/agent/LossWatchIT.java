@@ -81,15 +81,18 @@ class LossWatchIT {
     }
 
     void tidy() throws InterruptedException {
-      new RetentionTask(
-              kept,
-              ZoneId.systemDefault(),
-              repository,
-              catalog,
-              () -> false,
-              () -> false,
-              watch::beforeDeletion)
-          .afterCopy("rs", now);
+      retention().afterCopy("rs", now);
+    }
+
+    RetentionTask retention() {
+      return new RetentionTask(
+          kept,
+          ZoneId.systemDefault(),
+          repository,
+          catalog,
+          () -> false,
+          () -> false,
+          watch::beforeDeletion);
     }
   }
 
@@ -215,8 +218,26 @@ class LossWatchIT {
     assertThat(process.after(1).orElseThrow().times()).containsExactly(days(1, 2));
     repository.restore(backUp(1).getFirst().id(), directory.resolve("restored"));
     assertThat(directory.resolve("restored/data")).hasContent("base 1");
-    new StoredFiles(repository).deleteLost();
+    repository.delete(new StoredFiles(repository).lost());
     assertThat(repository.prune()).isFalse();
+  }
+
+  @Test
+  void whatAnotherSetHasJustGivenUpIsNotDeleted() throws Exception {
+    var _ = backUp(0);
+    List<Path> packs = list("data");
+    var _ = backUp(1);
+    var _ = repository.save(files("replaced"), "rs", at(1), at(1));
+    RetentionTask retention = new BackupProcess("14d").retention();
+    retention.ifDue("rs", now);
+    for (Path pack : packs) {
+      Files.delete(pack);
+    }
+    new StoredFiles(repository).repair();
+
+    retention.afterCopy("rs", now);
+
+    assertThat(new StoredFiles(repository).lost()).hasSize(2);
   }
 
   @Test

@@ -85,11 +85,10 @@ public record StoredFiles(Repository repository) {
     }
   }
 
-  /** Deletes the snapshots of the StatefulSet that a {@link #repair} has given up. */
-  public void deleteLost() throws InterruptedException {
-    repository.delete(
-        repository.read(
-            List.of("snapshots", "--json", "--tag", LOST + repository.of()), Snapshots::ids));
+  /** The snapshots of the StatefulSet that a {@link #repair} has given up. */
+  public List<String> lost() throws InterruptedException {
+    return repository.read(
+        List.of("snapshots", "--json", "--tag", LOST + repository.of()), Snapshots::ids);
   }
 
   private void run(List<String> command, List<String> ids) throws InterruptedException {
