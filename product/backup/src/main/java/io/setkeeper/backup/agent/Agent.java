@@ -212,7 +212,9 @@ public record Agent(BackupSettings settings, Path work) {
     try {
       SidecarClient.Answer answer = new SidecarClient(settings.sidecar().get()).post(path, text);
       if (!answer.isOk() && answer.status() != HttpURLConnection.HTTP_NOT_FOUND) {
-        throw new BackupFailure("the sidecar returned HTTP status " + answer.status());
+        throw new BackupFailure(
+            "the sidecar can't use the set's Lease or StatefulSet (HTTP status %d). Check the API server and the Role (docs/security/rbac.md)"
+                .formatted(answer.status()));
       }
       return answer.text();
     } catch (IOException e) {

@@ -1,5 +1,6 @@
 package io.setkeeper.backup.agent;
 
+import com.mongodb.MongoException;
 import com.mongodb.client.MongoClient;
 import io.setkeeper.backup.task.Interruption;
 import io.setkeeper.repository.BackupFailure;
@@ -47,7 +48,7 @@ final class DataWatch {
         } else {
           known = Set.of();
         }
-      } catch (BackupFailure e) {
+      } catch (BackupFailure | MongoException e) {
         Interruption.check();
         LOG.info("The check for lost data files did not finish: {}", e.getMessage());
       }
