@@ -19,6 +19,7 @@ import org.slf4j.LoggerFactory;
 final class DataWatch {
   private static final Logger LOG = LoggerFactory.getLogger(DataWatch.class);
   private static final Duration EVERY = Duration.ofMinutes(2);
+  private static final Duration AFTER_FAILED_REPAIR = Duration.ofMinutes(15);
 
   /** No listing has seen the newest files, so the check also runs for a hundredth of the time. */
   private static final int PAUSE_FACTOR = 100;
@@ -51,6 +52,8 @@ final class DataWatch {
       } catch (BackupFailure | MongoException e) {
         Interruption.check();
         LOG.info("The check for lost data files did not finish: {}", e.getMessage());
+        // A repair that fails would lock the repository again and again.
+        Thread.sleep(catalog.loss().isPresent() ? AFTER_FAILED_REPAIR : Duration.ZERO);
       }
     }
   }

@@ -15,6 +15,8 @@ import io.setkeeper.repository.restic.PullRecords;
 import io.setkeeper.repository.restic.Repository;
 import io.setkeeper.repository.restic.SnapshotTransfer;
 import io.setkeeper.repository.restic.SourceListing;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -44,6 +46,8 @@ final class IsolatedRepository {
       "find out why, and then run the pull once with --acknowledge";
 
   private static final int LISTINGS = 3;
+  private static final Duration LONGEST = Duration.ofHours(6);
+  private static final Duration WHILE_SUSPICIOUS = Duration.ofMinutes(10);
 
   /** The number of rounds in a row without an arrival, after which the pull gives up. */
   private static final int MOST_FRUITLESS = 6;
@@ -100,7 +104,7 @@ final class IsolatedRepository {
    */
   void open(boolean mayBeNew, List<String> stoppedHosts) throws InterruptedException {
     try {
-      own = new Inventory(repository).received();
+      own = new Inventory(repository).received(true);
     } catch (BackupFailure e) {
       if (!mayBeNew) {
         throw new BackupFailure(e.getMessage() + ". If it is gone: " + BEGIN_AGAIN, e);
@@ -127,7 +131,7 @@ final class IsolatedRepository {
 
   private boolean create() throws InterruptedException {
     try {
-      var _ = SourceListing.of(source, clock.instant());
+      var _ = list(source);
     } catch (BackupFailure e) {
       throw new BackupFailure(
           "it can't be created, because the source can't be read: " + e.getMessage(), e);
@@ -135,7 +139,7 @@ final class IsolatedRepository {
     if (!copier.transfer().createTarget()) {
       return false;
     }
-    own = new Inventory(repository).received();
+    own = new Inventory(repository).received(true);
     return true;
   }
 
@@ -148,20 +152,20 @@ final class IsolatedRepository {
 
   /** Lists the repository again, and records the receipt of what is new. */
   void refresh() throws InterruptedException {
-    own = new Inventory(repository).received();
+    own = new Inventory(repository).received(true);
     stamp();
   }
 
   private void stamp() throws InterruptedException {
     if (!own.unstamped().isEmpty()) {
       records.stamp(own.unstamped(), clock.instant());
-      own = new Inventory(repository).received();
+      own = new Inventory(repository).received(true);
     }
   }
 
   /** Accepts the source as it is. */
   void acknowledge() throws InterruptedException {
-    save(check(SourceListing.of(source.withStrictListings(), clock.instant())).acknowledged());
+    save(check(list(source.withStrictListings())).acknowledged());
   }
 
   /**
@@ -174,6 +178,7 @@ final class IsolatedRepository {
   List<String> pull() throws InterruptedException {
     Map<String, Integer> attempts = new HashMap<>();
     int fruitless = 0;
+    Instant begun = clock.instant();
     while (true) {
       List<String> problems = new ArrayList<>();
       Optional<SourceListing> listing = listSource(problems);
@@ -198,6 +203,14 @@ final class IsolatedRepository {
           problems.add(lastFailure);
         }
         stopped(listing.get()).forEach(it -> problems.add("The source has stopped: " + it));
+        return problems;
+      }
+      // A source that never stops offering snapshots must not keep its problems from being
+      // reported.
+      if (begun
+          .plus(state().suspicion().isPresent() ? WHILE_SUSPICIOUS : LONGEST)
+          .isBefore(clock.instant())) {
+        problems.add("The copy is not complete. The next run continues it");
         return problems;
       }
     }
@@ -233,14 +246,14 @@ final class IsolatedRepository {
     for (int attempt = 1; listed.isEmpty(); attempt++) {
       SourceListing listing;
       try {
-        listing = SourceListing.of(source.withStrictListings(), clock.instant());
+        listing = list(source.withStrictListings());
       } catch (BackupFailure e) {
         Interruption.check();
-        if (attempt < LISTINGS && String.valueOf(e.getMessage()).contains(Repository.INCOMPLETE)) {
+        if (attempt < LISTINGS) {
           continue;
         }
         problems.add("The source can't be read: " + e.getMessage());
-        return attempt < LISTINGS ? Optional.empty() : listReadable();
+        return listReadable();
       }
       PullState next = check(listing).next();
       if (next.suspicion().equals(state().suspicion()) || attempt > 1) {
@@ -253,10 +266,15 @@ final class IsolatedRepository {
 
   private Optional<SourceListing> listReadable() throws InterruptedException {
     try {
-      return Optional.of(SourceListing.of(source, clock.instant()));
+      return Optional.of(list(source));
     } catch (BackupFailure reportedAlready) {
       return Optional.empty();
     }
+  }
+
+  private SourceListing list(Repository from) throws InterruptedException {
+    return SourceListing.of(
+        from, settings.work().resolve("source/snapshots.json"), clock.instant());
   }
 
   private SourceCheck check(SourceListing listing) {

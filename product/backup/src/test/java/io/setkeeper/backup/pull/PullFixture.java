@@ -48,9 +48,13 @@ final class PullFixture {
   final List<String> errors = new ArrayList<>();
   Instant now = Instant.parse("2027-01-01T12:00:00Z");
   private final Path directory;
+  private final Properties files = new Properties();
 
   PullFixture(Path directory) throws IOException, NoSuchAlgorithmException {
     this.directory = directory;
+    try (InputStream in = PullFixture.class.getResourceAsStream("repositories.properties")) {
+      files.load(in);
+    }
     production.put("RESTIC_REPOSITORY", create("source", "one"));
     environment.putAll(production);
     environment.put("ISOLATED_RESTIC_REPOSITORY", create("isolated", "two"));
@@ -58,12 +62,14 @@ final class PullFixture {
     environment.put("PATH", System.getenv("PATH"));
   }
 
+  /** Gives the source an ID that is the path from restic's cache to the isolated repository. */
+  void forgeTheSourcesId() throws IOException {
+    Path config = directory.resolve("source/config");
+    Files.write(config, Base64.getDecoder().decode(files.getProperty("one.forged-config")));
+  }
+
   /** Creates an empty repository that restic opens without its usual half second. */
   private String create(String name, String password) throws IOException, NoSuchAlgorithmException {
-    Properties files = new Properties();
-    try (InputStream in = PullFixture.class.getResourceAsStream("repositories.properties")) {
-      files.load(in);
-    }
     Path repository = directory.resolve(name);
     for (String part : List.of("keys", "data", "index", "locks", "snapshots")) {
       Files.createDirectories(repository.resolve(part));
@@ -98,7 +104,7 @@ final class PullFixture {
   }
 
   ReceivedBackups received() throws InterruptedException {
-    return new Inventory(isolated()).received();
+    return new Inventory(isolated()).received(true);
   }
 
   OpTime ago(Duration time) {

@@ -154,6 +154,20 @@ class PullJobIT {
     assertThat(set.pull()).isZero();
   }
 
+  /** restic would take the isolated repository for the source's cache, and delete its packs. */
+  @Test
+  void aSourceWhoseIdIsThePathOfTheIsolatedRepositoryErasesNothing() throws Exception {
+    var _ = set.runForADay();
+    assertThat(set.pull()).isZero();
+    var _ = set.runForADay();
+    set.forgeTheSourcesId();
+
+    assertThat(set.pull()).as("%s", set.errors).isZero();
+
+    assertThat(directory.resolve("isolated/version")).as("a file of restic's cache").doesNotExist();
+    assertThat(set.isolated().list().copies()).hasSize(2);
+  }
+
   @Test
   void productionsPasswordIsRefusedForTheIsolatedRepository() throws Exception {
     set.environment.put("ISOLATED_RESTIC_PASSWORD", "one");

@@ -54,21 +54,31 @@ public record Inventory(Repository repository) {
 
   /** Lists all StatefulSets, with what is known of them if the repository is an isolated one. */
   public ReceivedBackups received() throws InterruptedException {
+    return received(false);
+  }
+
+  /**
+   * The same for a pull.
+   *
+   * @param withContents whether to keep the tags of every snapshot, which can be millions in a
+   *     repository that refuses deletions
+   */
+  public ReceivedBackups received(boolean withContents) throws InterruptedException {
     return repository.read(
         List.of("snapshots", "--json"),
         json -> {
           Map<String, Long> receipts = new HashMap<>();
           List<String> states = new ArrayList<>();
+          BiPredicate<BsonDocument, List<String>> isListed =
+              (snapshot, tags) -> {
+                Snapshots.receipt(tags).ifPresent(it -> receipts.put(id(snapshot), it));
+                tags.stream().filter(it -> it.startsWith(PullRecords.STATE)).forEach(states::add);
+                return repository.isListed(tags);
+              };
           CopyPlan.Side side =
-              side(
-                  json,
-                  (snapshot, tags) -> {
-                    Snapshots.receipt(tags).ifPresent(it -> receipts.put(id(snapshot), it));
-                    tags.stream()
-                        .filter(it -> it.startsWith(PullRecords.STATE))
-                        .forEach(states::add);
-                    return repository.isListed(tags);
-                  });
+              withContents
+                  ? side(json, isListed)
+                  : new CopyPlan.Side(parse(json, isListed), Map.of());
           return new ReceivedBackups(side, receipts, PullRecords.state(states));
         });
   }

@@ -34,9 +34,6 @@ public final class Repository {
   /** The words in a failure if the repository, or the directory that is restored into, is full. */
   public static final String FULL = "no space left on device";
 
-  /** The words in the failure of a strict listing in which restic has skipped a snapshot. */
-  public static final String INCOMPLETE = "the list of snapshots is incomplete";
-
   /** With {@code true} in this variable, a read takes no lock, and so writes nothing. */
   public static final String READ_ONLY = "SETKEEPER_REPOSITORY_READ_ONLY";
 

@@ -139,7 +139,8 @@ record Restic(
     Optional<String> skipped =
         result.output().flatMap(_ -> ResticErrors.skippedSnapshot(result.errors()));
     if (skipped.isPresent() && hasStrictListings) {
-      return new Result<>(1, Optional.empty(), Repository.INCOMPLETE + ": " + skipped.get());
+      return new Result<>(
+          1, Optional.empty(), "the list of snapshots is incomplete: " + skipped.get());
     }
     skipped.ifPresent(
         why -> listener.progress().accept("Warning: restic skipped a snapshot: " + why));

@@ -1,6 +1,7 @@
 package io.setkeeper.repository.restic;
 
 import io.setkeeper.repository.BackupFailure;
+import io.setkeeper.repository.Installation;
 import io.setkeeper.system.FileTree;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,7 +26,8 @@ public final class SnapshotTransfer {
   /**
    * With the source's parameters, backups after a move are deduplicated against the copied ones.
    */
-  private static final List<String> INIT = List.of("init", "--copy-chunker-params");
+  private static final List<String> INIT =
+      List.of("init", "--copy-chunker-params", SourceSnapshots.NO_CACHE);
 
   private final RepositoryVariables source;
   private final RepositoryVariables target;
@@ -68,7 +70,7 @@ public final class SnapshotTransfer {
 
   /** Copies snapshots, which get new IDs. restic skips one that no longer exists. */
   public void copy(List<String> ids) throws InterruptedException {
-    List<String> named = Stream.concat(copyCommand(target).stream(), ids.stream()).toList();
+    List<String> named = Stream.concat(copyFromSource().stream(), ids.stream()).toList();
     if (isStaged()) {
       var _ = restic(openStaging().copyingFrom(source)).run(directory, named);
       var _ = restic(target.copyingFrom(staging)).run(directory, COPY);
@@ -78,14 +80,13 @@ public final class SnapshotTransfer {
   }
 
   /**
-   * restic names a cache directory after the ID in the repository's config, which it does not
-   * check, and deletes the packs there that the repository lacks (source: cache.New,
-   * Repository.prepareCache). A source whose ID is the path of the target would so erase that.
+   * A source can choose the path of its cache (see {@link SourceSnapshots}), and so erase another
+   * repository on this machine. A container has none to lose, unless the target is a directory.
    */
-  static List<String> copyCommand(RepositoryVariables target) {
-    return target.mayBeDirectory()
-        ? Stream.concat(COPY.stream(), Stream.of("--no-cache")).toList()
-        : COPY;
+  private List<String> copyFromSource() {
+    return Installation.isInContainer() && !target.mayBeDirectory()
+        ? COPY
+        : Stream.concat(COPY.stream(), Stream.of(SourceSnapshots.NO_CACHE)).toList();
   }
 
   /** Frees the disk. */

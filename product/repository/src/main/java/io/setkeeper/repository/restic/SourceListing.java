@@ -5,6 +5,7 @@ import io.setkeeper.repository.history.CopyPlan;
 import io.setkeeper.repository.isolated.ReceivedBackups;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -13,7 +14,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -28,11 +28,6 @@ import java.util.regex.Pattern;
  * @param at when it was made. The copying that follows can take hours
  */
 public record SourceListing(CopyPlan.Side side, SortedMap<String, String> refused, Instant at) {
-  private static final int MOST_SNAPSHOTS = 50_000;
-
-  /** restic holds all snapshots in memory, also in a restoring pod. A real one has about 1,200. */
-  private static final int LONGEST_SNAPSHOT = 4000;
-
   private static final String SECOND = "([0-9]{1,10})";
   private static final String POSITION = "[0-9]{1,18}\\." + SECOND + "\\.[0-9]{1,10}";
 
@@ -49,29 +44,31 @@ public record SourceListing(CopyPlan.Side side, SortedMap<String, String> refuse
   private static final Pattern OF_A_PULL =
       Pattern.compile("received|pull[0-9]+|checked-by|integrity|proof");
 
-  /** Lists a repository. It fails if there are too many snapshots. */
-  public static SourceListing of(Repository source, Instant now) throws InterruptedException {
-    return source.read(List.of("snapshots", "--json"), json -> parse(json, now));
+  /**
+   * Lists a repository. It fails if there are too many snapshots.
+   *
+   * @param known a file in which the snapshots are remembered for the next listing
+   */
+  public static SourceListing of(Repository source, Path known, Instant now)
+      throws InterruptedException {
+    try {
+      return parse(new SourceSnapshots(source, known).read(), now);
+    } catch (IOException e) {
+      throw new BackupFailure("the file %s can't be used: %s".formatted(known, e), e);
+    }
   }
 
   static SourceListing parse(InputStream json, Instant now) throws IOException {
     SortedMap<String, String> refused = new TreeMap<>();
-    AtomicInteger count = new AtomicInteger();
     CopyPlan.Side side =
         Inventory.side(
             json,
             (snapshot, tags) -> {
-              if (count.incrementAndGet() > MOST_SNAPSHOTS) {
-                throw new BackupFailure("it has more than %d snapshots".formatted(MOST_SNAPSHOTS));
-              }
               if (Snapshots.tag(tags, Snapshots.of("")).isEmpty()
                   || Snapshots.isRestoreTest(tags)) {
                 return false;
               }
-              Optional<String> objection =
-                  snapshot.toJson().length() > LONGEST_SNAPSHOT
-                      ? Optional.of("has oversized metadata")
-                      : objection(tags, now);
+              Optional<String> objection = objection(tags, now);
               objection.ifPresent(why -> refused.put(Inventory.id(snapshot), why));
               return objection.isEmpty();
             });
@@ -82,7 +79,7 @@ public record SourceListing(CopyPlan.Side side, SortedMap<String, String> refuse
    * The reason never quotes a tag, because it goes to a terminal. Unknown tags may be newer ones.
    */
   private static Optional<String> objection(List<String> tags, Instant now) {
-    Optional<String> malformed = Optional.of("has malformed tags");
+    Optional<String> malformed = Optional.of("is malformed or oversized");
     Map<String, String> values = new HashMap<>();
     for (String tag : tags) {
       String[] parts = tag.split("=", 2);

@@ -76,12 +76,4 @@ class RepositoryVariablesTest {
     assertThat(target.canBeOpenedWith(source)).isTrue();
     assertThat(target.copyingFrom(source).get("AWS_DEFAULT_REGION")).isEqualTo(region);
   }
-
-  @ParameterizedTest
-  @CsvSource({"/srv/shop, true", "local:/srv/shop, true", "rclone:disk:shop, true", "s3:b, false"})
-  void theSourceGetsNoCacheIfThatCouldBeTheTargetsDirectory(String target, boolean expected) {
-    assertThat(
-            SnapshotTransfer.copyCommand(of("RESTIC_REPOSITORY=" + target)).contains("--no-cache"))
-        .isEqualTo(expected);
-  }
 }

@@ -1,14 +1,12 @@
 package io.setkeeper.repository.restic;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -120,21 +118,16 @@ class SourceListingTest {
   }
 
   @Test
-  void aListingEndsAtItsLimit() {
-    assertThatThrownBy(() -> SourceListing.parse(json(Collections.nCopies(50_001, "photos")), NOW))
-        .hasMessage("it has more than 50000 snapshots");
-  }
-
-  @Test
   void aSnapshotThatWouldBloatEveryListingIsRefused() throws IOException {
     String json =
-        "[{\"id\": \"0\", \"tags\": [\"of=shop/mongo\", \"copy=1.1.1\"], \"paths\": [\"%s\"]}]"
+        "{\"id\": \"0\", \"tags\": [\"of=shop/mongo\", \"copy=1.1.1\"], \"paths\": [\"%s\"]}"
             .formatted("x".repeat(5000));
 
+    String kept = SourceSnapshots.essence(BsonDocument.parse(json)).toJson();
     SourceListing listing =
-        SourceListing.parse(new ByteArrayInputStream(json.getBytes(StandardCharsets.UTF_8)), NOW);
+        SourceListing.parse(new ByteArrayInputStream(kept.getBytes(StandardCharsets.UTF_8)), NOW);
 
     assertThat(listing.side().sets()).isEmpty();
-    assertThat(listing.refused()).containsEntry("0", "has oversized metadata");
+    assertThat(listing.refused()).containsEntry("0", "is malformed or oversized");
   }
 }
