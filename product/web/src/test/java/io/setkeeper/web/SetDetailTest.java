@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.setkeeper.core.state.AccessFailure;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.mongodb.backup.BackupLoss;
 import io.setkeeper.mongodb.backup.BackupReport;
+import io.setkeeper.mongodb.backup.Window;
 import io.setkeeper.status.overview.SetRow;
 import io.setkeeper.status.problem.StatusCode;
 import java.util.List;
@@ -63,6 +65,20 @@ class SetDetailTest {
 
     assertThat(row.condition(MadeUpSet.NOW.minusSeconds(3500))).isEqualTo(SetRow.Condition.HEALTHY);
     assertThat(row.condition(MadeUpSet.NOW)).isEqualTo(SetRow.Condition.BACKUPS);
+  }
+
+  @Test
+  void lostBackupsAreAProblemWithTheirTimesAndTheCommandThatAcknowledgesThem() {
+    BackupLoss loss =
+        new BackupLoss(MadeUpSet.NOW, List.of("snapshots"), List.of(new Window(10, 20)), true);
+    MadeUpSet set =
+        PageState.orders(3).with(Optional.of(MadeUpPast.VERIFIED.withLoss(Optional.of(loss))));
+
+    assertThat(set.row().condition(MadeUpSet.NOW)).isEqualTo(SetRow.Condition.BACKUPS);
+    assertThat(set.detail().at("/problems/0/cause").asString())
+        .contains("disappeared", "1970-01-01T00:00:10Z", "No second repository has them");
+    assertThat(set.detail().at("/problems/0").findValuesAsString("command"))
+        .anyMatch(it -> it.startsWith("setkeeper backup acknowledge"));
   }
 
   @Test

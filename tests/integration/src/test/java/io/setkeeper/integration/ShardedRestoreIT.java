@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -193,7 +194,26 @@ class ShardedRestoreIT {
 
   @Test
   @Order(4)
-  void theRepositoryAloneOpensThatSecond() {
+  void anIsolatedRepositoryAloneOpensThatSecond() {
+    String isolated = set.directory().resolve("isolated").toString();
+    assertThat(
+            setkeeper
+                .bare()
+                .with(Map.of("ISOLATED_RESTIC_PASSWORD", "isolated"))
+                .ok(
+                    "backup",
+                    "pull",
+                    "--from",
+                    repository,
+                    "--to",
+                    isolated,
+                    "--mongod",
+                    Cli.MONGOD))
+        .contains(
+            "default/shop-config: ",
+            "default/" + FIRST + ": ",
+            "default/" + SECOND + ": ",
+            "Restore test passed");
     setkeeper.ok("down", "--volumes", "--force");
     assertThat(setkeeper.ok("backups", "--from", repository))
         .contains("cluster/shop of the namespace default")
@@ -201,11 +221,11 @@ class ShardedRestoreIT {
 
     try (Connected at =
             Connected.of(
-                setkeeper,
+                setkeeper.with(Map.of("RESTIC_PASSWORD", "isolated")),
                 "at",
                 second.toString(),
                 "--from",
-                repository,
+                isolated,
                 "--mongod",
                 Cli.MONGOD,
                 "--timeout=2m");

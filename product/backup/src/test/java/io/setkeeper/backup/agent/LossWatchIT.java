@@ -14,12 +14,15 @@ import io.setkeeper.repository.restic.Repository;
 import io.setkeeper.repository.restic.StoredFiles;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
+import io.setkeeper.testkit.Run;
+import io.setkeeper.testkit.S3Server;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -188,6 +191,40 @@ class LossWatchIT {
     assertThat(loss.times()).containsExactly(days(0, 1));
     assertThat(process.catalog.backups().ids()).isEmpty();
     assertThat(reopened).isOne();
+  }
+
+  @Test
+  @Needs({Need.RESTIC, Need.S3})
+  void aBucketThatIsUnavailableIsUnknownAndADeletedOneIsLost() throws Exception {
+    try (S3Server s3 = S3Server.start()) {
+      Map<String, String> variables = new HashMap<>(s3.variables("shop"));
+      variables.put("RESTIC_PASSWORD", "secret");
+      repository = new Repository(variables, "shop/mongo", directory.resolve("s3"));
+      repository.create();
+      var _ = backUp(0);
+      BackupProcess process = new BackupProcess("14d");
+      s3.setAvailable(false);
+      assertThat(process.after(3)).isEmpty();
+
+      s3.setAvailable(true);
+      String user = "writer:" + variables.get("AWS_SECRET_ACCESS_KEY");
+      Run.ok(
+          List.of(
+              "curl",
+              "-fsS",
+              "--aws-sigv4",
+              "aws:amz:us-east-1:s3",
+              "--header",
+              "x-amz-content-sha256: UNSIGNED-PAYLOAD",
+              "--user",
+              user,
+              "--request",
+              "DELETE",
+              s3.endpoint() + "/shop"));
+
+      assertThat(process.after(3).orElseThrow().times()).containsExactly(days(0, 1));
+      assertThat(reopened).isOne();
+    }
   }
 
   @Test
