@@ -20,12 +20,16 @@ public final class MongoshCommand {
    * The command.
    *
    * @param options those that name the deployment's place, with a space before each
+   * @param login the variables with a user's credentials, with a space after each. Without them,
+   *     the script runs as the first declared user
    */
-  public static String of(String script, String ref, String options, boolean isLocal) {
+  public static String of(
+      String script, String ref, String options, String login, boolean isLocal) {
     String word = ShellWord.of(escaped(script));
     return isLocal
-        ? "mongosh \"$(setkeeper uri %s --login%s)\" --eval %s".formatted(ref, options, word)
-        : "setkeeper connect %s%s -- sh -c 'mongosh \"$MONGODB_URI\" --eval \"$0\"' %s"
-            .formatted(ref, options, word);
+        ? "mongosh \"$(%ssetkeeper uri %s --login%s)\" --eval %s"
+            .formatted(login, ref, options, word)
+        : "%ssetkeeper connect %s%s -- sh -c 'mongosh \"$MONGODB_URI\" --eval \"$0\"' %s"
+            .formatted(login, ref, options, word);
   }
 }

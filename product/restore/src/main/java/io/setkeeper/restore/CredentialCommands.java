@@ -2,11 +2,13 @@ package io.setkeeper.restore;
 
 import io.setkeeper.core.users.Principal;
 import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.manifests.template.SecretEntry;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.remote.MongoshCommand;
 import io.setkeeper.remote.ShellWord;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.remote.cluster.SetCredentials;
 import io.setkeeper.restore.DeploymentUsers.State;
 import io.setkeeper.restore.common.LeakedCredentials;
 import io.setkeeper.restore.common.LeakedCredentials.Part;
@@ -14,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -25,6 +28,7 @@ import tools.jackson.databind.node.StringNode;
  * in the order in which they must run. Only commands are indented. Pure.
  *
  * @param pod that of the replica set, or of the config servers
+ * @param admin the sidecars' user, who may change any password
  * @param users those of all its replica sets, without the sidecars'
  * @param silent the StatefulSets that have not listed their users
  * @param hasSpareVolumes whether an in-place restore is unfinished
@@ -33,10 +37,12 @@ public record CredentialCommands(
     MongoDeployment deployment,
     PodTemplate pod,
     LeakedCredentials leaked,
+    Optional<Principal> admin,
     List<DeploymentUsers.User> users,
     List<String> silent,
     boolean hasSpareVolumes) {
-  private static final Pattern VARIABLE = Pattern.compile("\"\\$\\{(NEW_\\w+|MANIFESTS):\\?}\"");
+  private static final Pattern VARIABLE =
+      Pattern.compile("\"\\$\\{((?:NEW|ADMIN)_\\w+|MANIFESTS):\\?}\"");
 
   /** Reads the deployment. */
   public static CredentialCommands read(
@@ -57,6 +63,9 @@ public record CredentialCommands(
         deployment,
         MongoSet.template(deployment.kube(), statefulSet),
         leaked,
+        SetCredentials.of(deployment.kube(), first)
+            .user()
+            .map(it -> Principal.user(it.user(), it.authSource())),
         users,
         silent,
         hasSpareVolumes);
@@ -189,7 +198,33 @@ public record CredentialCommands(
             .formatted(StringNode.valueOf(user.database()), StringNode.valueOf(user.name()));
     return "PASSWORD=\"${NEW_PASSWORD_%d:?}\" %s"
         .formatted(
-            number, MongoshCommand.of(script, ref, options(), deployment.runtime().isLocal()));
+            number,
+            MongoshCommand.of(script, ref, options(), login(), deployment.runtime().isLocal()));
+  }
+
+  /** The variables with which the CLI authenticates as an administrator. */
+  private String login() {
+    Optional<SecretEntry> password =
+        pod.sidecars().stream()
+            .flatMap(
+                it ->
+                    SecretEntry.ofVariable(it, List.of("MONGODB_PASSWORD", "MONGO_PASSWORD"))
+                        .stream())
+            .findFirst();
+    if (password.isEmpty() || admin.filter(it -> it.database().equals("admin")).isEmpty()) {
+      return "MONGODB_USERNAME=\"${ADMIN_USERNAME:?}\" MONGODB_PASSWORD=\"${ADMIN_PASSWORD:?}\" ";
+    }
+    return "MONGODB_USERNAME=%s MONGODB_PASSWORD=\"$(kubectl get secret %s%s -o %s | base64 -d)\" "
+        .formatted(
+            ShellWord.of(admin.orElseThrow().name()),
+            ShellWord.of(password.get().secret()),
+            kubectlOptions(),
+            ShellWord.of(
+                "jsonpath={.data.%s}".formatted(password.get().key().replace(".", "\\."))));
+  }
+
+  private String kubectlOptions() {
+    return " -n " + deployment.namespace() + deployment.runtime().kubectlOptions();
   }
 
   /** A restored set gets its backup container from the manifests, with one rolling restart. */
@@ -202,7 +237,7 @@ public record CredentialCommands(
     if (leaked.backupSecrets().isEmpty()) {
       return;
     }
-    String place = " -n " + deployment.namespace() + deployment.runtime().kubectlOptions();
+    String place = kubectlOptions();
     List<String> commands = new ArrayList<>();
     for (String secret : leaked.backupSecrets()) {
       commands.add(

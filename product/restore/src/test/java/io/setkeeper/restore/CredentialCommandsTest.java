@@ -44,7 +44,13 @@ class CredentialCommandsTest {
         new MongoDeployment.ReplicaSet(
             fixture.kube(), fixture.runtime(), MongoSet.of(statefulSet).orElseThrow());
     return new CredentialCommands(
-            deployment, PodTemplate.of(statefulSet), leaked, List.of(users), List.of(), isInPlace)
+            deployment,
+            PodTemplate.of(statefulSet),
+            leaked,
+            Optional.of(Principal.user("setkeeper", "admin")),
+            List.of(users),
+            List.of(),
+            isInPlace)
         .lines();
   }
 
@@ -125,12 +131,13 @@ class CredentialCommandsTest {
   }
 
   @Test
-  void theNameOfAnUndeclaredUserStaysText() {
+  void theSidecarsUserChangesAnUndeclaredUsersPasswordWhoseNameStaysText() {
     assertThat(restored(user("a'b\"$(x)\n\u009b", "", State.CURRENT)))
         .filteredOn(it -> it.contains("mongosh"))
         .singleElement()
         .asString()
         .startsWith("  PASSWORD=\"${NEW_PASSWORD_1:?}\" ")
+        .contains("MONGODB_USERNAME=setkeeper MONGODB_PASSWORD=\"$(kubectl get secret shop-auth ")
         .endsWith(
             " 'db.getSiblingDB(\"shop\").changeUserPassword(\"a'\\''b\\\"$(x)\\n\\u{9b}\", process.env.PASSWORD)'");
   }

@@ -78,6 +78,6 @@ record UndoCommands(String ref, String options, Mode mode) {
 
   /** A restore with {@code --missing} would also bring back the documents deleted since. */
   private String createIndex(OplogEvent event) {
-    return MongoshCommand.of(IndexScript.of(event), ref, options, mode == Mode.SANDBOX);
+    return MongoshCommand.of(IndexScript.of(event), ref, options, "", mode == Mode.SANDBOX);
   }
 }
