@@ -690,7 +690,7 @@ groups:
   # The metric is absent while the backups move to another pod.
   - alert: SetkeeperBackupsLost
     expr: |-
-      max by (cluster, namespace, statefulset) (label_replace(
+      max by (cluster, namespace, statefulset, lost_from, lost_to, in_second) (label_replace(
         max_over_time(setkeeper_backup_lost[5m]), "statefulset", "$1", "pod", "(.+)-[0-9]+"
       )) == 1
     labels:
@@ -699,7 +699,8 @@ groups:
       summary: >-
         Backups of {{ $labels.namespace }}/{{ $labels.statefulset }} have disappeared from the repository
       description: >-
-        This command names the lost times, and says whether the second repository has them:
+        {{ if $labels.lost_from }}Times between {{ $labels.lost_from }} and {{ $labels.lost_to }} were lost, and a second
+        repository has {{ $labels.in_second }} of them. {{ end }}For details:
         setkeeper status --context CONTEXT -n {{ $labels.namespace }} {{ $labels.statefulset }}
         (docs/operate/monitoring.md, SetkeeperBackupsLost)
 

@@ -427,6 +427,21 @@ tests:
     - {labels: 'ALERTS{alertname="SetkeeperBackupsLost", alertstate="firing", severity="critical", namespace="shop", statefulset="mongo"}', value: 1}
   - {expr: 'ALERTS{alertstate="firing"}', eval_time: 27m, exp_samples: []}
 
+- name: the alert for lost backups names their times and the second repository
+  interval: 1m
+  input_series:
+  - {series: 'setkeeper_backup_lost{namespace="shop", pod="mongo-2", lost_from="T1", lost_to="T2", in_second="all"}', values: '1x5'}
+  alert_rule_test:
+  - alertname: SetkeeperBackupsLost
+    eval_time: 2m
+    exp_alerts:
+    - exp_labels: {severity: critical, namespace: shop, statefulset: mongo, lost_from: T1, lost_to: T2, in_second: all}
+      exp_annotations:
+        summary: Backups of shop/mongo have disappeared from the repository
+        description: >-
+          Times between T1 and T2 were lost, and a second repository has all of them. For details:
+          setkeeper status --context CONTEXT -n shop mongo (docs/operate/monitoring.md, SetkeeperBackupsLost)
+
 - name: damage and a missed recovery time are reported while they last
   interval: 1m
   input_series:

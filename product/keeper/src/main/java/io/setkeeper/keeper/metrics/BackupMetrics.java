@@ -3,10 +3,12 @@ package io.setkeeper.keeper.metrics;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
+import io.setkeeper.mongodb.backup.BackupLoss;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.backup.Integrity;
 import io.setkeeper.mongodb.backup.RecoveryTime;
 import io.setkeeper.mongodb.backup.SecondReport;
+import io.setkeeper.mongodb.backup.Window;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -24,10 +26,15 @@ public final class BackupMetrics {
   private final List<Shown> all = new ArrayList<>();
 
   /** A metric, and how its value is found in a report. */
-  private record Shown(MultiGauge gauge, Function<BackupReport, Optional<Long>> value) {
+  private record Shown(
+      MultiGauge gauge,
+      Function<BackupReport, Optional<Long>> value,
+      Function<BackupReport, Tags> labels) {
     void update(Optional<BackupReport> report) {
       List<MultiGauge.Row<?>> rows = new ArrayList<>();
-      report.flatMap(value).ifPresent(number -> rows.add(MultiGauge.Row.of(Tags.empty(), number)));
+      report
+          .flatMap(value)
+          .ifPresent(number -> rows.add(MultiGauge.Row.of(labels.apply(report.get()), number)));
       gauge.register(rows, true);
     }
   }
@@ -107,7 +114,8 @@ public final class BackupMetrics {
         "lost",
         "",
         "1 if backups have disappeared from the repository, until that is acknowledged",
-        report -> Optional.of(report.loss().isPresent() ? 1L : 0L));
+        report -> Optional.of(report.loss().isPresent() ? 1L : 0L),
+        BackupMetrics::loss);
     add(
         registry,
         "second.restorable.to.timestamp",
@@ -140,9 +148,35 @@ public final class BackupMetrics {
       String unit,
       String description,
       Function<BackupReport, Optional<Long>> value) {
+    add(registry, name, unit, description, value, _ -> Tags.empty());
+  }
+
+  private void add(
+      MeterRegistry registry,
+      String name,
+      String unit,
+      String description,
+      Function<BackupReport, Optional<Long>> value,
+      Function<BackupReport, Tags> labels) {
     MultiGauge.Builder gauge =
         MultiGauge.builder("setkeeper.backup." + name).description(description);
-    all.add(new Shown((unit.isEmpty() ? gauge : gauge.baseUnit(unit)).register(registry), value));
+    all.add(
+        new Shown(
+            (unit.isEmpty() ? gauge : gauge.baseUnit(unit)).register(registry), value, labels));
+  }
+
+  /** The labels from which the alert takes the lost times. They are empty if there are none. */
+  private static Tags loss(BackupReport report) {
+    List<Window> times = report.loss().map(BackupLoss::times).orElse(List.of());
+    if (times.isEmpty()) {
+      return Tags.of("lost_from", "", "lost_to", "", "in_second", "");
+    }
+    List<Window> lacking = report.loss().orElseThrow().notInSecond(report).orElse(times);
+    String partly = lacking.equals(times) ? "none" : "some";
+    return Tags.of(
+        "lost_from", Instant.ofEpochSecond(times.getFirst().from()).toString(),
+        "lost_to", Instant.ofEpochSecond(times.getLast().to()).toString(),
+        "in_second", lacking.isEmpty() ? "all" : partly);
   }
 
   /**

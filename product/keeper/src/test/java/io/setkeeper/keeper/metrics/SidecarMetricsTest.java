@@ -23,7 +23,9 @@ import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.core.users.UserAnnotations;
 import io.setkeeper.core.users.UsersView;
 import io.setkeeper.keeper.Sets;
+import io.setkeeper.mongodb.backup.BackupLoss;
 import io.setkeeper.mongodb.backup.BackupReport;
+import io.setkeeper.mongodb.backup.Window;
 import java.lang.ref.WeakReference;
 import java.time.Instant;
 import java.util.List;
@@ -241,6 +243,25 @@ class SidecarMetricsTest {
     assertThat(registry.scrape())
         .contains("setkeeper_plans_unfinished{command=\"resize\"} 1.0")
         .contains("setkeeper_plans_unfinished{command=\"rotate key-file\"} 0.0");
+  }
+
+  @Test
+  void aLossOfBackupsHasItsTimesInLabelsUntilItIsAcknowledged() {
+    PrometheusMeterRegistry own = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    BackupMetrics backups = new BackupMetrics(own);
+    BackupLoss loss =
+        new BackupLoss(Instant.EPOCH, List.of("snapshots"), List.of(new Window(10, 20)), true);
+
+    backups.show(Optional.of(BackupReport.NONE.withLoss(Optional.of(loss))));
+    assertThat(own.scrape())
+        .contains(
+            "setkeeper_backup_lost{in_second=\"none\",lost_from=\"1970-01-01T00:00:10Z\",lost_to=\"1970-01-01T00:00:20Z\"} 1");
+
+    backups.show(Optional.of(BackupReport.NONE));
+    assertThat(own.scrape().lines().filter(it -> it.startsWith("setkeeper_backup_lost")))
+        .singleElement()
+        .asString()
+        .endsWith(" 0.0");
   }
 
   @Test
