@@ -4,15 +4,9 @@ import io.setkeeper.cli.option.ExitCode;
 import io.setkeeper.cli.option.KubernetesPermissions;
 import io.setkeeper.cli.option.SetOption;
 import io.setkeeper.cli.option.Streams;
-import io.setkeeper.core.keys.Annotations;
-import io.setkeeper.engine.AnnotationPatch;
-import io.setkeeper.manifests.json.Json;
-import io.setkeeper.mongodb.backup.BackupLoss;
-import io.setkeeper.mongodb.backup.BackupReport;
-import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.operations.backup.LossAcknowledgement;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
-import io.setkeeper.status.backup.SetBackups;
 import io.setkeeper.status.problem.RemedyCommands;
 import io.setkeeper.system.Poll;
 import java.time.Duration;
@@ -39,22 +33,16 @@ final class BackupAcknowledgeCommand implements Callable<Integer> {
   }
 
   private int run(MongoDeployment deployment) throws InterruptedException {
-    Kube kube = deployment.kube();
     for (MongoSet each : deployment.replicaSets()) {
-      BackupReport report = SetBackups.report(each.pods(kube).stream());
-      Optional<BackupLoss> loss = report.loss();
+      LossAcknowledgement acknowledgement = new LossAcknowledgement(deployment.kube(), each);
+      Optional<String> loss = acknowledgement.write();
       if (loss.isEmpty()) {
         streams.println("statefulset/%s reports no lost backups.".formatted(each.name()));
         continue;
       }
-      kube.patch(
-          each.ref(),
-          AnnotationPatch.set(Annotations.ACKNOWLEDGED_LOSS, loss.get().noticed().toString())
-              .addTo(Json.object()));
-      streams.println(
-          "Acknowledged for statefulset/%s: %s.".formatted(each.name(), loss.get().text(report)));
+      streams.println("Acknowledged for statefulset/%s: %s.".formatted(each.name(), loss.get()));
       if (!Poll.of(Duration.ofSeconds(1), Duration.ofSeconds(15))
-          .until(() -> SetBackups.report(each.pods(kube).stream()).loss().isEmpty())) {
+          .until(acknowledgement::isComplete)) {
         streams.println(
             "The pods still report a loss. Check again in a minute: "
                 + new RemedyCommands(deployment.runtime(), deployment.namespace())

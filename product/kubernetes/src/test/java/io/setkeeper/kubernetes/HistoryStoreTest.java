@@ -61,13 +61,12 @@ class HistoryStoreTest {
 
   @Test
   void theCheckpointOfTheBackupsSharesTheLeaseWithTheHistoryAndAnInitiation() {
-    CheckpointStore store = new CheckpointStore(client, SCOPE);
-    assertThat(store.exchange("")).contains("");
-    assertThat(store.exchange("saved")).contains("saved");
+    assertThat(Leases.exchangeCheckpoint(client, SCOPE, "")).contains("");
+    assertThat(Leases.exchangeCheckpoint(client, SCOPE, "saved")).contains("saved");
 
     assertThat(write()).isEqualTo(new Outcome.Done());
 
-    assertThat(store.exchange("")).contains("saved");
+    assertThat(Leases.exchangeCheckpoint(client, SCOPE, "")).contains("saved");
     ObjectNode taken =
         Leases.taken(SCOPE, Optional.of(api.objects().get(LEASE)), "mongo-0", Instant.EPOCH);
     assertThat(Meta.annotation(taken, Annotations.BACKUP_CHECKPOINT)).isEqualTo("saved");

@@ -20,16 +20,16 @@ public final class MongoshCommand {
    * The command.
    *
    * @param options those that name the deployment's place, with a space before each
-   * @param login the variables with a user's credentials, with a space after each. Without them,
-   *     the script runs as the first declared user
+   * @param credentials the variables with a user's credentials, with a space after each. Without
+   *     them, the script runs as the first declared user
    */
   public static String of(
-      String script, String ref, String options, String login, boolean isLocal) {
+      String script, String ref, String options, String credentials, boolean isLocal) {
     String word = ShellWord.of(escaped(script));
     return isLocal
         ? "mongosh \"$(%ssetkeeper uri %s --login%s)\" --eval %s"
-            .formatted(login, ref, options, word)
+            .formatted(credentials, ref, options, word)
         : "%ssetkeeper connect %s%s -- sh -c 'mongosh \"$MONGODB_URI\" --eval \"$0\"' %s"
-            .formatted(login, ref, options, word);
+            .formatted(credentials, ref, options, word);
   }
 }

@@ -199,11 +199,11 @@ public record CredentialCommands(
     return "PASSWORD=\"${NEW_PASSWORD_%d:?}\" %s"
         .formatted(
             number,
-            MongoshCommand.of(script, ref, options(), login(), deployment.runtime().isLocal()));
+            MongoshCommand.of(script, ref, options(), asAdmin(), deployment.runtime().isLocal()));
   }
 
   /** The variables with which the CLI authenticates as an administrator. */
-  private String login() {
+  private String asAdmin() {
     Optional<SecretEntry> password =
         pod.sidecars().stream()
             .flatMap(

@@ -79,6 +79,21 @@ final class ResticErrors {
     return NO_BUCKET.matcher(errors).find();
   }
 
+  /** Whether the storage has said that the repository or its bucket is missing. */
+  static boolean lacksRepository(String reason) {
+    return reason.contains("repository does not exist") || lacksBucket(reason);
+  }
+
+  /** Whether a line of {@code restic check} names a pack that is in the index only. */
+  static boolean isMissingPack(String line) {
+    return line.matches("pack [0-9a-f]{64}: does not exist.*");
+  }
+
+  /** Whether a line of {@code restic check} names content that the index lacks. */
+  static boolean isNotIndexed(String line) {
+    return line.matches(".*not found in (repository|index).*");
+  }
+
   /** Whether a save has failed because the snapshot before it has lost data. */
   static boolean lacksParent(String reason) {
     // restic 0.14 names only the item.

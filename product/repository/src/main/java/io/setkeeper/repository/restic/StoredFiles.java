@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -23,12 +22,6 @@ import java.util.stream.Stream;
 public record StoredFiles(Repository repository) {
   /** The tag that replaces {@code of=} on a snapshot whose data is missing. */
   private static final String LOST = "lost=";
-
-  private static final Pattern MISSING_PACK =
-      Pattern.compile("^pack ([0-9a-f]{64}): does not exist");
-  private static final Pattern TREE = Pattern.compile("^error for tree ([0-9a-f]{8})");
-  private static final Pattern NOT_INDEXED = Pattern.compile("not found in (repository|index)");
-  private static final int AT_ONCE = 1000;
 
   /** What a check has found: the packs that don't exist, and the trees with unindexed content. */
   private record Findings(Set<String> packs, Set<String> trees) {}
@@ -49,8 +42,7 @@ public record StoredFiles(Repository repository) {
     if (directory.startsWith("/")) {
       return Files.notExists(Path.of(directory, "keys"));
     }
-    String why = String.valueOf(failure.getMessage());
-    return why.contains("repository does not exist") || ResticErrors.lacksBucket(why);
+    return ResticErrors.lacksRepository(String.valueOf(failure.getMessage()));
   }
 
   /** Whether data is missing. As in the {@link IntegrityCheck}, two runs must find the same. */
@@ -79,8 +71,8 @@ public record StoredFiles(Repository repository) {
     for (Map.Entry<String, List<String>> set : users(trees).entrySet()) {
       List<String> command =
           List.of("tag", "--remove", Snapshots.of(set.getKey()), "--add", LOST + set.getKey());
-      for (int from = 0; from < set.getValue().size(); from += AT_ONCE) {
-        run(command, set.getValue().stream().skip(from).limit(AT_ONCE).toList());
+      for (int from = 0; from < set.getValue().size(); from += Repository.AT_ONCE) {
+        run(command, set.getValue().stream().skip(from).limit(Repository.AT_ONCE).toList());
       }
     }
   }
@@ -109,9 +101,14 @@ public record StoredFiles(Repository repository) {
                 repository.home(),
                 List.of("check", "--no-lock", "--with-cache"),
                 line -> {
-                  MISSING_PACK.matcher(line).results().forEach(it -> found.packs.add(it.group(1)));
-                  TREE.matcher(line).results().forEach(it -> tree.set(0, it.group(1)));
-                  if (!tree.getFirst().isEmpty() && NOT_INDEXED.matcher(line).find()) {
+                  for (DamagedObject object : DamagedObject.in(line)) {
+                    if (object.type() == DamagedObject.Type.TREE) {
+                      tree.set(0, object.id().substring(0, 8));
+                    } else if (ResticErrors.isMissingPack(line)) {
+                      found.packs.add(object.id());
+                    }
+                  }
+                  if (!tree.getFirst().isEmpty() && ResticErrors.isNotIndexed(line)) {
                     found.trees.add(tree.getFirst());
                   }
                 });
