@@ -9,8 +9,13 @@ import io.setkeeper.manifests.text.Yaml;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.repository.isolated.PullProtocol;
 import io.setkeeper.status.backup.RepositoryAddress;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -29,96 +34,6 @@ public record PullCronJob(
     String backupImage,
     String size,
     Optional<String> storageClass) {
-  private static final String TEMPLATE =
-      """
-      # Apply this to another Kubernetes cluster than production's. It needs two Secrets with restic's
-      # variables, such as RESTIC_PASSWORD, AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY:
-      #   %1$s-source    for the set's repository, with keys that may only read
-      #   %1$s-isolated  for the isolated repository, with a password of its own
-      apiVersion: v1
-      kind: PersistentVolumeClaim
-      metadata:
-        name: %2$s
-      spec:
-        accessModes: [ReadWriteOnce]%3$s
-        resources:
-          requests:
-            storage: %4$s
-      ---
-      apiVersion: batch/v1
-      kind: CronJob
-      metadata:
-        name: %2$s
-      spec:
-        schedule: %5$s
-        concurrencyPolicy: Forbid
-        startingDeadlineSeconds: 3600
-        successfulJobsHistoryLimit: 1
-        failedJobsHistoryLimit: 1
-        jobTemplate:
-          spec:
-            # The next run completes whatever this one leaves unfinished.
-            backoffLimit: 0
-            activeDeadlineSeconds: 86400
-            # A failed Job keeps alerts such as KubeJobFailed firing until it is deleted.
-            ttlSecondsAfterFinished: 3600
-            template:
-              # The proxy of a service mesh would keep the pod from finishing.
-              metadata:
-                labels:
-                  sidecar.istio.io/inject: "false"
-                annotations:
-                  linkerd.io/inject: disabled
-              spec:
-                restartPolicy: Never
-                automountServiceAccountToken: false
-                enableServiceLinks: false
-                securityContext:
-                  fsGroup: 999
-                initContainers:
-                - %6$s
-                containers:
-                - name: pull
-                  image: %7$s
-                  command: [/opt/setkeeper/java/bin/java, "@/opt/setkeeper/backup"]
-                  args: [%8$s]
-                  workingDir: /work
-                  terminationMessagePolicy: FallbackToLogsOnError
-                  env:
-      %9$s
-                  envFrom:
-                  - secretRef: {name: %1$s-source}
-                  - prefix: %10$s
-                    secretRef: {name: %1$s-isolated}
-                  resources:
-                    requests: {cpu: 50m, memory: %11$s}
-                    limits: {memory: 2560Mi}
-                  securityContext:
-                    runAsNonRoot: true
-                    runAsUser: 999
-                    readOnlyRootFilesystem: true
-                    allowPrivilegeEscalation: false
-                    capabilities:
-                      drop: [ALL]
-                    seccompProfile:
-                      type: RuntimeDefault
-                  volumeMounts:
-                  - {name: backup-program, mountPath: /opt/setkeeper, readOnly: true}
-                  - {name: work, mountPath: /work}
-                  - {name: ca, mountPath: /etc/setkeeper/ca, readOnly: true}
-                volumes:
-                - name: backup-program
-                  emptyDir: {}
-                - name: work
-                  persistentVolumeClaim: {claimName: %2$s}
-                # For a private CA, add ca.crt to a Secret, and RESTIC_CACERT with the path of that file.
-                - name: ca
-                  projected:
-                    sources:
-                    - secret: {name: %1$s-source, optional: true, items: [{key: ca.crt, path: source.crt}]}
-                    - secret: {name: %1$s-isolated, optional: true, items: [{key: ca.crt, path: isolated.crt}]}
-      """;
-
   /** Refuses a repository that a manifest can't name. */
   public static void check(RepositoryAddress address) {
     if (!address.isReachedByResticAlone()) {
@@ -156,25 +71,34 @@ public record PullCronJob(
     if (Platform.dependsOnKernel(mongodImage)) {
       all.put(MongodSpec.TUNABLES, Platform.KERNEL_WORKAROUND);
     }
-    return TEMPLATE.formatted(
-        name,
-        Scalars.text(name),
-        storageClass.map(it -> "\n  storageClassName: " + Scalars.text(it)).orElse(""),
-        size,
-        Scalars.text(schedule),
-        Yaml.item(BackupContainer.installation(backupImage)).indent(12).strip(),
-        Scalars.text(mongodImage),
-        PullProtocol.COMMAND,
-        all.entrySet().stream()
-            .map(
-                it ->
-                    "- name: %s\n  value: %s"
-                        .formatted(it.getKey(), Scalars.text(it.getValue().replace("$", "$$"))))
-            .collect(Collectors.joining("\n"))
-            .indent(12)
-            .stripTrailing(),
-        PullProtocol.ISOLATED,
-        "false".equals(variables.get(PullProtocol.RESTORE_TEST)) ? "512Mi" : "1Gi");
+    return template()
+        .formatted(
+            name,
+            Scalars.text(name),
+            storageClass.map(it -> "\n  storageClassName: " + Scalars.text(it)).orElse(""),
+            size,
+            Scalars.text(schedule),
+            Yaml.item(BackupContainer.installation(backupImage)).indent(12).strip(),
+            Scalars.text(mongodImage),
+            PullProtocol.COMMAND,
+            all.entrySet().stream()
+                .map(
+                    it ->
+                        "- name: %s\n  value: %s"
+                            .formatted(it.getKey(), Scalars.text(it.getValue().replace("$", "$$"))))
+                .collect(Collectors.joining("\n"))
+                .indent(12)
+                .stripTrailing(),
+            PullProtocol.ISOLATED,
+            "false".equals(variables.get(PullProtocol.RESTORE_TEST)) ? "512Mi" : "1Gi");
+  }
+
+  private static String template() {
+    try (InputStream in = PullCronJob.class.getResourceAsStream("pull.yaml")) {
+      return new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private static void require(String option, String value, boolean isValid, String allowed) {
