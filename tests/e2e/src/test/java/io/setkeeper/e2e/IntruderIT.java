@@ -54,11 +54,11 @@ class IntruderIT {
       id() { grep -oE "\\"$1=[^{}]*\\"id\\":\\"[0-9a-f]{64}" real.json | sed -n '1s/.*"//p'; }
       base=$(grep -oE 'of=[^"]*","set=[^"]*","copy=[0-9]+' real.json | tail -1 | tr -d '"')
       restic restore "$(id copy)" --target base
-      (cd base && restic backup --tag "$base.%1$d.0" .)
+      (cd base && restic backup --tag "$base.$date.0" .)
       mkdir manifest
       restic dump "$(id description)" /statefulset.json | sed 's#setkeeper/keeper#intruder/keeper#' >manifest/statefulset.json
       grep -q intruder/keeper manifest/statefulset.json
-      (cd manifest && restic backup --tag "${base%%,*},description=%1$d.%1$d.forged" .)
+      (cd manifest && restic backup --tag "${base%,*},description=$date.$date.forged" .)
       until restic forget $(grep -oE '"id":"[0-9a-f]{64}' real.json | cut -d'"' -f4); do sleep 1; done
       """;
 
@@ -232,7 +232,7 @@ class IntruderIT {
             bucket.address(),
             "RESTIC_CACHE_DIR",
             terminal.shell().directory().resolve("cache").toString()));
-    terminal.with(variables).type(FORGERY.formatted(date.getEpochSecond() - 5));
+    terminal.with(variables).type("date=" + (date.getEpochSecond() - 5) + "\n" + FORGERY);
   }
 
   private static void destroy(TestSet members, Bucket bucket) {
