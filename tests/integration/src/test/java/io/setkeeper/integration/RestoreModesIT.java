@@ -1,8 +1,11 @@
 package io.setkeeper.integration;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.mongodb.MongoSecurityException;
 import com.mongodb.client.MongoClient;
+import com.mongodb.client.MongoClients;
 import io.setkeeper.fixture.Backups;
 import io.setkeeper.fixture.Connected;
 import io.setkeeper.fixture.Orders;
@@ -115,7 +118,8 @@ class RestoreModesIT {
             "The restore test of default/mongo FAILED",
             "Nothing expires");
     assertThat(alarmed.exitCode()).isEqualTo(1);
-    Cli owner = setkeeper.bare().with(Map.of("RESTIC_PASSWORD", "isolated"));
+    Cli owner =
+        setkeeper.bare().with(Map.of("RESTIC_PASSWORD", "isolated", "MONGODB_PASSWORD", "fresh"));
     String from = "--from=" + set.directory().resolve("isolated");
     assertThat(owner.run("at", "latest", from).all())
         .contains("may be forged", "--received-before");
@@ -123,7 +127,11 @@ class RestoreModesIT {
         Connected.of(
             owner, "at", time.toString(), from, "--received-before=" + arrival, "--login")) {
       assertThat(Orders.of(past.client()).distinct("_id", String.class)).containsExactly("wanted");
-      assertThat(past.uri()).doesNotContain(SandboxSetup.PASSWORD);
+      try (MongoClient old =
+          MongoClients.create(past.uri().replace(":fresh@", ":" + SandboxSetup.PASSWORD + "@"))) {
+        assertThatThrownBy(() -> Orders.of(old).countDocuments())
+            .isInstanceOf(MongoSecurityException.class);
+      }
     }
     assertThat(puller.ok("backup", "pull", "--acknowledge")).contains("is acknowledged");
   }
