@@ -197,6 +197,9 @@ public final class Annotations {
   /** The request for a base backup. */
   public static final String BACKUP_REQUEST = "backup.setkeeper.io/copy-after";
 
+  /** The ordinals of the members that must not be seeded, separated by commas, or {@code all}. */
+  public static final String INITIAL_SYNC = "backup.setkeeper.io/initial-sync";
+
   /** The time at which the acknowledged loss of backups was noticed. */
   public static final String ACKNOWLEDGED_LOSS = "backup.setkeeper.io/acknowledged-loss";
 
