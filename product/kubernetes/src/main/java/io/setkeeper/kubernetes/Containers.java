@@ -1,6 +1,8 @@
 package io.setkeeper.kubernetes;
 
+import io.setkeeper.core.backup.SeedReport;
 import io.setkeeper.core.state.MongodContainer;
+import io.setkeeper.core.state.Pod;
 import io.setkeeper.kubernetes.exit.MongodTermination;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
@@ -70,6 +72,13 @@ final class Containers {
                         since ->
                             new MongodContainer(
                                 image, Instant.parse(since), RestartProbe.isIn(container))));
+  }
+
+  static Pod.Seed seed(PodObject pod) {
+    return pod.status(SeedReport.CONTAINER)
+        .map(status -> status.path("state"))
+        .map(it -> new Pod.Seed(it.has("running"), Json.text(it.path("terminated"), "message")))
+        .orElse(Pod.Seed.NONE);
   }
 
   /** The last failure of each pod's mongod, by pod name. Most pods have none. */

@@ -84,20 +84,20 @@ final class StateMapper {
     }
     return Optional.of(
         new Pod(
-                pod.name(),
-                ordinal.getAsInt(),
-                Json.uid(pod.tree()),
-                scope.host(pod.name()),
-                pod.ip(),
-                Containers.mongodRuns(pod),
-                grace(pod),
-                Zones.of(pod.tree()).or(() -> pod.node().flatMap(zoneOf)),
-                pod.isReady() && pod.label(OwnPod.ROLE).equals(PRIMARY),
-                Containers.mongod(pod),
-                Placements.of(pod),
-                scope.host(pod.name()),
-                Optional.empty())
-            .withCondition(OwnPod.condition(pod)));
+            pod.name(),
+            ordinal.getAsInt(),
+            Json.uid(pod.tree()),
+            scope.host(pod.name()),
+            pod.ip(),
+            Containers.mongodRuns(pod),
+            grace(pod),
+            Zones.of(pod.tree()).or(() -> pod.node().flatMap(zoneOf)),
+            pod.isReady() && pod.label(OwnPod.ROLE).equals(PRIMARY),
+            Containers.mongod(pod),
+            Placements.of(pod),
+            scope.host(pod.name()),
+            OwnPod.condition(pod),
+            Containers.seed(pod)));
   }
 
   /** The pod's grace period; empty while the pod is not terminating. */

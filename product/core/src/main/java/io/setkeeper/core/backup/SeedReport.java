@@ -1,5 +1,6 @@
 package io.setkeeper.core.backup;
 
+import io.setkeeper.core.state.Pod;
 import java.util.Optional;
 
 /**
@@ -29,6 +30,11 @@ public record SeedReport(Phase phase, String detail) {
 
   public String line() {
     return phase.prefix + detail;
+  }
+
+  /** The report with which the pod's container has exited. */
+  public static Optional<SeedReport> of(Pod pod) {
+    return lastIn(pod.seed().message());
   }
 
   /** The last report in a log or in a termination message. */

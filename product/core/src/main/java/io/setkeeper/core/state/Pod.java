@@ -24,6 +24,7 @@ import java.util.Optional;
  * @param placement its node, and what its status shows of that node
  * @param clusterHost the DNS name under the governing Service, and the port that mongod listens on
  * @param condition what its sidecar reports against its running mongod
+ * @param seed its init container that seeds an empty volume
  */
 @RecordBuilder
 public record Pod(
@@ -39,8 +40,14 @@ public record Pod(
     Optional<MongodContainer> mongod,
     Placement placement,
     HostPort clusterHost,
-    Optional<MemberCondition> condition)
+    Optional<MemberCondition> condition,
+    Seed seed)
     implements PodBuilder.With {
+
+  /** Whether the init container {@code seed} runs, and its termination message. */
+  public record Seed(boolean running, String message) {
+    public static final Seed NONE = new Seed(false, "");
+  }
 
   /** A pod without a routable name, whose role, mongod container and node are not known. */
   public Pod(
@@ -65,7 +72,8 @@ public record Pod(
         Optional.empty(),
         Placement.UNKNOWN,
         host,
-        Optional.empty());
+        Optional.empty(),
+        Seed.NONE);
   }
 
   /** This pod, terminating with this grace period. */

@@ -132,20 +132,19 @@ public final class PodRun {
   /** Returns the pod as the API server shows it, with the name of its node or without. */
   Pod asObject(boolean namesNode) {
     return new Pod(
-            name(),
-            ordinal,
-            uid,
-            host,
-            ip,
-            mongod().isPresent(),
-            grace,
-            Optional.empty(),
-            ready && isPrimary,
-            mongod()
-                .map(running -> new MongodContainer("mongo:" + release, since, hasRestartProbe)),
-            namesNode ? Placement.on("node-" + ordinal) : Placement.UNKNOWN,
-            host,
-            Optional.empty())
-        .withCondition(condition);
+        name(),
+        ordinal,
+        uid,
+        host,
+        ip,
+        mongod().isPresent(),
+        grace,
+        Optional.empty(),
+        ready && isPrimary,
+        mongod().map(running -> new MongodContainer("mongo:" + release, since, hasRestartProbe)),
+        namesNode ? Placement.on("node-" + ordinal) : Placement.UNKNOWN,
+        host,
+        condition,
+        Pod.Seed.NONE);
   }
 }
