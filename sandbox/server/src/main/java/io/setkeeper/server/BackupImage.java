@@ -3,6 +3,7 @@ package io.setkeeper.server;
 import io.setkeeper.core.backup.FinalArchiveResult;
 import io.setkeeper.core.backup.SetShutdown;
 import io.setkeeper.manifests.template.Container;
+import io.setkeeper.manifests.template.SidecarContract;
 import io.setkeeper.repository.BackupSettings;
 import io.setkeeper.sandbox.image.ContainerRequest;
 import io.setkeeper.sandbox.image.ImageLauncher;
@@ -78,12 +79,15 @@ record BackupImage(List<String> command, Path mongod, Releases others) implement
 
   @Override
   public Launch launch(ContainerRequest request) {
-    if (isInstallation(request)) {
+    if (isInstallation(request) && !request.environment().containsKey(SidecarContract.SEED_UID)) {
       return nothing(request);
     }
     List<String> all = new ArrayList<>(command);
     all.addAll(request.args());
     Map<String, String> environment = request.environmentHere();
+    environment.put(
+        "SETKEEPER_SEED_RESULT",
+        request.directory().resolve(ContainerRequest.TERMINATION_LOG).toString());
     environment.put(BackupSettings.PROGRAM, mongod.toString());
     request
         .mounted(BackupSettings.USUAL_DATA)

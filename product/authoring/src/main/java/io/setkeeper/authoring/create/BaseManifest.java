@@ -1,5 +1,6 @@
 package io.setkeeper.authoring.create;
 
+import io.setkeeper.core.backup.SeedReport;
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.AuthMode;
 import io.setkeeper.core.plan.TlsUse;
@@ -233,6 +234,13 @@ record BaseManifest(NewSet set) {
                       + resources("50m", BackupContainer.MEMORY_WITHOUT_TEST, "2560Mi")
                   : "# A restore test runs a second mongod. Only a very large write makes it reach the limit.\n"
                       + resources("50m", BackupContainer.MEMORY, "2560Mi");
+          case SeedReport.CONTAINER ->
+              resources(
+                  "50m",
+                  set.options().disablesRestoreTest()
+                      ? BackupContainer.MEMORY_WITHOUT_TEST
+                      : BackupContainer.MEMORY,
+                  "2560Mi");
           default -> resources("50m", "160Mi", "256Mi");
         };
     return PodEditor.addFields(container, entry);

@@ -18,6 +18,13 @@ public record ExplanatoryComments(List<ObjectChange> changes, Map<String, String
       Pattern.compile(
           "(?m)^( +)(?:- )?(name: backup(?=\n +image)|livenessProbe:(?=\n +exec)|terminationGracePeriodSeconds: 1$|[\\w./]+(?=:)|\"--port|\"--setParameter=oplogNetwork)");
 
+  private static final String SEED =
+"""
+$1# Fills an empty volume from the backups. After you change the container backup, run setkeeper modernize --in-place.
+$1# The arguments only let an older backup image exit at once.
+$0""";
+  private static final Pattern SEED_NAME = Pattern.compile("(?m)^( +)- name: seed$");
+
   /** For a replica set. */
   public static final Map<String, String> OF_SETS =
       Map.of(
@@ -82,7 +89,7 @@ public record ExplanatoryComments(List<ObjectChange> changes, Map<String, String
             .orElse("");
     return head
         + FIELD
-            .matcher(object.text().replaceFirst("^---\n", ""))
+            .matcher(SEED_NAME.matcher(object.text().replaceFirst("^---\n", "")).replaceFirst(SEED))
             .replaceAll(
                 field ->
                     fields.containsKey(field.group(2)) && !object.kind().equals("CronJob")

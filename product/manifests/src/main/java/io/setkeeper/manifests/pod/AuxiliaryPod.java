@@ -14,9 +14,13 @@ import tools.jackson.databind.node.ObjectNode;
  * @param editor has a copy of a member's pod, which is changed in place
  */
 public record AuxiliaryPod(PodEditor editor) {
+  /** The fields of a container that keeps running. */
+  static final List<String> OF_A_SERVER =
+      List.of("ports", "lifecycle", "startupProbe", "readinessProbe", "livenessProbe");
+
   /** Makes a variant of the backup container the only container. */
   public AuxiliaryPod run(ObjectNode work) {
-    work.remove(List.of("ports", "lifecycle", "startupProbe", "readinessProbe", "livenessProbe"));
+    work.remove(OF_A_SERVER);
     keepPreparation(PodEditor.mounts(work).names());
     return finish(work);
   }

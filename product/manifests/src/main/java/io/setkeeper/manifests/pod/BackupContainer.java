@@ -46,7 +46,8 @@ public final class BackupContainer {
   public static final String MEMORY_WITHOUT_TEST = "512Mi";
 
   private static final String WORK = "backup-work";
-  private static final String HOME = "/opt/setkeeper";
+  static final String HOME = "/opt/setkeeper";
+  static final String ARGUMENTS = "@" + HOME + "/backup";
   private static final String PORT = "SETKEEPER_BACKUP_PORT";
   private static final String DATA = "SETKEEPER_BACKUP_DATA";
   private static final String CA = "backup-ca";
@@ -101,7 +102,7 @@ public final class BackupContainer {
     if (mongod.has("imagePullPolicy")) {
       container.set("imagePullPolicy", mongod.path("imagePullPolicy"));
     }
-    container.putArray("command").add(HOME + "/java/bin/java").add("@" + HOME + "/backup");
+    container.putArray("command").add(HOME + "/java/bin/java").add(ARGUMENTS);
     container.put("workingDir", "/work");
     addVariables(container, set);
     ArrayNode sources = container.putArray("envFrom").addAll(copies(set.keeper(), "envFrom"));
@@ -178,11 +179,11 @@ public final class BackupContainer {
   public static void removeFrom(ObjectNode statefulSet) {
     PodEditor editor = PodEditor.of(statefulSet);
     editor.containers().removeIf(BackupContainer::makesBackups);
-    editor.initContainers().removeIf(BackupContainer::installsProgram);
+    editor.initContainers().removeIf(it -> installsProgram(it) || Container.of(it).isSeed());
     editor.volumes().remove(List.of(PROGRAM, WORK, CA)::contains);
   }
 
-  /** Removes the init container that has restored a StatefulSet's data, and its volume. */
+  /** Removes the init containers that restore and seed, and the volume of a restore. */
   public static void removeRestore(ObjectNode statefulSet) {
     PodEditor editor = PodEditor.of(statefulSet);
     editor.initContainers().removeIf(BackupContainer::makesBackups).omitIfEmpty();

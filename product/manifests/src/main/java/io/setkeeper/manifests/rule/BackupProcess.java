@@ -6,9 +6,11 @@ import io.setkeeper.manifests.model.BackupOptions;
 import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.ModernizeOptions;
+import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.model.Step;
 import io.setkeeper.manifests.pod.BackupContainer;
 import io.setkeeper.manifests.pod.PodEditor;
+import io.setkeeper.manifests.pod.SeedContainer;
 import io.setkeeper.manifests.template.BackupImageName;
 import io.setkeeper.manifests.template.BackupSupport;
 import io.setkeeper.manifests.template.Container;
@@ -25,6 +27,17 @@ final class BackupProcess implements Rule.OfSet {
     return set.template().containers().stream().anyMatch(Container::isBackup)
         ? Stream.empty()
         : options.backup().stream().map(backup -> step(set, bundle, backup, options));
+  }
+
+  /** Adds the {@link SeedContainer}, or lets it follow the changes of the backup container. */
+  static Stream<Step> seed(DeclaredSet set) {
+    Step step =
+        PodEditor.step(
+            set,
+            editor -> SeedContainer.addTo(editor, new StatefulSetObject(set.item().tree())),
+            "init container seed, with the settings of the backup container",
+            "a new member starts from the backup, which is faster than an initial sync");
+    return step.edits().isEmpty() ? Stream.empty() : Stream.of(step);
   }
 
   private static Step step(

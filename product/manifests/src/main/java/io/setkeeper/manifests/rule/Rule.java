@@ -94,6 +94,7 @@ public interface Rule {
           each(new BackupOnNode()),
           each(new BackupSnapshots()),
           withRouters(new RestrictedNamespace()),
+          each((set, _, _) -> BackupProcess.seed(set)),
           each(new NativeSidecar()),
           each(new MaintenanceRequest()),
           each(new MaintenancePermissions()),

@@ -8,6 +8,7 @@ import io.setkeeper.manifests.model.MaintenanceAnnotations;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.pod.BackupContainer;
 import io.setkeeper.manifests.pod.PodEditor;
+import io.setkeeper.manifests.pod.SeedContainer;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.MongodSpec;
 import io.setkeeper.manifests.template.PodPaths;
@@ -74,6 +75,9 @@ record MemberPod(ClusterParts parts, ClusterRole role) {
       parts.copyAnnotations(part, Annotations.OPLOG_SIZE);
     }
     setVariables(new StatefulSetObject(part));
+    if (PodTemplate.of(parts.model()).seed().isPresent()) {
+      SeedContainer.addTo(part);
+    }
     return part;
   }
 

@@ -158,6 +158,11 @@ public record Container(String list, int index, JsonNode tree) {
     return hasVariable(SidecarContract.BACKUP_OF);
   }
 
+  /** Whether the container seeds an empty member. It also counts as {@link #isBackup}. */
+  public boolean isSeed() {
+    return hasVariable(SidecarContract.SEED_UID);
+  }
+
   /** Whether the container copies the program of the backup process into a volume. */
   public boolean installsBackup() {
     List<String> args = Fields.texts(tree, "args");

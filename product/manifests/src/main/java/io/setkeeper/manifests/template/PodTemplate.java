@@ -62,6 +62,11 @@ public record PodTemplate(JsonNode spec, ConfigMaps configMaps) {
     return containers().stream().filter(Container::isBackup).findFirst();
   }
 
+  /** The init container that seeds an empty member. */
+  public Optional<Container> seed() {
+    return initContainers().stream().filter(Container::isSeed).findFirst();
+  }
+
   /** The containers that connect to the mongods: the sidecar and the backup process. */
   public List<Container> clients() {
     List<Container> sidecars = sidecars();

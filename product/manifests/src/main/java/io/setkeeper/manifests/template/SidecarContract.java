@@ -38,6 +38,9 @@ public final class SidecarContract {
   /** The variable by which the container that makes backups is known: what it backs up. */
   public static final String BACKUP_OF = "SETKEEPER_BACKUP_OF";
 
+  /** The variable by which the container that seeds a member is known: its pod's UID. */
+  public static final String SEED_UID = "SETKEEPER_SEED_UID";
+
   /** The variables with the sidecar's credentials. */
   public static final List<String> CREDENTIALS =
       List.of(

@@ -33,6 +33,9 @@ public record ContainerRequest(
     Map<String, Path> mounts,
     Path directory) {
 
+  /** The file in the container's directory that stands for {@code /dev/termination-log}. */
+  public static final String TERMINATION_LOG = "termination-log";
+
   /** Copies the collections. */
   public ContainerRequest {
     command = List.copyOf(command);

@@ -14,6 +14,7 @@ import io.setkeeper.sandbox.image.Launch;
 import io.setkeeper.sandbox.image.SharedProgram;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -184,8 +185,19 @@ final class ContainerRunner {
     probes.close();
     Instant finished = pod.context().clock().instant();
     LOG.info("{} {} (process {}) exited with code {}", pod.key(), name(), pid, exit);
-    return Optional.of(
-        new ContainerState.Terminated(exit, failureMessage(exit), started, finished, pid));
+    return Optional.of(new ContainerState.Terminated(exit, message(exit), started, finished, pid));
+  }
+
+  /** Takes the termination message that the process has written, so the next run has none. */
+  private String message(int exit) {
+    Path file = workDirectory().resolve(ContainerRequest.TERMINATION_LOG);
+    try {
+      String written = Files.readString(file);
+      Files.delete(file);
+      return written;
+    } catch (IOException _) {
+      return failureMessage(exit);
+    }
   }
 
   /**

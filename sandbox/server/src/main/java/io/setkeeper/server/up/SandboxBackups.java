@@ -7,6 +7,7 @@ import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.pod.BackupContainer;
 import io.setkeeper.manifests.pod.PodEditor;
+import io.setkeeper.manifests.pod.SeedContainer;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.remote.CommandException;
@@ -86,6 +87,7 @@ public record SandboxBackups(
         added |=
             BackupContainer.addForSandbox(
                 manifest.object(), namespace, configMaps(manifests, namespace), variables(DAILY));
+        SeedContainer.addTo(manifest.object());
       }
     }
     if (!added) {
@@ -176,6 +178,12 @@ public record SandboxBackups(
     }
     ObjectNode patch = Json.object();
     PodEditor.of(patch).containers().add(BackupContainer.in(changed).orElseThrow());
+    SeedContainer.addTo(changed);
+    // All of them, because a merge would put a new one first.
+    PodEditor.of(patch)
+        .initContainers()
+        .set(PodEditor.of(changed).initContainers().items())
+        .omitIfEmpty();
     return Optional.of(patch);
   }
 
