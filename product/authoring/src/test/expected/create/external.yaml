@@ -640,6 +640,106 @@ spec:
         volumeMounts:
         - name: backup-program
           mountPath: "/program"
+      # Fills an empty volume from the backups. After you change the container backup, run setkeeper modernize --in-place.
+      # The arguments only let an older backup image exit at once.
+      - name: seed
+        image: mongo:8.0
+        command:
+        - "/opt/setkeeper/java/bin/java"
+        - "@/opt/setkeeper/backup"
+        args:
+        - install
+        - "/opt/setkeeper"
+        workingDir: "/work"
+        env:
+        - name: SETKEEPER_SEED_UID
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.uid
+        - name: SETKEEPER_SEED_RECORD
+          valueFrom:
+            configMapKeyRef:
+              name: db-setkeeper
+              key: state
+              optional: true
+        - name: SETKEEPER_SEED_SERVICE
+          value: db
+        - name: KUBERNETES_CLUSTER_DOMAIN
+          value: cluster.local
+        - name: SETKEEPER_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
+        - name: SETKEEPER_BACKUP_OF
+          value: "$(SETKEEPER_NAMESPACE)/db"
+        - name: MONGODB_USERNAME
+          valueFrom:
+            secretKeyRef:
+              name: db-auth
+              key: username
+        - name: MONGODB_PASSWORD
+          valueFrom:
+            secretKeyRef:
+              name: db-auth
+              key: password
+        - name: SETKEEPER_KEY_FILE
+          value: "/etc/setkeeper/key/key"
+        - name: MONGO_SSL_ENABLED
+          value: "true"
+        - name: MONGO_TLS_CA
+          value: "/etc/setkeeper/tls/ca.crt"
+        - name: MONGO_TLS_CERT
+          value: "/etc/setkeeper/tls/tls-combined.pem"
+        - name: SETKEEPER_BACKUP_KEEP
+          value: "30d"
+        - name: RESTIC_CACERT
+          value: "/etc/setkeeper/backup-ca/ca.crt"
+        - name: SETKEEPER_BACKUP_DISK_LIMIT
+          valueFrom:
+            resourceFieldRef:
+              resource: limits.ephemeral-storage
+        - name: SETKEEPER_BACKUP_SNAPSHOT_CLASS
+          value: extra
+        envFrom:
+        - secretRef:
+            name: db-backup
+            optional: true
+        - secretRef:
+            name: db-backup-password
+            optional: true
+        securityContext:
+          runAsUser: 999
+          runAsNonRoot: true
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
+          seccompProfile:
+            type: RuntimeDefault
+          readOnlyRootFilesystem: true
+        resources:
+          requests:
+            cpu: 50m
+            memory: 1Gi
+          limits:
+            memory: 2560Mi
+        volumeMounts:
+        - name: data
+          mountPath: "/data/db"
+        - name: keeper-key
+          mountPath: "/etc/setkeeper/key"
+          readOnly: true
+        - name: tls
+          mountPath: "/etc/setkeeper/tls"
+          readOnly: true
+        - name: backup-program
+          mountPath: "/opt/setkeeper"
+          readOnly: true
+        - name: backup-work
+          mountPath: "/work"
+        - name: backup-ca
+          mountPath: "/etc/setkeeper/backup-ca"
+          readOnly: true
       - name: setkeeper
         image: registry.example/sidecar:1
         restartPolicy: Always

@@ -48,6 +48,10 @@ public final class Main {
 
   private static void run(List<String> arguments, BackupSettings settings, Path work)
       throws InterruptedException {
+    // The container seed has the arguments of an installation, which an older program ends at once.
+    if (settings.environment().containsKey("SETKEEPER_SEED_UID")) {
+      return;
+    }
     Optional<SnapshotJob> job = SnapshotJob.of(arguments);
     if (arguments.size() == 2 && arguments.getFirst().equals(INSTALL)) {
       Installation.copy(Installation.home(), Path.of(arguments.getLast()));
