@@ -5,6 +5,8 @@ import io.setkeeper.backup.agent.SnapshotJob;
 import io.setkeeper.backup.collection.CollectionRestoreJob;
 import io.setkeeper.backup.pull.PullJob;
 import io.setkeeper.backup.restore.RestoreJob;
+import io.setkeeper.backup.seed.SeedJob;
+import io.setkeeper.core.backup.SeedReport;
 import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.repository.BackupSettings;
 import io.setkeeper.repository.Installation;
@@ -22,7 +24,8 @@ import java.util.concurrent.atomic.AtomicInteger;
  * The entry point of the backup process. Without an argument, it makes backups until it is asked to
  * end. With {@code restore}, it restores a member's data and ends, or runs a {@link
  * CollectionRestoreJob}. With {@code install} and a directory, it copies the program there. With
- * the arguments of a {@link SnapshotJob}, it runs that, and with {@code pull} a {@link PullJob}.
+ * the arguments of a {@link SnapshotJob}, it runs that, with {@code seed} a {@link SeedJob}, and
+ * with {@code pull} a {@link PullJob}.
  */
 public final class Main {
   private static final int FAILED = 1;
@@ -55,6 +58,8 @@ public final class Main {
     Optional<SnapshotJob> job = SnapshotJob.of(arguments);
     if (arguments.size() == 2 && arguments.getFirst().equals(INSTALL)) {
       Installation.copy(Installation.home(), Path.of(arguments.getLast()));
+    } else if (arguments.equals(List.of(SeedReport.CONTAINER))) {
+      untilAskedToEnd(new SeedJob(settings, work, System.out::println)::run);
     } else if (settings.environment().containsKey(WorkerProtocol.SELECTION)) {
       new CollectionRestoreJob(settings, work, System.out::println).run();
       // A StatefulSet restarts a container that exits. The CLI reads the log, and deletes the pod.

@@ -95,6 +95,9 @@ public record BackupSettings(Map<String, String> environment) {
   /** {@code true} if a restore stops only for a full disk, and not for an estimate or a reserve. */
   public static final String ANYWAY = "SETKEEPER_RESTORE_ANYWAY";
 
+  /** The size in MB from which a member restores the backups instead of making an initial sync. */
+  public static final String ALL_MEMBERS_FROM = "SETKEEPER_RESTORE_ALL_MEMBERS_MB";
+
   /** The directory of a mongod's data if nothing else is said. */
   public static final String USUAL_DATA = "/data/db";
 
@@ -261,12 +264,23 @@ public record BackupSettings(Map<String, String> environment) {
     return Boolean.parseBoolean(value(ANYWAY, "false"));
   }
 
+  /** The bytes below which an initial sync is faster than a restore's three starts of mongod. */
+  public long smallestRestored() {
+    String megabytes = value(ALL_MEMBERS_FROM, "256");
+    if (!megabytes.matches("[0-9]{1,12}")) {
+      throw new BackupFailure(
+          "%s=%s is not a number of megabytes, such as 256".formatted(ALL_MEMBERS_FROM, megabytes));
+    }
+    return Long.parseLong(megabytes) * 1_000_000;
+  }
+
   /** The name of this pod. */
   public String pod() {
     return required("HOSTNAME");
   }
 
-  private String value(String name, String otherwise) {
+  /** The value of a variable, unless it is missing or empty. */
+  public String value(String name, String otherwise) {
     return Optional.ofNullable(environment.get(name))
         .filter(value -> !value.isEmpty())
         .orElse(otherwise);

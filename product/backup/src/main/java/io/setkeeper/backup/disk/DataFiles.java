@@ -23,11 +23,16 @@ public final class DataFiles {
       Set.of("lost+found", ".snapshot", ".trashcan", ".zfs");
 
   /**
+   * The subdirectory in which a member is seeded. With this prefix, a restore takes it for no data.
+   */
+  public static final String SEED = "setkeeper-restore-seed";
+
+  /**
    * What a base backup of a locked mongod does not need. The lock comes after a checkpoint, so the
    * journal has nothing that the other files lack (measured).
    */
   private static final Set<String> LEFT_OUT =
-      Set.of("journal", "diagnostic.data", "mongod.lock", "lost+found");
+      Set.of("journal", "diagnostic.data", "mongod.lock", "lost+found", SEED);
 
   /** WiredTiger reads options from them, which can name a library to load. mongod needs neither. */
   private static final Set<String> CONFIGURATION =
@@ -39,6 +44,11 @@ public final class DataFiles {
   private static final Pattern OF_MONGOD = Pattern.compile(".*\\.wt|WiredTiger.*|storage\\.bson");
 
   private DataFiles() {}
+
+  /** Whether a file has data or metadata of the storage engine. */
+  public static boolean isOfMongod(Path file) {
+    return OF_MONGOD.matcher(String.valueOf(file.getFileName())).matches();
+  }
 
   /** Visits the files that a base backup has. The mongod may be using them, and deleting some. */
   static void forEach(Path from, BiConsumer<Path, BasicFileAttributes> visit) throws IOException {
@@ -76,7 +86,7 @@ public final class DataFiles {
     return from.equals(file.getParent())
         && (LEFT_OUT.contains(name)
             || CONFIGURATION.contains(name)
-            || (!OF_MONGOD.matcher(name).matches() && !Files.isReadable(file)));
+            || (!isOfMongod(file) && !Files.isReadable(file)));
   }
 
   /**

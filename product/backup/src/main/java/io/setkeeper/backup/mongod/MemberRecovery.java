@@ -101,7 +101,11 @@ public record MemberRecovery(
         if (isFinished) {
           validate(primary);
         }
-        stopAndTrim(primary, replay.last());
+        if (set.use() == RestoredSet.Use.READ_ONLY) {
+          primary.stop();
+        } else {
+          stopAndTrim(restoration, primary, replay.last());
+        }
       } catch (MongoException e) {
         primary.checkProgress();
         throw e;
@@ -118,7 +122,7 @@ public record MemberRecovery(
    * @throws InitialSyncNeeded if the files can't be shown to match those of the first member
    */
   public OpTime further(OpTime copied, LaterEntries later) throws InterruptedException {
-    Replay replay = replayAsSecondary(copied, later);
+    Replay replay = replayAsSecondary(restoration, copied, later, this::checkKind);
     finishStandalone(
         set.config(replay.original(), replay.last()),
         alone -> {
@@ -129,7 +133,10 @@ public record MemberRecovery(
     return replay.last();
   }
 
-  private Replay replayAsSecondary(OpTime copied, LaterEntries later) throws InterruptedException {
+  /** Applies the entries without an election. The check gets the files before they change. */
+  static Replay replayAsSecondary(
+      Restoration restoration, OpTime copied, LaterEntries later, Consumer<CloneMongod> check)
+      throws InterruptedException {
     // The port of the absent voter is reserved, and refuses connections.
     try (Socket voter = new Socket()) {
       voter.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
@@ -140,7 +147,7 @@ public record MemberRecovery(
               later,
               self.port(),
               (alone, old) -> {
-                checkKind(alone);
+                check.accept(alone);
                 return SingleMemberConfig.withAbsentVoter(old, self, voter.getLocalPort());
               });
       try (CloneMongod secondary = replay.run(Replay.Role.SECONDARY, Access.KEY_ONLY)) {
@@ -150,7 +157,7 @@ public record MemberRecovery(
         if (IndexBuilds.exist(secondary)) {
           throw new InitialSyncNeeded("an index build was in progress at the target time");
         }
-        stopAndTrim(secondary, replay.last());
+        stopAndTrim(restoration, secondary, replay.last());
       }
       return replay;
     } catch (IOException e) {
@@ -159,7 +166,7 @@ public record MemberRecovery(
   }
 
   /** Checks that the oplog ends with an entry, and that the next start has nothing to apply. */
-  private static void checkEndsAt(CloneMongod alone, OpTime last) {
+  static void checkEndsAt(CloneMongod alone, OpTime last) {
     BsonDocument newest =
         alone.collection("local", "oplog.rs").find().sort(Sorts.descending("$natural")).first();
     long unapplied =
@@ -200,11 +207,12 @@ public record MemberRecovery(
   }
 
   /** The oplog's file does not shrink by itself. One within its cap stays, for change streams. */
-  private void stopAndTrim(CloneMongod member, OpTime last) throws InterruptedException {
+  private static void stopAndTrim(Restoration restoration, CloneMongod member, OpTime last)
+      throws InterruptedException {
     boolean isTooLarge = OplogTrim.exceedsCap(member);
     member.stop();
-    if (isTooLarge && set.use() != RestoredSet.Use.READ_ONLY) {
-      tell("Trimming the oplog");
+    if (isTooLarge) {
+      restoration.supervision().tell("Trimming the oplog");
       new ShortOplog(restoration.program(), restoration.files(), restoration.supervision())
           .make(Optional.of(last));
     }

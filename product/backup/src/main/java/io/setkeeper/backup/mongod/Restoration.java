@@ -14,6 +14,7 @@ import io.setkeeper.repository.BackupFailure;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import org.bson.BsonBoolean;
 import org.bson.BsonDocument;
 import org.bson.BsonString;
@@ -136,8 +137,12 @@ public record Restoration(
    * @throws BackupFailure if one is damaged
    */
   public void validate(CloneMongod mongod) {
+    validate(mongod, it -> scope.includes(it.database(), it.name()));
+  }
+
+  void validate(CloneMongod mongod, Predicate<Collections.Collection> isWanted) {
     for (Collections.Collection each : Collections.stored(mongod.client())) {
-      if (!scope.includes(each.database(), each.name())) {
+      if (!isWanted.test(each)) {
         continue;
       }
       supervision.tellSometimes(() -> "Checking " + each);

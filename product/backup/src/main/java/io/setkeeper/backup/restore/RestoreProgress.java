@@ -1,33 +1,30 @@
 package io.setkeeper.backup.restore;
 
-import io.setkeeper.repository.report.ReportText;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Optional;
 import java.util.function.Consumer;
 
-/** The lines that say twice a minute for how long a restore will still run. */
-final class RestoreProgress implements AutoCloseable {
-  private static final Duration EVERY = Duration.ofSeconds(30);
+/** The thread that says for how long a restore will still run. */
+public final class RestoreProgress implements AutoCloseable {
 
   private final Thread thread;
 
   /**
    * Begins to print.
    *
-   * @param total the estimated duration
+   * @param print gets the time that has passed
    */
-  RestoreProgress(Optional<Duration> total, Consumer<String> out) {
+  public RestoreProgress(Duration every, Consumer<Duration> print) {
     Instant begun = Instant.now();
-    out.accept(ReportText.estimate(total, Duration.ZERO));
-    thread = Thread.ofVirtual().name("progress").start(() -> print(total, begun, out));
+    print.accept(Duration.ZERO);
+    thread = Thread.ofVirtual().name("progress").start(() -> repeat(every, begun, print));
   }
 
-  private static void print(Optional<Duration> total, Instant begun, Consumer<String> out) {
+  private static void repeat(Duration every, Instant begun, Consumer<Duration> print) {
     try {
       while (true) {
-        Thread.sleep(EVERY);
-        out.accept(ReportText.estimate(total, Duration.between(begun, Instant.now())));
+        Thread.sleep(every);
+        print.accept(Duration.between(begun, Instant.now()));
       }
     } catch (InterruptedException closed) {
       Thread.currentThread().interrupt();

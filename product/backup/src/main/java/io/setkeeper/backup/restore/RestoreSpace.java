@@ -71,7 +71,8 @@ public final class RestoreSpace {
     }
   }
 
-  private static long needed(FetchedBackup parts) throws InterruptedException {
+  /** The bytes that a restore needs on the volume. */
+  public static long needed(FetchedBackup parts) throws InterruptedException {
     return parts.copyBytes() + parts.oplogBytes() + FetchedBackup.JOURNAL;
   }
 

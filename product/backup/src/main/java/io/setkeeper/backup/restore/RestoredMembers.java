@@ -3,7 +3,6 @@ package io.setkeeper.backup.restore;
 import io.setkeeper.backup.mongod.RestoredSet;
 import io.setkeeper.core.state.ConfigVersion;
 import io.setkeeper.core.state.HostPort;
-import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.repository.BackupSettings;
 import io.setkeeper.repository.RestoreProtocol;
 import io.setkeeper.repository.history.BaseBackup;
@@ -23,11 +22,6 @@ import java.util.stream.Stream;
  */
 record RestoredMembers(
     BackupSettings settings, List<HostPort> hosts, Optional<HostPort> self, RestoredSet.Use use) {
-  /** The variable with the size of a base backup, in MB, from which every member restores it. */
-  static final String ALL_MEMBERS_FROM = "SETKEEPER_RESTORE_ALL_MEMBERS_MB";
-
-  /** Below this size, an initial sync is faster than three starts of mongod. */
-  private static final String DEFAULT_MEGABYTES = "256";
 
   static RestoredMembers of(BackupSettings settings) {
     List<HostPort> all = hostsIn(settings, RestoreProtocol.HOSTS);
@@ -101,12 +95,7 @@ record RestoredMembers(
 
   /** Whether the further members restore a base backup of this size. */
   boolean allRestore(long bytes) {
-    String megabytes = settings.environment().getOrDefault(ALL_MEMBERS_FROM, DEFAULT_MEGABYTES);
-    if (!megabytes.matches("[0-9]{1,12}")) {
-      throw new BackupFailure(
-          "%s=%s is not a number of megabytes, such as 256".formatted(ALL_MEMBERS_FROM, megabytes));
-    }
-    return isStaging() || bytes >= Long.parseLong(megabytes) * 1_000_000;
+    return bytes >= settings.smallestRestored() || isStaging();
   }
 
   /** The set that is restored from a base backup of this size. */

@@ -92,7 +92,10 @@ record VolumeRestore(
     }
     checkSize(repository, plans.getFirst().copy());
     Backups own = backups.only(plans.getFirst().copy().set());
-    try (RestoreProgress _ = new RestoreProgress(estimate(backups, plans.getFirst()), out)) {
+    Optional<Duration> total = estimate(backups, plans.getFirst());
+    try (RestoreProgress _ =
+        new RestoreProgress(
+            Duration.ofSeconds(30), passed -> out.accept(ReportText.estimate(total, passed)))) {
       FetchedBackup fetched = fetch(repository, plans, text);
       RecoveryPlan plan = fetched.plan();
       try {

@@ -22,8 +22,8 @@ import org.bson.BsonDocument;
 import org.bson.Document;
 
 /** A real mongod or mongos with its role in a sharded cluster, and with a key file. */
-final class BareServer implements AutoCloseable {
-  private static final String KEY = "thekeyofthecluster";
+public final class BareServer implements AutoCloseable {
+  public static final String KEY = "thekeyofthecluster";
 
   private final Path files;
   private final int port;
@@ -54,7 +54,8 @@ final class BareServer implements AutoCloseable {
   }
 
   /** Starts the only member of the set that is named like its directory. */
-  static BareServer mongod(Path program, Path files, int port, String role) throws IOException {
+  public static BareServer mongod(Path program, Path files, int port, String role)
+      throws IOException {
     return new BareServer(
         program,
         files,
@@ -88,11 +89,11 @@ final class BareServer implements AutoCloseable {
     return name() + "/127.0.0.1:" + port;
   }
 
-  MongoClient client() {
+  public MongoClient client() {
     return client;
   }
 
-  void run(String command) {
+  public void run(String command) {
     client.getDatabase("admin").runCommand(BsonDocument.parse(command));
   }
 
@@ -105,19 +106,19 @@ final class BareServer implements AutoCloseable {
         .into(new ArrayList<>());
   }
 
-  void initiate() {
+  public void initiate() {
     run(BareMongod.initiation(name(), port));
     awaitPrimary();
   }
 
-  void awaitPrimary() {
+  public void awaitPrimary() {
     BareMongod.awaitPrimary(client, Duration.ofMinutes(1));
   }
 
   /**
    * Checks that this member catches up without an initial sync, and then has the primary's data.
    */
-  void assertFollows(BareServer primary) {
+  public void assertFollows(BareServer primary) {
     primary.awaitPrimary();
     primary.run("{appendOplogNote: 1, data: {}, writeConcern: {w: 2, wtimeout: 90000}}");
     assertThat(
@@ -140,18 +141,18 @@ final class BareServer implements AutoCloseable {
         .toList();
   }
 
-  BsonDocument ask(String database, String command) {
+  public BsonDocument ask(String database, String command) {
     return client.getDatabase(database).runCommand(BsonDocument.parse(command), BsonDocument.class);
   }
 
-  OpTime newest() {
+  public OpTime newest() {
     return OplogTail.newestHere(client);
   }
 
   /**
    * Copies the files of the locked secondary into a new directory, and returns their newest entry.
    */
-  OpTime copyTo(Path to) throws IOException {
+  public OpTime copyTo(Path to) throws IOException {
     Files.createDirectories(to);
     run("{appendOplogNote: 1, data: {}, writeConcern: {w: 'majority'}}");
     run("{replSetStepDown: 600, force: true}");
@@ -173,14 +174,21 @@ final class BareServer implements AutoCloseable {
   /** Archives the oplog since an entry, until a second is complete. */
   void archive(Repository repository, OpTime from, long second)
       throws IOException, InterruptedException {
+    archive(repository, name(), from, second);
+  }
+
+  /** The same under any {@code replicaSetId}. Returns the last archived entry. */
+  public OpTime archive(Repository repository, String set, OpTime from, long second)
+      throws IOException, InterruptedException {
     try (OplogTail tail = OplogTail.open(client, from);
         SegmentFiles segment =
-            new SegmentFiles(Files.createDirectories(Path.of(files + "-oplog")))) {
+            new SegmentFiles(Files.createTempDirectory(files.getParent(), "oplog"))) {
       while (segment.to().seconds() <= second) {
         tail.next().ifPresent(segment::add);
       }
       segment.cut();
-      var _ = repository.save(segment.directory(), name(), segment.from(), segment.to());
+      var _ = repository.save(segment.directory(), set, segment.from(), segment.to());
+      return segment.to();
     }
   }
 

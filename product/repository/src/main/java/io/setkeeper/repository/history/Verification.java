@@ -22,7 +22,7 @@ public record Verification(String id, String set, RestoreTestResult result, Rest
   }
 
   /** Whether it found the backups themselves sound. */
-  boolean foundSound() {
+  public boolean foundSound() {
     return result.fault().isEmpty() || result.fault().startsWith(ONLY_SPACE);
   }
 }

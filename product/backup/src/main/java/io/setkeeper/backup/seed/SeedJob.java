@@ -1,0 +1,145 @@
+package io.setkeeper.backup.seed;
+
+import com.mongodb.MongoException;
+import io.setkeeper.backup.disk.DiskSpace;
+import io.setkeeper.backup.mongod.InitialSyncNeeded;
+import io.setkeeper.backup.mongod.ReplayMode;
+import io.setkeeper.backup.task.FailureReason;
+import io.setkeeper.backup.task.Interruption;
+import io.setkeeper.core.backup.SeedAnswer;
+import io.setkeeper.core.backup.SeedReport;
+import io.setkeeper.core.state.HostPort;
+import io.setkeeper.core.state.SizeText;
+import io.setkeeper.repository.BackupFailure;
+import io.setkeeper.repository.BackupSettings;
+import io.setkeeper.system.DurationText;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+/**
+ * The init container {@code seed}. Seeding is only faster than an initial sync, so any failure
+ * leaves the volume empty and lets mongod start. {@link io.setkeeper.core.backup.SeedSafety} has
+ * the safety argument.
+ *
+ * @param work a directory for the archived oplog
+ */
+public record SeedJob(BackupSettings settings, Path work, Consumer<String> out) {
+  /** A container that is killed each time, such as for its memory, must not block the member. */
+  private static final int MOST_INTERRUPTED = 2;
+
+  private static final int MOST_MEMBERS = 50;
+  private static final int MOST_VOTERS = 7;
+  private static final int LONGEST_REASON = 500;
+
+  /** Seeds the volume if it is empty, and the StatefulSet has a replica set. */
+  public void run() throws InterruptedException {
+    SeedVolume volume = new SeedVolume(settings.data());
+    try {
+      if (volume.open() && !settings.value("SETKEEPER_SEED_RECORD", "").isEmpty()) {
+        String result = seed(this::siblings).line();
+        out.accept(result);
+        Files.writeString(
+            Path.of(settings.value("SETKEEPER_SEED_RESULT", "/dev/termination-log")), result);
+      }
+    } catch (IOException e) {
+      if (volume.isMoving()) {
+        throw new BackupFailure("the seeded files can't be moved into place: " + e, e);
+      }
+      out.accept("Leaving the volume as it is: " + e);
+    }
+  }
+
+  /** Fills the empty volume, or leaves it empty. */
+  SeedReport seed(Supplier<List<HostPort>> siblings) throws IOException, InterruptedException {
+    Instant begun = Instant.now();
+    SeedVolume volume = new SeedVolume(settings.data());
+    try (RunningSet set = new RunningSet(siblings.get(), settings.access())) {
+      prepare(set, volume.begin());
+    } catch (IOException | RuntimeException e) {
+      Interruption.check();
+      volume.discard();
+      String why =
+          ((e instanceof InitialSyncNeeded ? "" : "seeding has failed: ") + FailureReason.of(e))
+              .replaceAll("\\s+", " ");
+      return new SeedReport(
+          SeedReport.Phase.INITIAL_SYNC, why.substring(0, Math.min(why.length(), LONGEST_REASON)));
+    }
+    volume.commit();
+    return new SeedReport(
+        SeedReport.Phase.SEEDED,
+        "%s in %s"
+            .formatted(
+                SizeText.of(DiskSpace.used(settings.data())),
+                DurationText.exact(Duration.between(begun, Instant.now()))));
+  }
+
+  private void prepare(RunningSet set, long interrupted) throws InterruptedException {
+    if (interrupted > MOST_INTERRUPTED) {
+      throw new InitialSyncNeeded("seeding was interrupted %d times".formatted(interrupted));
+    }
+    long bytes = set.bytes();
+    if (bytes < settings.smallestRestored()) {
+      throw new InitialSyncNeeded(
+          "the set has less than %d MB of data".formatted(settings.smallestRestored() / 1_000_000));
+    }
+    // Not for long: an election may need this member's vote.
+    var _ = set.retry(Duration.ofSeconds(10), it -> it);
+    String uid = settings.required("SETKEEPER_SEED_UID");
+    try {
+      SeedAnswer answer =
+          set.retry(
+              RunningSet.PATIENCE,
+              primary -> {
+                primary.requests().ask(settings.pod(), uid);
+                return primary
+                    .requests()
+                    .answer(settings.pod())
+                    .orElseThrow(
+                        () -> new InitialSyncNeeded("no sidecar has answered its request"));
+              });
+      HostPort self =
+          switch (answer) {
+            case SeedAnswer.Granted(HostPort host) -> host;
+            case SeedAnswer.Refused(String why) -> throw new InitialSyncNeeded(why);
+          };
+      new Seeding(settings, work, set, out).run(self, bytes, ReplayMode.ofRestore(interrupted > 0));
+    } finally {
+      withdraw(set);
+    }
+  }
+
+  private void withdraw(RunningSet set) {
+    try {
+      set.primary().ifPresent(it -> it.requests().withdraw(settings.pod()));
+    } catch (MongoException e) {
+      // A request counts only while this container runs.
+    }
+  }
+
+  /** Lower ordinals come first, because DNS remembers that a pod does not exist yet. */
+  private List<HostPort> siblings() {
+    int dash = settings.pod().lastIndexOf('-');
+    int own = Integer.parseInt(settings.pod().substring(dash + 1));
+    String domain =
+        "%s.%s.svc.%s"
+            .formatted(
+                settings.required("SETKEEPER_SEED_SERVICE"),
+                settings.of().split("/", 2)[0],
+                settings.value("KUBERNETES_CLUSTER_DOMAIN", "cluster.local"));
+    return IntStream.rangeClosed(Math.max(0, own - MOST_MEMBERS), own + MOST_VOTERS)
+        .filter(it -> it != own)
+        .mapToObj(
+            it ->
+                new HostPort(
+                    "%s-%d.%s".formatted(settings.pod().substring(0, dash), it, domain),
+                    settings.mongod().port()))
+        .toList();
+  }
+}

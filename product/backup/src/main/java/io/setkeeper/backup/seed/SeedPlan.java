@@ -1,0 +1,77 @@
+package io.setkeeper.backup.seed;
+
+import io.setkeeper.backup.mongod.InitialSyncNeeded;
+import io.setkeeper.core.state.MongoVersion;
+import io.setkeeper.core.state.OpTime;
+import io.setkeeper.repository.history.Backups;
+import io.setkeeper.repository.history.BaseBackup;
+import io.setkeeper.repository.history.Limit;
+import io.setkeeper.repository.history.RecoveryPlan;
+import io.setkeeper.system.DurationText;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * The backup from which a member is seeded. Pure.
+ *
+ * @param isTested whether a restore test has passed with the base backup
+ * @param estimate the time that seeding takes
+ */
+record SeedPlan(RecoveryPlan recovery, boolean isTested, Duration estimate) {
+  /** The bytes of files that an initial sync writes each second on two cores (measured). */
+  private static final long INITIAL_SYNC_RATE = 8L << 20;
+
+  /** The starts of restic and mongod. */
+  private static final Duration STARTS = Duration.ofSeconds(15);
+
+  /** A restore test measures download and validation together. This many downloads take as long. */
+  private static final int DOWNLOADS = 3;
+
+  /**
+   * Chooses the newest base backup, with all of the archive.
+   *
+   * @param set the {@code replicaSetId} of the running set
+   * @param features its featureCompatibilityVersion
+   * @param bytes the size of its files
+   * @throws InitialSyncNeeded if that backup is unsuitable
+   */
+  static SeedPlan of(Backups all, String set, Optional<MongoVersion> features, long bytes) {
+    Backups own = all.only(set);
+    BaseBackup base =
+        own.newest(set)
+            .orElseThrow(() -> new InitialSyncNeeded("this replica set has no base backup yet"));
+    if (!base.features().equals(features)) {
+      throw new InitialSyncNeeded("the newest base backup has another featureCompatibilityVersion");
+    }
+    if (!own.restoreTests().isEmpty() && !own.restoreTests().getLast().foundSound()) {
+      throw new InitialSyncNeeded("the last restore test has failed");
+    }
+    boolean isTested =
+        own.lastRestoreTest()
+            .filter(it -> it.ended().minus(it.took()).getEpochSecond() >= base.at().seconds())
+            .isPresent();
+    RecoveryPlan plan = toEnd(own, base);
+    Duration work =
+        all.rates().data(plan).dividedBy(isTested ? DOWNLOADS : 1).plus(all.rates().replay(plan));
+    Duration initialSync = Duration.ofSeconds(bytes / INITIAL_SYNC_RATE).plusMinutes(1);
+    if (work.compareTo(initialSync) > 0) {
+      throw new InitialSyncNeeded(
+          "the backup would be slower: about %s instead of %s"
+              .formatted(DurationText.rounded(work), DurationText.rounded(initialSync)));
+    }
+    return new SeedPlan(plan, isTested, work.plus(STARTS));
+  }
+
+  BaseBackup base() {
+    return recovery.copy();
+  }
+
+  /** What the archive has beyond the last entry of the files. */
+  RecoveryPlan after(OpTime last, Backups now) {
+    return toEnd(now, new BaseBackup(base().id(), base().set(), last));
+  }
+
+  private static RecoveryPlan toEnd(Backups backups, BaseBackup base) {
+    return backups.plan(base, Limit.at(backups.reach(base))).orElseThrow();
+  }
+}

@@ -1,0 +1,252 @@
+package io.setkeeper.backup.seed;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+
+import com.mongodb.client.MongoCollection;
+import io.setkeeper.backup.disk.DataFiles;
+import io.setkeeper.backup.mongod.BareServer;
+import io.setkeeper.backup.mongod.Versions;
+import io.setkeeper.backup.oplog.Entries;
+import io.setkeeper.core.state.HostPort;
+import io.setkeeper.core.state.OpTime;
+import io.setkeeper.mongodb.SeedRequests;
+import io.setkeeper.mongodb.backup.RestoreTestResult;
+import io.setkeeper.repository.BackupSettings;
+import io.setkeeper.repository.history.RestoreRates;
+import io.setkeeper.repository.restic.Repository;
+import io.setkeeper.system.FileTree;
+import io.setkeeper.testkit.ClosedPort;
+import io.setkeeper.testkit.Need;
+import io.setkeeper.testkit.Needs;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.awaitility.Awaitility;
+import org.bson.BsonDocument;
+import org.bson.BsonInt32;
+import org.bson.Document;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * A member joins a real primary from a real repository. The test answers in place of the sidecar.
+ */
+@Needs({Need.MONGOD, Need.RESTIC})
+@Timeout(400)
+class SeedJobIT {
+  private final Path directory;
+  private final Path volume;
+  private final int port = ClosedPort.free();
+  private final HostPort self = new HostPort("127.0.0.1", ClosedPort.free());
+  private final Map<String, String> variables = new HashMap<>();
+  private final BareServer primary;
+  private final Repository repository;
+  private String set = "";
+  private OpTime archived = OpTime.NONE;
+
+  SeedJobIT(@TempDir Path directory) throws IOException {
+    this.directory = directory;
+    volume = directory.resolve("new/rs0");
+    variables.put("PATH", System.getenv("PATH"));
+    variables.put("RESTIC_REPOSITORY", directory.resolve("repository").toString());
+    variables.put("RESTIC_PASSWORD", "secret");
+    variables.put("HOSTNAME", "mongo-1");
+    variables.put("SETKEEPER_SEED_UID", "uid");
+    variables.put(
+        "SETKEEPER_KEY_FILE",
+        Files.writeString(directory.resolve("key"), BareServer.KEY).toString());
+    variables.put(BackupSettings.OF, "shop/mongo");
+    variables.put(BackupSettings.DATA, volume.toString());
+    variables.put(BackupSettings.PROGRAM, Need.MONGOD.program().toString());
+    variables.put(BackupSettings.ALL_MEMBERS_FROM, "0");
+    repository = new Repository(Map.copyOf(variables), "shop/mongo", directory.resolve("restic"));
+    primary = BareServer.mongod(Need.MONGOD.program(), directory.resolve("rs0"), port, "--quiet");
+  }
+
+  @BeforeEach
+  void takeATestedBaseBackup() throws Exception {
+    repository.create();
+    primary.initiate();
+    set = config().getDocument("settings").getObjectId("replicaSetId").getValue().toHexString();
+    primary.run("{createUser: 'app', pwd: 'old', roles: []}");
+    order(1);
+    Path files = directory.resolve("copy");
+    archived = primary.copyTo(files);
+    Files.createDirectory(files.resolve("rollback"));
+    var _ = repository.save(files, set, archived, Versions.features(primary.client()));
+    var _ =
+        repository.save(
+            set, new RestoreTestResult(Instant.now(), Duration.ZERO, ""), RestoreRates.UNMEASURED);
+  }
+
+  @AfterEach
+  void stop() {
+    primary.close();
+  }
+
+  @Test
+  void theMemberHasTheDataAndTheRotatedPasswordButNotTheIdentityOfTheBackup() throws Exception {
+    order(1);
+    primary.run("{updateUser: 'app', pwd: 'new'}");
+    archive();
+    order(1);
+
+    assertThat(seed(_ -> {})).startsWith("Seeded from the backup");
+
+    assertThat(volume.toFile().list()).doesNotContain("rollback", DataFiles.SEED);
+    try (BareServer member = start()) {
+      assertThat(local(member, "system.replset")).isEqualTo(local(primary, "system.replset"));
+      assertThat(local(member, "replset.election").get("term"))
+          .isEqualTo(local(primary, "replset.election").get("term"));
+      add();
+      member.assertFollows(primary);
+      assertThat(local(member, "replset.initialSyncId"))
+          .isNotEqualTo(local(primary, "replset.initialSyncId"));
+      assertThat(orders(member).estimatedDocumentCount()).isEqualTo(3);
+    }
+  }
+
+  @Test
+  @Tag("long")
+  void anOplogThatRollsOverMeanwhileIsBridgedByTheArchive() throws Exception {
+    order(1);
+    archive();
+    OpTime firstRound = archived;
+
+    String result =
+        seed(
+            once(
+                "checking the collections",
+                () -> {
+                  for (int i = 0; i < 4; i++) {
+                    IntStream.range(0, 40).forEach(_ -> order(1 << 20));
+                    archive();
+                  }
+                  Awaitility.await()
+                      .atMost(Duration.ofMinutes(1))
+                      .until(
+                          () -> {
+                            primary.run("{fsync: 1}");
+                            return Entries.position(local(primary, "oplog.rs"))
+                                    .compareTo(firstRound)
+                                > 0;
+                          });
+                  primary.run("{replSetResizeOplog: 1, size: 20000}");
+                }));
+
+    assertThat(result).startsWith("Seeded from the backup");
+    try (BareServer member = start()) {
+      add();
+      member.assertFollows(primary);
+    }
+  }
+
+  @Test
+  @Tag("long")
+  void writesThatAPromotionHasLostAreNotSeeded() throws Exception {
+    OpTime lost = new OpTime(archived.term(), primary.newest().seconds(), 1_000);
+    var _ =
+        repository.save(directory.resolve("copy"), set, lost, Versions.features(primary.client()));
+
+    assertLeftEmpty(seed(_ -> {}), "the primary's oplog does not continue the backups");
+  }
+
+  @Test
+  @Tag("long")
+  void completeFilesAreDiscardedIfThePrimaryIsLostMeanwhile() throws Exception {
+    assertLeftEmpty(
+        seed(once("comparing the files", () -> primary.run("{replSetStepDown: 600, force: true}"))),
+        "the set has no primary");
+  }
+
+  @Test
+  @Tag("long")
+  void aDamagedOrMissingRepositoryMeansAnInitialSync() throws Exception {
+    assertLeftEmpty(
+        seed(once("fetching", () -> FileTree.delete(directory.resolve("repository/data")))),
+        "seeding has failed: the base backup");
+
+    FileTree.delete(directory.resolve("repository"));
+    assertLeftEmpty(seed(_ -> {}), "seeding has failed");
+  }
+
+  private void assertLeftEmpty(String result, String reason) {
+    assertThat(result).contains("initial sync, because " + reason);
+    assertThat(volume).isEmptyDirectory();
+  }
+
+  private static Consumer<String> once(String step, Executable action) {
+    AtomicBoolean done = new AtomicBoolean();
+    return line -> {
+      if (line.contains(step) && !done.getAndSet(true)) {
+        assertDoesNotThrow(action);
+      }
+    };
+  }
+
+  private String seed(Consumer<String> out) throws Exception {
+    primary
+        .client()
+        .getDatabase("local")
+        .getCollection(SeedRequests.COLLECTION)
+        .insertOne(
+            new Document("_id", "mongo-1").append("uid", "uid").append("host", self.toString()));
+    return new SeedJob(
+            new BackupSettings(variables), Files.createTempDirectory(directory, "work"), out)
+        .seed(() -> List.of(new HostPort("127.0.0.1", port)))
+        .line();
+  }
+
+  private void archive() throws Exception {
+    archived = primary.archive(repository, set, archived, primary.newest().seconds());
+  }
+
+  private void order(int bytes) {
+    orders(primary).insertOne(new Document("note", "x".repeat(bytes)));
+  }
+
+  private static MongoCollection<Document> orders(BareServer server) {
+    return server.client().getDatabase("shop").getCollection("orders");
+  }
+
+  private static BsonDocument local(BareServer server, String name) {
+    return Objects.requireNonNull(
+        server
+            .client()
+            .getDatabase("local")
+            .getCollection(name, BsonDocument.class)
+            .find()
+            .first());
+  }
+
+  private BsonDocument config() {
+    return primary.ask("admin", "{replSetGetConfig: 1}").getDocument("config");
+  }
+
+  private void add() {
+    BsonDocument config = config().append("version", new BsonInt32(10));
+    config
+        .getArray("members")
+        .add(BsonDocument.parse("{_id: 1, host: '%s', votes: 0, priority: 0}".formatted(self)));
+    primary.run(new BsonDocument("replSetReconfig", config).toJson());
+  }
+
+  private BareServer start() throws IOException {
+    return BareServer.mongod(Need.MONGOD.program(), volume, self.port(), "--quiet");
+  }
+}

@@ -1,0 +1,79 @@
+package io.setkeeper.backup.seed;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.setkeeper.core.state.MongoVersion;
+import io.setkeeper.core.state.OpTime;
+import io.setkeeper.mongodb.backup.RestoreTestResult;
+import io.setkeeper.repository.history.Backups;
+import io.setkeeper.repository.history.BaseBackup;
+import io.setkeeper.repository.history.OplogSegment;
+import io.setkeeper.repository.history.ReplayWork;
+import io.setkeeper.repository.history.Verification;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class SeedPlanTest {
+  private static final long SIZE = 10L << 30;
+  private static final Optional<MongoVersion> FEATURES = MongoVersion.parse("8.0");
+  private static final BaseBackup BASE = new BaseBackup("base", "rs", at(100), FEATURES, SIZE);
+  private static final Backups BACKUPS =
+      Backups.NONE.plus(BASE).plus(new OplogSegment("oplog", "rs", at(90), at(200)));
+
+  @Test
+  void theBackupsOfAnEarlierSetOrFromBeforeAnInPlaceRestoreAreNotUsed() {
+    assertThatThrownBy(() -> SeedPlan.of(BACKUPS, "new", FEATURES, SIZE))
+        .hasMessageContaining("no base backup");
+    assertThat(plan(BACKUPS.plus(new BaseBackup("newer", "other", at(150)))).base())
+        .isEqualTo(BASE);
+  }
+
+  @Test
+  void aBackupFromBeforeAnUpgradeIsNotUsed() {
+    assertThatThrownBy(() -> SeedPlan.of(BACKUPS, "rs", MongoVersion.parse("8.3"), SIZE))
+        .hasMessageContaining("featureCompatibilityVersion");
+  }
+
+  @Test
+  void onlyARestoreTestThatBeganAfterTheBaseBackupSavesItsValidation() {
+    assertThat(plan(BACKUPS).isTested()).isFalse();
+    assertThat(plan(tested(105, "")).isTested()).isFalse();
+    assertThat(plan(tested(120, "")).isTested()).isTrue();
+  }
+
+  @Test
+  void aFailedRestoreTestMeansAnInitialSync() {
+    assertThatThrownBy(() -> plan(tested(120, "shop.orders differ")))
+        .hasMessageContaining("restore test has failed");
+  }
+
+  @Test
+  void aReplayThatTakesLongerThanAnInitialSyncIsAvoided() {
+    Backups busy =
+        BACKUPS.plus(
+            new OplogSegment(
+                "busy", "rs", at(200), at(300), 299, new ReplayWork(100_000_000, List.of(250L))));
+
+    assertThatThrownBy(() -> plan(busy)).hasMessageContaining("would be slower");
+  }
+
+  private static Backups tested(long ended, String fault) {
+    return BACKUPS.plus(
+        new Verification(
+            "test",
+            "rs",
+            new RestoreTestResult(Instant.ofEpochSecond(ended), Duration.ofSeconds(10), fault)));
+  }
+
+  private static SeedPlan plan(Backups backups) {
+    return SeedPlan.of(backups, "rs", FEATURES, SIZE);
+  }
+
+  private static OpTime at(long second) {
+    return new OpTime(1, second, 1);
+  }
+}
