@@ -227,6 +227,8 @@ backup:
   # Whether a restore test follows each base backup. Turn it off only if the backups are tested at an isolated repository
   # (docs/backup/configure.md#turn-the-restore-test-off). With false, a memory request of 1Gi in `resources` becomes 512Mi.
   restoreTest: true
+  # Whether a new or replaced member starts from the backup, in the init container `seed`. With false, it makes an initial sync.
+  seed: true
   # The point-in-time recovery window, and how many older base backups are kept, such as 7d,daily=30,weekly=8,monthly=12.
   # A shorter value deletes backups at once, and so does a version of Setkeeper without this setting: it keeps 14 days.
   keep: 14d

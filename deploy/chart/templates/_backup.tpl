@@ -112,6 +112,30 @@ read the data, and it connects to the mongods as the sidecar does.
   {{- end }}
 {{- end }}
 
+{{/*
+The init container that seeds an empty member: the backup container with write access to the data. mongod waits for it, so the
+repository's Secrets are optional. The program recognizes it by SETKEEPER_SEED_UID. The arguments let an older one exit at once.
+*/}}
+{{- define "setkeeper.seed" -}}
+{{- $seed := include "setkeeper.backup" . | fromYamlArray | first -}}
+{{- $name := include "setkeeper.name" . -}}
+{{- $env := list (dict "name" "SETKEEPER_SEED_UID" "valueFrom" (dict "fieldRef" (dict "fieldPath" "metadata.uid"))) -}}
+{{- $state := dict "name" (printf "%s-setkeeper" $name) "key" "state" "optional" true -}}
+{{- $env = append $env (dict "name" "SETKEEPER_SEED_RECORD" "valueFrom" (dict "configMapKeyRef" $state)) -}}
+{{- $env = append $env (dict "name" "SETKEEPER_SEED_SERVICE" "value" $name) -}}
+{{- if ne .Values.clusterDomain "cluster.local" -}}
+{{- $env = append $env (dict "name" "KUBERNETES_CLUSTER_DOMAIN" "value" .Values.clusterDomain) -}}
+{{- end -}}
+{{- $_ := set $seed "env" (concat $env $seed.env) -}}
+{{- $_ = unset (first $seed.volumeMounts) "readOnly" -}}
+{{- range $seed.envFrom }}{{ $_ = set .secretRef "optional" true }}{{ end -}}
+- name: seed
+  args:
+  - install
+  - /opt/setkeeper
+  {{- omit $seed "name" | toYaml | nindent 2 }}
+{{- end }}
+
 {{/* The backup container's resources. Without a restore test, the request of values-production.yaml is halved. */}}
 {{- define "setkeeper.backupResources" -}}
 {{- $all := deepCopy (.Values.backup.resources | default dict) -}}

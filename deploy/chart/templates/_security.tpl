@@ -100,5 +100,8 @@ resources:
 {{- end }}
 {{- if (.Values.backup).secret }}
 {{ include "setkeeper.backupProgram" . }}
+{{- if ne (toString .Values.backup.seed) "false" }}
+{{ include "setkeeper.seed" . }}
+{{- end }}
 {{- end }}
 {{- end }}

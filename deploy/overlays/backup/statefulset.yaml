@@ -23,6 +23,62 @@
     volumeMounts:
     - name: backup-program
       mountPath: /program
+  # Fills an empty volume from the backups. Repeat here what you change in the container backup.
+  - name: seed
+    image: mongo
+    command:
+    - /opt/setkeeper/java/bin/java
+    - "@/opt/setkeeper/backup"
+    # They only let an older backup image exit at once.
+    args:
+    - install
+    - /opt/setkeeper
+    workingDir: /work
+    env:
+    - name: SETKEEPER_SEED_UID
+      valueFrom:
+        fieldRef:
+          fieldPath: metadata.uid
+    - name: SETKEEPER_SEED_RECORD
+      valueFrom:
+        configMapKeyRef:
+          name: mongo-setkeeper
+          key: state
+          optional: true
+    - name: SETKEEPER_SEED_SERVICE
+      value: mongo
+    - name: SETKEEPER_NAMESPACE
+      valueFrom:
+        fieldRef:
+          fieldPath: metadata.namespace
+    - name: SETKEEPER_BACKUP_OF
+      value: "$(SETKEEPER_NAMESPACE)/mongo"
+    - name: SETKEEPER_BACKUP_DISK_LIMIT
+      valueFrom:
+        resourceFieldRef:
+          resource: limits.ephemeral-storage
+    envFrom:
+    - secretRef:
+        name: mongo-backup
+        optional: true
+    securityContext:
+      runAsUser: 999
+      runAsNonRoot: true
+      readOnlyRootFilesystem: true
+      allowPrivilegeEscalation: false
+      capabilities:
+        drop:
+        - ALL
+      seccompProfile:
+        type: RuntimeDefault
+    volumeMounts:
+    - name: mongo-persistent-storage
+      mountPath: /data/db
+    - name: backup-program
+      mountPath: /opt/setkeeper
+      readOnly: true
+    - name: backup-work
+      mountPath: /work
 - op: add
   path: /spec/template/spec/containers/-
   value:

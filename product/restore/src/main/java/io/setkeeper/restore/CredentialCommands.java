@@ -231,7 +231,7 @@ public record CredentialCommands(
   private void ofBackups(List<String> steps) {
     if (!leaked.inManifests().isEmpty()) {
       steps.add(
-          "In the manifests of the container backup, replace: "
+          "In the manifests of the containers backup and seed, replace: "
               + String.join(", ", leaked.inManifests()));
     }
     if (leaked.backupSecrets().isEmpty()) {

@@ -149,12 +149,13 @@ class LifecycleIT {
    */
   private static String withSecondRepository(String manifest) {
     String source = new Page("docs/backup/repositories.md").block("yaml", "SECOND_");
-    return manifest.replaceFirst("(?m)^ {12}name: shop-backup-password\n", "$0" + source.indent(8));
+    return manifest.replaceAll(
+        "(?m)^ {12}name: shop-backup-password\n( {12}optional: true\n)?", "$0" + source.indent(8));
   }
 
   /** All members restore the base backup, however small it is. */
   private static String withParallelRestore(String manifest) {
-    return manifest.replaceFirst(
+    return manifest.replaceAll(
         "(?m)^( +)- name: SETKEEPER_BACKUP_OF$",
         "$1- name: SETKEEPER_RESTORE_ALL_MEMBERS_MB\n$1  value: \"0\"\n$0");
   }

@@ -11,9 +11,11 @@ import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.template.BackupImageName;
 import io.setkeeper.manifests.template.BackupSupport;
 import io.setkeeper.manifests.template.Container;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** The check of the container that makes backups: it can open copies of the member's files. */
 final class BackupCheck implements Check {
@@ -39,7 +41,26 @@ final class BackupCheck implements Check {
                                 RestoreTestSetting::parse))
                     .or(() -> eviction(set, container))
                     .or(() -> sizeLimit(set, container))
+                    .or(() -> seed(set, container))
                     .stream());
+  }
+
+  private static Optional<Diagnostic> seed(DeclaredSet set, Container backup) {
+    Function<Container, List<JsonNode>> secrets =
+        it -> it.tree().path("envFrom").findValues("name");
+    return set.template()
+        .seed()
+        .filter(
+            it ->
+                !it.image().equals(backup.image())
+                    || !secrets.apply(it).equals(secrets.apply(backup)))
+        .map(
+            it ->
+                CheckCode.BACKUP.warning(
+                    set.item(),
+                    "container %s has another image or other Secrets than container %s: new members may not start from the backup"
+                        .formatted(it.name(), backup.name()),
+                    "Run setkeeper modernize, which copies them"));
   }
 
   private static Optional<Diagnostic> setting(

@@ -51,7 +51,10 @@ record PodFeature(Pattern options, Predicate<String> variables, Set<String> name
     for (Container declared : PodTemplate.of(patch.result()).allContainers()) {
       running.allContainers().stream()
           .filter(it -> it.name().equals(declared.name()))
-          .forEach(it -> copyContainer(patch, declared.at(), it));
+          .findFirst()
+          // One that is not applied yet must not keep the mount of a removed volume.
+          .or(() -> running.backup().filter(_ -> declared.isSeed()))
+          .ifPresent(it -> copyContainer(patch, declared.at(), it));
     }
   }
 

@@ -83,11 +83,18 @@ public final class StatefulSetPatch {
         .filter(_ -> !secrets.first().isEmpty() || !secrets.second().isEmpty())
         .ifPresent(
             it -> {
-              JsonNode wanted =
-                  secrets.equals(BackupSecrets.of(patch.original()))
-                      ? it.tree()
-                      : secrets.container(patch.original());
+              boolean isSame = secrets.equals(BackupSecrets.of(patch.original()));
+              JsonNode wanted = isSame ? it.tree() : secrets.container(patch.original());
               patch.set(it.at().appendProperty("envFrom"), wanted.path("envFrom"));
+              PodTemplate.of(patch.original())
+                  .seed()
+                  .ifPresent(
+                      seed ->
+                          patch.set(
+                              seed.at().appendProperty("envFrom"),
+                              isSame
+                                  ? seed.tree().path("envFrom")
+                                  : secrets.ofSeed(patch.original())));
             });
   }
 

@@ -70,6 +70,20 @@ public record BackupSecrets(List<String> first, List<String> second) {
   public ObjectNode patch(JsonNode statefulSet) {
     PodEditor patch = PodEditor.of(Json.object());
     patch.containers().add(container(statefulSet).retain("name", FIELD));
+    PodTemplate.of(statefulSet)
+        .seed()
+        .ifPresent(
+            it ->
+                patch
+                    .initContainers()
+                    .add(PodEditor.named(it.name()).set(FIELD, ofSeed(statefulSet))));
     return patch.template();
+  }
+
+  /** The {@code envFrom} of the {@link SeedContainer} with these Secrets. */
+  public JsonNode ofSeed(JsonNode statefulSet) {
+    JsonNode sources = container(statefulSet).path(FIELD).deepCopy();
+    SeedContainer.makeOptional(sources);
+    return sources;
   }
 }

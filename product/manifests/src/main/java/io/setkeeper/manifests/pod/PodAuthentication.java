@@ -1,5 +1,6 @@
 package io.setkeeper.manifests.pod;
 
+import io.setkeeper.core.backup.SeedReport;
 import io.setkeeper.core.plan.AuthMode;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
@@ -148,7 +149,10 @@ public record PodAuthentication(String secret, KeyDelivery delivery) {
       editor
           .initContainers()
           .addBefore(
-              name -> name.equals(BackupContainer.PROGRAM) || sidecar.contains(name),
+              name ->
+                  name.equals(BackupContainer.PROGRAM)
+                      || name.equals(SeedReport.CONTAINER)
+                      || sidecar.contains(name),
               delivery.copier(
                   init,
                   PodEditor.readOnlyMount(CLIENT_KEY, SECRET_DIRECTORY),

@@ -106,7 +106,7 @@ public final class SeedContainer {
   }
 
   /** Makes the references to Secrets and ConfigMaps in a part of the container optional. */
-  public static void makeOptional(JsonNode part) {
+  static void makeOptional(JsonNode part) {
     Stream.of("secretRef", "configMapRef", "secretKeyRef", "configMapKeyRef")
         .flatMap(field -> part.findValues(field).stream())
         .filter(JsonNode::isObject)

@@ -202,6 +202,7 @@ public record MongodSpec(Container container, List<MongodOption> options, List<S
     PodTemplate template = PodTemplate.ofSpec(pod);
     boolean mayBeCopied =
         template.initContainers().stream()
+            .filter(it -> !it.isSeed())
             .flatMap(Container::volumeNames)
             .flatMap(name -> template.volume(name).stream())
             .anyMatch(it -> !it.findValues("secret").isEmpty());

@@ -9,6 +9,7 @@ import io.setkeeper.manifests.model.ExpandedStorage;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.pod.BackupContainer;
 import io.setkeeper.manifests.pod.PodEditor;
+import io.setkeeper.manifests.pod.SeedContainer;
 import io.setkeeper.manifests.pod.ServiceAccountToken;
 import io.setkeeper.manifests.rule.MaintenanceCronJob;
 import io.setkeeper.manifests.template.Container;
@@ -77,6 +78,7 @@ public record RestoreManifests(String namespace, ObjectNode statefulSet, List<Ma
     RestoreResources.raise(init.getLast(), from.template().member().orElseThrow().container());
     init.sort(Comparator.comparing(it -> Container.of(it).isNativeSidecar()));
     editor.initContainers().set(init);
+    SeedContainer.addTo(restored.statefulSet);
     editor.pod().sidecars().forEach(it -> PodEditor.env(it.tree()).remove(NAMESPACE::contains));
     if (new RestoredCertificate(from, namespace).needsAnyHostName(request)) {
       new ServerOptions(restored.statefulSet, restored.others).acceptCertificatesOf(from.set());
@@ -112,8 +114,9 @@ public record RestoreManifests(String namespace, ObjectNode statefulSet, List<Ma
             kind.apiVersion(), kind.kind(), Json.namespace(statefulSet), Json.name(statefulSet));
     PodEditor.of(applied).template().setAll(PodEditor.ofCopy(statefulSet).template());
     BackupContainer.in(applied).ifPresent(SeparateRepository::removeFrom);
+    SeedContainer.addTo(applied);
     PodEditor.of(applied).initContainers().items().stream()
-        .filter(BackupContainer::makesBackups)
+        .filter(it -> Json.text(it, "name").equals(RestoringContainer.NAME))
         .forEach(it -> it.retain("name"));
     Json.with(statefulSet, "metadata", "annotations")
         .put(ServerFields.LAST_APPLIED, applied.toString());

@@ -8,6 +8,7 @@ import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.pod.BackupContainer;
 import io.setkeeper.manifests.pod.PodEditor;
+import io.setkeeper.manifests.pod.SeedContainer;
 import io.setkeeper.manifests.rule.PvcStorageClasses;
 import io.setkeeper.manifests.users.UserObjects;
 import io.setkeeper.remote.Environment;
@@ -67,6 +68,7 @@ public final class RestoredFiles {
       if (BackupContainer.in(object).isEmpty()) {
         BackupContainer.removeFrom(object);
       }
+      SeedContainer.addTo(object);
       ObjectNode pod = PodEditor.of(object).spec();
       pod.setAll(ServerDefaults.without(pod));
     }

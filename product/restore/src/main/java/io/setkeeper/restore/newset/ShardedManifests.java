@@ -123,7 +123,7 @@ record ShardedManifests(
         new ClusterAddresses(
             address(sets.getFirst(), 1), sets.stream().skip(1).map(it -> address(it, 1)).toList());
     PodTemplate.of(restored.statefulSet()).initContainers().stream()
-        .filter(Container::isBackup)
+        .filter(it -> it.isBackup() && !it.isSeed())
         .forEach(it -> giveAddresses(it, addresses));
 
     return restored;

@@ -2,6 +2,7 @@ package io.setkeeper.server.up;
 
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.pod.PodReferences;
 import io.setkeeper.manifests.template.PodTemplate;
@@ -42,6 +43,7 @@ final class ExistingSets {
     return new PodReferences(PodTemplate.of(set.object()).spec())
         .all()
         .filter(it -> it.kind().equals(Kind.CONFIG_MAP))
+        .filter(it -> !it.name().equals(DeclaredSet.recordName(set.ref().name())))
         .map(it -> Ref.to(Kind.CONFIG_MAP, set.ref().namespace(), it.name()));
   }
 

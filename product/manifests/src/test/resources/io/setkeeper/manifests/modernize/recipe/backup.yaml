@@ -346,6 +346,53 @@ spec:
         volumeMounts:
         - name: backup-program
           mountPath: "/program"
+      - name: seed
+        image: mongo
+        command:
+        - "/opt/setkeeper/java/bin/java"
+        - "@/opt/setkeeper/backup"
+        args:
+        - install
+        - "/opt/setkeeper"
+        workingDir: "/work"
+        env:
+        - name: SETKEEPER_SEED_UID
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.uid
+        - name: SETKEEPER_SEED_RECORD
+          valueFrom:
+            configMapKeyRef:
+              name: mongo-setkeeper
+              key: state
+              optional: true
+        - name: SETKEEPER_SEED_SERVICE
+          value: mongo
+        - name: SETKEEPER_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
+        - name: SETKEEPER_BACKUP_OF
+          value: "$(SETKEEPER_NAMESPACE)/mongo"
+        - name: SETKEEPER_BACKUP_DISK_LIMIT
+          valueFrom:
+            resourceFieldRef:
+              resource: limits.ephemeral-storage
+        envFrom:
+        - secretRef:
+            name: mongo-backup
+            optional: true
+        - secretRef:
+            name: mongo-backup-password
+            optional: true
+        volumeMounts:
+        - name: mongo-persistent-storage
+          mountPath: "/data/db"
+        - name: backup-program
+          mountPath: "/opt/setkeeper"
+          readOnly: true
+        - name: backup-work
+          mountPath: "/work"
   volumeClaimTemplates:
   - metadata:
       name: mongo-persistent-storage
