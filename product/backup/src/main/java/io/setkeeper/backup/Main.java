@@ -6,7 +6,6 @@ import io.setkeeper.backup.collection.CollectionRestoreJob;
 import io.setkeeper.backup.pull.PullJob;
 import io.setkeeper.backup.restore.RestoreJob;
 import io.setkeeper.backup.seed.SeedJob;
-import io.setkeeper.core.backup.SeedReport;
 import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.repository.BackupSettings;
 import io.setkeeper.repository.Installation;
@@ -24,8 +23,8 @@ import java.util.concurrent.atomic.AtomicInteger;
  * The entry point of the backup process. Without an argument, it makes backups until it is asked to
  * end. With {@code restore}, it restores a member's data and ends, or runs a {@link
  * CollectionRestoreJob}. With {@code install} and a directory, it copies the program there. With
- * the arguments of a {@link SnapshotJob}, it runs that, with {@code seed} a {@link SeedJob}, and
- * with {@code pull} a {@link PullJob}.
+ * the arguments of a {@link SnapshotJob}, it runs that, in the container {@code seed} a {@link
+ * SeedJob}, and with {@code pull} a {@link PullJob}.
  */
 public final class Main {
   private static final int FAILED = 1;
@@ -51,15 +50,13 @@ public final class Main {
 
   private static void run(List<String> arguments, BackupSettings settings, Path work)
       throws InterruptedException {
+
+    Optional<SnapshotJob> job = SnapshotJob.of(arguments);
     // The container seed has the arguments of an installation, which an older program ends at once.
     if (settings.environment().containsKey("SETKEEPER_SEED_UID")) {
-      return;
-    }
-    Optional<SnapshotJob> job = SnapshotJob.of(arguments);
-    if (arguments.size() == 2 && arguments.getFirst().equals(INSTALL)) {
-      Installation.copy(Installation.home(), Path.of(arguments.getLast()));
-    } else if (arguments.equals(List.of(SeedReport.CONTAINER))) {
       untilAskedToEnd(new SeedJob(settings, work, System.out::println)::run);
+    } else if (arguments.size() == 2 && arguments.getFirst().equals(INSTALL)) {
+      Installation.copy(Installation.home(), Path.of(arguments.getLast()));
     } else if (settings.environment().containsKey(WorkerProtocol.SELECTION)) {
       new CollectionRestoreJob(settings, work, System.out::println).run();
       // A StatefulSet restarts a container that exits. The CLI reads the log, and deletes the pod.
