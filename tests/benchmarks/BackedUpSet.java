@@ -25,6 +25,7 @@ record BackedUpSet(Harness harness, ClusterSet cluster, int members) {
   static final String SNAPSHOTS = "snapshots";
   private static final String MOUNT = "/repositories";
   private static final String WORK = "backup-work";
+  private static final int QUIET_CHECKS = 3;
 
   /** Creates it with repository 0, and waits for the base backup of the empty set. */
   void create() throws Exception {
@@ -137,6 +138,18 @@ record BackedUpSet(Harness harness, ClusterSet cluster, int members) {
                     .filter(it -> !former.contains(it))
                     .count()
                 == members);
+  }
+
+  /** Waits for the mongod that opens a base backup, and for restic's prune after it. */
+  void awaitIdle() throws Exception {
+    int[] quiet = {0};
+    harness.await(
+        "an idle backup process",
+        Command.LONGEST,
+        () -> {
+          quiet[0] = copying().stream().allMatch(BackupProcess::isIdle) ? quiet[0] + 1 : 0;
+          return quiet[0] == QUIET_CHECKS;
+        });
   }
 
   /** Waits until this second can be restored. */

@@ -70,22 +70,32 @@ final class ClusterSet implements AutoCloseable {
     return namespace;
   }
 
-  /** Runs the deed in a new namespace, and deletes that. */
-  void inNamespace(String name, Harness.Deed deed) throws Exception {
+  /** Continues in this namespace, and creates it if it is missing. */
+  void use(String name) {
     namespace = name;
     listed = 0;
     System.err.println(name);
     kubernetes
         .resource(new NamespaceBuilder().withNewMetadata().withName(name).endMetadata().build())
-        .create();
+        .serverSideApply();
+  }
+
+  /** Runs the deed in a new namespace, and deletes that. */
+  void inNamespace(String name, Harness.Deed deed) throws Exception {
+    use(name);
     try {
       deed.run();
     } finally {
       mongods.close();
-      statefulSet().delete();
-      kubernetes.namespaces().withName(name).delete();
-      harness.await(name + " is gone", () -> kubernetes.namespaces().withName(name).get() == null);
+      delete(name);
     }
+  }
+
+  /** Deletes a namespace, and waits until it is gone. */
+  void delete(String name) throws Exception {
+    kubernetes.apps().statefulSets().inNamespace(name).delete();
+    kubernetes.namespaces().withName(name).delete();
+    harness.await(name + " is gone", () -> kubernetes.namespaces().withName(name).get() == null);
   }
 
   /** The recipe as {@code modernize} writes it, with a change to the StatefulSet. */
@@ -199,7 +209,7 @@ final class ClusterSet implements AutoCloseable {
           var status = now.getStatus();
           return now.getMetadata().getGeneration().equals(status.getObservedGeneration())
               && status.getUpdateRevision().equals(status.getCurrentRevision())
-              && Integer.valueOf(3).equals(status.getReadyReplicas());
+              && now.getSpec().getReplicas().equals(status.getReadyReplicas());
         });
   }
 

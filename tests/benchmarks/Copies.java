@@ -25,8 +25,6 @@ final class Copies {
   /** What a base backup has used, in MB. */
   private record Measured(BackupLog log, double files, double disk, double repository) {}
 
-  private static final int QUIET_CHECKS = 3;
-
   private final Harness harness;
   private final BackedUpSet set;
   private final BackupDisks disks;
@@ -49,7 +47,7 @@ final class Copies {
 
   /** Writes documents as fast as the set takes them, and waits until they can be restored. */
   void growTo(int megabytes) throws Exception {
-    awaitIdle();
+    set.awaitIdle();
     int more = megabytes - orders.megabytes();
     double before = disks.repositoryMegabytes();
     Duration used = processorTime();
@@ -72,7 +70,7 @@ final class Copies {
    * growth.
    */
   void first(Method wanted) throws Exception {
-    awaitIdle();
+    set.awaitIdle();
     Instant begun = Instant.now();
     restart(wanted, repository + 1);
     disks.deleteRepository(repository - 1);
@@ -121,7 +119,7 @@ final class Copies {
         () -> {
           order.run();
           harness.await(lastStep, Command.LONGEST, () -> set.log(begun).has(lastStep));
-          awaitIdle();
+          set.awaitIdle();
           // The files have their size only after the checkpoint that the lock has made.
           files.set(set.copying().getFirst().memberFiles());
         };
@@ -151,18 +149,6 @@ final class Copies {
         Map.of(
             BackedUpSet.SNAPSHOT_CLASS, wanted.snapshotClass(),
             BackedUpSet.REPOSITORY, BackedUpSet.repository(number)));
-  }
-
-  /** Waits for the mongod that opens a base backup, and for restic's prune after it. */
-  private void awaitIdle() throws Exception {
-    int[] quiet = {0};
-    harness.await(
-        "an idle backup process",
-        Command.LONGEST,
-        () -> {
-          quiet[0] = set.copying().stream().allMatch(BackupProcess::isIdle) ? quiet[0] + 1 : 0;
-          return quiet[0] == QUIET_CHECKS;
-        });
   }
 
   private Duration processorTime() {

@@ -42,6 +42,19 @@ final class Figures {
     say(row + " = " + text);
   }
 
+  /** Notes the ratio of a figure in two parts, if this column has both. */
+  void compare(String figure, String one, String other) {
+    if (value(one, figure) instanceof String first
+        && value(other, figure) instanceof String second) {
+      part = one + " ÷ " + other;
+      note(figure, Double.parseDouble(first) / Double.parseDouble(second));
+    }
+  }
+
+  private String value(String ofPart, String figure) {
+    return rows.getOrDefault(ofPart + ": " + figure, Map.of()).get(columns.getLast());
+  }
+
   private void say(String text) {
     Duration since = Duration.between(begun, Instant.now());
     System.out.printf(

@@ -47,9 +47,23 @@ final class NodeProcesses {
 
   /** The processor time of the children that have ended. */
   static double cpuMillisOfChildren(long process) {
-    String[] fields =
-        read(Path.of("/proc/" + process + "/stat")).replaceFirst(".*\\) ", "").split(" ");
-    return 10.0 * (Long.parseLong(fields[13]) + Long.parseLong(fields[14]));
+    return statMillis(process, 16, 17);
+  }
+
+  /** The sum of both; 0 if the process has ended. */
+  static double cpuMillisWithChildren(long process) {
+    return statMillis(process, 14, 17);
+  }
+
+  /** The sum of a range of fields, numbered as in proc_pid_stat(5). */
+  private static double statMillis(long process, int first, int last) {
+    String fromThird = read(Path.of("/proc/" + process + "/stat")).replaceFirst(".*\\) ", "");
+    return 10.0
+        * Stream.of(fromThird.split(" "))
+            .skip(first - 3)
+            .limit(last - first + 1)
+            .mapToLong(Long::parseLong)
+            .sum();
   }
 
   /** The resident memory in MiB. */

@@ -30,8 +30,8 @@ import java.util.stream.Stream;
  *
  * <p>Run it like {@link Backups}, with mongod, mongorestore, restic and weed on the PATH: {@code
  * e2e/cluster enter java -cp 'cli/target/dist/lib/*' tests/benchmarks/Recovery.java [--megabytes
- * 10000,1000] [--phases PHASE,...] [--mongod-image IMAGE] [--mongod PROGRAM]}. It needs about five
- * times the largest size as disk space.
+ * 1000] [--phases PHASE,...] [--mongod-image IMAGE] [--mongod PROGRAM]}. It needs about five times
+ * the largest size as disk space.
  *
  * <p>Each size has its own set and repository. Each figure is printed at once, and the run
  * continues after a phase that fails. The exit code is then 1.
@@ -57,13 +57,12 @@ public final class Recovery {
     this.figures = figures;
     this.reference = reference;
     this.set = new BackedUpSet(harness, reference.cluster(), MEMBERS);
-    this.data =
-        new RecoveryData(connection(reference.cluster().namespace()), new SmallOrders(megabytes));
+    this.data = new RecoveryData(reference.mountSecret(), new SmallOrders(megabytes));
   }
 
   public static void main(String[] args) throws Exception {
     Figures figures = new Figures();
-    for (String size : Harness.option(args, "--megabytes", "10000,1000").split(",")) {
+    for (String size : Harness.option(args, "--megabytes", "1000").split(",")) {
       figures.column(size + " MB");
       figures.part("set", () -> measure(args, figures, Integer.parseInt(size)));
       figures.print();
@@ -279,12 +278,9 @@ public final class Recovery {
         synced += log.contains("by initial sync") ? 1 : 0;
       }
       figures.note("members with an initial sync", synced);
-      data.checkIn(connection(namespace));
+      data.checkIn(reference.mountSecret(namespace));
     } finally {
-      var restored = kubernetes.namespaces().withName(namespace);
-      kubernetes.apps().statefulSets().inNamespace(namespace).delete();
-      restored.delete();
-      harness.await("the deletion of " + namespace, () -> restored.get() == null);
+      set.cluster().delete(namespace);
     }
   }
 
@@ -349,14 +345,6 @@ public final class Recovery {
   private Stream<Pod> pods(Predicate<String> names) {
     return set.pods(set.cluster().namespace()).stream()
         .filter(it -> names.test(it.getMetadata().getName()));
-  }
-
-  private Path connection(String namespace) throws Exception {
-    harness.await(
-        "the connection Secret",
-        Duration.ofMinutes(1),
-        () -> secret(namespace, "mongo-app-connection") != null);
-    return reference.mountSecret(namespace);
   }
 
   private Secret secret(String namespace, String name) {

@@ -27,7 +27,7 @@ import org.bson.codecs.DocumentCodec;
 record RecoveryData(Path secret, SmallOrders orders) {
   static final String COUPONS = "coupons";
   private static final int COUPON_COUNT = 1000;
-  private static final String ORDERS = "orders";
+  static final String ORDERS = "orders";
 
   /** Loads the orders, and then builds their indexes, as mongorestore does for a dump. */
   void load() throws Exception {
@@ -108,16 +108,18 @@ record RecoveryData(Path secret, SmallOrders orders) {
     return Files.readString(secret.resolve("uri")).replaceAll("&(w|\\w*[tT]imeoutMS)=\\w+", "");
   }
 
-  private static MongoClient connect(Path secret) throws Exception {
-    SSLContext tls = FailoverSettings.trusting(secret.resolve("ca.crt"));
-    return MongoClients.create(
-        MongoClientSettings.builder()
-            .applyConnectionString(new ConnectionString(uri(secret)))
-            .applyToSslSettings(ssl -> ssl.context(tls))
-            .build());
+  static MongoClient connect(Path secret) throws Exception {
+    return MongoClients.create(settings(secret).build());
   }
 
-  private static MongoCollection<Document> collection(MongoClient client, String name) {
+  static MongoClientSettings.Builder settings(Path secret) throws Exception {
+    SSLContext tls = FailoverSettings.trusting(secret.resolve("ca.crt"));
+    return MongoClientSettings.builder()
+        .applyConnectionString(new ConnectionString(uri(secret)))
+        .applyToSslSettings(ssl -> ssl.context(tls));
+  }
+
+  static MongoCollection<Document> collection(MongoClient client, String name) {
     return client.getDatabase(ReferenceSet.NAME).getCollection(name);
   }
 }

@@ -35,30 +35,44 @@ record ReferenceSet(Harness harness, ClusterSet cluster, Path directory) {
       Consumer<StatefulSet> change,
       String... options)
       throws Exception {
+    List<String> all = new ArrayList<>(List.of(options));
+    all.add("--backup=" + S3Bucket.REPOSITORY);
+    apply(credentials, mongodImage, change, all);
+  }
+
+  /**
+   * Creates or updates the set, and waits until its pods are ready. Existing Secrets are kept.
+   *
+   * @param options the options of {@code create}, including those for backups
+   */
+  void apply(
+      Map<String, String> credentials,
+      String mongodImage,
+      Consumer<StatefulSet> change,
+      List<String> options)
+      throws Exception {
+    Path output = Files.createTempDirectory(Files.createDirectories(directory), "manifests");
     List<String> command =
         new ArrayList<>(
-            List.of(
-                "create",
-                NAME,
-                "--backup=" + S3Bucket.REPOSITORY,
-                "--mongodb=" + mongodImage,
-                "--cpu=50m",
-                "--output=" + directory));
-    command.addAll(List.of(options));
+            List.of("create", NAME, "--mongodb=" + mongodImage, "--cpu=50m", "--output=" + output));
+    command.addAll(options);
     setkeeper(command.toArray(String[]::new));
+
     for (String file :
         List.of("private/secrets", "access", "maintenance", "network", "statefulset")) {
-      try (InputStream in = Files.newInputStream(directory.resolve(file + ".yaml"))) {
-        List<HasMetadata> objects = cluster.kubernetes().load(in).items();
-        for (HasMetadata object : objects) {
+      try (InputStream in = Files.newInputStream(output.resolve(file + ".yaml"))) {
+        for (HasMetadata object : cluster.kubernetes().load(in).items()) {
           if (object instanceof StatefulSet set) {
             change.accept(set);
           } else if (object instanceof Secret secret
               && secret.getMetadata().getName().equals(NAME + "-backup")) {
             secret.getStringData().putAll(credentials);
           }
+          var resource = cluster.kubernetes().resource(object).inNamespace(cluster.namespace());
+          if (!(object instanceof Secret) || resource.get() == null) {
+            resource.forceConflicts().serverSideApply();
+          }
         }
-        cluster.create(objects);
       }
     }
     cluster.awaitRollout();
@@ -85,15 +99,12 @@ record ReferenceSet(Harness harness, ClusterSet cluster, Path directory) {
   /** The same for the set that was restored into a namespace. */
   Path mountSecret(String namespace) throws Exception {
     Path mount = Files.createTempDirectory(directory, "connection");
-    Map<String, String> data =
-        cluster
-            .kubernetes()
-            .secrets()
-            .inNamespace(namespace)
-            .withName(NAME + "-app-connection")
-            .get()
-            .getData();
-    for (var entry : data.entrySet()) {
+    var secret =
+        cluster.kubernetes().secrets().inNamespace(namespace).withName(NAME + "-app-connection");
+    harness.await(
+        "the connection Secret",
+        () -> secret.get() instanceof Secret found && found.getData().containsKey("uri"));
+    for (var entry : secret.get().getData().entrySet()) {
       Files.write(mount.resolve(entry.getKey()), Base64.getDecoder().decode(entry.getValue()));
     }
     Path uri = mount.resolve("uri");

@@ -5,7 +5,8 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * A SeaweedFS server inside the network of {@code e2e/cluster}, at the address of its first node.
+ * A SeaweedFS server inside the network of {@code e2e/cluster}, at the address of its first node. A
+ * later server in the same directory has the same data and credentials.
  */
 final class S3Bucket implements AutoCloseable {
   private static final String NODE = "10.244.0.1";
@@ -13,7 +14,7 @@ final class S3Bucket implements AutoCloseable {
   static final int FILER_PORT = 9602;
   static final String REPOSITORY = "s3:http://%s:%d/backups".formatted(NODE, PORT);
 
-  private final String key = UUID.randomUUID().toString();
+  private final String key;
   private final Process process;
 
   S3Bucket(Path directory) throws IOException {
@@ -22,8 +23,13 @@ final class S3Bucket implements AutoCloseable {
 
   /** A server at another address, for a benchmark without the cluster. */
   S3Bucket(Path directory, String address) throws IOException {
+    Path keyFile = Files.createDirectories(directory).resolve("key");
+    if (!Files.exists(keyFile)) {
+      Files.writeString(keyFile, UUID.randomUUID().toString());
+    }
+    key = Files.readString(keyFile);
     Files.writeString(
-        Files.createDirectories(directory).resolve("s3.json"),
+        directory.resolve("s3.json"),
         """
         {"identities": [{"name": "backup", "actions": ["Admin", "Read", "List", "Write"],
           "credentials": [{"accessKey": "backup", "secretKey": "%s"}]}]}

@@ -5,8 +5,10 @@ import com.mongodb.client.model.Filters;
 import com.mongodb.client.model.IndexModel;
 import com.mongodb.client.model.UpdateOneModel;
 import com.mongodb.client.model.Updates;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
@@ -65,6 +67,33 @@ record SmallOrders(int megabytes) {
                         Updates.inc("paid", 1), Updates.set("due", random.nextDouble()))))
         .gather(Gatherers.windowFixed(BATCH))
         .forEachOrdered(orders::bulkWrite);
+  }
+
+  /** The IDs of one document in a thousand, the same in every run. */
+  List<Integer> sample() {
+    return new SplittableRandom(3).ints(count() / 1000, 0, count()).boxed().toList();
+  }
+
+  /** Gives an indexed field of these documents a value that no earlier run has written. */
+  static void postpone(MongoCollection<Document> orders, List<Integer> ids) {
+    orders.bulkWrite(
+        ids.stream()
+            .map(
+                id ->
+                    new UpdateOneModel<Document>(Filters.eq(id), Updates.set("due", Math.random())))
+            .toList());
+  }
+
+  /** Fails unless a copy has all documents, and the original's indexes and {@link #sample}. */
+  void checkCopy(MongoCollection<Document> original, MongoCollection<Document> copy) {
+    if (copy.estimatedDocumentCount() != count() || !excerpt(copy).equals(excerpt(original))) {
+      throw new IllegalStateException("the copy differs from the original");
+    }
+  }
+
+  private Set<Document> excerpt(MongoCollection<Document> orders) {
+    Set<Document> indexes = orders.listIndexes().into(new HashSet<>());
+    return orders.find(Filters.in("_id", sample())).into(indexes);
   }
 
   /** Fails unless a collection has all documents and all updates. */
