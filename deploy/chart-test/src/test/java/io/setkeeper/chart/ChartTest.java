@@ -220,7 +220,14 @@ class ChartTest {
             "backup-work");
     assertMounted(pod.at("/initContainers/0"), "keeper-key", "key");
     assertMounted(
-        pod.at("/initContainers/2"), "keeper-token", "setkeeper-restart", "keeper-key", "tls");
+        pod.at("/initContainers/2"),
+        "mongo-persistent-storage",
+        "keeper-key",
+        "tls",
+        "backup-program",
+        "backup-work");
+    assertMounted(
+        pod.at("/initContainers/3"), "keeper-token", "setkeeper-restart", "keeper-key", "tls");
     assertMounted(
         pod.at("/containers/0"), "mongo-persistent-storage", "setkeeper-restart", "key", "tls");
     assertMounted(
@@ -230,6 +237,16 @@ class ChartTest {
         "tls",
         "backup-program",
         "backup-work");
+  }
+
+  @Test
+  void seedingCanBeTurnedOff() {
+    assertThat(
+            Documents.pod(Chart.render("mongo", "1.31.0", "backup.secret=b", "backup.seed=false"))
+                .path("initContainers")
+                .values())
+        .map(it -> it.path("name").asString())
+        .containsExactly("backup-program");
   }
 
   /** A sidecar with TLS can't reach a mongod that does not accept it yet. */

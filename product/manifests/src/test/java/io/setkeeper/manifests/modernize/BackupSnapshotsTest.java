@@ -39,7 +39,7 @@ class BackupSnapshotsTest {
     Result first = Modernizer.modernize(backedUp.files(), snapshots(Runs.PLAIN, "old-class"));
     Result second = Modernizer.modernize(first.files(), snapshots(Runs.PLAIN, "new-class"));
 
-    assertThat(Runs.what(first)).hasSize(3);
+    assertThat(Runs.what(first)).hasSize(4);
     assertThat(text(second)).isEqualTo(text(first).replace("old-class", "new-class"));
   }
 

@@ -113,8 +113,9 @@ public record RestoreManifests(String namespace, ObjectNode statefulSet, List<Ma
         Meta.create(
             kind.apiVersion(), kind.kind(), Json.namespace(statefulSet), Json.name(statefulSet));
     PodEditor.of(applied).template().setAll(PodEditor.ofCopy(statefulSet).template());
-    BackupContainer.in(applied).ifPresent(SeparateRepository::removeFrom);
-    SeedContainer.addTo(applied);
+    PodTemplate.of(applied)
+        .clients()
+        .forEach(it -> SeparateRepository.removeFrom(it.tree().asObject()));
     PodEditor.of(applied).initContainers().items().stream()
         .filter(it -> Json.text(it, "name").equals(RestoringContainer.NAME))
         .forEach(it -> it.retain("name"));

@@ -101,7 +101,8 @@ class CompleteSetTest {
         .containsAll(
             CREATED.stream().filter(it -> !id(it).matches("(Secret|StatefulSet)/.*")).toList());
     ObjectNode statefulSet = find(restored, "StatefulSet/shop");
-    BackupContainer.removeRestore(statefulSet);
+    assertThat(PodEditor.of(statefulSet).initContainers().names()).endsWith("restore", "seed");
+    PodEditor.of(statefulSet).initContainers().remove("restore"::equals);
     assertThat(statefulSet.path("spec")).isEqualTo(find(CREATED, "StatefulSet/shop").path("spec"));
   }
 

@@ -156,7 +156,12 @@ class RestoredObjectsTest {
     }
     List<LostSet> lost =
         sets.stream()
-            .map(it -> new LostSet(it, List.of(), Map.of("MONGODB_USERNAME", "ann"), Json.object()))
+            .map(
+                it -> {
+                  BackupContainer.removeRestore(it);
+                  return new LostSet(
+                      it, List.of(), Map.of("MONGODB_USERNAME", "ann"), Json.object());
+                })
             .toList();
     SetRebuilder.Options options =
         new SetRebuilder.Options(
