@@ -133,14 +133,12 @@ class SeedJobIT {
             once(
                 "checking the collections",
                 () -> {
-                  for (int i = 0; i < 4; i++) {
-                    IntStream.range(0, 40).forEach(_ -> order(1 << 20));
-                    archive();
-                  }
                   Awaitility.await()
                       .atMost(Duration.ofMinutes(1))
                       .until(
                           () -> {
+                            IntStream.range(0, 40).forEach(_ -> order(1 << 20));
+                            archive();
                             primary.run("{fsync: 1}");
                             return Entries.position(local(primary, "oplog.rs"))
                                     .compareTo(firstRound)
@@ -200,12 +198,11 @@ class SeedJobIT {
   }
 
   private String seed(Consumer<String> out) throws Exception {
-    primary
-        .client()
-        .getDatabase("local")
-        .getCollection(SeedRequests.COLLECTION)
-        .insertOne(
-            new Document("_id", "mongo-1").append("uid", "uid").append("host", self.toString()));
+    var _ =
+        primary.ask(
+            "local",
+            "{insert: '%s', documents: [{_id: 'mongo-1', uid: 'uid', host: '%s'}]}"
+                .formatted(SeedRequests.COLLECTION, self));
     return new SeedJob(
             new BackupSettings(variables), Files.createTempDirectory(directory, "work"), out)
         .seed(() -> List.of(new HostPort("127.0.0.1", port)))
