@@ -229,6 +229,8 @@ backup:
   restoreTest: true
   # Whether a new or replaced member starts from the backup, in the init container `seed`. With false, it makes an initial sync.
   seed: true
+  # Whether base backups may briefly pause the writes while the set has only one or two members. Otherwise it then takes none.
+  pauseWrites: false
   # The point-in-time recovery window, and how many older base backups are kept, such as 7d,daily=30,weekly=8,monthly=12.
   # A shorter value deletes backups at once, and so does a version of Setkeeper without this setting: it keeps 14 days.
   keep: 14d

@@ -46,6 +46,10 @@ read the data, and it connects to the mongods as the sidecar does.
   - name: SETKEEPER_BACKUP_RESTORE_TEST
     value: "false"
   {{- end }}
+  {{- if .Values.backup.pauseWrites }}
+  - name: SETKEEPER_BACKUP_PAUSE_WRITES
+    value: "true"
+  {{- end }}
   {{- if .Values.backup.caSecret }}
   - name: RESTIC_CACERT
     value: /etc/setkeeper/backup-ca/ca.crt

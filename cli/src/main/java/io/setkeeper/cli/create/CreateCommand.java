@@ -210,10 +210,12 @@ public final class CreateCommand implements Callable<Integer> {
           "--backup names a directory, which the pods don't have",
           "Name storage outside the cluster, such as s3:https://s3.example.org/" + name);
     }
-    if (set.options().backup().isPresent() && set.members().replicas() < 3) {
+    if (set.options().backup().isPresent()
+        && set.members().replicas() < 3
+        && !set.options().pausesWrites()) {
       throw new CommandException(
           "--backup needs three members, because a base backup locks one of them",
-          "Use --replicas 3");
+          "Use --replicas 3, or add --backup-pause-writes to let each base backup briefly pause the writes");
     }
     return set;
   }

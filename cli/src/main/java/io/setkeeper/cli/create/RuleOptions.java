@@ -109,6 +109,12 @@ final class RuleOptions {
           "Turns the restore test off, for backups that are tested at an isolated repository. The backup container then requests 512Mi of memory instead of 1Gi.")
   private boolean noRestoreTest;
 
+  @Option(
+      names = "--backup-pause-writes",
+      description =
+          "Lets base backups briefly pause the writes while the set has only one or two members.")
+  private boolean pausesWrites;
+
   @Mixin private NetworkOptions network = new NetworkOptions();
   @Mixin private MaintenancePolicyOptions maintenance = new MaintenancePolicyOptions();
   @Mixin private OplogOptions oplog = new OplogOptions();
@@ -215,6 +221,7 @@ final class RuleOptions {
         workVolume.flatMap(Quantity::parse),
         maintenance.options(isNewSet),
         oplog.annotations(),
-        noRestoreTest);
+        noRestoreTest,
+        pausesWrites);
   }
 }

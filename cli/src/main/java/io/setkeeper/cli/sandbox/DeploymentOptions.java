@@ -111,6 +111,12 @@ final class DeploymentOptions {
       description = "The interval at which the oplog is archived, from 10s to the default of 1m.")
   private Optional<Duration> archiveEvery = Optional.empty();
 
+  @Option(
+      names = "--backup-pause-writes",
+      description =
+          "Lets base backups briefly pause the writes while the set has only one or two members.")
+  private boolean pausesWrites;
+
   DeploymentSize size() {
     return new DeploymentSize(replicas, shards, routers);
   }
@@ -126,6 +132,6 @@ final class DeploymentOptions {
   }
 
   SandboxBackups backups() {
-    return new SandboxBackups(backup, backupEvery, archiveEvery, keep.value());
+    return new SandboxBackups(backup, backupEvery, archiveEvery, keep.value(), pausesWrites);
   }
 }

@@ -319,4 +319,13 @@ class CreateCommandTest {
         .contains("SETKEEPER_BACKUP_RESTORE_TEST", "memory: 512Mi", "memory: 2560Mi")
         .doesNotContain("memory: 1Gi");
   }
+
+  @Test
+  void oneMemberHasBackupsIfItsWritesMayPause() {
+    create("shop --replicas=1 --backup=s3:a/b --backup-pause-writes").succeeded();
+
+    assertThat(directory.resolve("statefulset.yaml"))
+        .content()
+        .contains("SETKEEPER_BACKUP_PAUSE_WRITES");
+  }
 }

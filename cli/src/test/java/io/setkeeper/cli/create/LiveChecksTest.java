@@ -122,10 +122,9 @@ class LiveChecksTest {
   }
 
   @Test
-  void aSingleMemberIsNotAdvisedToAddBackupsThatCreateRefuses() throws IOException {
+  void aSingleMemberIsAdvisedToAddBackupsThatPauseItsWrites() throws IOException {
     assertThat(run("create", "shop", "--replicas=1", "-o", files()).out())
-        .contains("They need three members")
-        .doesNotContain("--backup");
+        .contains("--backup REPOSITORY --backup-pause-writes");
   }
 
   private Run openWhileAPodHas(String flag) throws IOException {

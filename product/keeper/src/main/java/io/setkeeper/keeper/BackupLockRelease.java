@@ -28,10 +28,12 @@ record BackupLockRelease(BooleanSupplier hasBackup, Predicate<Boolean> unlock)
     boolean paused = step.snapshot().statefulSet().paused();
     if (!paused
         && step.snapshot().ownMongod() instanceof Mongod.InSet own
-        && !own.writable()
         && hasBackup.getAsBoolean()) {
       boolean isVacant =
-          own.primary().filter(it -> !StallRecovery.isToBeReplaced(step.snapshot(), it)).isEmpty();
+          !own.writable()
+              && own.primary()
+                  .filter(it -> !StallRecovery.isToBeReplaced(step.snapshot(), it))
+                  .isEmpty();
       if (unlock.test(isVacant)) {
         log.warn(
             "Unlocked this pod's mongod, which a backup had locked: {}",

@@ -66,8 +66,8 @@ class BackupLockReleaseTest {
   }
 
   @Test
-  void aPrimaryIsNeverLocked() {
+  void aPrimaryIsUnlockedOnlyIfItsBackupIsGone() {
     pass(Sets.inSet(0, PRIMARY, SECONDARY, SECONDARY));
-    assertThat(attempts).isEmpty();
+    assertThat(attempts).containsExactly(false);
   }
 }

@@ -61,17 +61,11 @@ public record BackupLock(Member member) {
 
   /** Whether a backup has locked the member. Deletes the mark of a lock that is gone. */
   public State state() {
-    BsonDocument find = new BsonDocument("find", new BsonString(MARKS)).append("filter", MARK);
-    BsonArray marks = member.run(LOCAL, find).getDocument("cursor").getArray("firstBatch");
+    BsonArray marks = marks(MARK);
     if (marks.isEmpty()) {
       return State.NONE;
     }
-    BsonDocument operations =
-        member.run(
-            ADMIN,
-            new BsonDocument("currentOp", new BsonInt32(1))
-                .append("$all", BsonBoolean.TRUE)
-                .append("appName", new BsonString(HOLDER)));
+    BsonDocument operations = operationsOf(HOLDER);
     boolean hasHolder = !operations.getArray("inprog", new BsonArray()).isEmpty();
     if (Replies.flag(operations, "fsyncLock")) {
       return hasHolder ? State.HELD : State.ABANDONED;
@@ -90,17 +84,9 @@ public record BackupLock(Member member) {
    * @throws MongoException if the member can't be locked. If somebody else has locked it, the mark
    *     can't be written.
    */
-  public void take() {
+  public void take(boolean isPrimary) {
     BsonDocument own = MARK.clone().append("lock", new BsonObjectId(new ObjectId()));
-    BsonDocument mark =
-        new BsonDocument("q", MARK).append("u", own).append("upsert", BsonBoolean.TRUE);
-    var _ =
-        member.run(
-            LOCAL,
-            new BsonDocument("update", new BsonString(MARKS))
-                .append("updates", new BsonArray(List.of(mark)))
-                .append("writeConcern", HERE)
-                .append("maxTimeMS", new BsonInt64(MARK_MILLIS)));
+    mark(isPrimary ? own.append("primary", BsonBoolean.TRUE) : own);
     try {
       var _ =
           member.run(
@@ -164,7 +150,38 @@ public record BackupLock(Member member) {
     delete(MARK);
   }
 
-  private void delete(BsonDocument which) {
+  /** Whether copied files are those of a locked primary. */
+  public boolean wasOnPrimary() {
+    return !marks(MARK.clone().append("primary", BsonBoolean.TRUE)).isEmpty();
+  }
+
+  BsonArray marks(BsonDocument filter) {
+    BsonDocument find = new BsonDocument("find", new BsonString(MARKS)).append("filter", filter);
+    return member.run(LOCAL, find).getDocument("cursor").getArray("firstBatch");
+  }
+
+  BsonDocument operationsOf(String application) {
+    return member.run(
+        ADMIN,
+        new BsonDocument("currentOp", new BsonInt32(1))
+            .append("$all", BsonBoolean.TRUE)
+            .append("appName", new BsonString(application)));
+  }
+
+  void mark(BsonDocument own) {
+    BsonDocument id = new BsonDocument("_id", own.get("_id"));
+    BsonDocument mark =
+        new BsonDocument("q", id).append("u", own).append("upsert", BsonBoolean.TRUE);
+    var _ =
+        member.run(
+            LOCAL,
+            new BsonDocument("update", new BsonString(MARKS))
+                .append("updates", new BsonArray(List.of(mark)))
+                .append("writeConcern", HERE)
+                .append("maxTimeMS", new BsonInt64(MARK_MILLIS)));
+  }
+
+  void delete(BsonDocument which) {
     BsonDocument mark = new BsonDocument("q", which).append("limit", new BsonInt32(0));
     var _ =
         member.run(

@@ -30,6 +30,7 @@ import io.setkeeper.mongodb.vitals.VitalsProbe;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -266,7 +267,10 @@ public final class Mongods implements AutoCloseable {
     BackupLock lock = new BackupLock(mongod::ask);
     try {
       return switch (lock.state()) {
-        case NONE -> false;
+        case NONE -> {
+          new CheckpointHold(mongod::ask).releaseIfAbandoned(Instant.now());
+          yield false;
+        }
         case HELD -> inUse && lock.release();
         case ABANDONED -> lock.release();
       };

@@ -25,7 +25,7 @@ class BackupLockTest {
     assertThat(lock.state()).isEqualTo(BackupLock.State.NONE);
 
     mongod.holderIsConnected = true;
-    lock.take();
+    lock.take(false);
     assertThat(lock.state()).isEqualTo(BackupLock.State.HELD);
 
     mongod.holderIsConnected = false;
@@ -34,7 +34,7 @@ class BackupLockTest {
 
   @Test
   void aLockEndsHoweverOftenItWasTaken() {
-    lock.take();
+    lock.take(false);
     mongod.locks = 3;
 
     assertThat(lock.release()).isTrue();
@@ -48,7 +48,7 @@ class BackupLockTest {
     mongod.locks = 1;
 
     assertThat(lock.state()).isEqualTo(BackupLock.State.NONE);
-    assertThatThrownBy(lock::take).isInstanceOf(MongoCommandException.class);
+    assertThatThrownBy(() -> lock.take(false)).isInstanceOf(MongoCommandException.class);
     assertThat(mongod.locks).isEqualTo(1);
   }
 
@@ -56,13 +56,13 @@ class BackupLockTest {
   void aLockThatIsRefusedLeavesNothingBehind() {
     mongod.refusesLocks = true;
 
-    assertThatThrownBy(lock::take).isInstanceOf(MongoCommandException.class);
+    assertThatThrownBy(() -> lock.take(false)).isInstanceOf(MongoCommandException.class);
     assertThat(mongod.mark).isEmpty();
   }
 
   @Test
   void theMarkInCopiedFilesDoesNotEndTheLockOfAPerson() {
-    lock.take();
+    lock.take(false);
     mongod.locks = 0; // as after a restart, and in a copy
 
     assertThat(lock.state()).isEqualTo(BackupLock.State.NONE);
@@ -73,7 +73,7 @@ class BackupLockTest {
 
   @Test
   void theMarkStaysWhileItsHolderIsAboutToLock() {
-    lock.take();
+    lock.take(false);
     mongod.locks = 0;
     mongod.holderIsConnected = true;
 
@@ -83,7 +83,7 @@ class BackupLockTest {
 
   @Test
   void aBackupThatIsToldToEndUnlocksTheMemberFirst() {
-    lock.take();
+    lock.take(false);
     Thread.currentThread().interrupt();
 
     assertThat(lock.release()).isTrue();
@@ -95,7 +95,7 @@ class BackupLockTest {
   void aLockThatIsTakenAfterItsBackupHasEndedIsSeenAsAbandoned() {
     mongod.isSlowToLock = true;
 
-    assertThatThrownBy(lock::take).isInstanceOf(MongoInterruptedException.class);
+    assertThatThrownBy(() -> lock.take(false)).isInstanceOf(MongoInterruptedException.class);
     assertThat(Thread.interrupted()).isTrue();
     mongod.locks = 1;
 

@@ -1,6 +1,7 @@
 package io.setkeeper.repository;
 
 import io.setkeeper.core.backup.ArchiveInterval;
+import io.setkeeper.core.backup.PauseWritesSetting;
 import io.setkeeper.core.backup.RestoreTestSetting;
 import io.setkeeper.core.backup.Retention;
 import io.setkeeper.core.state.HostPort;
@@ -199,6 +200,10 @@ public record BackupSettings(Map<String, String> environment) {
     } catch (IllegalArgumentException e) {
       throw new BackupFailure(RestoreTestSetting.VARIABLE + ": " + e.getMessage(), e);
     }
+  }
+
+  public boolean mayPauseWrites() {
+    return value(PauseWritesSetting.VARIABLE, "").equals("true");
   }
 
   public RecoveryTarget recoveryTarget() {

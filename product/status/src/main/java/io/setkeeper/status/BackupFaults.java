@@ -1,5 +1,6 @@
 package io.setkeeper.status;
 
+import io.setkeeper.core.backup.PauseWritesSetting;
 import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.MongodContainer;
@@ -66,8 +67,13 @@ public record BackupFaults(BackupReport report, List<Pod> pods, Instant now) {
     String trouble = isForming() ? BackupReport.POSTPONED + report.trouble() : report.trouble();
     // The stored report marks a postponement only by this prefix.
     boolean isPostponed = trouble.startsWith(BackupReport.POSTPONED);
+    Optional<String> tooSmall =
+        Optional.of(PauseWritesSetting.REMEDY)
+            .filter(_ -> trouble.endsWith(BackupReport.NO_SPARE_MEMBER) && pods.size() < 3);
     if (!trouble.isEmpty() && !isPostponed) {
-      all.add(StatusCode.BACKUP_FAILED.warning("backups are failing: " + trouble, retry));
+      all.add(
+          StatusCode.BACKUP_FAILED.warning(
+              "backups are failing: " + trouble, tooSmall.orElse(retry)));
     }
     if (report.window().filter(it -> ReportText.hasStopped(it, now)).isPresent()) {
       all.add(
@@ -110,7 +116,9 @@ public record BackupFaults(BackupReport report, List<Pod> pods, Instant now) {
               "Check the repository with `restic check`. The task is retried at least once an hour."));
     }
     if (isPostponed) {
-      all.add(StatusCode.BACKUP_POSTPONED.warning(trouble, "The backup is retried automatically."));
+      all.add(
+          StatusCode.BACKUP_POSTPONED.warning(
+              trouble, tooSmall.orElse("The backup is retried automatically.")));
     }
     return List.copyOf(all);
   }

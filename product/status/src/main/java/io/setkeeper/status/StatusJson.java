@@ -110,6 +110,7 @@ public final class StatusJson {
     }
     json.put("trouble", report.trouble());
     json.put("step", report.progress().step());
+    report.progress().pause().ifPresent(it -> json.put("pauseMillis", it.toMillis()));
     json.put("snapshotFault", report.snapshotFault());
     report
         .second()

@@ -45,13 +45,19 @@ class FirstAndFinalBackupIT {
     var _ = set.orders().add("before");
     assertThat(set.refused("backup", "now").out()).contains("statefulset/mongo has no backups");
 
-    setkeeper.up("--backup=" + repository, "--backup-every=12h", "--backup-keep=7d");
+    setkeeper.up(
+        "--backup=" + repository,
+        "--backup-every=12h",
+        "--backup-keep=7d",
+        "--backup-pause-writes");
     set.backups().awaitArchived(Instant.EPOCH);
 
     assertThat(setkeeper.ok("up", "--detach", "--backup=" + repository))
         .as("the same folder without the other options changes nothing")
         .doesNotContain("Replacing", "is backed up into");
-    assertThat(setkeeper.ok("backup", "now")).contains("The restore test found identical data");
+    assertThat(setkeeper.ok("backup", "now"))
+        .contains("The restore test found identical data")
+        .doesNotContain("paused");
     assertThat(set.orders().idsAt(set.orders().add("after")))
         .containsExactlyInAnyOrder("before", "after");
     TestSet.patiently("the deletion of the temporary set")

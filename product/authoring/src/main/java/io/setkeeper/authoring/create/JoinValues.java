@@ -55,6 +55,7 @@ public record JoinValues(NewSet set, JoinSettings join) {
           "--backup-ca",
           "--backup-image",
           "--backup-keep",
+          "--backup-pause-writes",
           "--backup-snapshots",
           "--backup-work-volume",
           "--no-restore-test",
@@ -162,6 +163,9 @@ public record JoinValues(NewSet set, JoinSettings join) {
     values.put("secret", Json.name(backupSecret(backup)));
     backup.keep().ifPresent(it -> values.put("keep", it));
     backup.ca().ifPresent(it -> values.put("caSecret", it));
+    if (options.pausesWrites()) {
+      values.put("pauseWrites", true);
+    }
     if (options.disablesRestoreTest()) {
       values.put("restoreTest", false);
     }

@@ -10,6 +10,7 @@ import io.setkeeper.manifests.pod.BackupContainer;
 import io.setkeeper.manifests.sharding.ClusterParts;
 import io.setkeeper.manifests.sharding.PartFile;
 import io.setkeeper.manifests.sharding.PartNames;
+import io.setkeeper.manifests.template.BackupSupport;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.MongoSet;
@@ -45,12 +46,15 @@ public record NewShardManifest(
         new ClusterParts(
                 cluster.namespace(), cluster.name(), model.statefulSet(), growing.configMaps())
             .shard(number(growing, number), replicas.orElse(Math.max(1, model.set().replicas())));
-    if (replicas.filter(it -> it < 3).isPresent() && BackupContainer.in(statefulSet).isPresent()) {
+    PodTemplate pod = new StatefulSetObject(statefulSet).template(growing.configMaps());
+    if (replicas.filter(it -> it < 3).isPresent()
+        && !BackupSupport.pausesWrites(pod)
+        && BackupContainer.in(statefulSet).isPresent()) {
       throw new CommandException(
           "%s has backups, which need three members in each set".formatted(cluster),
           "Use --replicas 3");
     }
-    PodTemplate pod = new StatefulSetObject(statefulSet).template(growing.configMaps());
+
     MongoSet set = MongoSet.of(statefulSet, pod).orElseThrow();
     Optional<List<Integer>> ports = growing.allowedPorts(model.set());
     PartFile file =

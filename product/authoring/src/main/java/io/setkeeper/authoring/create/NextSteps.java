@@ -281,14 +281,13 @@ public record NextSteps(NewSet set, ManifestDirectory directory, String cluster)
                         .formatted(it, onCluster("uri --external"))));
     if (options.backup().isPresent()) {
       notes.addAll(backupNotes());
-    } else if (set.members().replicas() < 3) {
-      notes.add(
-          "The %s has no backups. They need three members."
-              .formatted(set.sharding().isPresent() ? "cluster" : "set"));
     } else {
       notes.add(
-          "The %s has no backups. To add them: %s --backup REPOSITORY"
-              .formatted(set.sharding().isPresent() ? "cluster" : "set", modernize));
+          "The %s has no backups. To add them: %s --backup REPOSITORY%s"
+              .formatted(
+                  set.sharding().isPresent() ? "cluster" : "set",
+                  modernize,
+                  set.members().replicas() < 3 ? " --backup-pause-writes" : ""));
     }
     if (set.sharding().filter(it -> it.routers() == 1).isPresent()) {
       notes.add("With one router, all requests fail whenever its pod is unavailable.");

@@ -78,6 +78,7 @@ public enum ExampleSet {
                             "1Ti")
                         : Map.of()),
                 OplogAnnotations.NONE,
+                false,
                 false),
             Optional.of(new NewSet.Sharding(1, 2)).filter(_ -> this == SHARDED)),
         Instant.EPOCH);
@@ -114,6 +115,7 @@ public enum ExampleSet {
             Optional.empty(),
             new MaintenanceOptions(Optional.of(true), Map.of()),
             OplogAnnotations.NONE,
+            false,
             false);
     SetFiles files =
         SetFiles.of(

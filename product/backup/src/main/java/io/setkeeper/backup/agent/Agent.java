@@ -100,7 +100,7 @@ public record Agent(BackupSettings settings, Path work) {
     try (MongoClient mongod = client(access);
         Mongods mongods = new Mongods(access, HostPort::host, () -> {})) {
       ForeignMembers foreign = new ForeignMembers(settings);
-      Role role = new Role(mongods, settings.mongod(), foreign);
+      Role role = new Role(mongods, settings, foreign);
       BackupCatalog catalog = new BackupCatalog(reports, Optional.of(settings.keep().period()));
       catalog.hasTarget(settings.recoveryTarget());
       catalog.hasRestoreTest(settings.hasRestoreTest());

@@ -68,6 +68,7 @@ record BaseBackupAttempt(
   Moment whileLocked(LockedWork work) throws InterruptedException {
     HostPort primary = begin();
     Optional<MongoVersion> features = Versions.features(mongod);
+    boolean pauses = role.pausesWrites();
     OpTime at;
     try (MongoClient remote = Agent.remote(MongodAddress.of(primary), settings.access())) {
       LockWatch watch =
@@ -78,9 +79,11 @@ record BaseBackupAttempt(
               lock -> catalog.hasProgress(it -> it.with(lock)),
               InstantSource.system());
       try {
-        at = locked(primary, watch, work);
+        at = locked(primary, pauses, watch, work);
       } finally {
-        LOG.info("Unlocked: the mongod was locked for {} ms", watch.end().toMillis());
+        Duration locked = watch.end();
+        LOG.info("Unlocked: the mongod was locked for {} ms", locked.toMillis());
+        catalog.hasProgress(it -> it.withPause(Optional.of(locked).filter(_ -> pauses)));
       }
     }
     awaitMajority(at);
@@ -107,15 +110,16 @@ record BaseBackupAttempt(
     return primary;
   }
 
-  private OpTime locked(HostPort primary, LockWatch watch, LockedWork work)
+  private OpTime locked(HostPort primary, boolean pauses, LockWatch watch, LockedWork work)
       throws InterruptedException {
     Supplier<Optional<MemberLock.Cause>> objection =
         () ->
-            role.mayBeLocked()
+            role.mayBeLocked() && (pauses || !role.pausesWrites())
                 ? watch.objection().map(why -> new MemberLock.Cause(why, false))
                 : Optional.of(MemberLock.MEMBER_NEEDED);
     try (MemberLock lock =
-        new MemberLock(settings.mongod(), settings.access(), primary, objection)) {
+        new MemberLock(
+            settings.mongod(), settings.access(), primary, role.isPrimary(), objection)) {
       OpTime at = OplogTail.newestHere(mongod);
       boolean all = false;
       try {

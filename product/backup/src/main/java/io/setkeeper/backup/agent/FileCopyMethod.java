@@ -1,12 +1,23 @@
 package io.setkeeper.backup.agent;
 
+import com.mongodb.client.MongoClient;
 import io.setkeeper.backup.disk.DataFiles;
 import io.setkeeper.backup.disk.DiskSpace;
 import io.setkeeper.backup.disk.FileMirror;
 import io.setkeeper.backup.disk.MirrorProgress;
 import io.setkeeper.backup.task.Interruption;
+import io.setkeeper.mongodb.CheckpointHold;
+import io.setkeeper.mongodb.connection.DirectClient;
+import io.setkeeper.repository.BackupSettings;
 import io.setkeeper.repository.history.BaseBackup;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import org.bson.BsonDocument;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The base backup that copies the member's files into the work directory. It works on every kind of
@@ -17,6 +28,13 @@ import java.nio.file.Path;
  */
 record FileCopyMethod(Path data, RestoreVerifier verifier, Path directory)
     implements BaseBackupMethod {
+  private static final Logger LOG = LoggerFactory.getLogger(FileCopyMethod.class);
+  private static final String CHANGED = "Copying the files that have changed";
+  private static final int SHORT_LOCKS = 2;
+
+  /** The member's volume fills without checkpoints, so they resume if less is free. */
+  private static final long LEAST_FREE = 512L << 20;
+
   @Override
   public boolean copy(BaseBackupAttempt attempt) throws InterruptedException {
     try {
@@ -61,13 +79,40 @@ record FileCopyMethod(Path data, RestoreVerifier verifier, Path directory)
     Interruption.check();
     attempt.checkpoint();
     BaseBackupTrim.checkSpace(DiskSpace.ofProcess(), files, mirror.missingBytes());
+    for (int i = 0; i < SHORT_LOCKS && attempt.role().pausesWrites(); i++) {
+      Optional<BaseBackupAttempt.Moment> moment = withShortLock(attempt, mirror, files);
+      Interruption.check();
+      if (moment.isPresent()) {
+        return moment.get();
+      }
+      LOG.warn("Copying again, because mongod wrote a checkpoint or its volume is nearly full");
+    }
     return attempt.whileLocked(
-        shouldContinue ->
+        it ->
             mirror.copyChangedFiles(
-                new MirrorProgress(
-                    "Copying the files that have changed",
-                    attempt.catalog()::hasStep,
-                    files,
-                    shouldContinue)));
+                new MirrorProgress(CHANGED, attempt.catalog()::hasStep, files, it)));
+  }
+
+  /** Copies the large tables after the lock. Empty if the lock's checkpoint has not lasted. */
+  private Optional<BaseBackupAttempt.Moment> withShortLock(
+      BaseBackupAttempt attempt, FileMirror mirror, Path files) throws InterruptedException {
+    BackupSettings own = attempt.settings();
+    Function<BooleanSupplier, MirrorProgress> progress =
+        it -> new MirrorProgress(CHANGED, attempt.catalog()::hasStep, files, it);
+    BooleanSupplier mayHold =
+        () ->
+            !Thread.currentThread().isInterrupted() && data.toFile().getUsableSpace() > LEAST_FREE;
+    try (MongoClient client =
+        DirectClient.open(
+            own.mongod(), own.access().onLoopback(), CheckpointHold.HOLDER, Agent.CLIENT_TIMEOUT)) {
+      // After a failure, the closed connection lets the agent or the sidecar release the hold.
+      CheckpointHold hold =
+          new CheckpointHold((db, it) -> client.getDatabase(db).runCommand(it, BsonDocument.class));
+      hold.take(Instant.now());
+      var moment = attempt.whileLocked(it -> mirror.copySmallFiles(progress.apply(it)));
+      boolean isComplete = mirror.copyLargeTables(progress.apply(mayHold));
+      hold.release();
+      return isComplete ? Optional.of(moment) : Optional.empty();
+    }
   }
 }

@@ -53,11 +53,16 @@ final class MemberLock implements AutoCloseable {
    *
    * @param access authentication and TLS for the set's mongods
    * @param primary the set's primary
+   * @param isPrimary whether that is this mongod
    * @param objection why the lock must end now; empty if it may continue
    * @throws MongoException if the mongod can't be locked
    */
   MemberLock(
-      HostPort mongod, MongodAccess access, HostPort primary, Supplier<Optional<Cause>> objection) {
+      HostPort mongod,
+      MongodAccess access,
+      HostPort primary,
+      boolean isPrimary,
+      Supplier<Optional<Cause>> objection) {
     this.client =
         DirectClient.open(mongod, access.onLoopback(), BackupLock.HOLDER, Agent.CLIENT_TIMEOUT);
     this.lock =
@@ -66,7 +71,7 @@ final class MemberLock implements AutoCloseable {
                 client.getDatabase(database).runCommand(command, BsonDocument.class));
     boolean taken = false;
     try {
-      lock.take();
+      lock.take(isPrimary);
       taken = true;
     } finally {
       if (!taken) {

@@ -8,6 +8,7 @@ import io.setkeeper.core.state.OpTime;
 import io.setkeeper.core.state.PeerView;
 import io.setkeeper.mongodb.Mongods;
 import io.setkeeper.mongodb.backup.BackupReport;
+import io.setkeeper.repository.BackupSettings;
 import io.setkeeper.repository.history.BackupSource;
 import java.util.Comparator;
 import java.util.List;
@@ -28,13 +29,15 @@ final class Role {
   private final Mongods mongods;
   private final HostPort mongod;
   private final ForeignMembers foreign;
+  private final boolean mayPauseWrites;
   private volatile Optional<Mongod.InSet> seen = Optional.empty();
   private volatile Optional<String> duty = Optional.empty();
   private String reported = "";
 
-  Role(Mongods mongods, HostPort mongod, ForeignMembers foreign) {
+  Role(Mongods mongods, BackupSettings settings, ForeignMembers foreign) {
     this.mongods = mongods;
-    this.mongod = mongod;
+    this.mongod = settings.mongod();
+    this.mayPauseWrites = settings.mayPauseWrites();
     this.foreign = foreign;
   }
 
@@ -47,13 +50,13 @@ final class Role {
     // A mongod that does not answer for a moment changes nothing.
     if (seen.isPresent()) {
       duty =
-          seen.filter(in -> BackupSource.of(in, foreign.in(in)).filter(this::isOwn).isPresent())
+          seen.filter(in -> source(in).filter(this::isOwn).isPresent())
               .flatMap(in -> in.config().replicaSetId());
     }
     String now =
         seen.map(
                 in ->
-                    BackupSource.of(in, foreign.in(in))
+                    source(in)
                         .map(this::named)
                         .orElseGet(() -> "No member can take backups: " + obstacle()))
             .orElse("Waiting for this pod's mongod to be a member of a replica set");
@@ -61,6 +64,23 @@ final class Role {
       reported = now;
       LOG.info("{}", now);
     }
+  }
+
+  private Optional<Member> source(Mongod.InSet in) {
+    return BackupSource.of(in, foreign.in(in)).or(() -> withPause(in));
+  }
+
+  private Optional<Member> withPause(Mongod.InSet in) {
+    return mayPauseWrites ? BackupSource.withPause(in, foreign.in(in)) : Optional.empty();
+  }
+
+  /** Whether the set's writes wait while this pod's mongod is locked. */
+  boolean pausesWrites() {
+    return seen.flatMap(this::withPause).isPresent();
+  }
+
+  boolean isPrimary() {
+    return seen.filter(Mongod.InSet::writable).isPresent();
   }
 
   private String named(Member member) {
@@ -85,8 +105,7 @@ final class Role {
 
   /** Whether this pod's mongod is primary, and no process can make backups. */
   boolean isBackupImpossible() {
-    return seen.filter(in -> in.writable() && BackupSource.of(in, foreign.in(in)).isEmpty())
-        .isPresent();
+    return seen.filter(in -> in.writable() && source(in).isEmpty()).isPresent();
   }
 
   /** Why no member can be copied. */
@@ -151,6 +170,7 @@ final class Role {
 
   private boolean mayCopy(Mongod.InSet in) {
     return BackupSource.toCopy(in, foreign.in(in))
+        .or(() -> withPause(in))
         .filter(member -> member.id() == in.selfId())
         .isPresent();
   }

@@ -15,7 +15,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -36,12 +38,15 @@ public final class FileMirror {
   /** What is copied at once. A copy that must end does so after it, however large the file is. */
   private static final long PART = 16L * 1024 * 1024;
 
+  private static final long SMALL = 1024 * 1024;
+
   private final Path from;
   private final Path to;
   private final Map<Path, Version> copied = new HashMap<>();
+  private final Map<Path, Version> deferred = new TreeMap<>();
 
   /** Is asked before each part of a file whether the copy continues. */
-  interface Progress {
+  public interface Progress {
     boolean shouldContinue(long doneBytes, long allBytes);
   }
 
@@ -86,12 +91,63 @@ public final class FileMirror {
 
   /** Makes the second pass, while mongod is locked. Returns whether the copy is complete. */
   public boolean copyChangedFiles(Progress progress) {
+    return copyChanged(progress, false);
+  }
+
+  /** The same without the large tables, which {@link #copyLargeTables} copies after the lock. */
+  public boolean copySmallFiles(Progress progress) {
+    return copyChanged(progress, true);
+  }
+
+  /**
+   * Copies the remaining tables while mongod writes to them. Returns whether the copy is complete.
+   * If not, the second pass can be repeated.
+   *
+   * <p>Why they have the data of the lock: the copied metadata names the lock's checkpoint, and
+   * WiredTiger reads only the blocks of that one. It overwrites none of them before a later
+   * checkpoint is complete, or it could not recover from a crash. A checkpoint is complete when it
+   * has replaced {@code WiredTiger.turtle}. So the copy counts only if that file is unchanged after
+   * the last byte was read.
+   */
+  public boolean copyLargeTables(Progress progress) {
+    try {
+      // A table that was written meanwhile may have kept its time, so no later pass relies on it.
+      deferred.replaceAll((_, it) -> new Version(it.size(), FileTime.fromMillis(0), it.inode()));
+      return copy(
+              deferred,
+              (done, all) -> progress.shouldContinue(done, all) && hasSameCheckpoint(),
+              true)
+          && copied.keySet().containsAll(deferred.keySet());
+    } catch (IOException e) {
+      throw failure(e);
+    }
+  }
+
+  private boolean hasSameCheckpoint() {
+    try {
+      return Files.mismatch(from.resolve("WiredTiger.turtle"), to.resolve("WiredTiger.turtle")) < 0;
+    } catch (IOException e) {
+      throw failure(e);
+    }
+  }
+
+  private boolean copyChanged(Progress progress, boolean defers) {
     try {
       Map<Path, Version> files = list();
       for (Map.Entry<Path, Version> old : Map.copyOf(copied).entrySet()) {
         if (!files.remove(old.getKey(), old.getValue())) {
           Files.delete(to.resolve(old.getKey()));
           copied.remove(old.getKey());
+        }
+      }
+      deferred.clear();
+      for (Path name : List.copyOf(files.keySet())) {
+        Version file = Objects.requireNonNull(files.get(name));
+        if (defers
+            && file.size() > SMALL
+            && name.toString().matches("(collection-.*|index-.*|WiredTigerHS)\\.wt")) {
+          deferred.put(name, file);
+          files.remove(name);
         }
       }
       return copy(files, progress, false);
@@ -118,6 +174,9 @@ public final class FileMirror {
       long before = done;
       try {
         if (!copy(file.getKey(), (bytes, _) -> progress.shouldContinue(before + bytes, all))) {
+          if (mayChange) {
+            Files.delete(to.resolve(file.getKey()));
+          }
           return false;
         }
         copied.put(file.getKey(), file.getValue());

@@ -7,6 +7,7 @@ import com.mongodb.client.model.Filters;
 import com.mongodb.client.model.Sorts;
 import io.setkeeper.backup.oplog.Entries;
 import io.setkeeper.core.state.OpTime;
+import io.setkeeper.mongodb.BackupLock;
 import io.setkeeper.repository.BackupFailure;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -68,8 +69,11 @@ final class LocalOplog {
    */
   void open(OpTime copied) {
     // mongod would drop every entry after this point, without an error (measured).
+    // A primary always has one. Its lock has waited for all writes, so its oplog has no holes.
+    boolean ofPrimary = new BackupLock(mongod::run).wasOnPrimary();
     for (BsonDocument point : truncation.find()) {
-      if (!point.getTimestamp(TRUNCATE, new BsonTimestamp(0)).equals(new BsonTimestamp(0))) {
+      if (!ofPrimary
+          && !point.getTimestamp(TRUNCATE, new BsonTimestamp(0)).equals(new BsonTimestamp(0))) {
         throw new BackupFailure("the files were copied while entries were being written");
       }
     }

@@ -49,6 +49,7 @@ class MemberLockTest {
               address,
               MongodAccess.OPEN,
               address,
+              false,
               () -> {
                 watching.complete(Thread.currentThread());
                 return Optional.of(objection.join());

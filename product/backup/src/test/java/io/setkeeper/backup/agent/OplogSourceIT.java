@@ -75,7 +75,7 @@ class OplogSourceIT {
         MongoClient member = client(2);
         Mongods mongods = new Mongods(MongodAccess.OPEN, HostPort::host, () -> {})) {
       BackupSettings settings = settings(2);
-      Role role = new Role(mongods, settings.mongod(), new ForeignMembers(settings));
+      Role role = new Role(mongods, settings, new ForeignMembers(settings));
       initiate(primary, role, 3);
       SOON.until(() -> refreshed(role).primary().isPresent());
       Repository repository = repository();
@@ -119,7 +119,7 @@ class OplogSourceIT {
         MongoClient former = client(1);
         MongoClient added = client(2);
         Mongods mongods = new Mongods(MongodAccess.OPEN, HostPort::host, () -> {})) {
-      Role first = new Role(mongods, settings(1).mongod(), new ForeignMembers(settings(1)));
+      Role first = new Role(mongods, settings(1), new ForeignMembers(settings(1)));
       initiate(primary, first, 2);
       Repository repository = repository();
       archiveAWrite(archiver(former, first, repository), primary);
@@ -127,7 +127,7 @@ class OplogSourceIT {
       var _ = write(primary, 1);
 
       primary.getDatabase("admin").runCommand(withTheThirdMember(primary));
-      Role next = new Role(mongods, settings(2).mongod(), new ForeignMembers(settings(2)));
+      Role next = new Role(mongods, settings(2), new ForeignMembers(settings(2)));
       SOON.until(() -> write(primary, 1), _ -> refreshed(next).duty().isPresent());
       SOON.ignoreExceptions().until(() -> OplogTail.newest(added).isPresent());
       assertThat(OplogTail.has(added, end)).isFalse();
@@ -166,7 +166,7 @@ class OplogSourceIT {
                     member(2).append("priority", 1),
                     member(3).append("votes", 0).append("hidden", true)));
         promoted.getDatabase("admin").runCommand(config);
-        Role role = new Role(mongods, settings(3).mongod(), new ForeignMembers(settings(3)));
+        Role role = new Role(mongods, settings(3), new ForeignMembers(settings(3)));
         SOON.ignoreExceptions()
             .until(() -> write(promoted, 1), _ -> refreshed(role).duty().isPresent());
         SOON.ignoreExceptions().until(() -> OplogTail.newest(rejoined).isPresent());
@@ -197,13 +197,12 @@ class OplogSourceIT {
         MongoClient secondary = client(1)) {
       try (Background _ = mongod();
           MongoClient standby = client(2)) {
-        initiate(
-            primary, new Role(mongods, settings(2).mongod(), new ForeignMembers(settings(2))), 3);
+        initiate(primary, new Role(mongods, settings(2), new ForeignMembers(settings(2))), 3);
         SOON.ignoreExceptions()
             .until(
                 () -> standby.getDatabase("admin").runCommand(new Document("fsync", 1)), _ -> true);
       }
-      Role role = new Role(mongods, settings(1).mongod(), new ForeignMembers(settings(1)));
+      Role role = new Role(mongods, settings(1), new ForeignMembers(settings(1)));
       SOON.until(() -> refreshed(role).duty().isPresent());
       archiveAWrite(archiver(secondary, role, repository), primary);
     }

@@ -111,4 +111,38 @@ class FileMirrorTest {
 
     assertThat(DiskSpace.used(copy)).isPositive().isLessThan(50L << 20);
   }
+
+  private void lockBriefly() throws IOException {
+    write("WiredTiger.turtle", "1", 0);
+    write("collection-1.wt", "x".repeat(2 << 20), 0);
+    assertThat(mirror.copySmallFiles(ON)).isTrue();
+  }
+
+  @Test
+  void aShortLockLeavesTheLargeTablesForLater() throws IOException {
+    lockBriefly();
+    assertThat(copy.toFile().list()).containsOnly("WiredTiger.wt", "WiredTiger.turtle");
+
+    assertThat(mirror.copyLargeTables(ON)).isTrue();
+    assertThat(copy.resolve("collection-1.wt")).hasSize(2 << 20);
+  }
+
+  @Test
+  void aCheckpointAfterAShortLockCallsForAnotherLock() throws IOException {
+    lockBriefly();
+    write("WiredTiger.turtle", "2", -1);
+    write("collection-1.wt", "new", -1);
+
+    assertThat(mirror.copyLargeTables(ON)).isFalse();
+    assertThat(mirror.copyChangedFiles(ON)).isTrue();
+    assertThat(copy.resolve("collection-1.wt")).hasContent("new");
+  }
+
+  @Test
+  void aTableThatIsDroppedAfterAShortLockLeavesTheCopyIncomplete() throws IOException {
+    lockBriefly();
+    Files.delete(data.resolve("collection-1.wt"));
+
+    assertThat(mirror.copyLargeTables(ON)).isFalse();
+  }
 }

@@ -21,6 +21,7 @@ import java.util.Optional;
  * @param backupWorkVolume the size of a separate volume for the backups' work directory
  * @param oplog the oplog settings to declare
  * @param disablesRestoreTest whether the restore test is to be turned off
+ * @param pausesWrites whether base backups may pause the writes of a small set
  */
 @RecordBuilder
 public record ModernizeOptions(
@@ -36,7 +37,8 @@ public record ModernizeOptions(
     Optional<Quantity> backupWorkVolume,
     MaintenanceOptions maintenance,
     OplogAnnotations oplog,
-    boolean disablesRestoreTest)
+    boolean disablesRestoreTest,
+    boolean pausesWrites)
     implements ModernizeOptionsBuilder.With {
 
   /** The options without backups, and without network settings. */
@@ -59,6 +61,7 @@ public record ModernizeOptions(
         Optional.empty(),
         MaintenanceOptions.UNCHANGED,
         OplogAnnotations.NONE,
+        false,
         false);
   }
 

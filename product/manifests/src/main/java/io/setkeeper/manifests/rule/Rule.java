@@ -91,6 +91,7 @@ public interface Rule {
           each(new BackupProcess()),
           each(new BackupWorkVolume()),
           each(new NoRestoreTest()),
+          each(new BackupPauseWrites()),
           each(new BackupOnNode()),
           each(new BackupSnapshots()),
           withRouters(new RestrictedNamespace()),

@@ -1,5 +1,6 @@
 package io.setkeeper.manifests.template;
 
+import io.setkeeper.core.backup.PauseWritesSetting;
 import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
@@ -25,6 +26,14 @@ public final class BackupSupport {
         .filter(option -> isOn(member, option))
         .findFirst()
         .map("its mongods have the option "::concat);
+  }
+
+  /** Whether the pods' base backups may pause the writes. */
+  public static boolean pausesWrites(PodTemplate pod) {
+    return pod.backup()
+        .flatMap(it -> it.variable(PauseWritesSetting.VARIABLE))
+        .orElse("")
+        .equals("true");
   }
 
   /** Whether a mongod has an option. In a config file, it can be false. */

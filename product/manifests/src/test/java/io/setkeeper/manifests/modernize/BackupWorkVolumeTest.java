@@ -32,6 +32,7 @@ class BackupWorkVolumeTest {
                 Quantity.parse(size),
                 MaintenanceOptions.UNCHANGED,
                 OplogAnnotations.NONE,
+                false,
                 false))
         .files();
   }

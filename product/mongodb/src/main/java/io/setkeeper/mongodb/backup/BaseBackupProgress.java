@@ -15,13 +15,21 @@ import org.bson.BsonString;
  * @param step what the process is doing for it; empty if no base backup is in progress
  * @param lock the present lock of the member, or else the last one of this process
  * @param failure the last failure of a base backup that a {@link BackupRequest} has asked for
+ * @param pause for how long the last lock has paused the set's writes; empty if it has not
+ * @param neededWorkGi the size for a new work volume, in GiB; 0 while the work directory has ample
+ *     room
  */
 @RecordBuilder
-public record BaseBackupProgress(String step, Optional<Lock> lock, Optional<Failure> failure)
+public record BaseBackupProgress(
+    String step,
+    Optional<Lock> lock,
+    Optional<Failure> failure,
+    Optional<Duration> pause,
+    long neededWorkGi)
     implements BaseBackupProgressBuilder.With {
   /** No base backup is in progress, and nothing is known of an earlier one. */
   public static final BaseBackupProgress NONE =
-      new BaseBackupProgress("", Optional.empty(), Optional.empty());
+      new BaseBackupProgress("", Optional.empty(), Optional.empty(), Optional.empty(), 0);
 
   /**
    * A lock of a member.
@@ -63,8 +71,10 @@ public record BaseBackupProgress(String step, Optional<Lock> lock, Optional<Fail
                         it.getBoolean("held").getValue(),
                         it.getString("builds").getValue())),
         BackupReport.part(json, "failure")
-            .map(
-                it -> new Failure(BackupReport.time(it, "order"), it.getString("why").getValue())));
+            .map(it -> new Failure(BackupReport.time(it, "order"), it.getString("why").getValue())),
+        Optional.ofNullable(json.get("pauseMillis"))
+            .map(it -> Duration.ofMillis(it.asNumber().longValue())),
+        json.getNumber("neededWorkGi", new BsonInt64(0)).longValue());
   }
 
   BsonDocument document() {
@@ -84,6 +94,7 @@ public record BaseBackupProgress(String step, Optional<Lock> lock, Optional<Fail
                 "failure",
                 new BsonDocument("order", new BsonInt64(it.order().getEpochSecond()))
                     .append("why", new BsonString(it.why()))));
-    return json;
+    pause.ifPresent(it -> json.append("pauseMillis", new BsonInt64(it.toMillis())));
+    return neededWorkGi == 0 ? json : json.append("neededWorkGi", new BsonInt64(neededWorkGi));
   }
 }

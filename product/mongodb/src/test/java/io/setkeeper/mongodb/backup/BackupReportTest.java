@@ -37,7 +37,9 @@ class BackupReportTest {
                 "Running the restore test",
                 Optional.of(
                     new BaseBackupProgress.Lock("db-2", NOW, NOW.plusSeconds(3), false, "")),
-                Optional.of(new BaseBackupProgress.Failure(NOW, "no space"))));
+                Optional.of(new BaseBackupProgress.Failure(NOW, "no space")),
+                Optional.empty(),
+                0));
 
     assertThat(BackupReport.parse(report.withAt(NOW).json())).contains(report);
   }

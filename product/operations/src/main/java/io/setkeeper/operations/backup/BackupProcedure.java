@@ -1,5 +1,6 @@
 package io.setkeeper.operations.backup;
 
+import io.setkeeper.core.backup.PauseWritesSetting;
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.engine.AnnotationPatch;
@@ -263,18 +264,24 @@ public final class BackupProcedure implements Procedure<List<JsonNode>> {
       Optional<BaseBackupProgress.Failure> failure =
           progress.failure().filter(it -> !it.order().isBefore(order));
       if (failure.isPresent()) {
-        return StepResult.Blocked.unhealthy(BackupReason.NOT_COPIED.with(failure.get().why()));
+        return StepResult.Blocked.unhealthy(notCopied(failure.get().why()));
       }
       Optional<Instant> copied = report.copied().filter(time -> !time.isBefore(order));
       if (copied.isPresent()) {
         return made(report, copied.get());
       }
       if (!report.trouble().isEmpty() && idle.compareTo(TROUBLE_COUNTS) > 0) {
-        return StepResult.Blocked.unhealthy(BackupReason.NOT_COPIED.with(report.trouble()));
+        return StepResult.Blocked.unhealthy(notCopied(report.trouble()));
       }
       return idle.compareTo(ANSWERS_WITHIN) > 0
           ? StepResult.Blocked.unhealthy(BackupReason.NO_ANSWER.with(ANSWERS_WITHIN))
           : new StepResult.Waiting(BackupReason.NOT_BEGUN.with());
+    }
+
+    private static StepReason notCopied(String why) {
+      return why.endsWith(BackupReport.NO_SPARE_MEMBER)
+          ? BackupReason.NO_SPARE_MEMBER.with(why, PauseWritesSetting.REMEDY)
+          : BackupReason.NOT_COPIED.with(why);
     }
 
     private StepResult made(BackupReport report, Instant copied) {
@@ -289,7 +296,11 @@ public final class BackupProcedure implements Procedure<List<JsonNode>> {
       }
       return new StepResult.Done(
           List.of(
-              BackupReason.COPIED.with(text.words(copied)),
+              report
+                  .progress()
+                  .pause()
+                  .map(it -> BackupReason.COPIED_WITH_PAUSE.with(text.words(copied), it.toMillis()))
+                  .orElse(BackupReason.COPIED.with(text.words(copied))),
               restoreTest
                   .map(it -> BackupReason.VERIFIED.with(it.took()))
                   .orElse(

@@ -9,6 +9,8 @@ public enum BackupReason implements StepReason.Code {
   IN_PROGRESS("step"),
   NOT_ARCHIVED(""),
   COPIED("time"),
+  COPIED_WITH_PAUSE("time millis"),
+  NO_SPARE_MEMBER("why advice"),
   VERIFIED("took"),
   NO_RESTORE_TEST(""),
   RESTORE_TEST_DISABLED(""),

@@ -54,6 +54,20 @@ public final class BackupSource {
   }
 
   /**
+   * The member to lock, at the cost of a pause of the writes, in a set that is too small for {@link
+   * #toCopy}: the secondary of two voters, or else the only voter. A larger set waits for its
+   * unavailable members instead.
+   */
+  public static Optional<Member> withPause(Mongod.InSet seen, Predicate<Member> isForeign) {
+    long voters =
+        seen.config().members().stream().filter(it -> it.voting() && !it.arbiterOnly()).count();
+    if (voters > 2 || toCopy(seen, isForeign).isPresent()) {
+      return Optional.empty();
+    }
+    return voters == 2 ? of(seen, isForeign) : seen.primary().filter(isForeign.negate());
+  }
+
+  /**
    * The members whose names do not fit the StatefulSet of this mongod. If the names can't be
    * compared, as with IP addresses, every voter counts as a pod: otherwise two processes could each
    * lock a voter.

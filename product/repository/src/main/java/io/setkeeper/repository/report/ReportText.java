@@ -95,6 +95,13 @@ public record ReportText(Instant now, ZoneId zone) {
     return Stream.of(
             report.recovery().filter(_ -> report.window().isPresent()).map(ReportText::recovery),
             report
+                .progress()
+                .pause()
+                .map(
+                    it ->
+                        "The last base backup paused the writes for %d ms."
+                            .formatted(it.toMillis())),
+            report
                 .integrity()
                 .filter(it -> it.checked().isPresent())
                 .map(it -> integrity("the repository", it, report.at())),

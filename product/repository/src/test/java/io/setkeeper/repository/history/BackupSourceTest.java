@@ -186,4 +186,19 @@ class BackupSourceTest {
         Mongod.InSet.DEFAULT_HEARTBEAT_INTERVAL,
         false);
   }
+
+  @Test
+  void onlyASetThatIsTooSmallPausesItsWritesAndOnlyWithoutASecondaryIsThePrimaryLocked() {
+    assertThat(withPause(PRIMARY)).contains(0);
+    assertThat(withPause(PRIMARY, new Seen(0, MemberState.STARTUP2))).contains(0);
+    assertThat(withPause(PRIMARY, VOTER)).contains(1);
+    assertThat(withPause(PRIMARY, SPARE)).isEmpty();
+    assertThat(withPause(PRIMARY, DEAD)).isEmpty();
+    assertThat(withPause(PRIMARY, VOTER, DEAD)).isEmpty();
+    assertThat(BackupSource.withPause(set(PRIMARY), _ -> true)).isEmpty();
+  }
+
+  private static Optional<Integer> withPause(Seen... members) {
+    return BackupSource.withPause(set(members), _ -> false).map(Member::id);
+  }
 }

@@ -1,6 +1,7 @@
 package io.setkeeper.server.up;
 
 import io.setkeeper.core.backup.ArchiveInterval;
+import io.setkeeper.core.backup.PauseWritesSetting;
 import io.setkeeper.core.backup.Retention;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
@@ -41,9 +42,11 @@ public record SandboxBackups(
     Optional<Path> path,
     Optional<Duration> every,
     Optional<Duration> archiveEvery,
-    Optional<String> keep) {
+    Optional<String> keep,
+    boolean pausesWrites) {
   static final SandboxBackups NONE =
-      new SandboxBackups(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+      new SandboxBackups(
+          Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), false);
   private static final Duration SHORTEST = Duration.ofMinutes(1);
   private static final Duration DAILY = Duration.ofDays(1);
   private static final int FIRST_MAJOR = 5;
@@ -71,9 +74,10 @@ public record SandboxBackups(
         throw new CommandException(
             "--backup-archive-every needs --backup", "Specify the directory: --backup DIR");
       }
-      if (keep.isPresent()) {
+      if (keep.isPresent() || pausesWrites) {
         throw new CommandException(
-            "--backup-keep needs --backup", "Specify the directory: --backup DIR");
+            (pausesWrites ? "--backup-pause-writes" : "--backup-keep") + " needs --backup",
+            "Specify the directory: --backup DIR");
       }
       return;
     }
@@ -162,7 +166,8 @@ public record SandboxBackups(
     if (present.entrySet().containsAll(wanted.entrySet())) {
       return Optional.empty();
     }
-    for (String kept : List.of(ArchiveInterval.VARIABLE, Retention.VARIABLE)) {
+    for (String kept :
+        List.of(ArchiveInterval.VARIABLE, Retention.VARIABLE, PauseWritesSetting.VARIABLE)) {
       if (present.containsKey(kept)) {
         wanted.putIfAbsent(kept, present.get(kept));
       }
@@ -192,6 +197,9 @@ public record SandboxBackups(
         new TreeMap<>(directory().orElseThrow().variables(every.orElse(otherwise)));
     archiveEvery.ifPresent(time -> all.put(ArchiveInterval.VARIABLE, archiveInterval(time)));
     keep.ifPresent(value -> all.put(Retention.VARIABLE, value));
+    if (pausesWrites) {
+      all.put(PauseWritesSetting.VARIABLE, "true");
+    }
     return all;
   }
 

@@ -45,7 +45,8 @@ class SandboxBackupsTest {
             Optional.empty(),
             Optional.empty(),
             Optional.of(Duration.ofSeconds(15)),
-            Optional.empty());
+            Optional.empty(),
+            false);
 
     assertThatThrownBy(() -> backups.addTo(List.of()))
         .hasMessageContaining("--backup-archive-every needs --backup");
@@ -63,14 +64,15 @@ class SandboxBackupsTest {
                             path,
                             Optional.empty(),
                             Optional.of(Duration.ofSeconds(15)),
-                            Optional.of("3d"))
+                            Optional.of("3d"),
+                            false)
                         .patch(set, "shop", _ -> Optional.empty())
                         .orElseThrow())
                 .orElseThrow());
 
     ObjectNode patch =
         new SandboxBackups(
-                path, Optional.of(Duration.ofHours(1)), Optional.empty(), Optional.empty())
+                path, Optional.of(Duration.ofHours(1)), Optional.empty(), Optional.empty(), false)
             .patch(set, "shop", _ -> Optional.empty())
             .orElseThrow();
 
@@ -80,7 +82,11 @@ class SandboxBackupsTest {
   private static Map<String, String> variables(Optional<Duration> archiveEvery) {
     return SetBackups.variables(
         new SandboxBackups(
-                Optional.of(Path.of("/backups")), Optional.empty(), archiveEvery, Optional.empty())
+                Optional.of(Path.of("/backups")),
+                Optional.empty(),
+                archiveEvery,
+                Optional.empty(),
+                false)
             .patch(Json.parse(STATEFUL_SET), "shop", _ -> Optional.empty())
             .orElseThrow());
   }

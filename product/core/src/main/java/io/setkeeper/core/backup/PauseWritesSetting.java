@@ -1,0 +1,13 @@
+package io.setkeeper.core.backup;
+
+/** The setting that lets a base backup pause the writes of a set with one or two members. */
+public final class PauseWritesSetting {
+  /** The variable of the backup container. Only {@code true} enables it. */
+  public static final String VARIABLE = "SETKEEPER_BACKUP_PAUSE_WRITES";
+
+  /** How to enable it for an existing set. */
+  public static final String REMEDY =
+      "With one or two members, let base backups pause the writes: run `setkeeper modernize --in-place DIR --backup-pause-writes` and apply the files, or set the chart's backup.pauseWrites=true. In a sandbox: `setkeeper up --backup DIR --backup-pause-writes`";
+
+  private PauseWritesSetting() {}
+}
