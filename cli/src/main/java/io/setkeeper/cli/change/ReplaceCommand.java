@@ -42,6 +42,12 @@ public final class ReplaceCommand implements Callable<Integer> {
       description = "Replaces the volume even if it could be attached to another node.")
   private boolean discardsVolume;
 
+  @Option(
+      names = "--initial-sync",
+      description =
+          "Copies the data from another member instead of the backup. This is slower, but writes new, compact files.")
+  private boolean wantsInitialSync;
+
   @Mixin private RunOptions steps = new RunOptions();
 
   @Override
@@ -63,7 +69,8 @@ public final class ReplaceCommand implements Callable<Integer> {
             .findFirst()
             .orElseThrow(() -> noMember(pod, at.namespace(), sets));
     ReplaceRequest request =
-        new ReplaceRequest(set.firstOrdinal() + pods(set).indexOf(pod), discardsVolume);
+        new ReplaceRequest(
+            set.firstOrdinal() + pods(set).indexOf(pod), discardsVolume, false, wantsInitialSync);
     return steps.run(
         new MongoDeployment.ReplicaSet(at.kube(), at.runtime(), set),
         it -> ReplaceProcedure.of(it, request),

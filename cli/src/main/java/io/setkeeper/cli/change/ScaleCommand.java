@@ -13,6 +13,7 @@ import io.setkeeper.operations.writeback.LiveSets;
 import io.setkeeper.remote.cluster.KubeSession;
 import io.setkeeper.remote.cluster.ObjectArgument;
 import io.setkeeper.remote.cluster.Ref;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -43,6 +44,9 @@ public final class ScaleCommand implements Callable<Integer> {
       description = "0 to 50.")
   private int replicas;
 
+  @Option(names = "--dry-run", description = "Prints the notes and warnings, and changes nothing.")
+  private boolean isDryRun;
+
   @Override
   public Integer call() throws InterruptedException {
     Scaling.check(replicas);
@@ -62,6 +66,12 @@ public final class ScaleCommand implements Callable<Integer> {
                 List.of(Aspect.REPLICAS),
                 () -> List.of(scaling.scaled())));
     scaling.deletedRollbackFiles(opened.runtime()).forEach(streams.err()::println);
+    scaling.forecast(opened.runtime(), Instant.now()).ifPresent(streams.err()::println);
+    if (isDryRun) {
+      streams.println(ref + " scaled (dry run)");
+      scaling.warnings().forEach(streams.err()::println);
+      return ExitCode.OK;
+    }
     scaling.apply();
     streams.println(ref + " scaled");
     if (manifests.isGiven()) {

@@ -3,6 +3,7 @@ package io.setkeeper.cli.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.cli.Main;
+import io.setkeeper.core.backup.SeedReport;
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.observe.MemberReport;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -268,5 +270,86 @@ class ViewerStatusTest {
 
     coordinator.put("kind", "refuse").put("what", "keep shard-1").put("remedy", "apply it again");
     assertThat(status(1, "orders -o json")).contains("keep shard-1", "Apply it again");
+  }
+
+  /** Makes db-2 a new member in this state, and returns the state of its container seed. */
+  private ObjectNode newMember(String state) {
+    reports.remove("db-2");
+    report("db-0").put("kind", "wait").put("what", "Waiting for db-2");
+    report("db-0")
+        .withObject("/member/members/2")
+        .put("state", state)
+        .put("healthy", !state.equals("DOWN"))
+        .put("votes", 0)
+        .put("priority", 0);
+    return api.objects()
+        .get(PODS + "db-2")
+        .putObject("status")
+        .put("phase", "Pending")
+        .putArray("initContainerStatuses")
+        .addObject()
+        .put("name", "seed")
+        .putObject("state");
+  }
+
+  @Test
+  void aMemberThatIsBeingSeededShowsItsLastReportAndIsNotDown() {
+    newMember("DOWN").putObject("running").put("startedAt", now.toString());
+    api.with(
+        "GET " + PODS + "db-2/log",
+        "Seeding from the backup: waiting\nSeeding from the backup: fetching, about 3 min left\nother\n");
+
+    assertThat(status(1, "db"))
+        .contains("SEEDING")
+        .containsOnlyOnce("db-2 is being seeded from the backup: fetching, about 3 min left")
+        .doesNotContain("DOWN", "not ready");
+    assertThat(Json.parse(status(1, "-o json")).path("seeding"))
+        .containsExactly(
+            Json.object()
+                .put("pod", "db-2")
+                .put("phase", "running")
+                .put("detail", "fetching, about 3 min left"));
+  }
+
+  @Test
+  void withoutTheLogOnlyAContainerThatKeepsRunningCountsAsSeeding() {
+    api.forbidding("GET " + PODS + "db-2/log", "no");
+    ObjectNode running = newMember("DOWN").putObject("running");
+    running.put("startedAt", now.plusSeconds(600).toString());
+    assertThat(status(1, "db")).doesNotContain("seeded");
+
+    running.put("startedAt", STARTED.toString());
+    assertThat(status(1, "db")).contains("db-2 is being seeded from the backup");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "INITIAL_SYNC, STARTUP2, 9000, true",
+    "INITIAL_SYNC, SECONDARY, 0, false",
+    "SEEDED, SECONDARY, 0, true",
+    "SEEDED, SECONDARY, 9000, false",
+    "SEEDED, DOWN, 0, false"
+  })
+  void theResultOfSeedingIsShownOnlyWhileTheMemberGetsItsData(
+      SeedReport.Phase phase, String state, int age, boolean isShown) {
+    newMember(state)
+        .putObject("terminated")
+        .put("finishedAt", now.minusSeconds(age).toString())
+        .put("message", new SeedReport(phase, "the detail").line());
+
+    assertThat(status(1, "db").contains("the detail")).isEqualTo(isShown);
+  }
+
+  @Test
+  void aDryRunOfScalingNamesTheMethodAndChangesNothing() {
+    ObjectNode spec = api.objects().get(SETS + "/db").withObject("/spec/template/spec");
+    spec.putArray("initContainers").addObject().put("name", "seed");
+    StringWriter text = new StringWriter();
+    PrintWriter out = new PrintWriter(text, true);
+    String[] words = {"scale", "sts/db", "--replicas=5", "--dry-run", "--kubeconfig=" + kubeconfig};
+
+    assertThat(Main.run(words, out, out)).isZero();
+    assertThat(text.toString()).contains("initial sync, because the set reports no current backup");
+    assertThat(api.requests()).allMatch(it -> it.startsWith("GET"));
   }
 }

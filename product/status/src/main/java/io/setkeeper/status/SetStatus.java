@@ -14,6 +14,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /**
  * The status of a replica set.
@@ -35,6 +36,7 @@ import java.util.OptionalLong;
  * @param cluster the sharded cluster whose label it has
  * @param migration empty if the set is not being migrated, and never was
  * @param standby empty if the set has no standby, and is none
+ * @param syncs the members that are getting their data, in a set that can seed them
  */
 @RecordBuilder
 public record SetStatus(
@@ -55,7 +57,8 @@ public record SetStatus(
     List<UserStatus> users,
     Optional<String> cluster,
     Optional<MigrationStatus> migration,
-    Optional<StandbyStatus> standby)
+    Optional<StandbyStatus> standby,
+    List<MemberSync> syncs)
     implements SetStatusBuilder.With {
 
   public SetStatus {
@@ -98,7 +101,8 @@ public record SetStatus(
         List.of(),
         Optional.empty(),
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        List.of());
   }
 
   /** The status of a set of which only the name is known. */
@@ -115,6 +119,25 @@ public record SetStatus(
         MongodVersion.UNKNOWN,
         List.of(),
         Optional.empty());
+  }
+
+  /** This status with the members that are getting their data. One in seeding is not DOWN. */
+  SetStatus syncing(List<MemberSync> found) {
+    SetStatus next = withSyncs(found);
+    Stream<Issue> others = memberIssues.stream().filter(it -> !next.isSeeding(it.member()));
+    return next.withMemberIssues(
+        Stream.concat(others, found.stream().map(MemberSync::issue)).toList());
+  }
+
+  public boolean isSeeding(String pod) {
+    return syncs.stream().anyMatch(it -> it.pod().equals(pod) && it.isSeeding());
+  }
+
+  /** Whether the set has a primary, and seeding accounts for all issues of its members. */
+  public boolean onlySeeds() {
+    return primaryName().isPresent()
+        && !memberIssues.isEmpty()
+        && memberIssues.stream().allMatch(it -> isSeeding(it.member()));
   }
 
   /** What is wrong with the members, in a few words each. */
@@ -187,7 +210,7 @@ public record SetStatus(
     if (whole) {
       return String.join("; ", issues());
     }
-    return keeper.decision() + (keeper.reason().isEmpty() ? "" : " (" + keeper.reason() + ")");
+    return syncs.stream().map(MemberSync::text).reduce(keeper.text(), (a, b) -> a + "; " + b);
   }
 
   /**
@@ -222,6 +245,10 @@ public record SetStatus(
       Optional<String> writer, String decision, String reason, Optional<String> awaited) {
     public SidecarStatus(Optional<String> writer, String decision, String reason) {
       this(writer, decision, reason, Optional.empty());
+    }
+
+    public String text() {
+      return decision + (reason.isEmpty() ? "" : " (" + reason + ")");
     }
   }
 

@@ -56,6 +56,7 @@ public final class StatusJson {
     if (!status.users().isEmpty()) {
       json.set("users", UserOutput.json(status.users()));
     }
+    status.syncs().forEach(it -> Json.list(json, "seeding").add(it.json()));
     status.migration().ifPresent(it -> json.set("migration", it.json()));
     status.standby().ifPresent(it -> json.set("standby", it.json()));
     status.backup().ifPresent(backup -> put(json.putObject("backup"), backup));

@@ -13,6 +13,7 @@ import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.users.UserStatus;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.pod.BackupContainer;
 import io.setkeeper.manifests.template.ConfigMaps;
@@ -150,7 +151,7 @@ public final class StatusReader implements DeploymentReader {
         wanted,
         pods,
         pvcs,
-        withProblems(status, snapshot)
+        withSyncs(withProblems(status, snapshot), own)
             .withRisks(risks(status, snapshot, own).withExternal(outside))
             .withMigration(
                 MigrationStatus.of(
@@ -176,7 +177,11 @@ public final class StatusReader implements DeploymentReader {
             .withUsers(UserStatus.of(snapshot.users()));
     return diagnosed(
         new StatusSnapshot(
-            set.replicas(), pods, Map.of(), withProblems(status, snapshot), Optional.empty()));
+            set.replicas(),
+            pods,
+            Map.of(),
+            withSyncs(withProblems(status, snapshot), own),
+            Optional.empty()));
   }
 
   private SetStatus assess(Snapshot snapshot, List<PodInfo> pods) {
@@ -301,6 +306,14 @@ public final class StatusReader implements DeploymentReader {
             .orElseGet(
                 () -> DryRun.ofSet(snapshot, Policy.of(set.setName()), clock.instant()).snapshot());
     return Risks.read(kube, set.namespace(), zones.addTo(seen), own);
+  }
+
+  private SetStatus withSyncs(SetStatus status, List<JsonNode> own) {
+    return status.syncing(
+        own.stream()
+            .flatMap(
+                it -> MemberSync.read(kube, new PodObject(it), status, clock.instant()).stream())
+            .toList());
   }
 
   /** Nothing more is read about a healthy set, unless a node does not report, or a disk is slow. */

@@ -58,6 +58,7 @@ record ClusterConcerns(ClusterStatus status) {
         .filter(
             it ->
                 !it.status().healthy()
+                    && !it.status().onlySeeds()
                     && it.status().problems().isEmpty()
                     && !named.contains("statefulset/" + it.name()))
         .map(

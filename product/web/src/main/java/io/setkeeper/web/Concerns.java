@@ -73,6 +73,7 @@ record Concerns(SetDetail detail) {
     if (status.problems().isEmpty()
         && !status.healthy()
         && !status.isCutOff()
+        && !status.onlySeeds()
         && !isExplainedElsewhere(members)) {
       return List.of(unhealthy(status, "", detail.command("explain")));
     }

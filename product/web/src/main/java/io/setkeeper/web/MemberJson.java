@@ -30,6 +30,7 @@ record MemberJson(SetDetail.Members read) {
   record Role(String kind, String state) {
     static final Role DOWN = new Role("away", "down");
     static final Role SILENT = new Role("unknown", "no answer");
+    static final Role SEEDING = new Role("syncing", "seeding");
     static final Role OUTSIDE = new Role("outside", "not a member");
 
     static Role of(MemberState state) {
@@ -131,7 +132,9 @@ record MemberJson(SetDetail.Members read) {
                     : member.host().toString());
   }
 
-  private ObjectNode json(String name, Optional<Pod> pod, Role role) {
+  private ObjectNode json(String name, Optional<Pod> pod, Role ofMongod) {
+    boolean isSeeding = read.state().status().isSeeding(name);
+    Role role = isSeeding ? Role.SEEDING : ofMongod;
     ObjectNode json = Json.object().put("name", name).put("hasPod", pod.isPresent());
     json.put("role", role.kind()).put("state", role.state());
     json.put("zone", read.zones().get(name));
@@ -141,8 +144,11 @@ record MemberJson(SetDetail.Members read) {
       notes.add(read.state().status().origin(name));
     }
     pod.map(this::answer).flatMap(AccessFailure::kindOf).ifPresent(it -> notes.add(it.text()));
+    read.state().status().syncs().stream()
+        .filter(it -> it.pod().equals(name) && !it.report().detail().isEmpty())
+        .forEach(it -> notes.add(isSeeding ? it.report().detail() : it.report().line()));
     read.state().pods().stream()
-        .filter(it -> it.name().equals(name) && !it.isReady())
+        .filter(it -> it.name().equals(name) && !it.isReady() && !isSeeding)
         .forEach(it -> notes.add(it.status().equals("Running") ? "not ready" : it.status()));
     return json;
   }

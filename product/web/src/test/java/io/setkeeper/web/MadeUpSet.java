@@ -1,5 +1,6 @@
 package io.setkeeper.web;
 
+import io.setkeeper.core.backup.SeedReport;
 import io.setkeeper.core.decision.Policy;
 import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.loop.DryRun;
@@ -35,6 +36,7 @@ import io.setkeeper.remote.cluster.PodInfo;
 import io.setkeeper.remote.cluster.RuntimeTarget;
 import io.setkeeper.restore.DeploymentInventory;
 import io.setkeeper.status.Assessment;
+import io.setkeeper.status.MemberSync;
 import io.setkeeper.status.MongodVersion;
 import io.setkeeper.status.SetStatus;
 import io.setkeeper.status.StatusSnapshot;
@@ -78,6 +80,7 @@ public final class MadeUpSet {
   private Optional<VersionRisk> versionRisk = Optional.empty();
   private SetVitals vitals = SetVitals.UNKNOWN;
   private List<Diagnostic> problems = List.of();
+  private List<MemberSync> syncs = List.of();
   private List<Member> standby = List.of();
   private Optional<BackupReport> backups = Optional.of(MadeUpPast.VERIFIED);
   private Optional<Diagnostic> unreadable = Optional.empty();
@@ -123,6 +126,14 @@ public final class MadeUpSet {
     return this;
   }
 
+  MadeUpSet seeding(int member, String progress) {
+    syncs =
+        List.of(
+            new MemberSync(
+                name + "-" + member, new SeedReport(SeedReport.Phase.RUNNING, progress)));
+    return with(member, MemberState.DOWN);
+  }
+
   MadeUpSet annotated(String key, String value) {
     Json.with(statefulSet, "metadata", "annotations").put(key, value);
     return this;
@@ -165,6 +176,7 @@ public final class MadeUpSet {
                 StandbyStatus.of(snapshot(), run.decision(), new RemedyCommands(prod(), namespace)))
             .withMongodb(new MongodVersion(List.of("8.0.23"), false))
             .withVersionRisk(versionRisk)
+            .withSyncs(syncs)
             .withProblems(problems);
     SetSummary.Health health =
         status.healthy() ? SetSummary.Health.HEALTHY : SetSummary.Health.UNHEALTHY;

@@ -107,4 +107,14 @@ class SetDetailTest {
     assertThat(member.path("role").asString()).isEqualTo("secondary");
     assertThat(member.path("notes")).map(JsonNode::asString).containsExactly(note);
   }
+
+  @Test
+  void aMemberThatIsBeingSeededIsNoProblemAndHidesNone() {
+    MadeUpSet set = PageState.orders(5).seeding(4, "about 3 min left");
+
+    assertThat(set.detail().findValuesAsString("state")).contains("seeding");
+    assertThat(set.detail().findValues("notes").toString()).contains("about 3 min left");
+    assertThat(set.detail().path("problems")).isEmpty();
+    assertThat(set.with(3, MemberState.DOWN).detail().path("problems")).isNotEmpty();
+  }
 }

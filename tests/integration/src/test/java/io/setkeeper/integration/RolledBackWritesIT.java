@@ -67,7 +67,7 @@ class RolledBackWritesIT {
             setkeeper.ok(
                 "resize", "statefulset/mongo", "--new-volumes", "--storage", "20Gi", "--dry-run"))
         .contains(LOSS);
-    assertThat(setkeeper.ok("replace", "pod/" + pod))
+    assertThat(setkeeper.ok("replace", "pod/" + pod, "--initial-sync"))
         .containsSubsequence("The rollback files of " + pod, LOSS, "cp -R", "Deleting the pod");
     assertThat(setkeeper.ok("status")).doesNotContain(LOSS);
   }

@@ -215,6 +215,9 @@ public final class Annotations {
   /** The annotation of the StatefulSet while a member is replaced. Its ordinal follows. */
   public static final String REPLACED_MEMBER = "replace.setkeeper.io/old-uids-";
 
+  /** With an ordinal: {@code replace} has added that member to {@link #INITIAL_SYNC}. */
+  public static final String TEMPORARY_INITIAL_SYNC = "replace.setkeeper.io/initial-sync-";
+
   /** On the StatefulSet during its conversion to a shard: the number of routers. */
   public static final String CONVERSION = "shard.setkeeper.io/routers";
 

@@ -72,7 +72,7 @@ public record MaintenanceState(
   public enum Health {
     /** It is the primary or a secondary. */
     SERVING,
-    /** It answers in another state, as it does during an initial sync. */
+    /** It is being seeded, or answers in another state, as during an initial sync. */
     RECOVERING,
     /** It has crashed for lack of disk space. */
     DISK_FULL,

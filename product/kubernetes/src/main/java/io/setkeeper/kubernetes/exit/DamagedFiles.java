@@ -54,7 +54,7 @@ final class DamagedFiles {
             damage ->
                 ExitReason.DAMAGED_DATA.error(
                     "its data files are damaged: " + damage,
-                    "If the other members are healthy, give it a new volume (setkeeper replace)"));
+                    "If the other members are healthy, give it a new volume (setkeeper replace --initial-sync)"));
   }
 
   private static boolean counts(LogLine line) {

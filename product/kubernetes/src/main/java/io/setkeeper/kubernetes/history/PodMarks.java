@@ -1,5 +1,6 @@
 package io.setkeeper.kubernetes.history;
 
+import io.setkeeper.core.backup.SeedReport;
 import io.setkeeper.history.Mark;
 import io.setkeeper.kubernetes.exit.MongodTermination;
 import io.setkeeper.manifests.json.Fields;
@@ -18,7 +19,7 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The marks for the ends of pods and of their mongods. Pure. */
+/** The marks for the ends of pods, of their mongods, and of seeding. Pure. */
 public final class PodMarks {
   private PodMarks() {}
 
@@ -44,6 +45,9 @@ public final class PodMarks {
       if (ends(pod) && old.filter(PodMarks::ends).isEmpty()) {
         marks.add(podEnd(pod, after.statefulSet(), isLive ? now : deleted(pod, now)));
       }
+      if (old.flatMap(it -> seedEnd(it, now)).isEmpty()) {
+        seedEnd(pod, now).ifPresent(marks::add);
+      }
       lastRun(pod)
           .filter(
               run -> !old.flatMap(PodMarks::lastRun).map(PodMarks::id).equals(Optional.of(id(run))))
@@ -55,6 +59,20 @@ public final class PodMarks {
         .filter(pod -> !ends(pod))
         .forEach(pod -> marks.add(podEnd(pod, after.statefulSet(), now)));
     return marks;
+  }
+
+  /** How an empty member gets its data. Older readers know the kind {@code action}. */
+  private static Optional<Mark> seedEnd(PodObject pod, Instant now) {
+    JsonNode run =
+        pod.status(SeedReport.CONTAINER).flatMap(PodMarks::ended).orElseGet(Json::object);
+    SeedReport report = SeedReport.lastIn(Json.text(run, "message")).orElse(null);
+    if (report == null || report.phase() == SeedReport.Phase.RUNNING) {
+      return Optional.empty();
+    }
+    String what =
+        report.phase() == SeedReport.Phase.SEEDED ? "Seeded from the backup" : "Initial sync";
+    Mark mark = Mark.of(finished(run, now), Mark.Kind.ACTION, pod.name(), what, report.detail());
+    return Optional.of(mark.named(Json.uid(pod.tree()) + id(run)));
   }
 
   private static boolean ends(PodObject pod) {

@@ -3,6 +3,7 @@ package io.setkeeper.kubernetes.history;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.setkeeper.core.backup.SeedReport;
 import io.setkeeper.core.join.Situation;
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.state.Join;
@@ -12,6 +13,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The marks for changes of a pod and of its StatefulSet. */
@@ -151,5 +154,30 @@ class ObjectMarksTest {
     assertThat(StatefulSetMarks.between(next, set, ALONE, NOW))
         .map(Mark::what)
         .containsExactly("Replacement ended");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "SEEDED, 5 GB in 95 s, Seeded from the backup",
+    "INITIAL_SYNC, it is small, Initial sync"
+  })
+  void theResultOfSeedingIsMarkedOnce(SeedReport.Phase phase, String detail, String what) {
+    ObjectNode seeded = pod.deepCopy();
+    ObjectNode run =
+        seeded
+            .withArray("/status/initContainerStatuses")
+            .addObject()
+            .put("name", "seed")
+            .withObject("/state/terminated");
+    assertThat(marksAfter(seeded)).as("a volume with data").isEmpty();
+
+    run.put("message", new SeedReport(phase, detail).line());
+    assertThat(marksAfter(seeded))
+        .map(Mark::kind, Mark::what, Mark::why)
+        .containsExactly(tuple(Mark.Kind.ACTION, what, detail));
+
+    ObjectNode later = seeded.deepCopy();
+    later.withObject("/status").put("phase", "Running");
+    assertThat(PodMarks.between(watched(seeded), watched(later), NOW)).isEmpty();
   }
 }

@@ -163,6 +163,9 @@ record MaintainedSet(
     if (set.snapshot().mongod(pod) instanceof Mongod.InSet in) {
       return in.state().readable() ? Health.SERVING : Health.RECOVERING;
     }
+    if (set.status().isSeeding(pod)) {
+      return Health.RECOVERING;
+    }
     // A member in initial sync has no users yet, so only the others may know its state.
     if (set.status().members().stream()
         .anyMatch(

@@ -333,7 +333,8 @@ public final class MaintenanceRun implements AutoCloseable {
         subject(task),
         _ ->
             ReplaceProcedure.of(
-                target(set(task.statefulSet())), new ReplaceRequest(task.ordinal(), false, true)));
+                target(set(task.statefulSet())),
+                new ReplaceRequest(task.ordinal(), false, true, false)));
   }
 
   /** What makes a task the same as one of an earlier pass. */

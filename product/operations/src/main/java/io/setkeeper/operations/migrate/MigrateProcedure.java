@@ -208,6 +208,10 @@ public final class MigrateProcedure implements SetProcedure {
    * state.
    */
   private StepResult waiting(StepReason why, ObservedSet set) {
+    Optional<StepResult> seeding = InitialSync.seeding(set);
+    if (seeding.isPresent()) {
+      return seeding.get();
+    }
     Optional<StepResult> detail =
         switch (why.code()) {
           case MigrationPlanReason.SIDECARS_WORK, MigrationPlanReason.NOT_A_MEMBER ->

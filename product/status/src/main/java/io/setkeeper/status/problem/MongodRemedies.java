@@ -16,11 +16,6 @@ import tools.jackson.databind.JsonNode;
 record MongodRemedies(SetObjects set, RemedyCommands commands) {
   private static final long GIB = 1L << 30;
 
-  static String replace(String pod, RemedyCommands commands) {
-    return "Give it a new volume, which it fills by initial sync: "
-        + commands.setkeeper("replace", "pod/" + pod);
-  }
-
   String of(PodObject pod, Diagnostic why) {
     return switch (why.code()) {
       case ExitReason.DAMAGED_DATA -> newData(pod);
@@ -35,7 +30,9 @@ record MongodRemedies(SetObjects set, RemedyCommands commands) {
     if (set.pods().stream()
         .map(PodObject::new)
         .anyMatch(it -> it.isReady() && !it.name().equals(pod.name()))) {
-      return replace(pod.name(), commands);
+      // A base backup may be a copy of the damaged files.
+      return "Give it a new volume, which it fills by initial sync: "
+          + commands.setkeeper("replace", "pod/" + pod.name() + " --initial-sync");
     }
     String keep =
         set.replicas() == 1

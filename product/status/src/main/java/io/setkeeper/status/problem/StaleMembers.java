@@ -35,8 +35,9 @@ final class StaleMembers {
   private static Diagnostic problem(Pod pod, RemedyCommands commands) {
     String cause =
         "it is too stale to catch up: the other members' oplogs no longer have the writes that it missed";
+    String remedy = "Give it a new volume: " + commands.setkeeper("replace", "pod/" + pod.name());
     return StatusCode.MEMBER_TOO_STALE
-        .error("pod/" + pod.name(), cause, MongodRemedies.replace(pod.name(), commands))
+        .error("pod/" + pod.name(), cause, remedy)
         .withFault(new DataFault(pod.name(), pod.uid(), DataFault.Kind.TOO_STALE, cause));
   }
 }

@@ -36,8 +36,11 @@ public final class Changes {
     if (!now.status().keeper().decision().isEmpty()
         && !now.status().whole()
         && !now.status().keeper().equals(before.status().keeper())) {
-      lines.add("%s: %s".formatted(now.status().set(), now.status().obstacle()));
+      lines.add("%s: %s".formatted(now.status().set(), now.status().keeper().text()));
     }
+    now.status().syncs().stream()
+        .filter(it -> !before.status().syncs().contains(it))
+        .forEach(it -> lines.add(now.status().set() + ": " + it.text()));
     lines.addAll(health(before, now));
     now.status()
         .migration()

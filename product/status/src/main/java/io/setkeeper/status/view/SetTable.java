@@ -105,7 +105,7 @@ public final class SetTable {
     return "%s: %s"
         .formatted(
             status.set(),
-            status.keeper().decision().isEmpty() ? "waiting for its pods" : status.obstacle());
+            status.keeper().decision().isEmpty() ? "waiting for its pods" : status.keeper().text());
   }
 
   private static List<String> row(StatusSnapshot snapshot, PodInfo pod) {
@@ -117,7 +117,9 @@ public final class SetTable {
         pod.status(),
         Integer.toString(pod.restarts()),
         snapshot.volume(pod.name()),
-        member.map(SetStatus.MemberStatus::state).orElse(""),
+        snapshot.status().isSeeding(pod.name())
+            ? "SEEDING"
+            : member.map(SetStatus.MemberStatus::state).orElse(""),
         member.map(m -> Integer.toString(m.votes())).orElse(""),
         member.map(m -> lag(m.lagSeconds())).orElse(""),
         vitals.map(MemberVitals::diskText).orElse(""),

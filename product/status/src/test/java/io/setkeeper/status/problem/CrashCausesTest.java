@@ -82,7 +82,8 @@ class CrashCausesTest {
         .contains(new DataFault("tea-0", "first", DataFault.Kind.DAMAGED, evidence));
     assertThat(problem.cause()).endsWith(evidence);
     assertThat(problem.log()).isEmpty();
-    assertThat(problem.remedy()).contains(": setkeeper replace pod/tea-0 --state /srv/box\n");
+    assertThat(problem.remedy())
+        .contains(": setkeeper replace pod/tea-0 --initial-sync --state /srv/box\n");
   }
 
   @ParameterizedTest

@@ -131,7 +131,10 @@ public record ReplaceState(
 
   private boolean syncs(Member member) {
     return podOf(member)
-            .filter(it -> snapshot.mongod(it.name()) instanceof Mongod.Uninitiated)
+            .filter(
+                it ->
+                    snapshot.mongod(it.name()) instanceof Mongod.Uninitiated
+                        || (it.seed().running() && !member.voting()))
             .isPresent()
         || primary()
             .flatMap(in -> in.peer(member.id()))

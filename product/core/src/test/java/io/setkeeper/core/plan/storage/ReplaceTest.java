@@ -325,4 +325,14 @@ class ReplaceTest {
   private static HostPort host(int id) {
     return new HostPort("db-" + id + ".db", HostPort.DEFAULT_PORT);
   }
+
+  @Test
+  void nothingBeginsWhileAnotherMemberIsSeeded() {
+    grow(5);
+    dies(4);
+    members.set(4, Member.newcomer(4, host(4)));
+    pods.put(4, pod(4).withSeed(new Pod.Seed(true, "")));
+
+    halts(ReplacePlanReason.OTHER_SYNCS.with("db-4"));
+  }
 }

@@ -26,6 +26,7 @@ import io.setkeeper.mongodb.ExportedEntry;
 import io.setkeeper.mongodb.vitals.SyncProgress;
 import io.setkeeper.operations.storage.replace.ReplaceReason;
 import io.setkeeper.operations.storage.replace.VolumeRenewal;
+import io.setkeeper.operations.storage.resize.InitialSync;
 import io.setkeeper.operations.storage.resize.PvcDeletion;
 import io.setkeeper.operations.storage.resize.VolumeReason;
 import io.setkeeper.remote.cluster.Ref;
@@ -264,7 +265,11 @@ public final class RejoinProcedure implements Procedure<FencedSite> {
       }
     }
     if (!set.status().healthy()) {
-      return new StepResult.Waiting(RollOutReason.SET_NOT_HEALTHY.with(set.status().obstacle()));
+      return InitialSync.seeding(set)
+          .orElseGet(
+              () ->
+                  new StepResult.Waiting(
+                      RollOutReason.SET_NOT_HEALTHY.with(set.status().obstacle())));
     }
     target.patches().annotate(set, AnnotationPatch.remove(Annotations.REJOIN));
     return new StepResult.Done(

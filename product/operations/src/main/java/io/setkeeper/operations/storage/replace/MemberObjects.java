@@ -13,6 +13,7 @@ import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.PodObject;
+import io.setkeeper.operations.storage.resize.SeedExclusion;
 import io.setkeeper.operations.storage.resize.VoteHold;
 import java.time.Duration;
 import java.time.Instant;
@@ -102,7 +103,11 @@ record MemberObjects(ObservedSet set, int ordinal, List<JsonNode> pvcs, boolean 
 
   /** The annotations that end the replacement. */
   AnnotationPatch ended() {
-    return AnnotationPatch.remove(key());
+    return AnnotationPatch.remove(key()).and(exclusion().ended());
+  }
+
+  SeedExclusion exclusion() {
+    return new SeedExclusion(set.statefulSet(), ordinal);
   }
 
   /** If somebody has given the vote back while the old objects exist, nothing has begun. */

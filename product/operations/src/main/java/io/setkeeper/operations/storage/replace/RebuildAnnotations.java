@@ -5,6 +5,7 @@ import io.setkeeper.core.maintenance.MaintenanceState.RebuildStage;
 import io.setkeeper.engine.AnnotationPatch;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.manifests.model.MaintenanceAnnotations;
+import io.setkeeper.operations.storage.resize.SeedExclusion;
 import io.setkeeper.operations.storage.resize.VoteHold;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -41,6 +42,7 @@ public record RebuildAnnotations(ObservedSet set, int ordinal) {
   public AnnotationPatch cancelled() {
     return AnnotationPatch.remove(
             IN_PROGRESS + ordinal, BEGUN_AT + ordinal, Annotations.REPLACED_MEMBER + ordinal)
+        .and(new SeedExclusion(set.statefulSet(), ordinal).ended())
         .and(VoteHold.isOn(set, ordinal) ? VoteHold.ended(set, ordinal) : AnnotationPatch.NONE);
   }
 

@@ -44,7 +44,9 @@ record ReplacePlan(
                       ? VolumeReason.TAKE_PRIMARY_VOTE
                       : VolumeReason.TAKE_VOTE.on(member.set()))
                   .with(pod));
-      case DELETE_VOLUME -> Optional.of(VolumeReason.RENEW.with(pod));
+      case DELETE_VOLUME ->
+          sync.flatMap(it -> it.seed().renewal(pod))
+              .or(() -> Optional.of(VolumeReason.RENEW.with(pod)));
       case FORCE_DELETE_POD -> member.node().map(it -> ReplaceReason.FORCE_DELETE.with(pod, it));
       case RETURN_VOTE -> Optional.of(VolumeReason.RETURN_VOTE.on(member.set()).with(pod));
       case END -> Optional.empty();
@@ -87,11 +89,13 @@ record ReplacePlan(
   List<StepReason> notes() {
     List<StepReason> notes = new ArrayList<>();
     RollbackFilesReason.of(member.set(), member.name()).ifPresent(notes::add);
-    sync.ifPresent(
-        it ->
-            notes.add(
-                ReplaceReason.SYNC_ESTIMATE.with(
-                    member.name(), Quantity.of(it.data().bytes()), it.time())));
+    sync.flatMap(it -> it.seed().note()).ifPresent(notes::add);
+    sync.filter(it -> it.seed().time().isEmpty())
+        .ifPresent(
+            it ->
+                notes.add(
+                    ReplaceReason.SYNC_ESTIMATE.with(
+                        member.name(), Quantity.of(it.data().bytes()), it.time())));
     for (String node : member.node().stream().toList()) {
       if (state.isKubeletSilent() || member.seemsCutOff()) {
         notes.add(ReplaceReason.NODE_MAY_RUN.with(node));

@@ -20,14 +20,17 @@ import io.setkeeper.engine.StatefulSetPatches;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.engine.standby.SiteProgress;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.mongodb.survey.StoredData;
 import io.setkeeper.operations.storage.resize.InitialSync;
 import io.setkeeper.operations.storage.resize.PvcDeletion;
+import io.setkeeper.operations.storage.resize.SeedForecast;
 import io.setkeeper.operations.storage.resize.VolumeReason;
 import io.setkeeper.operations.storage.resize.VoteHold;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import tools.jackson.databind.JsonNode;
 
 /** The replacement of one member's volumes. {@link Replace} decides each step. */
@@ -103,7 +106,10 @@ public final class ReplaceProcedure implements SetProcedure {
     ReplaceState state = state(member);
     ReplacePlan plan =
         new ReplacePlan(
-            member, state, client.storedData(set).map(InitialSync::new), reader.canFollow(member));
+            member,
+            state,
+            client.storedData(set).map(it -> sync(it, set)),
+            reader.canFollow(member));
     List<ReplaceStep> left = Replace.left(state);
     List<StepReason> obstacles = new ArrayList<>();
     if (state.stage() == Stage.NOT_BEGUN) {
@@ -126,6 +132,18 @@ public final class ReplaceProcedure implements SetProcedure {
         List.copyOf(obstacles),
         state.stage() == Stage.RENEWED ? List.of() : plan.notes(),
         List.of(ReplaceReason.WHEN_STEPS_BEGIN.with()));
+  }
+
+  private InitialSync sync(StoredData data, ObservedSet set) {
+    return request.wantsInitialSync()
+        ? new InitialSync(data, SeedForecast.NONE)
+        : InitialSync.of(data, set, IntStream.of(request.ordinal()), clock.instant());
+  }
+
+  /** The option may be new in a resumed call, and applying manifests may have reset the list. */
+  private boolean mustExclude(MemberObjects member) {
+    return (request.wantsInitialSync() || member.exclusion().isTemporary())
+        && !member.exclusion().isListed();
   }
 
   @Override
@@ -157,6 +175,10 @@ public final class ReplaceProcedure implements SetProcedure {
           : StepResult.Blocked.unhealthy(OperationReason.TAKEN_BACK.with());
     }
     reached = state.stage();
+    if (reached != Stage.NOT_BEGUN && mustExclude(member)) {
+      patches.annotate(set, member.exclusion().begun());
+      return new StepResult.Applied(ReplaceReason.EXCLUDING.with(member.name()));
+    }
     Optional<StepResult> expansion =
         reached == Stage.RENEWED ? renewal.expand(member, clock.instant()) : Optional.empty();
     if (expansion.isPresent()) {
@@ -202,7 +224,9 @@ public final class ReplaceProcedure implements SetProcedure {
       case TAKE_VOTE -> {
         AnnotationPatch mark =
             request.isAutomatic() ? rebuild.marked(clock.instant()) : rebuild.unmarked();
-        patches.annotate(set, member.begun().and(mark));
+        AnnotationPatch exclusion =
+            mustExclude(member) ? member.exclusion().begun() : AnnotationPatch.NONE;
+        patches.annotate(set, member.begun().and(mark).and(exclusion));
         reached = Stage.BEGUN;
         yield new StepResult.Applied(VolumeReason.TAKING_VOTE.on(set).with(member.name()));
       }

@@ -11,6 +11,7 @@ public enum ReplaceReason implements StepReason.Code {
   SAME_NODE("node"),
   NOT_LOCAL("node"),
   ATTRIBUTES_LOST("claim patch"),
+  EXCLUDING("pod"),
   DELETING("pod claims"),
   VOLUME_MAY_STAY("volume"),
   FORCE_DELETING("pod node"),

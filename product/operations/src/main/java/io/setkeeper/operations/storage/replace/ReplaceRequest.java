@@ -6,9 +6,7 @@ package io.setkeeper.operations.storage.replace;
  * @param ordinal that of the member's pod
  * @param discardsVolume whether to delete a volume that could follow its pod to another node
  * @param isAutomatic whether it is a rebuild by {@code maintain}, which needs evidence of a fault
+ * @param wantsInitialSync whether the member must not be seeded from the backup
  */
-public record ReplaceRequest(int ordinal, boolean discardsVolume, boolean isAutomatic) {
-  public ReplaceRequest(int ordinal, boolean discardsVolume) {
-    this(ordinal, discardsVolume, false);
-  }
-}
+public record ReplaceRequest(
+    int ordinal, boolean discardsVolume, boolean isAutomatic, boolean wantsInitialSync) {}

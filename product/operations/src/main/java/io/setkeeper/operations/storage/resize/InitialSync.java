@@ -8,22 +8,33 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.mongodb.survey.StoredData;
+import io.setkeeper.status.MemberSync;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
  * The estimate of an initial sync, by which a member gets its data onto a new volume. Pure.
  *
  * @param data what the primary has
+ * @param seed whether the member is seeded instead, for which the oplog may be short
  */
-public record InitialSync(StoredData data) {
+public record InitialSync(StoredData data, SeedForecast seed) {
 
   /** The time of a sync that is in progress is reported in such steps. */
   private static final int REPORTED_MINUTES = 5;
+
+  /** The estimate for the members with these ordinals. */
+  public static InitialSync of(StoredData data, ObservedSet set, IntStream ordinals, Instant now) {
+    return new InitialSync(
+        data,
+        SeedForecast.of(set.statefulSet(), set.podObjects(), ordinals, Optional.of(data), now));
+  }
 
   /** The time for one member. */
   public Duration time() {
@@ -44,25 +55,48 @@ public record InitialSync(StoredData data) {
     if (!data.fitsInto(size.bytes())) {
       found.add(VolumeReason.VOLUME_TOO_SMALL.with(Quantity.of(data.bytes()), size));
     }
-    if (data.oplogWindow().isPositive() && data.oplogWindow().compareTo(time()) < 0) {
+    if (seed.time().isEmpty()
+        && data.oplogWindow().isPositive()
+        && data.oplogWindow().compareTo(time()) < 0) {
       found.add(
           VolumeReason.OPLOG_TOO_SHORT.with(data.oplogWindow(), time(), Quantity.of(data.bytes())));
     }
     return List.copyOf(found);
   }
 
-  StepReason estimate() {
-    return VolumeReason.SYNC_ESTIMATE.with(Quantity.of(data.bytes()), time());
+  Stream<StepReason> estimate() {
+    Stream<StepReason> copy =
+        Stream.of(VolumeReason.SYNC_ESTIMATE.with(Quantity.of(data.bytes()), time()));
+    return Stream.concat(seed.note().stream(), copy.filter(_ -> seed.time().isEmpty()));
   }
 
-  /** The wait for a member that is in its initial sync; empty if none is. */
+  /** The wait for a member that is being seeded, or catches up after that; empty if none does. */
+  public static Optional<StepResult> seeding(ObservedSet set) {
+    return set.status().syncs().stream()
+        .filter(MemberSync::isFromBackup)
+        .findFirst()
+        .map(it -> new StepResult.Waiting(VolumeReason.SEEDING.with(it.text()), true));
+  }
+
+  /** The wait for a member that is getting its data; empty if none is. */
   public static Optional<StepResult> inProgress(ObservedSet set, Instant now) {
     return set.status().members().stream()
         .filter(member -> member.state().equals(MemberState.STARTUP2.name()))
         .flatMap(member -> member.pod().stream())
         .flatMap(name -> set.pod(name).stream())
         .findFirst()
-        .map(pod -> waitFor(Json.name(pod), Duration.between(Meta.created(pod), now)));
+        .map(pod -> explained(set, Json.name(pod), Duration.between(Meta.created(pod), now)))
+        .or(() -> seeding(set));
+  }
+
+  private static StepResult explained(ObservedSet set, String pod, Duration soFar) {
+    for (MemberSync sync : set.status().syncs()) {
+      if (sync.pod().equals(pod) && !sync.isFromBackup()) {
+        return waitFor(pod, soFar)
+            .map(it -> VolumeReason.NOT_SEEDED.with(it, sync.report().detail()));
+      }
+    }
+    return waitFor(pod, soFar);
   }
 
   /** A sync may take hours, and nothing shows how far it is. So the wait has no bound. */

@@ -21,6 +21,7 @@ import io.setkeeper.engine.StepResult;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.mongodb.survey.StoredData;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.status.problem.ProblemReader;
@@ -29,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -96,7 +98,9 @@ public final class ResizeProcedure implements SetProcedure {
         List.of(),
         left.stream().map(it -> describe(it, volumes, sync)).map(Plan.Step::new).toList(),
         obstacles(volumes, sync),
-        rollbackFiles(volumes),
+        Stream.concat(
+                rollbackFiles(volumes).stream(), sync.flatMap(it -> it.seed().note()).stream())
+            .toList(),
         List.of(VolumeReason.WHEN_STEPS_BEGIN.with()));
   }
 
@@ -109,7 +113,8 @@ public final class ResizeProcedure implements SetProcedure {
     }
     Optional<InitialSync> sync = sync(set);
     BlockedException.throwIfPresent(obstacles(volumes, sync).stream().findFirst());
-    return Stream.concat(rollbackFiles(volumes).stream(), sync.map(InitialSync::estimate).stream())
+    return Stream.concat(
+            rollbackFiles(volumes).stream(), sync.stream().flatMap(InitialSync::estimate))
         .toList();
   }
 
@@ -124,7 +129,11 @@ public final class ResizeProcedure implements SetProcedure {
   }
 
   private Optional<InitialSync> sync(ObservedSet set) {
-    return request.recreate() ? client.storedData(set).map(InitialSync::new) : Optional.empty();
+    return request.recreate()
+        ? client
+            .storedData(set)
+            .map(it -> InitialSync.of(it, set, set.ordinals(), target.clock().instant()))
+        : Optional.empty();
   }
 
   private List<StepReason> obstacles(MemberVolumes volumes, Optional<InitialSync> sync) {
@@ -192,9 +201,17 @@ public final class ResizeProcedure implements SetProcedure {
     };
   }
 
+  private StepReason renewal(ObservedSet set, int ordinal, StoredData data) {
+    InitialSync sync = InitialSync.of(data, set, IntStream.of(ordinal), target.clock().instant());
+    String pod = set.podName(ordinal);
+    return sync.seed()
+        .renewal(pod)
+        .orElseGet(
+            () -> VolumeReason.RENEW_WITHIN.with(pod, sync.time().plus(set.podRestartTime())));
+  }
+
   /** What a step does. */
-  private static StepReason describe(
-      ResizeStep step, MemberVolumes volumes, Optional<InitialSync> sync) {
+  private StepReason describe(ResizeStep step, MemberVolumes volumes, Optional<InitialSync> sync) {
     return switch (step) {
       case ResizeStep.GrowVolume(int ordinal) ->
           VolumeReason.GROW.with(
@@ -208,8 +225,7 @@ public final class ResizeProcedure implements SetProcedure {
                   : VolumeReason.TAKE_VOTE.on(volumes.set()))
               .with(volumes.pod(ordinal));
       case ResizeStep.RenewVolume(int ordinal) ->
-          sync.map(it -> it.time().plus(volumes.set().podRestartTime()))
-              .map(time -> VolumeReason.RENEW_WITHIN.with(volumes.pod(ordinal), time))
+          sync.map(it -> renewal(volumes.set(), ordinal, it.data()))
               .orElseGet(() -> VolumeReason.RENEW.with(volumes.pod(ordinal)));
       case ResizeStep.ReturnVote(int ordinal) ->
           VolumeReason.RETURN_VOTE.on(volumes.set()).with(volumes.pod(ordinal));

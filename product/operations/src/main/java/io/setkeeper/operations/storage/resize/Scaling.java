@@ -11,6 +11,7 @@ import io.setkeeper.manifests.model.ExpandedStorage;
 import io.setkeeper.manifests.model.ExternalServices;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
+import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
@@ -19,9 +20,11 @@ import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.remote.cluster.RuntimeTarget;
 import io.setkeeper.remote.cluster.SituationReader;
 import io.setkeeper.status.external.ExternalWarnings;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -112,6 +115,23 @@ public record Scaling(
     return RollbackFilesReason.of(leaving).stream()
         .map(new Wording(runtime, set.get())::of)
         .toList();
+  }
+
+  /** How the added members get their data; empty unless a running set that can seed them grows. */
+  public Optional<String> forecast(RuntimeTarget runtime, Instant now) {
+    StatefulSetObject view = new StatefulSetObject(current);
+    MongoSet set = MongoSet.of(current).orElse(null);
+    if (set == null
+        || view.replicas() == 0
+        || replicas <= view.replicas()
+        || PodTemplate.of(current).initContainers().isEmpty()) {
+      return Optional.empty();
+    }
+    IntStream added =
+        IntStream.range(view.replicas(), replicas).map(it -> it + view.firstOrdinal());
+    return Kube.ifAllowed(() -> set.pods(kube))
+        .flatMap(pods -> SeedForecast.of(current, pods, added, Optional.empty(), now).note())
+        .map(it -> "Note: " + new Wording(runtime, set).of(it));
   }
 
   /** What the user must do so that clients reach the new pods. */

@@ -17,6 +17,7 @@ import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.ProcedureFixture;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.mongodb.survey.StoredData;
+import io.setkeeper.status.MemberSync;
 import io.setkeeper.testkit.FakeApi;
 import io.setkeeper.testkit.kubernetes.FakeObjects;
 import java.time.Duration;
@@ -40,6 +41,8 @@ final class DeadNodeSet implements ReplaceClient {
   private static final Duration LONG = Duration.ofMinutes(5);
 
   final ObjectNode annotations;
+  Duration oplog = Duration.ZERO;
+  List<MemberSync> syncs = List.of();
   long bytes = 1L << 30;
   List<Diagnostic> problems = List.of();
   final FakeSet set;
@@ -93,13 +96,13 @@ final class DeadNodeSet implements ReplaceClient {
 
   @Override
   public Optional<StoredData> storedData(ObservedSet seen) {
-    return Optional.of(new StoredData(bytes, Duration.ZERO));
+    return Optional.of(new StoredData(bytes, oplog));
   }
 
   @Override
   public ObservedSet read() {
     List<ObjectNode> pods = IntStream.range(0, 3).mapToObj(set::pod).toList();
-    boolean runs = !Json.uid(pods.getLast()).equals("pod-2");
+    boolean runs = syncs.isEmpty() && !Json.uid(pods.getLast()).equals("pod-2");
     ObjectNode pvc = objects.get(PVC);
     Json.preset(Json.with(pvc, "status", "capacity"), "storage", runs ? "10Gi" : "35Gi");
     set.isHealthy = runs && votes();
@@ -108,7 +111,7 @@ final class DeadNodeSet implements ReplaceClient {
         seen.statefulSet(),
         "mongo",
         seen.snapshot(),
-        seen.status().withProblems(problems),
+        seen.status().withProblems(problems).withSyncs(syncs),
         seen.podObjects());
   }
 

@@ -2,6 +2,7 @@ package io.setkeeper.operations.storage.replace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.backup.SeedReport;
 import io.setkeeper.core.diagnostic.DataFault;
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.maintenance.MaintenanceReason;
@@ -22,10 +23,13 @@ import io.setkeeper.kubernetes.exit.ExitReason;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.ExpandedStorage;
 import io.setkeeper.operations.storage.resize.VolumeReason;
+import io.setkeeper.status.MemberSync;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,6 +51,7 @@ class ReplaceProcedureTest {
   @AutoClose private final ProcedureFixture fixture = new ProcedureFixture();
   private final DeadNodeSet set = new DeadNodeSet(fixture);
   private final StatefulSetPatches patches = fixture.patches();
+  private boolean wantsInitialSync;
   private Instant now = Instant.parse(DeadNodeSet.DEADLINE);
 
   @Test
@@ -286,7 +291,7 @@ class ReplaceProcedureTest {
     DataFault fault = new DataFault("db-2", faultyPod, DataFault.Kind.DAMAGED, "it is damaged");
     set.problems =
         List.of(ExitReason.DAMAGED_DATA.error("pod/db-2", "", "").untilSolved().withFault(fault));
-    return new ReplaceProcedure(set, patches, () -> now, new ReplaceRequest(2, false, true));
+    return new ReplaceProcedure(set, patches, () -> now, new ReplaceRequest(2, false, true, false));
   }
 
   private void isRefused(StepReason.Code code) {
@@ -306,7 +311,8 @@ class ReplaceProcedureTest {
   }
 
   private ReplaceProcedure procedure(boolean discardsVolume) {
-    return new ReplaceProcedure(set, patches, () -> now, new ReplaceRequest(2, discardsVolume));
+    return new ReplaceProcedure(
+        set, patches, () -> now, new ReplaceRequest(2, discardsVolume, false, wantsInitialSync));
   }
 
   @Test
@@ -358,5 +364,111 @@ class ReplaceProcedureTest {
         .contains(
             new StepResult.Applied(VolumeReason.MARKING.with("db-2")),
             new StepResult.Applied(VolumeReason.UNMARKING.with("db-2")));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {"|2", "0,12|0,12,2", "1, 2|1, 2", "all|all"})
+  void aRequestedInitialSyncOutlastsAnInterruptionAndLeavesTheUsersList(
+      @Nullable String own, String meanwhile) {
+    if (own != null) {
+      set.annotations.put(Annotations.INITIAL_SYNC, own);
+    }
+    var before = set.annotations.deepCopy();
+    wantsInitialSync = true;
+    try (Operation first = operation()) {
+      first.step();
+      first.step();
+    }
+    wantsInitialSync = false;
+    List<String> atDeletion = listsAtDeletion();
+
+    assertThat(run(false)).endsWith(DONE);
+    assertThat(atDeletion).containsExactly(meanwhile);
+    assertThat(set.annotations).isEqualTo(before);
+  }
+
+  @Test
+  void anInitialSyncCanBeRequestedOnResuming() {
+    try (Operation first = operation()) {
+      first.step();
+      first.step();
+    }
+    wantsInitialSync = true;
+    List<String> atDeletion = listsAtDeletion();
+
+    assertThat(run(false)).endsWith(DONE);
+    assertThat(atDeletion).containsExactly("2");
+    assertThat(set.annotations).isEmpty();
+  }
+
+  private List<String> listsAtDeletion() {
+    List<String> lists = new CopyOnWriteArrayList<>();
+    fixture
+        .objects()
+        .after(
+            "DELETE " + DeadNodeSet.PVC,
+            _ -> lists.add(Json.text(set.annotations, Annotations.INITIAL_SYNC)));
+    return lists;
+  }
+
+  private void hasAShortOplogAndBackups(int ageSeconds, String fault) {
+    set.oplog = Duration.ofSeconds(20);
+    set.set
+        .statefulSet
+        .withArray("/spec/template/spec/initContainers")
+        .addObject()
+        .put("name", "seed");
+    Json.with(set.pod(0), "metadata", "annotations")
+        .put(
+            Annotations.BACKUP_REPORT,
+"""
+{"at": 1, "windows": [{"from": 1, "to": %d}], "trouble": "", "proof": {"ended": 1, "seconds": 1, "fault": "%s"},
+ "recovery": {"seconds": 100, "withoutOplog": 90, "measured": true}}
+"""
+                .formatted(now.getEpochSecond() - ageSeconds, fault));
+  }
+
+  @Test
+  void aShortOplogRefusesOnlyAnInitialSync() {
+    hasAShortOplogAndBackups(5, "");
+    try (Operation operation = operation()) {
+      assertThat(operation.plan().obstacles()).isEmpty();
+      assertThat(operation.plan().steps())
+          .extracting(Plan.Step::what)
+          .contains(VolumeReason.RENEW_BY_SEED.with("db-2", Duration.ofSeconds(40)));
+    }
+    wantsInitialSync = true;
+    isRefused(VolumeReason.OPLOG_TOO_SHORT);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "3600, '', 1000, 0, SEED_NO_BACKUP",
+    "5, differs, 1000, 0, SEED_TEST_FAILED",
+    "5, '', 255, 0, SEED_TOO_SMALL",
+    "5, '', 1000, 2, SEED_EXCLUDED"
+  })
+  void thePlanSaysWhyAMemberWillNotBeSeeded(
+      int age, String fault, long megabytes, String excluded, VolumeReason why) {
+    hasAShortOplogAndBackups(age, fault);
+    set.bytes = megabytes * 1_000_000;
+    set.annotations.put(Annotations.INITIAL_SYNC, excluded);
+    try (Operation operation = operation()) {
+      assertThat(operation.plan().notes()).anyMatch(it -> it.code() == why);
+    }
+    isRefused(VolumeReason.OPLOG_TOO_SHORT);
+  }
+
+  @Test
+  void noTimeoutAppliesWhileTheMemberIsSeeded() {
+    MemberSync sync = new MemberSync("db-2", new SeedReport(SeedReport.Phase.RUNNING, "fetching"));
+    set.syncs = List.of(sync);
+    assertThat(run(false))
+        .endsWith(new StepResult.Waiting(VolumeReason.SEEDING.with(sync.text()), true));
+
+    set.syncs = List.of();
+    assertThat(run(false)).endsWith(DONE);
   }
 }

@@ -12,7 +12,8 @@ class InitialSyncTest {
   private static final Quantity SIZE = Quantity.parse("200Gi").orElseThrow();
 
   private static InitialSync of(String data, Duration oplogWindow) {
-    return new InitialSync(new StoredData(Quantity.parse(data).orElseThrow().bytes(), oplogWindow));
+    return new InitialSync(
+        new StoredData(Quantity.parse(data).orElseThrow().bytes(), oplogWindow), SeedForecast.NONE);
   }
 
   @Test
