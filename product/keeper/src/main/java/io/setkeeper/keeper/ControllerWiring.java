@@ -379,6 +379,7 @@ record ControllerWiring(
             () -> shared.cluster().hasBackup(settings.pod()),
             inUse -> shared.mongods().endBackupLock(settings.ownMongod(), inUse)),
         (_, _) -> expectBackups(shared.cluster()),
+        new SeedResponder(shared.mongods().seedRequests(settings.ownMongod()), policy()),
         foreignMembers,
         new BackupEvents(backups::latest, shared.setEvents()::record, clock));
   }

@@ -85,6 +85,7 @@ public final class AnnotationReader {
     Join.Request join = join();
     Optional<AddressPattern> memberNames = memberNames();
     StallTimeout stallTimeout = stallTimeout();
+    Set<String> initialSync = initialSync();
     clusterOrders();
     unknownNames();
     return new AnnotationSpec(
@@ -100,7 +101,20 @@ public final class AnnotationReader {
         join,
         memberNames,
         stallTimeout,
+        initialSync,
         faults);
+  }
+
+  private Set<String> initialSync() {
+    String text = annotations.getOrDefault(Annotations.INITIAL_SYNC, "").strip();
+    List<String> words = List.of(text.split(" *, *", -1));
+    if (words.stream().allMatch(it -> it.matches("all|0|[1-9][0-9]*"))) {
+      return Set.copyOf(words);
+    }
+    if (!text.isEmpty()) {
+      fault(Annotations.INITIAL_SYNC, "'" + text + "' is not a list of ordinals; write 0,2 or all");
+    }
+    return Set.of();
   }
 
   private boolean paused() {

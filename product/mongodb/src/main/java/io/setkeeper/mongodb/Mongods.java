@@ -212,6 +212,11 @@ public final class Mongods implements AutoCloseable {
     return new RollbackProbe(connection(address));
   }
 
+  /** The requests of empty members to a mongod's sidecar. */
+  public SeedRequests seedRequests(HostPort address) {
+    return new SeedRequests((database, command) -> connection(address).ask(database, command));
+  }
+
   /** The commands about collections. */
   public CollectionCommands collections(HostPort address) {
     return new CollectionCommands(connection(address));

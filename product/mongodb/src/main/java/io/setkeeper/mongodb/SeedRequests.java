@@ -7,6 +7,8 @@ import io.setkeeper.core.state.Pod;
 import io.setkeeper.mongodb.connection.Replies;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.bson.BsonArray;
 import org.bson.BsonBoolean;
 import org.bson.BsonDocument;
@@ -60,6 +62,16 @@ public record SeedRequests(BackupLock.Member member) {
               request(pod).append("refusal", new BsonString(why));
         };
     update(request(pod), answered, false);
+  }
+
+  /** The {@code _id}s of the members with {@code buildIndexes: false}. */
+  public Set<Integer> membersWithoutIndexes() {
+    BsonDocument reply =
+        member.run("admin", new BsonDocument("replSetGetConfig", new BsonInt32(1)));
+    return Replies.documents(reply.getDocument("config"), "members")
+        .filter(it -> BsonBoolean.FALSE.equals(it.get("buildIndexes")))
+        .map(Replies::memberId)
+        .collect(Collectors.toSet());
   }
 
   private static Optional<SeedAnswer> answerIn(BsonDocument request) {

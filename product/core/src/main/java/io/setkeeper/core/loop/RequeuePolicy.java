@@ -6,6 +6,7 @@ import io.setkeeper.core.decision.Decision;
 import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.core.join.SourcePrimary;
 import io.setkeeper.core.reconcile.Fencing;
+import io.setkeeper.core.reconcile.SeedAdmission;
 import io.setkeeper.core.reconcile.StallRecovery;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Pod;
@@ -31,6 +32,9 @@ public final class RequeuePolicy {
   /** After a pass that read from the API server itself. */
   public static final Duration FRESH = Duration.ofSeconds(1);
 
+  /** While a pod may be about to ask to be seeded. */
+  private static final Duration FOR_SEED_REQUEST = Duration.ofSeconds(1);
+
   /** The delay is at least the time waited so far, divided by this number. */
   private static final int AGE_SHARE = 40;
 
@@ -55,6 +59,9 @@ public final class RequeuePolicy {
    */
   public Duration after(Reconciliation step, Instant now) {
     Duration delay = delay(step, now);
+    if (SeedAdmission.mayAsk(step.snapshot()).stream().anyMatch(pod -> !pod.seed().requested())) {
+      delay = shorter(delay, FOR_SEED_REQUEST);
+    }
     boolean isHeld = step.memory().stalls().heldUntil().isPresent();
     return Fencing.keepsOut(step.decision()) || isHeld
         ? shorter(delay, Fencing.renewal(step.snapshot()))

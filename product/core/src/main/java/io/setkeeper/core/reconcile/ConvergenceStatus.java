@@ -25,6 +25,7 @@ import java.util.stream.Collectors;
  */
 final class ConvergenceStatus {
   static final String RULE = "whole";
+  private static final String SEEDING = "its volume is empty, and it is seeded from the backup";
 
   private ConvergenceStatus() {}
 
@@ -79,6 +80,9 @@ final class ConvergenceStatus {
             .flatMap(Pod::condition);
     if (stall.isPresent()) {
       return stall.get().kind().cause();
+    }
+    if (view.asksForSeed(member)) {
+      return SEEDING;
     }
     if (view.ordinal(member).isEmpty()) {
       return "%s; it is not a pod of this StatefulSet; if it is permanently lost, remove it: %s"
@@ -187,6 +191,7 @@ final class ConvergenceStatus {
     }
     String why =
         switch (view.snapshot().mongod(name)) {
+          case Mongod.Unknown _ when pod.get().seed().requested() -> SEEDING;
           case Mongod.Unknown(String cause, boolean refused, _) ->
               "its mongod does not answer yet: " + cause;
           case Mongod.Uninitiated(var contents, var setName)

@@ -276,7 +276,17 @@ final class PrimaryView {
             .pod(member.host())
             .filter(pod -> snapshot.mongod(pod.name()) instanceof Mongod.Uninitiated)
             .isPresent();
-    return !isSelf(member) && !member.arbiterOnly() && (isSeenEmpty(member) || saysSo);
+    return !isSelf(member)
+        && !member.arbiterOnly()
+        && (isSeenEmpty(member) || saysSo || asksForSeed(member));
+  }
+
+  /** Whether its pod asks to be seeded. If the member is healthy, the request may be an old one. */
+  boolean asksForSeed(Member member) {
+    OptionalInt ordinal = ordinal(member);
+    return ordinal.isPresent()
+        && snapshot.pod(ordinal.getAsInt()).filter(pod -> pod.seed().requested()).isPresent()
+        && !Quorum.isHealthy(member, own);
   }
 
   /** Whether the member itself reports that it has data, and is not in its initial sync. */

@@ -26,6 +26,9 @@ import java.util.Optional;
  * <p>A member that has just started with its data looks empty to the primary until the next
  * heartbeat. So the member itself is asked. It has data if it is past its initial sync.
  *
+ * <p>A member that is to be seeded has no mongod yet. Its request shows that its volume is empty
+ * ({@link SeedAdmission}).
+ *
  * <p>{@link Promotion} gives the vote back. So it is taken only from members whose votes {@link
  * Promotion} manages: a member that a person configured keeps what it has. A member that was scaled
  * down loses its vote too, because others may be removed before it.

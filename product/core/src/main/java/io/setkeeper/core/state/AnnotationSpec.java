@@ -26,6 +26,7 @@ import java.util.Set;
  * @param join the replica set to join, and the requested phase
  * @param memberNames the routable names that the members should have
  * @param stallTimeout when a member counts as stalled, and whether the sidecars then act
+ * @param initialSync the ordinals of the members that must not be seeded, or {@code all}
  * @param faults annotations that can't be understood, each with the reason and the remedy. Their
  *     meaning is not guessed: see {@link #sizeIsKnown} and {@link #isKnown}
  */
@@ -43,6 +44,7 @@ public record AnnotationSpec(
     Join.Request join,
     Optional<AddressPattern> memberNames,
     StallTimeout stallTimeout,
+    Set<String> initialSync,
     List<Fault> faults)
     implements AnnotationSpecBuilder.With {
 
@@ -61,6 +63,7 @@ public record AnnotationSpec(
           Join.Request.NONE,
           Optional.empty(),
           StallTimeout.DEFAULT,
+          Set.of(),
           List.of());
 
   /**
@@ -74,6 +77,7 @@ public record AnnotationSpec(
   public AnnotationSpec {
     members = Map.copyOf(members);
     removals = Set.copyOf(removals);
+    initialSync = Set.copyOf(initialSync);
     faults = List.copyOf(faults);
   }
 
@@ -85,6 +89,10 @@ public record AnnotationSpec(
   /** The settings of the member with this ordinal. */
   public MemberSpec member(int ordinal) {
     return members.getOrDefault(ordinal, MemberSpec.NONE);
+  }
+
+  public boolean asksForInitialSync(int ordinal) {
+    return initialSync.contains("all") || initialSync.contains(String.valueOf(ordinal));
   }
 
   /** Whether the wanted size is known. A size that can't be read removes no member. */

@@ -44,9 +44,19 @@ public record Pod(
     Seed seed)
     implements PodBuilder.With {
 
-  /** Whether the init container {@code seed} runs, and its termination message. */
-  public record Seed(boolean running, String message) {
+  /**
+   * The init container {@code seed}.
+   *
+   * @param message its termination message
+   * @param requested whether it has asked this sidecar to be seeded, so its volume is empty
+   */
+  public record Seed(boolean running, String message, boolean requested) {
     public static final Seed NONE = new Seed(false, "");
+    public static final Seed REQUESTED = new Seed(true, "", true);
+
+    public Seed(boolean running, String message) {
+      this(running, message, false);
+    }
   }
 
   /** A pod without a routable name, whose role, mongod container and node are not known. */

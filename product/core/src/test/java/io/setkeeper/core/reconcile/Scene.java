@@ -304,6 +304,7 @@ public final class Scene {
             none.join(),
             Optional.of(names),
             none.stallTimeout(),
+            none.initialSync(),
             none.faults()));
   }
 

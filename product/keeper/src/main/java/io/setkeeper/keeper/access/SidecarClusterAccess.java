@@ -7,6 +7,7 @@ import io.setkeeper.core.loop.PrimaryConnection;
 import io.setkeeper.core.loop.ProbeTargets;
 import io.setkeeper.core.loop.SourceTargets;
 import io.setkeeper.core.reconcile.Horizons;
+import io.setkeeper.core.reconcile.SeedAdmission;
 import io.setkeeper.core.reconcile.StallRecovery;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Mongod;
@@ -22,6 +23,7 @@ import io.setkeeper.kubernetes.ClusterView;
 import io.setkeeper.kubernetes.InformerCache;
 import io.setkeeper.kubernetes.StateWriter;
 import io.setkeeper.mongodb.Mongods;
+import io.setkeeper.mongodb.connection.Replies;
 import io.setkeeper.observe.AddressResolver;
 import io.setkeeper.observe.ExitedMongods;
 import io.setkeeper.observe.ParallelProbes;
@@ -97,7 +99,7 @@ public final class SidecarClusterAccess implements ClusterAccess {
 
   @Override
   public Snapshot snapshot(Freshness freshness) {
-    Snapshot snapshot = read(freshness);
+    Snapshot snapshot = SeedAdmission.withRequests(read(freshness), this::asksForSeed);
     last = Optional.of(snapshot);
     return snapshot;
   }
@@ -224,6 +226,10 @@ public final class SidecarClusterAccess implements ClusterAccess {
     Map<HostPort, Mongod> answers = new HashMap<>(snapshot.sources());
     answers.putAll(ParallelProbes.ask(next, host -> host, mongods::ask));
     return withSources(snapshot.withSources(answers));
+  }
+
+  private boolean asksForSeed(Pod pod) {
+    return Replies.answer(() -> mongods.seedRequests(self.mongod()).hasAsked(pod)).orElse(false);
   }
 
   private boolean hasLostConnection(Pod primary) {

@@ -139,6 +139,25 @@ public final class InvariantChecker implements Observer, SidecarObserver {
     found(configs.deletesVolumeOf(pod));
   }
 
+  /** Checks the decision that a pod may start with this oplog and config from a backup. */
+  void admitsSeed(
+      String pod, Entry oplog, ReplicaSetConfig config, Optional<SimulatedMongod> primary) {
+    if (primary.filter(it -> it.volume().oplog().holds(oplog)).isEmpty()) {
+      found(
+          "seeded-from-the-primarys-history",
+          "%s is seeded up to %s, which no current primary has".formatted(pod, oplog));
+    }
+    if (configs.givingVoteTo(pod).isPresent()
+        || config.voters().stream().anyMatch(it -> pod(it.host()).equals(pod))) {
+      found("seeded-without-vote", pod + " is seeded, and votes in its own or an active config");
+    }
+  }
+
+  /** Notes the config in a pod's seeded files. */
+  void seeded(String pod, ReplicaSetConfig config) {
+    found(configs.installed(pod, config));
+  }
+
   /** Notes that a pod's volume was emptied or deleted. */
   void emptied(String pod) {
     configs.emptied(pod);

@@ -61,6 +61,11 @@ public final class Faults implements SidecarObserver {
     return chosen;
   }
 
+  /** Adds the faults that lead to empty volumes. */
+  public void emptyVolumesOften() {
+    kinds.addAll(List.of(Fault.WIPE, Fault.WIPE, Fault.SCALE, Fault.CLAIM_DELETED));
+  }
+
   private void next() {
     cluster.after(
         random.between(200, slowest),

@@ -89,6 +89,7 @@ public final class StatefulSetEdits {
           before.join(),
           before.memberNames(),
           before.stallTimeout(),
+          before.initialSync(),
           draft.faults);
     };
   }

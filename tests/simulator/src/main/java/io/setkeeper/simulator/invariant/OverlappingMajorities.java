@@ -78,15 +78,20 @@ public final class OverlappingMajorities {
    * majorities may have only this member in common, and it would forget what the first one wrote.
    */
   public Optional<Violation> deletesVolumeOf(String holder) {
-    return held.values().stream()
-        .filter(config -> isActive(config) && voters(config).contains(holder))
-        .findFirst()
+    return givingVoteTo(holder)
         .map(
             config ->
                 new Violation(
                     "voters-keep-their-volumes",
                     "the volume of %s is deleted, which votes in config %s"
                         .formatted(holder, config.version())));
+  }
+
+  /** Returns an active config in which the holder votes. */
+  public Optional<ReplicaSetConfig> givingVoteTo(String holder) {
+    return held.values().stream()
+        .filter(config -> isActive(config) && voters(config).contains(holder))
+        .findFirst();
   }
 
   /** Records that a volume was emptied or is gone. */

@@ -35,6 +35,11 @@ public interface KeeperMutation {
     return CoordinatorFlaw.NONE;
   }
 
+  /** Returns the fault of the init container. */
+  default SeedFlaw seeding() {
+    return SeedFlaw.NONE;
+  }
+
   default Decision decides(Snapshot snapshot, Decision decision) {
     return decision;
   }

@@ -8,6 +8,7 @@ import io.setkeeper.core.loop.Readiness;
 import io.setkeeper.core.loop.Reconciliation;
 import io.setkeeper.core.loop.RequeuePolicy;
 import io.setkeeper.core.loop.TerminationHold;
+import io.setkeeper.core.reconcile.SeedAdmission;
 import io.setkeeper.core.stall.MemberCondition;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Pod;
@@ -21,6 +22,7 @@ import io.setkeeper.simulator.trace.Trace;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * One run of a sidecar process. It runs the production control loop in phases over virtual time. In
@@ -239,6 +241,14 @@ public final class SimulatedSidecar implements Sidecar {
     memory = step.memory();
     latest = Optional.of(step.snapshot());
     sampler.taken(step.snapshot());
+    for (Pod pod : SeedAdmission.asking(step.snapshot())) {
+      SeedAdmission.answer(step.snapshot(), context.policy(), pod, Set.of())
+          .ifPresent(
+              answer ->
+                  context
+                      .seedRequests(self)
+                      .ifPresent(it -> it.replace(pod.uid(), Optional.of(answer))));
+    }
     executor.bypassIfStalled(step.snapshot());
     hook.taken(step, VirtualTime.BEGINNING.plusMillis(began));
     readiness =

@@ -5,6 +5,7 @@ import io.setkeeper.core.loop.PrimaryConnection;
 import io.setkeeper.core.loop.ProbeTargets;
 import io.setkeeper.core.loop.SourceTargets;
 import io.setkeeper.core.reconcile.Horizons;
+import io.setkeeper.core.reconcile.SeedAdmission;
 import io.setkeeper.core.reconcile.StallRecovery;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.LeaseView;
@@ -333,7 +334,11 @@ final class SnapshotReader {
                 .orElse(UsersView.NONE)
             : UsersView.NONE;
 
+    Snapshot withRequests =
+        SeedAdmission.withRequests(
+            read,
+            pod -> context.seedRequests(self).filter(it -> it.containsKey(pod.uid())).isPresent());
     return Horizons.withProtections(
-        read.withUsers(users), pod -> context.mongods().protection(pod.name()));
+        withRequests.withUsers(users), pod -> context.mongods().protection(pod.name()));
   }
 }

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /**
@@ -40,6 +41,12 @@ public final class Nodes {
    */
   public record Settings(
       Duration grace, boolean preStop, long quickestStart, long slowestStart, double slowNames) {}
+
+  /** The init container of a pod with an empty volume. */
+  public interface InitContainer {
+    /** Starts it. It may call {@code exit} only while it is alive. */
+    void run(PodRun pod, BooleanSupplier alive, Runnable exit);
+  }
 
   private static final long POLL = 100;
 
@@ -72,6 +79,7 @@ public final class Nodes {
   private int uids;
   private boolean namesNodes;
   private boolean hasRestartProbe;
+  private Optional<InitContainer> init = Optional.empty();
 
   public Nodes(
       ApiServer api,
@@ -98,6 +106,10 @@ public final class Nodes {
   /** Gives mongod's container the probe through which its sidecar has it restarted. */
   public void useRestartProbe() {
     hasRestartProbe = true;
+  }
+
+  public void use(InitContainer container) {
+    init = Optional.of(container);
   }
 
   /** Starts the StatefulSet controller. */
@@ -236,14 +248,19 @@ public final class Nodes {
       } else if (pod.ip.isEmpty()) {
         start(pod);
       } else {
+        initialize(pod);
         startMongod(pod);
         startSidecar(pod);
       }
     }
   }
 
-  /** Kills a pod's mongod with SIGKILL. The node restarts it. */
+  /** Kills a pod's mongod, or its running init container, with SIGKILL. The node restarts it. */
   public void crashMongod(PodRun pod) {
+    if (pod.seeding) {
+      initialize(pod);
+      return;
+    }
     kill(pod);
     trace(pod, "'s mongod is killed");
     publish(pod);
@@ -280,6 +297,7 @@ public final class Nodes {
     kill(pod);
     pod.volume().wipe();
     trace(pod, "'s volume is emptied");
+    initialize(pod);
     publish(pod);
     restartMongod(pod);
   }
@@ -371,9 +389,10 @@ public final class Nodes {
         && pods.values().stream().allMatch(pod -> pod.ready);
   }
 
-  /** Returns whether pods are still being replaced or removed. */
+  /** Returns whether pods are still being seeded, replaced or removed. */
   public boolean arePodsChanging() {
-    return pods.values().stream().anyMatch(pod -> pod.terminating() || pod.template() < template);
+    return pods.values().stream()
+        .anyMatch(pod -> pod.seeding || pod.terminating() || pod.template() < template);
   }
 
   boolean isOutdated(String name) {
@@ -402,9 +421,31 @@ public final class Nodes {
       name(pod);
     }
     mongods.trust(pod.place(), !isBad(pod));
+    initialize(pod);
     startMongod(pod);
     timeline.after(random.between(0, 1_500), () -> startSidecar(pod));
     probe(pod);
+  }
+
+  /** Runs the init container on an empty volume. The other containers wait for it. */
+  private void initialize(PodRun pod) {
+    if (init.isEmpty() || !pod.volume().isEmpty() || !isOnNode(pod)) {
+      return;
+    }
+    int run = ++pod.seedRuns;
+    pod.seeding = true;
+    stopSidecar(pod);
+    trace(pod, "'s init container starts");
+    publish(pod);
+    init.get()
+        .run(
+            pod,
+            () -> pod.seedRuns == run && isOnNode(pod),
+            () -> {
+              pod.seeding = false;
+              startMongod(pod);
+              timeline.after(random.between(0, 1_500), () -> startSidecar(pod));
+            });
   }
 
   private void probe(PodRun pod) {
@@ -486,6 +527,10 @@ public final class Nodes {
   }
 
   private static boolean mayStart(PodRun pod) {
+    return isOnNode(pod) && !pod.seeding;
+  }
+
+  private static boolean isOnNode(PodRun pod) {
     return !pod.gone && !pod.lost && !pod.ending && pod.ip.isPresent();
   }
 

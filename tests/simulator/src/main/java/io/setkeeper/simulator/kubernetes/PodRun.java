@@ -30,6 +30,12 @@ public final class PodRun {
   boolean hasRestartProbe;
   int restarts;
 
+  /** Whether its init container runs. */
+  boolean seeding;
+
+  /** How often its init container was started. */
+  int seedRuns;
+
   /** The number of readiness probes that failed in a row. */
   int failedProbes;
 
@@ -145,6 +151,6 @@ public final class PodRun {
         namesNode ? Placement.on("node-" + ordinal) : Placement.UNKNOWN,
         host,
         condition,
-        Pod.Seed.NONE);
+        new Pod.Seed(seeding, ""));
   }
 }

@@ -154,6 +154,7 @@ public final class ExpectedMarks {
     marks.add(WRITES_RESUME);
     marks.addAll(ShardingMarks.all());
     marks.addAll(MigrationMarks.all());
+    marks.addAll(SeedingMarks.all());
     LegacyFailure.ofDecisions().forEach(failure -> marks.add(failure.mark()));
     return marks;
   }

@@ -388,7 +388,7 @@ public final class SimulatedMongod {
   /**
    * Performs a client's write with {@code w: majority}.
    *
-   * @param number the client's number for the write, 1 or more
+   * @param number the client's number for the write; 0 for the no-op of a linearizable read
    */
   public void write(long number, Consumer<Ack> then) {
     if (self.frozen) {

@@ -1,7 +1,10 @@
 package io.setkeeper.simulator.mongod;
 
+import io.setkeeper.core.backup.SeedAnswer;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.core.state.ReplicaSetConfig;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -26,6 +29,8 @@ public final class Volume {
   /** Whether an initial sync has started and not finished. */
   boolean initialSync;
 
+  private final Map<String, Optional<SeedAnswer>> seedRequests = new HashMap<>();
+
   public Volume(String name) {
     this.name = name;
   }
@@ -41,6 +46,26 @@ public final class Volume {
     committed = OpTime.NONE;
     votedIn = -1;
     initialSync = false;
+    seedRequests.clear();
+  }
+
+  /** The requests of other pods by their UIDs, with the sidecar's answers. */
+  public Map<String, Optional<SeedAnswer>> seedRequests() {
+    return seedRequests;
+  }
+
+  /** Returns a backup; empty while nothing is committed. */
+  public Optional<Backup> backUp() {
+    Entry last = committedOplog();
+    return last == Entry.NONE ? Optional.empty() : config.map(it -> new Backup(last, it));
+  }
+
+  /** Moves restored files onto the empty volume. */
+  public void seed(Entry restored, ReplicaSetConfig stored, long lastVote) {
+    oplog = restored;
+    committed = restored.at();
+    config = Optional.of(stored);
+    votedIn = lastVote;
   }
 
   /** The config in local.system.replset. */

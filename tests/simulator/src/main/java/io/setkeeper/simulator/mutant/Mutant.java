@@ -14,6 +14,7 @@ import io.setkeeper.core.plan.storage.ReplaceStep;
 import io.setkeeper.core.plan.storage.ResizeStep;
 import io.setkeeper.core.reconcile.Fencing;
 import io.setkeeper.core.reconcile.Reconciler;
+import io.setkeeper.core.reconcile.SeedAdmission;
 import io.setkeeper.core.reconcile.StallRecovery;
 import io.setkeeper.core.stall.StallMemory;
 import io.setkeeper.core.state.ConfigVersion;
@@ -34,6 +35,7 @@ import io.setkeeper.simulator.fault.StatefulSetEdits;
 import io.setkeeper.simulator.keeper.CoordinatorFlaw;
 import io.setkeeper.simulator.keeper.KeeperMutation;
 import io.setkeeper.simulator.keeper.PlanMutation;
+import io.setkeeper.simulator.keeper.SeedFlaw;
 import io.setkeeper.simulator.kubernetes.Names;
 import java.time.Duration;
 import java.util.Comparator;
@@ -376,6 +378,23 @@ public enum Mutant implements KeeperMutation {
       "voters-keep-their-volumes",
       PlanMutation.skipping(ReplaceStep.TAKE_VOTE::equals)),
 
+  SEEDS_A_VOTER(
+      "seeds a member that still has its vote",
+      "seeded-without-vote",
+      (s, d) ->
+          SeedAdmission.asking(s).isEmpty()
+              ? d
+              : SnapshotChanges.suppress(d, "no-vote-without-data")),
+  SEEDS_THE_OLD_CONFIG(
+      "starts a seeded member with the backup's config", "seeded-without-vote", PlanMutation.NONE),
+  SEEDS_ANOTHER_HISTORY(
+      "does not look for the backup's last entry in the primary's oplog",
+      "seeded-from-the-primarys-history",
+      PlanMutation.NONE),
+  SEEDS_WITHOUT_PRIMARY(
+      "seeds a member of a set that has no primary",
+      "seeded-from-the-primarys-history",
+      PlanMutation.NONE),
   INITIATES_BESIDE_THE_SOURCE(
       "forms its own set if no seed answers", "one-initiation", MigrationFlaws::withoutSilentSeeds),
 
@@ -647,6 +666,17 @@ public enum Mutant implements KeeperMutation {
   @Override
   public boolean ignoresLocks() {
     return this == IGNORES_THE_LOCK;
+  }
+
+  @Override
+  public SeedFlaw seeding() {
+    return switch (this) {
+      case SEEDS_A_VOTER -> SeedFlaw.IGNORES_ITS_VOTE;
+      case SEEDS_THE_OLD_CONFIG -> SeedFlaw.KEEPS_THE_CONFIG;
+      case SEEDS_ANOTHER_HISTORY -> SeedFlaw.IGNORES_THE_HISTORY;
+      case SEEDS_WITHOUT_PRIMARY -> SeedFlaw.NEEDS_NO_PRIMARY;
+      default -> SeedFlaw.NONE;
+    };
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.setkeeper.core.invariant.Violation;
 import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.core.state.FailoverSettings;
 import io.setkeeper.simulator.cluster.SimulatedCluster;
+import io.setkeeper.simulator.cluster.SimulatedSeeding;
 import io.setkeeper.simulator.cluster.SimulationSettings;
 import io.setkeeper.simulator.fault.Adoption;
 import io.setkeeper.simulator.fault.ExternalChanges;
@@ -11,6 +12,7 @@ import io.setkeeper.simulator.fault.Faults;
 import io.setkeeper.simulator.fault.StallFaults;
 import io.setkeeper.simulator.fault.StatefulSetEdits;
 import io.setkeeper.simulator.keeper.KeeperMutation;
+import io.setkeeper.simulator.keeper.SeedFlaw;
 import io.setkeeper.simulator.mark.Marks;
 import io.setkeeper.simulator.migration.MigrationRun;
 import io.setkeeper.simulator.mongod.SimulatedMongod;
@@ -84,6 +86,11 @@ public final class Simulation {
   /** The time in which a member would take over again after its stall. */
   private static final long AFTER_STALLS = 30_000;
 
+  /** In one seed of so many, empty members are seeded from backups. */
+  private static final long SEEDING_EVERY = 9;
+
+  private static final long SEEDING_REMAINDER = 5;
+
   private Simulation() {}
 
   /** Runs only the sharded cluster of a seed. */
@@ -99,9 +106,10 @@ public final class Simulation {
     if (seed >= STANDBY_SEEDS) {
       return runStandby(seed, mutation, trace);
     }
+    boolean seeding = seed % SEEDING_EVERY == SEEDING_REMAINDER;
     return seed % MIGRATION_EVERY == 0
-        ? runMigration(seed, mutation, trace)
-        : runOwnSet(seed, mutation, trace);
+        ? runMigration(seed, mutation, trace, seeding)
+        : runOwnSet(seed, mutation, trace, seeding);
   }
 
   private static Result runStandby(long seed, KeeperMutation mutation, Trace trace) {
@@ -125,6 +133,11 @@ public final class Simulation {
 
   /** Runs a seed with pods that join a source. */
   public static Result runMigration(long seed, KeeperMutation mutation, Trace trace) {
+    return runMigration(seed, mutation, trace, false);
+  }
+
+  private static Result runMigration(
+      long seed, KeeperMutation mutation, Trace trace, boolean seeding) {
     SeededRandom random = new SeededRandom(seed);
     AnnotationSpec annotations =
         random.happens(0.1)
@@ -136,6 +149,9 @@ public final class Simulation {
     if (seed % SPREAD_EVERY == 0) {
       cluster.spreadOverNodes();
     }
+    if (seeding) {
+      SimulatedSeeding.withRandomBackups(cluster, random.split(), mutation.seeding());
+    }
     MigrationRun migration = new MigrationRun(cluster, random.split(), mutation.plans());
     long wholeAfter =
         migration.runWithFaults()
@@ -146,6 +162,11 @@ public final class Simulation {
 
   /** Runs a seed with pods that form their own set, or whose set is adopted. */
   public static Result runOwnSet(long seed, KeeperMutation mutation, Trace trace) {
+    return runOwnSet(seed, mutation, trace, mutation.seeding() != SeedFlaw.NONE);
+  }
+
+  private static Result runOwnSet(
+      long seed, KeeperMutation mutation, Trace trace, boolean seeding) {
     SeededRandom random = new SeededRandom(seed);
     SeededRandom faultRandom = random.split();
     boolean adopted = random.happens(0.15);
@@ -176,6 +197,10 @@ public final class Simulation {
       new Adoption(cluster, faultRandom.split());
     }
     Faults faults = new Faults(cluster, faultRandom, adopted ? Adoption.QUIET : 0);
+    if (seeding) {
+      SimulatedSeeding.withRandomBackups(cluster, random.split(), mutation.seeding());
+      faults.emptyVolumesOften();
+    }
     Optional<Command> command = command(seed, cluster, mutation);
     Optional<ExternalChanges> external =
         seed % EXTERNAL_EVERY == EXTERNAL_REMAINDER
