@@ -45,6 +45,13 @@ class AnnotationReaderTest {
   }
 
   @Test
+  void theMembersForAnInitialSyncAreAListOfOrdinals() {
+    String key = "backup.setkeeper.io/initial-sync";
+    assertThat(AnnotationReader.read(Map.of(key, "0, 12")).initialSync()).containsOnly("0", "12");
+    assertThat(AnnotationReader.read(Map.of(key, "mongo-1")).isUnderstood(key)).isFalse();
+  }
+
+  @Test
   void withoutAnnotationsNothingIsSet() {
     assertThat(AnnotationReader.read(Map.of())).isEqualTo(AnnotationSpec.NONE);
   }

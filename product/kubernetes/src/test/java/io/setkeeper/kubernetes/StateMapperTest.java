@@ -55,6 +55,27 @@ class StateMapperTest {
   }
 
   @Test
+  void aPodHasTheStateOfItsSeedContainer() {
+    List<ObjectNode> pods = List.of(Yaml.pod(0), Yaml.pod(1));
+    List<ObjectNode> states =
+        pods.stream()
+            .map(
+                pod ->
+                    Json.with(pod, "status")
+                        .putArray("initContainerStatuses")
+                        .addObject()
+                        .put("name", "seed")
+                        .putObject("state"))
+            .toList();
+    states.getFirst().putObject("running");
+    states.getLast().putObject("terminated").put("message", "done");
+
+    assertThat(StateMapper.pods(pods, SCOPE, StateMapperTest::nowhere))
+        .extracting(Pod::seed)
+        .containsExactly(new Pod.Seed(true, ""), new Pod.Seed(false, "done"));
+  }
+
+  @Test
   void podsAreSortedByOrdinalNotByName() {
     List<Pod> pods =
         StateMapper.pods(

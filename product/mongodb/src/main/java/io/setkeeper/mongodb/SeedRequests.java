@@ -8,6 +8,7 @@ import io.setkeeper.mongodb.connection.Replies;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.bson.BsonArray;
 import org.bson.BsonBoolean;
@@ -20,8 +21,8 @@ import org.bson.BsonString;
  * access to the API server, so the two meet in the unreplicated database {@code local} of the
  * sidecar's mongod, where only a client with the set's credentials can write.
  *
- * <p>Every method throws {@link MongoException} if its command fails. On a locked mongod, a write
- * fails after half a second.
+ * <p>Every method but {@link #reply} throws {@link MongoException} if its command fails. On a
+ * locked mongod, a write fails after half a second.
  */
 public record SeedRequests(BackupLock.Member member) {
   /** The collection in {@code local}. */
@@ -49,8 +50,20 @@ public record SeedRequests(BackupLock.Member member) {
     return find(request(pod)).isPresent();
   }
 
-  /** Answers the pod's request, unless it is withdrawn or has this answer. */
-  public void reply(Pod pod, SeedAnswer answer) {
+  /**
+   * Answers the pod's request, unless it is withdrawn or has this answer.
+   *
+   * @param decide is given the {@code _id}s of the members with {@code buildIndexes: false}
+   */
+  public void reply(Pod pod, Function<Set<Integer>, Optional<SeedAnswer>> decide) {
+    try {
+      decide.apply(membersWithoutIndexes()).ifPresent(answer -> store(pod, answer));
+    } catch (MongoException e) {
+      // The next pass tries again.
+    }
+  }
+
+  private void store(Pod pod, SeedAnswer answer) {
     if (answer(pod.name()).equals(Optional.of(answer))) {
       return;
     }
@@ -64,8 +77,7 @@ public record SeedRequests(BackupLock.Member member) {
     update(request(pod), answered, false);
   }
 
-  /** The {@code _id}s of the members with {@code buildIndexes: false}. */
-  public Set<Integer> membersWithoutIndexes() {
+  private Set<Integer> membersWithoutIndexes() {
     BsonDocument reply =
         member.run("admin", new BsonDocument("replSetGetConfig", new BsonInt32(1)));
     return Replies.documents(reply.getDocument("config"), "members")

@@ -192,7 +192,7 @@ final class RunningSet implements AutoCloseable {
     SeededFiles.Identity admit(HostPort self, String set, OpTime last) {
       BsonDocument config = config();
       Mongod answer = mongods.ask(address);
-      Optional<String> obstacle = SeedSafety.obstacle(answer, self, set, has(last));
+      Optional<String> obstacle = SeedSafety.obstacle(answer, self, set, last, has(last));
       if (obstacle.isPresent()) {
         throw new InitialSyncNeeded(obstacle.get());
       }

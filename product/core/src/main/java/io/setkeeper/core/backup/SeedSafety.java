@@ -1,8 +1,10 @@
 package io.setkeeper.core.backup;
 
+import io.setkeeper.core.join.StandbyPromotion;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.Mongod;
+import io.setkeeper.core.state.OpTime;
 import io.setkeeper.core.state.PeerView;
 import java.util.Optional;
 
@@ -45,10 +47,11 @@ public final class SeedSafety {
    *
    * @param answer of the mongod that a majority has then confirmed as primary
    * @param replicaSetId that of the backups
+   * @param last L
    * @param hasLastEntry whether that mongod's oplog has L
    */
   public static Optional<String> obstacle(
-      Mongod answer, HostPort self, String replicaSetId, boolean hasLastEntry) {
+      Mongod answer, HostPort self, String replicaSetId, OpTime last, boolean hasLastEntry) {
     if (!(answer instanceof Mongod.InSet primary) || !primary.writable()) {
       return Optional.of("the set has no primary");
     }
@@ -57,6 +60,10 @@ public final class SeedSafety {
     }
     if (!hasLastEntry) {
       return Optional.of("the primary's oplog does not continue the backups");
+    }
+    // The sidecars would take it for a member of the old site, and never add it.
+    if (StandbyPromotion.epoch(last.term()) != StandbyPromotion.epoch(primary.term())) {
+      return Optional.of("the backups end before the last promotion");
     }
     Optional<Member> member = primary.config().member(self);
     if (member.filter(it -> it.votes() > 0).isPresent()) {

@@ -3,6 +3,7 @@ package io.setkeeper.core.reconcile;
 import io.setkeeper.core.backup.SeedAnswer;
 import io.setkeeper.core.decision.Policy;
 import io.setkeeper.core.keys.Annotations;
+import io.setkeeper.core.quorum.MemberPods;
 import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberSpec;
@@ -122,6 +123,15 @@ public final class SeedAdmission {
     }
     if (!VoteAssignment.isManaged(view, member)) {
       return refuse("it was configured manually, so the sidecars do not manage its vote");
+    }
+    // With OrderedReady, Kubernetes creates no later pod until this one is ready.
+    for (Member voter : view.config().voters()) {
+      if (view.isWanted(voter)
+          && view.ordinal(voter).orElseThrow() > pod.ordinal()
+          && MemberPods.isGone(view.snapshot(), voter)) {
+        return refuse(
+            "the pod of %s is missing, and may wait for this one".formatted(view.name(voter)));
+      }
     }
     return Optional.of(new SeedAnswer.Granted(member.host()));
   }

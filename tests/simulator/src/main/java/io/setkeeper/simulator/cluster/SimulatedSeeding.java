@@ -174,6 +174,7 @@ public final class SimulatedSeeding implements Nodes.InitContainer, Observer {
               answer,
               flaw == SeedFlaw.IGNORES_ITS_VOTE ? new HostPort("nobody", 1) : self,
               backup.config().replicaSetId().orElseThrow(),
+              backup.oplog().at(),
               continues);
       if (obstacle.isEmpty()) {
         confirm(primary.get(), (Mongod.InSet) answer, () -> check(self));

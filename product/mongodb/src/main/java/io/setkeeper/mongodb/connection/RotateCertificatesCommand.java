@@ -1,9 +1,6 @@
-package io.setkeeper.mongodb;
+package io.setkeeper.mongodb.connection;
 
 import io.setkeeper.core.decision.Outcome;
-import io.setkeeper.mongodb.connection.Commands;
-import io.setkeeper.mongodb.connection.ErrorCodes;
-import io.setkeeper.mongodb.connection.Failures;
 import org.bson.BsonDocument;
 import org.bson.BsonInt32;
 
@@ -15,10 +12,10 @@ import org.bson.BsonInt32;
  * old one. It accepts one that no other member trusts (tried with 5.0.7). So the caller checks
  * that.
  */
-final class RotateCertificatesCommand {
+public final class RotateCertificatesCommand {
   private RotateCertificatesCommand() {}
 
-  static Outcome rotate(Commands mongod) {
+  public static Outcome rotate(Commands mongod) {
     return mongod.attempt(
         new BsonDocument("rotateCertificates", new BsonInt32(1)),
         e ->

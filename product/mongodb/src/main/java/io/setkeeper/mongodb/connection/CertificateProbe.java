@@ -1,7 +1,5 @@
-package io.setkeeper.mongodb;
+package io.setkeeper.mongodb.connection;
 
-import io.setkeeper.mongodb.connection.MongodAddress;
-import io.setkeeper.mongodb.connection.Timeouts;
 import io.setkeeper.mongodb.tls.CertificateReader;
 import io.setkeeper.mongodb.tls.CertificateText;
 import io.setkeeper.mongodb.tls.CertificateView;
@@ -22,11 +20,11 @@ import javax.net.ssl.SSLSocket;
  * connection without a command. Open connections don't show it: mongod may have another certificate
  * since (manual: rotateCertificates).
  */
-final class CertificateProbe {
+public final class CertificateProbe {
   private CertificateProbe() {}
 
   /** Returns the certificate; empty if the mongod does not show one in time. */
-  static Optional<CertificateView> read(
+  public static Optional<CertificateView> read(
       MongodAddress target, TlsSettings settings, Timeouts timeouts) {
     try {
       Optional<CertificateText> chain = chain(target, settings, timeouts);
@@ -40,7 +38,7 @@ final class CertificateProbe {
   }
 
   /** Returns the certificate with those of its intermediate CAs, whether it is trusted or not. */
-  static Optional<CertificateText> chain(
+  public static Optional<CertificateText> chain(
       MongodAddress target, TlsSettings settings, Timeouts timeouts) {
     try (Socket plain = new Socket()) {
       plain.connect(
