@@ -54,7 +54,7 @@ read the data, and it connects to the mongods as the sidecar does.
   - name: RESTIC_CACERT
     value: /etc/setkeeper/backup-ca/ca.crt
   {{- end }}
-  {{- if not (.Values.backup.workVolume).size }}
+  {{- if not (include "setkeeper.workVolumeSize" .) }}
   # The kubelet evicts the pod if a backup on the node's disk exceeds this limit.
   - name: SETKEEPER_BACKUP_DISK_LIMIT
     valueFrom:
@@ -163,7 +163,7 @@ setkeeper
 {{- define "setkeeper.podAnnotations" -}}
 {{- $all := deepCopy (.Values.podAnnotations | default dict) -}}
 {{- if (.Values.backup).secret -}}
-{{- $volumes := ternary "backup-program,backup-work" "backup-program" (not (.Values.backup.workVolume).size) -}}
+{{- $volumes := ternary "backup-program,backup-work" "backup-program" (not (include "setkeeper.workVolumeSize" .)) -}}
 {{- $all = merge $all (dict "cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes" $volumes) -}}
 {{- end -}}
 {{- with $all }}{{ toYaml . }}{{ end -}}
@@ -212,6 +212,23 @@ setkeeper/backup:{{ .Chart.AppVersion }}
 {{- end }}
 
 {{/*
+The work volume's size; empty for the node's disk. Only new backups get one by default: existing ones keep what they have, and
+without the cluster any set may have some.
+*/}}
+{{- define "setkeeper.workVolumeSize" -}}
+{{- include "setkeeper.observe" . -}}
+{{- $size := (.Values.backup.workVolume).size | default "" -}}
+{{- $data := divf (include "setkeeper.bytes" .Values.storage.size) 1073741824 -}}
+{{- if and (not $size) .Live.hasCluster (gt $data 20.0) (not .Values.backup.snapshotClass) (semverCompare ">=1.21.0-0" .Capabilities.KubeVersion.Version) -}}
+{{- $size = mulf $data 1.5 | ceil | printf "%.0fGi" -}}
+{{- range dig "spec" "template" "spec" "volumes" list .Live.set -}}
+{{- if eq .name "backup-work" }}{{ $size = dig "ephemeral" "volumeClaimTemplate" "spec" "resources" "requests" "storage" "" . }}{{ end -}}
+{{- end -}}
+{{- end -}}
+{{- if ne $size "none" }}{{ $size }}{{ end -}}
+{{- end }}
+
+{{/*
 The work volume's default class is that of the data, because a cluster may have no default. Adding it would restart a set whose
 work volume has none, and without the cluster any set may be one.
 */}}
@@ -230,7 +247,7 @@ work volume has none, and without the cluster any set may be one.
   emptyDir: {}
 - name: backup-work
   {{- with .Values.backup.workVolume }}
-  {{- if .size }}
+  {{- if include "setkeeper.workVolumeSize" $ }}
   ephemeral:
     volumeClaimTemplate:
       spec:
@@ -241,7 +258,7 @@ work volume has none, and without the cluster any set may be one.
         - ReadWriteOnce
         resources:
           requests:
-            storage: {{ .size | quote }}
+            storage: {{ include "setkeeper.workVolumeSize" $ | quote }}
   {{- else }}
   emptyDir: {}
   {{- end }}

@@ -7,6 +7,7 @@ import io.setkeeper.cli.option.KubeconfigOption;
 import io.setkeeper.cli.option.Streams;
 import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.engine.RandomSecrets;
+import io.setkeeper.manifests.backup.BackupDisk;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.BackupOptions;
 import io.setkeeper.manifests.model.KubernetesVersion;
@@ -100,7 +101,7 @@ final class RuleOptions {
       names = "--backup-work-volume",
       paramLabel = "SIZE",
       description =
-          "Gives each pod a temporary volume of this size for base backups and restore tests. By default, they use the node's disk.")
+          "Gives each pod a temporary volume of this size for base backups and restore tests. With none, they use the node's disk. The default for new backups is 1.5 times a data volume of more than 20Gi, and otherwise none.")
   private Optional<String> workVolume = Optional.empty();
 
   @Option(
@@ -156,11 +157,11 @@ final class RuleOptions {
           "--backup-ca: '%s' is not the name of a Secret".formatted(backupCa.get()),
           "Create one: kubectl create secret generic NAME --from-file=ca.crt=FILE");
     }
-    if (workVolume.isPresent()
+    if (!workVolume.orElse("none").equals("none")
         && workVolume.flatMap(Quantity::parse).filter(size -> size.bytes() >= 1L << 30).isEmpty()) {
       throw new CommandException(
           "--backup-work-volume: '%s' is not a size of at least 1Gi".formatted(workVolume.get()),
-          "Specify a size such as 100Gi");
+          "Specify a size such as 100Gi, or none");
     }
     image.ifPresent(name -> checkImage("--sidecar-image", name));
     backupImage.ifPresent(name -> checkImage("--backup-image", name));
@@ -218,7 +219,7 @@ final class RuleOptions {
         snapshotClass,
         backupImage,
         network.wish(cluster),
-        workVolume.flatMap(Quantity::parse),
+        workVolume.map(it -> Quantity.parse(it).orElse(BackupDisk.NO_VOLUME)),
         maintenance.options(isNewSet),
         oplog.annotations(),
         noRestoreTest,

@@ -328,4 +328,45 @@ class CreateCommandTest {
         .content()
         .contains("SETKEEPER_BACKUP_PAUSE_WRITES");
   }
+
+  @Test
+  void largeVolumesGetAWorkVolumeAndCheckWarnsWithoutOne() {
+    String files = directory.toString();
+    assertThat(create("shop --storage=100Gi " + BACKUP).succeeded().out())
+        .contains("work volume of 150Gi", "--backup-work-volume none");
+    assertThat(run("check", files).out()).contains("No faults found");
+
+    for (String tooSmall : List.of("50Gi", "none")) {
+      run(
+              "modernize",
+              "--in-place",
+              files,
+              "--image=example.org/a/keeper:1",
+              "--backup-work-volume",
+              tooSmall)
+          .succeeded();
+      assertThat(run("check", files).out()).contains("--backup-work-volume 150Gi");
+    }
+    run(
+            "modernize",
+            "--in-place",
+            files,
+            "--image=example.org/a/keeper:1",
+            "--backup-work-volume",
+            "150Gi")
+        .succeeded();
+    assertThat(run("check", files).out()).contains("No faults found");
+  }
+
+  @Test
+  void checkNamesTheOptionThatTheBackupsOfOneMemberLack() {
+    String files = directory.toString();
+    create("shop --replicas=1").succeeded();
+    run("modernize", "--in-place", files, "--image=example.org/a/keeper:1", BACKUP).succeeded();
+    assertThat(run("check", files).out()).contains("--backup-pause-writes");
+
+    run("modernize", "--in-place", files, "--image=example.org/a/keeper:1", "--backup-pause-writes")
+        .succeeded();
+    assertThat(run("check", files).out()).doesNotContain("--backup-pause-writes");
+  }
 }

@@ -3,6 +3,7 @@ package io.setkeeper.chart;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -148,5 +149,30 @@ class BackupTest {
         .doesNotContain("512Mi");
     assertThat(Documents.pod(render(request + "1Gi")).toString())
         .doesNotContain("RESTORE_TEST", "512Mi");
+  }
+
+  @Test
+  void onlyNewBackupsOfLargeVolumesGetAWorkVolumeByDefault() {
+    String on = "backup.secret=backups";
+
+    Release added = Release.ofOlderChart().upgrade(on);
+    assertThat(added.notes()).contains("work volume of 150Gi");
+    assertThat(workVolumes(added.upgrade(on))).containsExactly("150Gi");
+    assertThat(workVolumes(Release.ofOlderChart(on).upgrade(on))).isEmpty();
+    assertThat(
+            workVolumes(Release.ofOlderChart("storage.size=20Gi").upgrade(on, "storage.size=20Gi")))
+        .isEmpty();
+    assertThat(workVolumes(added.upgrade(on, "backup.workVolume.size=none"))).isEmpty();
+  }
+
+  private static List<String> workVolumes(Release release) {
+    return Documents.pod(release.objects()).findValuesAsString("storage");
+  }
+
+  @Test
+  void writesPauseOnlyIfTheValuesSaySo() {
+    assertThat(Documents.pod(render("backup.pauseWrites=true")).toString())
+        .contains("PAUSE_WRITES");
+    assertThat(Documents.pod(render()).toString()).doesNotContain("PAUSE_WRITES");
   }
 }

@@ -6,6 +6,7 @@ import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.MongodContainer;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.Snapshot;
+import io.setkeeper.manifests.backup.BackupDisk;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.backup.Integrity;
 import io.setkeeper.mongodb.backup.RecoveryTime;
@@ -114,6 +115,12 @@ public record BackupFaults(BackupReport report, List<Pod> pods, Instant now) {
           StatusCode.REPOSITORY_MAINTENANCE_FAILED.warning(
               fault,
               "Check the repository with `restic check`. The task is retried at least once an hour."));
+    }
+    if (report.progress().neededWorkGi() > 0) {
+      all.add(
+          StatusCode.BACKUP_WORK_SPACE.warning(
+              "a base backup needs more than 70% of the room in its work directory, and fails once the data has outgrown it",
+              BackupDisk.remedy(report.progress().neededWorkGi() + "Gi")));
     }
     if (isPostponed) {
       all.add(

@@ -7,6 +7,7 @@ import io.setkeeper.core.state.MongodContainer;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.mongodb.backup.BackupLoss;
 import io.setkeeper.mongodb.backup.BackupReport;
+import io.setkeeper.mongodb.backup.BaseBackupProgress;
 import io.setkeeper.mongodb.backup.RestoreTestResult;
 import io.setkeeper.mongodb.backup.SecondReport;
 import io.setkeeper.mongodb.backup.Window;
@@ -140,5 +141,21 @@ class BackupFaultsTest {
             StatusCode.REPOSITORY_MAINTENANCE_FAILED.warning(
                 "a snapshot is unreadable",
                 "Check the repository with `restic check`. The task is retried at least once an hour."));
+  }
+
+  @Test
+  void aWorkDirectoryThatIsGettingSmallAndASingleMemberHaveTheirRemedies() {
+    String json =
+        BackupReport.NONE
+            .withAt(NOW)
+            .withTrouble(BackupReport.NO_SPARE_MEMBER)
+            .withProgress(BaseBackupProgress.NONE.withNeededWorkGi(90))
+            .json();
+
+    assertThat(
+            new BackupFaults(BackupReport.parse(json).orElseThrow(), List.of(), NOW)
+                .warnings("")
+                .toString())
+        .contains("--backup-pause-writes", "--backup-work-volume 90Gi");
   }
 }

@@ -30,7 +30,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The backups of a set that begins with one member, while clients write. */
 @Needs({Need.MONGOD, Need.RESTIC})
-@Tag("long")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SingleMemberBackupIT {
   @RegisterExtension
@@ -42,6 +41,7 @@ class SingleMemberBackupIT {
 
   @Test
   @Order(1)
+  @Tag("long")
   void aBackupOfThePrimaryPassesItsRestoreTestAndRestores() throws Exception {
     try (MongoClient client = set.connect();
         ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -93,6 +93,7 @@ class SingleMemberBackupIT {
 
   @Test
   @Order(3)
+  @Tag("long")
   void aSecondMemberTakesOverTheBackups() {
     set.scale(2);
     set.awaitReady(2);

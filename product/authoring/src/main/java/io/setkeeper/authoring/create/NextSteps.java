@@ -3,6 +3,7 @@ package io.setkeeper.authoring.create;
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.state.Plural;
 import io.setkeeper.engine.certificate.CertificateSource;
+import io.setkeeper.manifests.backup.BackupDisk;
 import io.setkeeper.manifests.model.MaintenanceAnnotations;
 import io.setkeeper.manifests.model.ModernizeOptions;
 import io.setkeeper.manifests.model.RoutableNames;
@@ -281,6 +282,13 @@ public record NextSteps(NewSet set, ManifestDirectory directory, String cluster)
                         .formatted(it, onCluster("uri --external"))));
     if (options.backup().isPresent()) {
       notes.addAll(backupNotes());
+      BackupDisk.volumeFor(set.members().storage().bytes())
+          .filter(_ -> options.choosesWorkVolume())
+          .ifPresent(
+              size ->
+                  notes.add(
+                      "Each pod gets a work volume of %s for the backups. To use the node's disk instead:\n  %s --backup-work-volume none"
+                          .formatted(size, modernize)));
     } else {
       notes.add(
           "The %s has no backups. To add them: %s --backup REPOSITORY%s"

@@ -3,6 +3,7 @@ package io.setkeeper.backup.agent;
 import com.mongodb.MongoException;
 import com.mongodb.client.MongoClient;
 import io.setkeeper.backup.disk.DiskSpace;
+import io.setkeeper.backup.disk.FileMirror;
 import io.setkeeper.backup.mongod.StorageOptions;
 import io.setkeeper.backup.mongod.Versions;
 import io.setkeeper.backup.task.FailureReason;
@@ -54,6 +55,7 @@ final class BaseBackupScheduler {
   private final OplogGrowth growth;
   private String reported = "";
   private long knownLosses;
+  private Instant nextSpaceCheck = Instant.MIN;
 
   /**
    * The last order that was tried. A later one ends the pause after a failure. A request from
@@ -178,6 +180,13 @@ final class BaseBackupScheduler {
 
   private void copyIfDue(String set, Optional<Instant> order) throws InterruptedException {
     Instant now = Instant.now();
+    if (now.isAfter(nextSpaceCheck) && settings.snapshotClass().isEmpty()) {
+      nextSpaceCheck = now.plus(Duration.ofMinutes(5));
+      DiskSpace space = DiskSpace.ofProcess();
+      long needed =
+          space.neededWorkGi(new FileMirror(settings.data(), space.work()).missingBytes());
+      catalog.hasProgress(it -> it.withNeededWorkGi(needed));
+    }
     retention.ifDue(set, now);
     Backups backups = catalog.backups();
     Optional<String> why =

@@ -107,6 +107,14 @@ public record DiskSpace(Path work, OptionalLong limit, boolean isInContainer) {
             : "%s, and %d MB are free".formatted(needs, megabytes(onDisk)));
   }
 
+  /**
+   * The GiB of a work volume on which files of this size can double, in steps of 10. It is 0 while
+   * they need at most 70% of the room, and in a sandbox, whose volumes share one disk.
+   */
+  public long neededWorkGi(long files) {
+    return isInContainer && files > room(work) * 0.7 ? 10 * Math.ceilDiv(3 * files, 10L << 30) : 0;
+  }
+
   private static long megabytes(long bytes) {
     return Math.max(0, bytes) / MEGABYTE;
   }

@@ -57,4 +57,13 @@ class DiskSpaceTest {
     assertThatThrownBy(() -> DiskSpace.limit(Map.of(DiskSpace.LIMIT, "1Gi")))
         .hasMessage("SETKEEPER_BACKUP_DISK_LIMIT=1Gi is not a number of bytes");
   }
+
+  @Test
+  void aLargerVolumeIsAdvisedBeforeTheRoomIsUsedUp(@TempDir Path empty) {
+    DiskSpace space = new DiskSpace(empty, OptionalLong.of(420L << 20), true);
+
+    assertThat(space.neededWorkGi(80L << 20)).isEqualTo(10);
+    assertThat(space.neededWorkGi(45L << 30)).isEqualTo(140);
+    assertThat(space.whole().neededWorkGi(1L << 50)).isZero();
+  }
 }

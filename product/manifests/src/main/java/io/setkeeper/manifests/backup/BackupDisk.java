@@ -30,7 +30,43 @@ public final class BackupDisk {
 
   private static final String RESOURCE = "ephemeral-storage";
 
+  /** The value of {@code --backup-work-volume} for the node's disk. */
+  public static final Quantity NO_VOLUME = new Quantity("none", 0);
+
+  private static final long MOST_ON_NODE = 20L << 30;
+
   private BackupDisk() {}
+
+  /**
+   * The work volume for members with these PVCs; empty if a node's disk usually has room. It is
+   * half as large again as the data, for the oplog of a restore test and the reserve.
+   */
+  public static Optional<Quantity> volumeFor(List<? extends JsonNode> pvcs) {
+    return volumeFor(largest(pvcs));
+  }
+
+  /** The same for a data volume of so many bytes. */
+  public static Optional<Quantity> volumeFor(long data) {
+    return data > MOST_ON_NODE
+        ? Quantity.parse(Math.ceilDiv(data + data / 2, 1L << 30) + "Gi")
+        : Optional.empty();
+  }
+
+  /** How to get a work volume of a size. */
+  public static String remedy(String size) {
+    return "Run `setkeeper modernize --in-place DIR --backup-work-volume %1$s` and apply the files, or set the chart's backup.workVolume.size=%1$s"
+        .formatted(size);
+  }
+
+  /** The bytes that the largest of some PVCs requests. */
+  public static long largest(List<? extends JsonNode> pvcs) {
+    return pvcs.stream()
+        .flatMap(
+            it -> Quantity.parse(it.at("/spec/resources/requests/storage").asString("")).stream())
+        .mapToLong(Quantity::bytes)
+        .max()
+        .orElse(0);
+  }
 
   /** Whether a container's working directory is an {@code emptyDir}. */
   public static boolean isOnNode(JsonNode pod, JsonNode container) {

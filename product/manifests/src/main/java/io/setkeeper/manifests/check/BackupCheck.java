@@ -1,11 +1,14 @@
 package io.setkeeper.manifests.check;
 
 import io.setkeeper.core.backup.ArchiveInterval;
+import io.setkeeper.core.backup.PauseWritesSetting;
 import io.setkeeper.core.backup.RestoreTestSetting;
 import io.setkeeper.core.backup.Retention;
 import io.setkeeper.core.diagnostic.Diagnostic;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.manifests.CheckCode;
 import io.setkeeper.manifests.backup.BackupDisk;
+import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.template.BackupImageName;
@@ -19,6 +22,7 @@ import tools.jackson.databind.JsonNode;
 
 /** The check of the container that makes backups: it can open copies of the member's files. */
 final class BackupCheck implements Check {
+  private static final long LARGE_FOR_A_NODE = 50L << 30;
 
   @Override
   public Stream<Diagnostic> findings(DeclaredSet set, Scope scope) {
@@ -41,6 +45,8 @@ final class BackupCheck implements Check {
                                 RestoreTestSetting::parse))
                     .or(() -> eviction(set, container))
                     .or(() -> sizeLimit(set, container))
+                    .or(() -> tooFewMembers(set))
+                    .or(() -> workSpace(set, container))
                     .or(() -> seed(set, container))
                     .stream());
   }
@@ -76,6 +82,47 @@ final class BackupCheck implements Check {
                   .formatted(container.name(), variable),
               String.valueOf(e.getMessage())));
     }
+  }
+
+  /** A member without a vote, or the members of another site, may make a lock harmless. */
+  private static Optional<Diagnostic> tooFewMembers(DeclaredSet set) {
+    boolean mayHaveSpare =
+        set.item().tree().at("/metadata/annotations").propertyNames().stream()
+            .anyMatch(it -> it.startsWith(Annotations.MEMBER) || it.equals(Annotations.JOIN_SEEDS));
+    int replicas = set.item().tree().at("/spec/replicas").asInt(0);
+    if (replicas == 0
+        || replicas > 2
+        || mayHaveSpare
+        || BackupSupport.pausesWrites(set.template())) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        CheckCode.BACKUP.warning(
+            set.item(),
+            "it has no member to spare, so it takes no base backups",
+            PauseWritesSetting.REMEDY));
+  }
+
+  private static Optional<Diagnostic> workSpace(DeclaredSet set, Container container) {
+    JsonNode volume = BackupDisk.workVolume(set.pod(), container.tree()).orElseGet(Json::object);
+    long size = BackupDisk.largest(List.of(volume.at("/ephemeral/volumeClaimTemplate")));
+    long data = BackupDisk.largest(set.pvcs());
+    boolean isSmall =
+        volume.has("emptyDir")
+            ? data > LARGE_FOR_A_NODE
+                && !Json.has(container.tree(), "resources", "requests", "ephemeral-storage")
+            : size > 0 && size < data;
+    return BackupDisk.volumeFor(data)
+        .filter(_ -> isSmall && !container.hasVariable("SETKEEPER_BACKUP_SNAPSHOT_CLASS"))
+        .map(
+            wanted ->
+                CheckCode.BACKUP.warning(
+                    set.item(),
+                    "backups copy up to %s to %s, and fail once the data has outgrown it"
+                        .formatted(
+                            Quantity.of(data),
+                            size > 0 ? "a smaller work volume" : "the node's disk"),
+                    BackupDisk.remedy(wanted.text())));
   }
 
   private static Optional<Diagnostic> sizeLimit(DeclaredSet set, Container container) {

@@ -65,6 +65,13 @@ public record ModernizeOptions(
         false);
   }
 
+  /** Whether new backups get a work volume by the size of the data. */
+  public boolean choosesWorkVolume() {
+    return backupWorkVolume.isEmpty()
+        && snapshotClass.isEmpty()
+        && !isBefore(KubernetesVersion.v1(21));
+  }
+
   /** Whether the target version is known, and is that one or a later one. */
   public boolean isFor(KubernetesVersion since) {
     return kubernetes.map(version -> version.has(since)).orElse(false);

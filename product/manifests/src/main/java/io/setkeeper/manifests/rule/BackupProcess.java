@@ -1,7 +1,9 @@
 package io.setkeeper.manifests.rule;
 
 import io.setkeeper.manifests.UnusableManifest;
+import io.setkeeper.manifests.backup.BackupDisk;
 import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.BackupOptions;
 import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.DeclaredSet;
@@ -18,6 +20,7 @@ import io.setkeeper.manifests.text.Edit;
 import io.setkeeper.manifests.text.Scalars;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The rule that adds the {@link BackupContainer} and its Secrets, if the user asks for backups. */
@@ -54,6 +57,12 @@ final class BackupProcess implements Rule.OfSet {
     List<String> secrets = present.isEmpty() ? List.of(set.backupSecret(), password(set)) : present;
     PodEditor editor = PodEditor.ofCopy(set.template());
     BackupContainer.addTo(editor, set, backup, image(set, backup, options), secrets);
+    // Nothing provisions a PVC whose class is empty.
+    boolean isStatic =
+        set.pvcs().stream().anyMatch(it -> PvcStorageClasses.of(it).equals(Optional.of("")));
+    Optional<Quantity> work =
+        BackupDisk.volumeFor(set.pvcs()).filter(_ -> options.choosesWorkVolume() && !isStatic);
+    work.ifPresent(size -> BackupWorkVolume.change(set, editor, size, options));
     List<Edit> edits = new ArrayList<>(editor.edits());
     if (present.isEmpty()) {
       edits.add(new Edit.AddObjects(List.of(storage(set, backup), password(set, backup))));
@@ -61,7 +70,11 @@ final class BackupProcess implements Rule.OfSet {
     return new Step(
         set.item(),
         edits,
-        "container backup, and Secret %s with the repository".formatted(Names.of("Secret", set)),
+        "container backup, and Secret %s with the repository".formatted(Names.of("Secret", set))
+            + work.map(
+                    "; a work volume of %s for each pod, unless you pass --backup-work-volume none"
+                        ::formatted)
+                .orElse(""),
         "requested with --backup: it takes backups, and verifies that they can be restored");
   }
 

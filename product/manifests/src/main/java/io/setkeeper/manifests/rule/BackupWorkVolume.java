@@ -22,6 +22,16 @@ import tools.jackson.databind.node.ObjectNode;
 final class BackupWorkVolume implements Rule.OfSet {
   @Override
   public Stream<Step> due(DeclaredSet set, Bundle bundle, ModernizeOptions options) {
+    if (options.backupWorkVolume().equals(Optional.of(BackupDisk.NO_VOLUME))) {
+      return volume(set, set.template()).has("ephemeral")
+          ? Stream.of(
+              PodEditor.step(
+                  set,
+                  editor -> remove(set, editor),
+                  "no work volume for the backups",
+                  "requested with --backup-work-volume: backups use the node's disk"))
+          : Stream.empty();
+    }
     return options.backupWorkVolume().stream()
         .filter(
             size ->
@@ -38,8 +48,14 @@ final class BackupWorkVolume implements Rule.OfSet {
                     "requested with --backup-work-volume: backups do not use the node's disk"));
   }
 
-  private static void change(
-      DeclaredSet set, PodEditor editor, Quantity size, ModernizeOptions options) {
+  private static void remove(DeclaredSet set, PodEditor editor) {
+    volume(set, editor.pod()).retain("name").putObject("emptyDir");
+    if (Json.text(editor.annotations(), BackupDisk.EVICTABLE).equals("backup-program")) {
+      editor.annotations().put(BackupDisk.EVICTABLE, "backup-program,backup-work");
+    }
+  }
+
+  static void change(DeclaredSet set, PodEditor editor, Quantity size, ModernizeOptions options) {
     boolean isNew = !volume(set, editor.pod()).has("ephemeral");
     ObjectNode pvc =
         Json.with(

@@ -50,7 +50,11 @@ class BackupWorkVolumeTest {
 
   @Test
   void existingBackupsGetAWorkVolumeAndLaterALargerOne() throws IOException {
-    List<Source> onNode = Modernizer.modernize(Runs.recipe(), Runs.backup()).files();
+    List<Source> onNode =
+        Modernizer.modernize(
+                Runs.recipe(),
+                Runs.backup().withBackupWorkVolume(Optional.of(BackupDisk.NO_VOLUME)))
+            .files();
 
     assertThat(text(withVolume(withVolume(onNode, Runs.PLAIN, "37Gi"), Runs.PLAIN, "73Gi")))
         .containsOnlyOnce("emptyDir: {}")

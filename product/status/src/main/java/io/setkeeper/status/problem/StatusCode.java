@@ -15,6 +15,7 @@ public enum StatusCode implements DiagnosticCode {
   BACKUP_MISSING("There is no backup, and no backup container reports progress"),
   BACKUP_POSTPONED("A base backup was postponed, and is retried automatically"),
   BACKUP_UNCONFIRMED("The backups have not been seen in the repository for five minutes"),
+  BACKUP_WORK_SPACE("The data is outgrowing the work directory of the backups"),
   BALANCER_OFF("The balancer is off, so the shards fill unevenly"),
   CA_EXPIRING("The members' CA expires soon"),
   CA_MISMATCH("The CA in the Secret has not signed a certificate that is in use"),

@@ -166,7 +166,7 @@ spec:
         role: mongo
         environment: test
       annotations:
-        cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: "backup-program,backup-work"
+        cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: backup-program
     spec:
       terminationGracePeriodSeconds: 60
       serviceAccountName: mongo-setkeeper
@@ -280,10 +280,6 @@ spec:
               fieldPath: metadata.namespace
         - name: SETKEEPER_BACKUP_OF
           value: "$(SETKEEPER_NAMESPACE)/mongo"
-        - name: SETKEEPER_BACKUP_DISK_LIMIT
-          valueFrom:
-            resourceFieldRef:
-              resource: limits.ephemeral-storage
         envFrom:
         - secretRef:
             name: mongo-backup
@@ -322,7 +318,15 @@ spec:
       - name: backup-program
         emptyDir: {}
       - name: backup-work
-        emptyDir: {}
+        ephemeral:
+          volumeClaimTemplate:
+            spec:
+              storageClassName: fast
+              accessModes:
+              - ReadWriteOnce
+              resources:
+                requests:
+                  storage: "150Gi"
       automountServiceAccountToken: false
       initContainers:
       - name: backup-program
@@ -374,10 +378,6 @@ spec:
               fieldPath: metadata.namespace
         - name: SETKEEPER_BACKUP_OF
           value: "$(SETKEEPER_NAMESPACE)/mongo"
-        - name: SETKEEPER_BACKUP_DISK_LIMIT
-          valueFrom:
-            resourceFieldRef:
-              resource: limits.ephemeral-storage
         envFrom:
         - secretRef:
             name: mongo-backup
