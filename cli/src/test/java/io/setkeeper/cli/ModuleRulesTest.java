@@ -89,6 +89,7 @@ class ModuleRulesTest {
           "LegacyRestoreLog",
           // Texts that released images store or send, and that therefore can't change
           "BackupFaults",
+          "BackupProcedure",
           "CollectionRestoreProcedure",
           "ContainerProblems",
           "OperationMarks",

@@ -35,7 +35,8 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class BusyDiskIT {
   /** The oplog gets 5 % of a volume. With this size, it holds ten minutes of the heavy writes. */
-  private static final String OPTIONS = "--storage 50Gi --storage-class " + DiskFault.STORAGE_CLASS;
+  private static final String OPTIONS =
+      "--storage 50Gi --backup-work-volume none --storage-class " + DiskFault.STORAGE_CLASS;
 
   private static final String LOAD = "load";
   private static final int DOCUMENT_BYTES = 20_000;

@@ -32,6 +32,16 @@ sealed interface Installation {
   /** Checks the files against the running set, and applies them again. */
   void applyAgain();
 
+  /**
+   * These sets' backups work on the node's disk, of which check warns once the volumes are large.
+   */
+  private static void hasNoFaults(String checked) {
+    String expected = "to the node's disk";
+    assertThat(checked).containsAnyOf("No faults found", expected);
+    assertThat(checked.lines().filter(it -> it.matches("(WARNING|ERROR) .*")))
+        .allMatch(it -> it.contains(expected));
+  }
+
   /** The value of {@code -f} with which a command edits the files. */
   String files();
 
@@ -118,7 +128,7 @@ sealed interface Installation {
       assertThat(
               terminal.type(
                   new Page("docs/deploy/gitops.md").command("setkeeper check shop .*--context")))
-          .contains("No faults found");
+          .satisfies(Installation::hasNoFaults);
       assertThat(terminal.type(README.command("kubectl apply -f shop")))
           .doesNotContain("secret/shop-auth", "secret/shop-tls");
     }
@@ -144,7 +154,8 @@ sealed interface Installation {
           Files.readString(Checkout.ROOT.resolve("deploy/chart/values-production.yaml"))
               .replace("\nmongod:\n", "\nmongod:\n  image: %s\n".formatted(target.mongodImage()))
               .replace("\nkeeper:\n", "\nkeeper:\n  image: %s\n".formatted(target.keeperImage()))
-              .replace("\nbackup:\n", "\nbackup:\n  secret: shop-backup\n")
+              .replace(
+                  "\nbackup:\n", "\nbackup:\n  secret: shop-backup\n  workVolume: {size: none}\n")
               .replace("cpu: 500m", "cpu: 50m")
               .replace("database: app", "database: shop");
       Files.writeString(
@@ -163,7 +174,7 @@ sealed interface Installation {
       assertThat(
               terminal.type(
                   "helm get manifest shop -n shop >rendered.yaml\nsetkeeper check rendered.yaml -n shop --context prod"))
-          .contains("No faults found");
+          .satisfies(Installation::hasNoFaults);
     }
 
     @Override
