@@ -118,7 +118,7 @@ class CreateCommandTest {
     assertThat(pod.containers().getFirst().tree().path("resources").toString())
         .contains("8Gi", "\"2\"");
     assertThat(pod.allContainers())
-        .hasSize(5)
+        .hasSize(6)
         .map(Container::tree)
         .allSatisfy(
             it -> {

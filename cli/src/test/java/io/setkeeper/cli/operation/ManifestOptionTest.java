@@ -136,6 +136,8 @@ class ManifestOptionTest {
                     image: mongo:8.3.101
                   initContainers:
                   - name: key
+                    image: mongo:8.3.101
+                  - name: seed
                     image: mongo:8.3.101\
             """);
   }
@@ -594,9 +596,9 @@ class ManifestOptionTest {
 
     assertThat(shop.text(FILE))
         .isEqualTo(
-            before.replace(
-                "shop-backup-password\n",
-                "last\n"
+            before.replaceAll(
+                "shop-backup-password(\n( +optional: true\n)?)",
+                "last$1"
                     + "- prefix: SECOND_\n  secretRef:\n    name: b\n    optional: true"
                         .indent(8)));
     assertThat(shop.check().out()).contains("No faults found");
