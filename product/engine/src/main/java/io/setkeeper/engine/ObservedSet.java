@@ -13,7 +13,6 @@ import io.setkeeper.core.plan.StuckPod;
 import io.setkeeper.core.plan.sharding.ClusterPlanReason;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.core.state.Compatibility;
-import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.SiteRole;
 import io.setkeeper.core.state.Snapshot;
@@ -108,7 +107,7 @@ public record ObservedSet(
   public Snapshot withActiveSite() {
     return isStandby()
             && sites()
-                .filter(it -> !it.isSwitching() && it.own().stream().allMatch(Member::hidden))
+                .filter(it -> !it.isSwitching() && it.own().stream().noneMatch(Sites::isAnnounced))
                 .isPresent()
         ? SourceDryRun.ofSet(snapshot, List.of(), Policy.of(status.set()), Instant.EPOCH).snapshot()
         : snapshot;

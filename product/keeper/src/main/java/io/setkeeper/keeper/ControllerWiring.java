@@ -11,6 +11,7 @@ import io.setkeeper.history.Mark;
 import io.setkeeper.keeper.access.GuardedAccess;
 import io.setkeeper.keeper.access.MemberHostnames;
 import io.setkeeper.keeper.access.SidecarClusterAccess;
+import io.setkeeper.keeper.access.SyncSourceRequests;
 import io.setkeeper.keeper.history.HistoryObserver;
 import io.setkeeper.keeper.history.HistoryWriter;
 import io.setkeeper.keeper.http.Endpoints;
@@ -139,6 +140,7 @@ record ControllerWiring(
       listeners.addAll(forHistory(shared, history, observer));
       listeners.add(forRollbacks(shared, observer));
       listeners.add(forOplog(shared));
+      listeners.add(new SyncSourceRequests(shared.mongods(), settings.ownMongod()));
       listeners.add(forStatus(reporter));
       listeners.add(forSharding(shared, routers, reporter, observer));
 

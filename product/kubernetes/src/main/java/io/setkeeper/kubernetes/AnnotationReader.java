@@ -236,7 +236,10 @@ public final class AnnotationReader {
             .map(Boolean::valueOf)
             .orElse(false),
         matching(Annotations.SITE_REQUEST, SiteRequest.PATTERN, "switch@VERSION or remove@VERSION")
-            .map(SiteRequest::parse));
+            .map(SiteRequest::parse),
+        matching(Annotations.STANDBY_RELAY, "true|false", "true or false")
+            .map(Boolean::valueOf)
+            .orElse(false));
   }
 
   private Optional<String> matching(String annotation, String pattern, String expected) {

@@ -3,6 +3,7 @@ package io.setkeeper.mongodb;
 import com.mongodb.MongoException;
 import io.setkeeper.core.decision.Action;
 import io.setkeeper.core.decision.Outcome;
+import io.setkeeper.core.join.StandbySync;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.core.state.Mongod;
@@ -116,7 +117,12 @@ public final class Mongods implements AutoCloseable {
 
   /** Asks a mongod for the {@code _id} of each member's sync source, by the member's own. */
   public Optional<Map<Integer, Integer>> syncSources(HostPort address) {
-    return SyncSource.all(connection(address));
+    return syncStatus(address).map(StandbySync.Status::sources);
+  }
+
+  /** The same, with the progress of its initial sync. */
+  public Optional<StandbySync.Status> syncStatus(HostPort address) {
+    return SyncSource.status(connection(address));
   }
 
   /** The probe of a server that new members are to join. */
@@ -300,6 +306,11 @@ public final class Mongods implements AutoCloseable {
    */
   public Optional<Outcome> changeSyncSource(HostPort address, int from, HostPort to) {
     return SyncSource.change(connection(address), from, to);
+  }
+
+  /** Moves a member without a vote to a sync source. Its replication pauses for a second. */
+  public Outcome insistOnSyncSource(HostPort address, HostPort to) {
+    return SyncSource.insist(connection(address), to);
   }
 
   /**

@@ -24,6 +24,26 @@ class SyncSourceTest {
   }
 
   @Test
+  void aSecondaryIsAskedUntilItTriesTheSource() {
+    secondary.reply("replSetGetStatus", "{myState: 2}");
+    assertThat(requestsWhileSyncingFrom("mongo-1:27017")).isOne();
+    assertThat(requestsWhileSyncingFrom("mongo-2:27017")).isGreaterThan(1);
+  }
+
+  @Test
+  void anInitialSyncIsAskedOnce() {
+    secondary.reply("replSetGetStatus", "{myState: 5}");
+    assertThat(requestsWhileSyncingFrom("mongo-2:27017")).isOne();
+  }
+
+  private long requestsWhileSyncingFrom(String host) {
+    secondary.asked.clear();
+    secondary.reply("replSetSyncFrom", "{prevSyncTarget: '%s'}".formatted(host));
+    assertThat(SyncSource.insist(secondary, PRIMARY)).isEqualTo(new Outcome.Done());
+    return secondary.asked.stream().filter("replSetSyncFrom"::equals).count();
+  }
+
+  @Test
   void aRefusalIsReported() {
     assertThat(
             SyncSource.change(secondary.error("replSetSyncFrom", 13, "not authorized"), 4, PRIMARY))

@@ -197,7 +197,8 @@ class TwoSitesTest {
 
   @Test
   void theActiveSiteReportsAVisibleStandbyBesideItsLag() {
-    List<Member> members = members(POD, OTHER).stream().map(it -> it.withHidden(false)).toList();
+    List<Member> members =
+        List.of(members(POD, OTHER).getFirst(), STANDBY.assign(Member.newcomer(1, OTHER)));
     Mongod own = Snapshots.inSet(0, members, List.of(peer(0, PRIMARY, 0), peer(1, SECONDARY, 600)));
 
     assertThat(text(status(snapshot(own, Optional.empty()))))

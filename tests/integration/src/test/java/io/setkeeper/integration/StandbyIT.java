@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import com.mongodb.client.MongoCollection;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.fixture.TestSet;
 import io.setkeeper.fixture.Writes;
 import io.setkeeper.testkit.Cli;
@@ -17,15 +18,17 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bson.Document;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Two sandboxes with one member each are the sites of a replica set with authentication. */
+/** Two sandboxes are the sites of a replica set with authentication. */
 @Needs(Need.MONGOD)
-@Tag("releases")
 class StandbyIT {
   @RegisterExtension
   private final TestSet first =
@@ -37,6 +40,7 @@ class StandbyIT {
   private final Cli west = second.cli();
 
   @Test
+  @Tag("releases")
   void aStandbyTakesOverAndIsLostAndReturnsWithAWriteThatOnlyItHas() throws IOException {
     west.up("--standby-of=" + east.state());
     awaitSite(east, "active", "replicating");
@@ -81,6 +85,92 @@ class StandbyIT {
     east.ok("standby", "remove", "--yes", "--timeout=3m");
     awaitSite(west, "standby", "removed");
     assertThat(east.ok("status", "--wait")).doesNotContain("Site:");
+  }
+
+  @Test
+  @Tag("long")
+  void aStandbyCopiesTheDataOnceAndKeepsOneOplogStream() {
+    first.annotate(Annotations.STANDBY_RELAY, "true");
+    east.ok("scale", "statefulset/mongo", "--replicas=2");
+    east.ok("status", "--wait");
+    try (MongoClient client =
+        MongoClients.create(east.ok("uri", "--login").lines().toList().getLast())) {
+      // A sidecar redirects only an initial sync that has most of its work ahead.
+      for (int i = 0; i < 60; i++) {
+        client
+            .getDatabase("test")
+            .getCollection("c" + i)
+            .insertOne(new Document("text", "x".repeat(10_000)));
+      }
+    }
+    west.up("--standby-of=" + east.state());
+    awaitSite(west, "standby", "replicating");
+    String uri = east.ok("uri", "--login").lines().toList().getLast();
+    second.annotate(Annotations.STANDBY_RELAY, "true");
+    try (MongoClient client = MongoClients.create(uri);
+        Writer writer = Writer.start(uri, "numbers")) {
+      awaitChain(client, 0, 2);
+      List<Document> members = members(client);
+      assertThat(initialSyncSource(0)).isEqualTo(members.get(secondary(members, 0)).get("name"));
+      assertThat(initialSyncSource(1)).isEqualTo(members.get(2).get("name"));
+      assertThat(west.ok("status")).doesNotContain("switch has");
+
+      String uid = second.pod("mongo-0").getMetadata().getUid();
+      second.delete("mongo-0");
+      second.awaitSuccessor("mongo-0", uid);
+      west.ok("status", "--wait");
+      awaitChain(client, 0, 2);
+
+      west.ok("standby", "switch", "--timeout=3m");
+      awaitChain(client, 2, 0);
+      Writes.assertFlawless("a switch", writer);
+    }
+  }
+
+  /** Each site has two members, from this index on. */
+  private static void awaitChain(MongoClient client, int active, int standby) {
+    TestSet.patiently("one oplog stream, from a secondary")
+        .during(Duration.ofSeconds(3))
+        .untilAsserted(
+            () -> {
+              List<Document> members = members(client);
+              assertThat(members).hasSize(4);
+              assertThat(members.subList(standby, standby + 2))
+                  .extracting(it -> it.getString("syncSourceHost"))
+                  .containsExactly(
+                      members.get(secondary(members, active)).getString("name"),
+                      members.get(standby).getString("name"));
+            });
+  }
+
+  private static int secondary(List<Document> members, int active) {
+    return members.get(active).getString("stateStr").equals("PRIMARY") ? active + 1 : active;
+  }
+
+  private static List<Document> members(MongoClient client) {
+    return client
+        .getDatabase("admin")
+        .runCommand(new Document("replSetGetStatus", 1))
+        .getList("members", Document.class);
+  }
+
+  /** The source of the last attempt, from mongod's log. */
+  private String initialSyncSource(int ordinal) {
+    String pod = second.name() + "-" + ordinal;
+    String log =
+        second
+            .client()
+            .pods()
+            .inNamespace(second.namespace())
+            .withName(pod)
+            .inContainer("mongo")
+            .getLog();
+    return Pattern.compile("\"status\":\"OK\",\"syncSource\":\"([^\"]+)")
+        .matcher(log)
+        .results()
+        .toList()
+        .getLast()
+        .group(1);
   }
 
   private static void awaitSite(Cli site, String role, String state) {

@@ -1,6 +1,7 @@
 package io.setkeeper.core.join;
 
 import io.setkeeper.core.quorum.MemberNames;
+import io.setkeeper.core.state.AnnotatedSettings;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.OpTime;
@@ -100,14 +101,19 @@ public record Sites(SiteRole role, List<Member> own, List<Member> other) {
   }
 
   /**
-   * Whether clients can discover a running member of the standby. They can only during a switch:
+   * Whether a running member of the standby is announced to clients. It is only during a switch:
    * from its first step, and until the new standby has hidden its members.
    */
   public boolean hasVisibleStandby(Mongod.InSet observer) {
     return standby().stream()
-        .filter(it -> !it.hidden() && !it.arbiterOnly())
+        .filter(it -> isAnnounced(it) && !it.arbiterOnly())
         .flatMap(it -> observer.peer(it.id()).stream())
         .anyMatch(PeerView::healthy);
+  }
+
+  /** Whether a standby's member is visible for a switch, and not only to relay the oplog. */
+  public static boolean isAnnounced(Member member) {
+    return !member.hidden() && !AnnotatedSettings.isMarkedHidden(member);
   }
 
   /** Whether this site is active, and does not depend on the other one. */

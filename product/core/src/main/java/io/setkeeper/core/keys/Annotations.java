@@ -108,6 +108,9 @@ public final class Annotations {
   /** With {@code true}, the pods join as a standby. Later, the config says which site is active. */
   public static final String JOIN_STANDBY = "join.setkeeper.io/standby";
 
+  /** With {@code true}, a standby's members are not hidden, so that one can relay the oplog. */
+  public static final String STANDBY_RELAY = "standby.setkeeper.io/relay";
+
   /** A {@code SiteRequest}. */
   public static final String SITE_REQUEST = "join.setkeeper.io/site-request";
 

@@ -197,9 +197,16 @@ final class ConvergenceStatus {
           case Mongod.Uninitiated(var contents, var setName)
               when contents == Mongod.Contents.UNSEEN ->
               "its mongod may have data: " + EmptyVolumeCheck.UNSEEN_REMEDY;
+          case Mongod.Uninitiated _ when MemberAddition.awaitsFirstCopy(view) -> firstCopy(view);
           default -> "its pod is terminating, or its mongod is not ready to join yet";
         };
     return Optional.of(waitsFor(name, why));
+  }
+
+  private static String firstCopy(PrimaryView view) {
+    Member first = view.podMembers().getFirst();
+    return "it joins when another member of this site has the data; as for %s, %s"
+        .formatted(view.name(first), describe(view, first));
   }
 
   private static Decision noArbiter(String name) {

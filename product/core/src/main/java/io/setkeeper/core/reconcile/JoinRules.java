@@ -2,6 +2,7 @@ package io.setkeeper.core.reconcile;
 
 import io.setkeeper.core.decision.Decision;
 import io.setkeeper.core.decision.Reason;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.state.AnnotatedSettings;
 import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.Member;
@@ -137,7 +138,16 @@ final class JoinRules {
   private static Optional<Decision> hide(PrimaryView view) {
     ReplicaSetConfig next = view.config();
     for (Member member : view.podMembers()) {
-      next = next.change(member.id(), AnnotatedSettings::hide);
+      Member hidden = AnnotatedSettings.hide(member);
+      next = next.change(member.id(), _ -> hidden.withHidden(!mayRelay(view, hidden)));
+    }
+    if (view.podMembers().stream().anyMatch(it -> mayRelay(view, AnnotatedSettings.hide(it)))) {
+      return change(
+          view,
+          next,
+          SiteRules.RULE,
+          "Letting the pods relay the oplog",
+          Annotations.STANDBY_RELAY + " requests it, which keeps them visible to clients");
     }
     return change(
         view,
@@ -145,6 +155,14 @@ final class JoinRules {
         VoteTransfer.HAND_BACK,
         "Hiding the pods from clients",
         view.situation().sourceName() + " has the primary and all votes");
+  }
+
+  /** A member that the user has hidden stays hidden. See {@code StandbySync}. */
+  private static boolean mayRelay(PrimaryView view, Member hidden) {
+    return view.sites().isPresent()
+        && view.wanted().annotations().join().relay()
+        && AnnotatedSettings.isMarkedHidden(hidden)
+        && !VoteAssignment.annotation(view, hidden).hidden().orElse(false);
   }
 
   private static Optional<Decision> leave(PrimaryView view) {

@@ -7,10 +7,12 @@ import io.setkeeper.core.join.StandbyPromotion;
 import io.setkeeper.core.quorum.EmptyVolumeCheck;
 import io.setkeeper.core.state.AnnotatedSettings;
 import io.setkeeper.core.state.Member;
+import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.ReplicaSetConfig;
+import io.setkeeper.core.state.SiteRole;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -65,7 +67,7 @@ final class MemberAddition {
             .toList();
     return decide(
             view,
-            missing.stream().filter(pod -> !diverged.contains(pod)).toList(),
+            withOneCopy(view, missing.stream().filter(pod -> !diverged.contains(pod)).toList()),
             AnnotatedSettings::hide)
         .or(
             () ->
@@ -79,6 +81,37 @@ final class MemberAddition {
                                     "Not adding %s: the other site was promoted"
                                         .formatted(pod.name()),
                                     "its volume may have writes that the active site lacks; setkeeper standby rejoin saves them, and makes this site the standby"))));
+  }
+
+  /**
+   * Leaves out the empty pods that should wait for a standby's first member, and copy its data
+   * ({@code StandbySync}). They do not wait for one whose mongod is down.
+   */
+  private static List<Pod> withOneCopy(PrimaryView view, List<Pod> missing) {
+    if (!lacksFirstCopy(view)) {
+      return missing;
+    }
+    List<Pod> waiting =
+        missing.stream()
+            .filter(
+                pod ->
+                    view.snapshot().mongod(pod.name()) instanceof Mongod.Uninitiated it
+                        && it.empty())
+            .skip(awaitsFirstCopy(view) ? 0 : 1)
+            .toList();
+    return missing.stream().filter(pod -> !waiting.contains(pod)).toList();
+  }
+
+  private static boolean lacksFirstCopy(PrimaryView view) {
+    return view.sites().filter(it -> it.role() == SiteRole.STANDBY).isPresent()
+        && view.podMembers().stream().noneMatch(it -> view.state(it).readable());
+  }
+
+  /** Whether no member of this standby has the data yet, and one is getting it. */
+  static boolean awaitsFirstCopy(PrimaryView view) {
+    return lacksFirstCopy(view)
+        && view.podMembers().stream()
+            .anyMatch(it -> view.isWiped(it) || view.state(it) == MemberState.STARTUP);
   }
 
   static Optional<Decision> decide(PrimaryView view) {

@@ -91,6 +91,14 @@ public record AnnotatedSettings(Set<String> names) {
     return next;
   }
 
+  /**
+   * Whether {@link #hide} has marked a member without a vote, and it was not announced since. A
+   * standby's member keeps the mark when it becomes visible only to relay the oplog.
+   */
+  public static boolean isMarkedHidden(Member member) {
+    return member.votes() == 0 && of(member).names.contains(HIDDEN);
+  }
+
   /** A non-voting member, hidden until the settings of its annotation are applied. */
   public static Member hide(Member member) {
     if (member.hidden()) {

@@ -94,7 +94,8 @@ public record Join(
       Optional<Phase> phase,
       OptionalInt retry,
       boolean standby,
-      Optional<SiteRequest> site)
+      Optional<SiteRequest> site,
+      boolean relay)
       implements JoinRequestBuilder.With {
 
     public static final Request NONE =
@@ -110,7 +111,7 @@ public record Join(
         Optional<String> replicaSetId,
         Optional<Phase> phase,
         OptionalInt retry) {
-      this(seeds, replicaSetId, phase, retry, false, Optional.empty());
+      this(seeds, replicaSetId, phase, retry, false, Optional.empty(), false);
     }
 
     /** Whether the pods are meant to join a running set. */

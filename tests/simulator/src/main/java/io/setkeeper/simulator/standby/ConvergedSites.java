@@ -1,5 +1,6 @@
 package io.setkeeper.simulator.standby;
 
+import io.setkeeper.core.join.Sites;
 import io.setkeeper.core.quorum.Quorum;
 import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.Member;
@@ -64,8 +65,13 @@ record ConvergedSites(SitePair pair) {
         .or(
             () ->
                 unless(
-                    members.stream().allMatch(it -> it.hidden() && it.votes() == 0),
-                    "a member of the standby is visible or votes"))
+                    members.stream()
+                        .allMatch(
+                            it ->
+                                it.hidden() != site.statefulSet().annotations().join().relay()
+                                    && !Sites.isAnnounced(it)
+                                    && it.votes() == 0),
+                    "a member of the standby votes, or has the wrong visibility"))
         .or(
             () ->
                 unless(

@@ -67,8 +67,7 @@ final class SiteOwner {
         pair.east().statefulSet().dataOrdinals().mapToObj(pair.east()::host).toList();
     pair.west()
         .annotate(
-            "is to be a standby",
-            it -> it.withJoin(Join.Request.NONE.withSeeds(seeds).withStandby(true)));
+            "is to be a standby", it -> it.withJoin(it.join().withSeeds(seeds).withStandby(true)));
     pair.west().scale(replicas);
     hasStandby = true;
   }

@@ -1,5 +1,6 @@
 package io.setkeeper.operations.security.user;
 
+import io.setkeeper.core.join.Sites;
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.Next;
 import io.setkeeper.core.plan.OperationKind;
@@ -269,13 +270,13 @@ public final class UserPasswordProcedure implements SetProcedure {
 
     /**
      * A member that is no pod of the StatefulSet can't be asked, and counts as silent. A standby
-     * has no clients.
+     * has no clients of its own.
      */
     void askMembers(StatusReader reader, Snapshot snapshot, Mongod.InSet primary) {
       for (Member member :
           primary.config().members().stream()
               .filter(it -> !it.arbiterOnly())
-              .filter(it -> !(it.hidden() && SiteRole.STANDBY.includes(it)))
+              .filter(it -> Sites.isAnnounced(it) || !SiteRole.STANDBY.includes(it))
               .toList()) {
         String name = snapshot.pod(member.host()).map(Pod::name).orElse(member.host().toString());
         Optional<Pod> pod =
