@@ -64,10 +64,7 @@ class SingleMemberBackupIT {
       writer.get();
     }
     assertThat(set.cli().ok("status")).contains("The last base backup paused the writes for");
-    System.out.println(
-        "PAUSE "
-            + Status.of(set.cli()).at("/backup")
-            + set.cli().ok("logs", "mongo-0", "-c", "backup"));
+
     assertThat(Status.of(set.cli()).at("/backup/pauseMillis").asLong()).isPositive();
     assertThat(set.cli().ok("logs", "mongo-0", "-c", "backup")).doesNotContain("Copying again");
     assertThat(set.orders().idsAt(set.orders().add("after"))).containsExactly("after");
@@ -76,18 +73,22 @@ class SingleMemberBackupIT {
   @Test
   @Order(2)
   void writesAndCheckpointsResumeAfterTheirHolderIsGone() {
+    String uri = set.cli().ok("uri").strip() + "&appName=";
+    try (MongoClient hold = set.connect(uri + CheckpointHold.HOLDER);
+        MongoClient lock = set.connect(uri + BackupLock.HOLDER)) {
+      new CheckpointHold(member(hold)).take(Instant.now());
+      new BackupLock(member(lock)).take(true);
+    }
+
     try (MongoClient client = set.connect(0)) {
-      BackupLock.Member member =
-          (db, it) -> client.getDatabase(db).runCommand(it, BsonDocument.class);
-      new CheckpointHold(member).take(Instant.now());
-      new BackupLock(member).take(true);
 
       BsonDocument delay = BsonDocument.parse("{getParameter: 1, syncdelay: 1}");
       TestSet.patiently("writes and checkpoints")
           .until(
               () ->
                   !Backups.isLocked(client)
-                      && member.run("admin", delay).getNumber("syncdelay").intValue() == 60);
+                      && member(client).run("admin", delay).getNumber("syncdelay").intValue()
+                          == 60);
     }
   }
 
@@ -97,9 +98,15 @@ class SingleMemberBackupIT {
   void aSecondMemberTakesOverTheBackups() {
     set.scale(2);
     set.awaitReady(2);
-    set.backups().await(it -> it.at("/progress/lock/pod").asString("").equals("mongo-1"));
+    TestSet.patiently("a lock of the secondary")
+        .until(
+            () -> set.backups().report().at("/progress/lock/pod").asString("").equals("mongo-1"));
 
     assertThat(set.cli().ok("backup", "now")).contains("found identical data");
+  }
+
+  private static BackupLock.Member member(MongoClient client) {
+    return (db, it) -> client.getDatabase(db).runCommand(it, BsonDocument.class);
   }
 
   private static Document noise() {
