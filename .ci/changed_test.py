@@ -260,6 +260,13 @@ class ChangedTest(unittest.TestCase):
             with self.subTest(program):
                 self.assertEqual(self.execute('.ci/changed', FAILING=program).returncode, 7)
 
+    def test_a_failed_run_waits_for_the_stages_that_it_stops(self):
+        self.write('.ci/tools', '#!/bin/sh\ntrap "sleep 1; touch stopped; exit" TERM\necho >started\nwhile :; do sleep 1; done\n')
+        self.write('bin/mvn', '#!/bin/sh\ncat started\nexit 7\n')
+        os.mkfifo(self.root / 'started')
+        self.assertEqual(self.execute('.ci/run').returncode, 7)
+        self.assertTrue((self.root / 'stopped').exists())
+
     def test_a_dry_run_starts_nothing_and_keeps_the_last_times(self):
         times = self.write('target/times.tsv', 'kept')
         self.write('unlisted', '')

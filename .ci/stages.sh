@@ -19,8 +19,17 @@ renice_session -5
 
 logs=$(mktemp -d)
 declare -A beside=()
-# shellcheck disable=SC2154
-trap 'for job in "${beside[@]}"; do kill -- "-$job" 2>/dev/null || true; done; kill "$sampler" 2>/dev/null || true; rm -rf "$logs"; renice_session "$session_nice"' EXIT
+
+# Stops the stages that still run, and waits for their processes, which hold the lock on their log.
+clean_up() {
+  local name
+  for name in "${!beside[@]}"; do kill -- "-${beside[$name]}" 2>/dev/null || true; done
+  for name in "${!beside[@]}"; do flock --wait 30 "$logs/$name" true || echo "A process of the stage $name still runs" >&2; done
+  { kill "$sampler" && wait "$sampler"; } 2>/dev/null || true
+  rm -rf "$logs"
+  renice_session "$session_nice"
+}
+trap clean_up EXIT
 
 # stage COMMAND...: runs a command, and prints how long it took. If it fails, the run ends.
 stage() {
@@ -34,9 +43,12 @@ stage() {
 
 # start NAME COMMAND...: starts a stage beside the following ones, in a process group of its own. `finish NAME` prints its output.
 start() {
-  set -m
-  (stage "${@:2}") >"$logs/$1" 2>&1 </dev/null &
-  set +m
+  {
+    flock 1
+    set -m
+    (stage "${@:2}") 2>&1 </dev/null &
+    set +m
+  } >"$logs/$1"
   beside[$1]=$!
 }
 
