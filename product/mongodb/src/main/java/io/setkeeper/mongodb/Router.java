@@ -38,6 +38,9 @@ public final class Router {
   /** The time that running operations get to finish after {@link #shortenQuiescing}. */
   public static final Duration SHORT_QUIESCE = WriteDrain.LONGEST;
 
+  /** The limit of a command that moves no data. It outlasts MongoDB's own wait for a majority. */
+  private static final Duration CATALOG_CHANGE = Duration.ofMinutes(2);
+
   private final Commands mongos;
 
   /** How much of the catalog a reader keeps. Both give the same decisions. */
@@ -161,10 +164,20 @@ public final class Router {
         e -> e instanceof MongoSocketReadException ? new Outcome.Done() : Failures.outcome(e));
   }
 
-  /** Sends a command, and waits for its end. A move may take hours. */
+  /**
+   * Sends a command, and waits for its end. A move may take hours. Any other command has a limit,
+   * because the coordinator sends nothing else meanwhile. MongoDB then aborts it as in a failover,
+   * which frees its locks for the next attempt.
+   */
   public Outcome perform(ClusterAction action) {
     try {
-      BsonDocument reply = mongos.await(command(action));
+      BsonDocument command = command(action);
+      BsonDocument reply =
+          action.movesData()
+              ? mongos.await(command)
+              : mongos.execute(
+                  "admin",
+                  command.append("maxTimeMS", new BsonInt32((int) CATALOG_CHANGE.toMillis())));
       String state = Replies.text(reply, "state").orElse("");
       return action instanceof ClusterAction.RemoveShard && !state.equals("completed")
           ? new Outcome.Stale(

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.mongodb.MongoSocketReadException;
 import com.mongodb.ServerAddress;
+import io.setkeeper.core.decision.Outcome;
+import io.setkeeper.core.sharding.ClusterAction;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.mongodb.connection.ErrorCodes;
 import java.util.List;
@@ -30,6 +32,24 @@ class RouterTest {
 
   private static List<HostPort> stuckOn(Script mongos) {
     return new Router(mongos).pools().orElseThrow().stuckOn();
+  }
+
+  @Test
+  void anAdditionThatHangsEndsWithAnUnknownOutcome() {
+    Script mongos = new Script().error("addShard", ErrorCodes.MAX_TIME_EXPIRED, "time limit");
+
+    assertThat(new Router(mongos).perform(new ClusterAction.AddShard("a", List.of(DEAD))))
+        .isInstanceOf(Outcome.Unknown.class);
+    assertThat(mongos.told).singleElement().matches(it -> it.containsKey("maxTimeMS"));
+  }
+
+  @Test
+  void aMoveHasNoTimeLimit() {
+    Script mongos = new Script().reply("movePrimary", "{ok: 1}");
+
+    assertThat(new Router(mongos).perform(new ClusterAction.MovePrimary("shop", "a")))
+        .isEqualTo(new Outcome.Done());
+    assertThat(mongos.told).singleElement().matches(it -> !it.containsKey("maxTimeMS"));
   }
 
   @Test

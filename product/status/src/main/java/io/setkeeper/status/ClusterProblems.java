@@ -186,13 +186,23 @@ record ClusterProblems(Routing routing) {
             ? StatusCode.SHARD_NOT_ADDED.error(
                 object,
                 "it is ready, but has not been added as a shard yet",
-                "The sidecar of the config servers' primary adds it within seconds. If not, its log says why. Find that pod: "
+                "The sidecar of the config servers' primary adds it within seconds. "
+                    + lastDecision()
+                    + ". If this persists, read its log. Find that pod: "
                     + routing.command("status", routing.cluster().config().orElseThrow().name()))
             : StatusCode.SHARD_NOT_ADDED.error(
                 object,
                 "it has not been added as a shard yet: " + decision.reason().why(),
                 "It is added automatically afterwards. If this persists: "
                     + routing.command("explain", name)));
+  }
+
+  private String lastDecision() {
+    return routing
+        .lastDecision()
+        .map(ClusterDecision::reason)
+        .map(it -> "Its last decision was \"%s\" (%s)".formatted(it.what(), it.why()))
+        .orElse("It reports no decision");
   }
 
   private Diagnostic refusal(String object, ClusterDecision.Refuse refused) {

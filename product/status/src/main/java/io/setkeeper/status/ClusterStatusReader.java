@@ -2,6 +2,7 @@ package io.setkeeper.status;
 
 import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.sharding.Catalog;
+import io.setkeeper.core.sharding.ClusterDecision;
 import io.setkeeper.core.sharding.ClusterLayout;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.core.sharding.ClusterSnapshot;
@@ -17,6 +18,7 @@ import io.setkeeper.mongodb.Router;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.observe.ClusterSnapshotReader;
 import io.setkeeper.observe.CoordinatorReport;
+import io.setkeeper.observe.MemberReport;
 import io.setkeeper.remote.cluster.Access;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoDeployment;
@@ -35,6 +37,7 @@ import io.setkeeper.status.vitals.SetVitals;
 import io.setkeeper.system.Parallel;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -198,7 +201,8 @@ public final class ClusterStatusReader implements DeploymentReader {
           cluster,
           new ClusterSnapshot(layout, new Catalog.Unknown("no router was queried"), Map.of()),
           routerPods(cluster, pods).stream().map(RouterStatus::unqueried).toList(),
-          Optional.of(report));
+          Optional.of(report),
+          pods);
     }
     List<RouterStatus> probed = Parallel.map(routerPods(cluster, pods), pod -> router(layout, pod));
     isFirstRead = false;
@@ -209,14 +213,15 @@ public final class ClusterStatusReader implements DeploymentReader {
             && unknown.access().kind().isPresent();
     List<RouterStatus> routers =
         isRejected ? Parallel.map(probed, it -> withFailure(layout, it)) : probed;
-    return routing(cluster, snapshot, routers, Optional.empty());
+    return routing(cluster, snapshot, routers, Optional.empty(), pods);
   }
 
   private Routing routing(
       ShardedCluster cluster,
       ClusterSnapshot snapshot,
       List<RouterStatus> routers,
-      Optional<CoordinatorReport> report) {
+      Optional<CoordinatorReport> report,
+      List<JsonNode> pods) {
     List<Diagnostic> found =
         cluster.routers().stream()
             .filter(
@@ -227,7 +232,22 @@ public final class ClusterStatusReader implements DeploymentReader {
             .flatMap(set -> problems.of(set, clock.instant()).stream())
             .toList();
     return new Routing(
-        cluster, snapshot, routers, found, runtime.options(cluster.namespace()), report);
+        cluster,
+        snapshot,
+        routers,
+        found,
+        runtime.options(cluster.namespace()),
+        report,
+        cluster.config().flatMap(it -> lastDecision(it, pods)));
+  }
+
+  private Optional<ClusterDecision> lastDecision(MongoSet config, List<JsonNode> pods) {
+    List<JsonNode> own = pods.stream().filter(it -> config.owns(Json.name(it))).toList();
+    return ReportedMembers.onPods(own, clock.instant()).values().stream()
+        .filter(ReportedMembers::isPrimary)
+        .max(Comparator.comparing(MemberReport::at))
+        .flatMap(MemberReport::coordinator)
+        .map(CoordinatorReport::decision);
   }
 
   /** The first read also opens the connection, which takes long far away or on a busy machine. */

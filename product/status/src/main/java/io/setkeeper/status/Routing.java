@@ -22,6 +22,8 @@ import java.util.stream.Stream;
  * @param podProblems those of the routers' pods
  * @param options the options that name the place and the namespace in a command
  * @param report replaces the catalog for a user who may not query a router
+ * @param lastDecision the one that the coordinator has published; it may see other things than the
+ *     caller
  */
 public record Routing(
     ShardedCluster cluster,
@@ -29,20 +31,11 @@ public record Routing(
     List<RouterStatus> routers,
     List<Diagnostic> podProblems,
     String options,
-    Optional<CoordinatorReport> report) {
+    Optional<CoordinatorReport> report,
+    Optional<ClusterDecision> lastDecision) {
   public Routing {
     routers = List.copyOf(routers);
     podProblems = List.copyOf(podProblems);
-  }
-
-  /** The result of a query of the routers. */
-  public Routing(
-      ShardedCluster cluster,
-      ClusterSnapshot snapshot,
-      List<RouterStatus> routers,
-      List<Diagnostic> podProblems,
-      String options) {
-    this(cluster, snapshot, routers, podProblems, options, Optional.empty());
   }
 
   /** Where the replica set of a StatefulSet stands. */

@@ -2,8 +2,10 @@ package io.setkeeper.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.decision.Reason;
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.sharding.Candidate;
+import io.setkeeper.core.sharding.ClusterDecision;
 import io.setkeeper.status.ClusterJson;
 import io.setkeeper.status.history.HistoryText;
 import io.setkeeper.status.overview.ClusterSummary;
@@ -108,6 +110,15 @@ class ClusterStatusTest {
     cluster.annotated("orders-config", Annotations.CLUSTER_HOLD, "node repair");
     assertHealth("healthy");
     assertThat(text()).contains("until this operation finishes: node repair");
+  }
+
+  @Test
+  void aReadyShardThatIsNotAddedShowsTheLastDecisionOfTheCoordinator() {
+    cluster.overlooked(
+        "orders-shard-2",
+        new ClusterDecision.Wait(Reason.of("cluster-unknown", "wait for a router", "no answer")));
+    assertThat(text())
+        .contains("it is ready, but", "Its last decision was \"wait for a router\" (no answer)");
   }
 
   @Test

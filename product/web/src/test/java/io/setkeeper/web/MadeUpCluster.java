@@ -7,6 +7,7 @@ import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.sharding.Balancer;
 import io.setkeeper.core.sharding.Candidate;
 import io.setkeeper.core.sharding.Catalog;
+import io.setkeeper.core.sharding.ClusterDecision;
 import io.setkeeper.core.sharding.ClusterLayout;
 import io.setkeeper.core.sharding.ClusterPart;
 import io.setkeeper.core.sharding.ClusterRequests;
@@ -63,6 +64,7 @@ final class MadeUpCluster {
   private final Map<String, Shard> listed = new TreeMap<>();
   private final Map<String, ClusterRequests> orders = new HashMap<>();
   private final Map<String, Candidate> candidates = new HashMap<>();
+  private Optional<ClusterDecision> lastDecision = Optional.empty();
   private int serving = 2;
   private Optional<Mongod.Unknown> routerFailure = Optional.empty();
   private List<Diagnostic> diagnosis = List.of();
@@ -197,6 +199,14 @@ final class MadeUpCluster {
         new DeploymentInventory(List.of(), List.of()));
   }
 
+  /** A shard is ready, but the coordinator has decided something else than to add it. */
+  MadeUpCluster overlooked(String shard, ClusterDecision decision) {
+    lastDecision = Optional.of(decision);
+    return unlisted(
+        shard,
+        new Candidate.New((Mongod.InSet) part(shard).snapshot().ownMongod(), true, List.of()));
+  }
+
   private Stream<String> sets() {
     return parts.keySet().stream().filter(it -> !it.equals(ROUTER));
   }
@@ -224,7 +234,9 @@ final class MadeUpCluster {
             candidates),
         routers,
         List.of(),
-        " -n shop");
+        " -n shop",
+        Optional.empty(),
+        lastDecision);
   }
 
   private ShardedCluster.Part object(String name) {
@@ -243,7 +255,7 @@ final class MadeUpCluster {
         "",
         orders.getOrDefault(name, ClusterRequests.NONE),
         hosts(name),
-        List.of());
+        candidates.containsKey(name) ? part(name).snapshot().pods() : List.of());
   }
 
   private RouterStatus router(int ordinal) {

@@ -275,7 +275,7 @@ public final class MadeUpSet {
     return IntStream.range(0, states.size()).boxed();
   }
 
-  private Snapshot snapshot() {
+  Snapshot snapshot() {
     ReplicaSetConfig config =
         new ReplicaSetConfig(
                 "rs0",

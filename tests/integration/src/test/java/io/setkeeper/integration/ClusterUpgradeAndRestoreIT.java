@@ -12,6 +12,7 @@ import io.setkeeper.testkit.Bank;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
+import io.setkeeper.testkit.Run;
 import io.setkeeper.testkit.Shell;
 import java.nio.file.Path;
 import java.util.List;
@@ -89,16 +90,25 @@ class ClusterUpgradeAndRestoreIT {
             "--mongodb=" + InstalledVersion.of(mongod),
             "-o",
             manifests);
-    step(
-        words(
-            options,
-            "up",
-            "--detach",
-            "--timeout=600",
-            "--mongod=" + mongod.program(),
-            "-f",
-            manifests));
+    Run up =
+        setkeeper.run(
+            words(
+                options,
+                "up",
+                "--detach",
+                "--timeout=600",
+                "--mongod=" + mongod.program(),
+                "-f",
+                manifests));
+    assertThat(up.exitCode()).withFailMessage(() -> up + coordinatorsLog()).isZero();
     step("status", "--wait", TIMEOUT);
+  }
+
+  /** The end of the first config primary's log, which is deleted with the sandbox. */
+  private String coordinatorsLog() {
+    List<String> lines =
+        setkeeper.run("logs", "shop-config-0", "-c", "setkeeper").all().lines().toList();
+    return String.join("\n", lines.subList(Math.max(0, lines.size() - 40), lines.size()));
   }
 
   /** Makes the transfer {@code before}, and returns the application's connection string. */

@@ -5,6 +5,11 @@ import java.util.List;
 
 /** One command to a router. Each may be sent twice: see {@link ClusterReconciler}. */
 public sealed interface ClusterAction {
+  /** Whether the command copies data, and so may take any time. */
+  default boolean movesData() {
+    return this instanceof MoveCollection || this instanceof MovePrimary;
+  }
+
   /** {@code addShard}. The shard gets the name of its replica set. */
   record AddShard(String setName, List<HostPort> seeds) implements ClusterAction {
     public AddShard {

@@ -92,10 +92,7 @@ public record Coordination(Optional<ClusterDecision.Act> running, Map<String, Re
                 .filter(it -> it.what().equals(what))
                 .map(CommandFailure::times)
                 .orElse(0);
-    boolean copies =
-        act.action() instanceof ClusterAction.MoveCollection
-            || act.action() instanceof ClusterAction.MovePrimary;
-    Instant from = now.plusSeconds(1L << Math.min(times, copies ? 10 : 6));
+    Instant from = now.plusSeconds(1L << Math.min(times, act.action().movesData() ? 10 : 6));
     Optional<CommandFailure> failure =
         switch (outcome) {
           case Outcome.Done _ -> Optional.empty();

@@ -87,7 +87,8 @@ final class ClusterPasses implements AutoCloseable {
   private Outcome perform(ClusterAction action) {
     try {
       return servers.perform(action);
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | Error e) {
+      // Without an outcome, the command would count as running for ever.
       log.error("Can't send {}", action, e);
       return new Outcome.Unknown(e.toString());
     }

@@ -116,7 +116,8 @@ public final class Coordinator {
           Thread.sleep(SHORTEST.dividedBy(2)); // changes come in bursts
         }
       }
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | Error e) {
+      // The driver throws AssertionErrors, and nothing would start this thread again.
       guard.run();
       log.error("Can't coordinate the cluster; trying again", e);
       Thread.sleep(IDLE);

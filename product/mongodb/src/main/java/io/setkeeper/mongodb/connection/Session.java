@@ -73,7 +73,7 @@ final class Session implements AutoCloseable {
       BsonDocument reply = client.getDatabase("admin").runCommand(PING, BsonDocument.class);
       ended(true);
       begun.complete(reply);
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | Error e) {
       ended(false);
       begun.completeExceptionally(e);
     }
