@@ -21,6 +21,7 @@ import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.mongodb.Mongods;
 import io.setkeeper.mongodb.Router;
+import io.setkeeper.mongodb.connection.Credentials;
 import io.setkeeper.mongodb.connection.DirectClient;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.mongodb.connection.Timeouts;
@@ -34,6 +35,7 @@ import io.setkeeper.testkit.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -41,6 +43,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.function.BiFunction;
 import org.bson.Document;
 import org.junit.jupiter.api.AfterEach;
@@ -48,7 +51,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The rules of a drain against a real mongos, whose answers differ between the releases. */
+/**
+ * The rules of a drain, and the authentication, against a real mongos, whose answers differ between
+ * the releases.
+ */
 @Tag("long")
 @Tag("releases")
 @Needs(Need.MONGOD)
@@ -123,6 +129,51 @@ class RouterIT {
     assertThat(router().hasRemoved("leaving", "f".repeat(24)))
         .as("a later set of that name")
         .contains(false);
+  }
+
+  /** A new cluster's router opens its port before the config servers have their first user. */
+  @Test
+  void aRouterThatWasAskedBeforeTheUserExistedIsReadAfterwards() throws IOException {
+    Path key = Files.writeString(directory.resolve("key"), "k".repeat(64));
+    Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-------"));
+    Path mongod = Need.MONGOD.program();
+    start(
+        "cfg",
+        ClusterRole.CONFIG,
+        mongod,
+        "--configsvr",
+        "--replSet=cfg",
+        "--keyFile=" + key,
+        "--dbpath=" + Files.createDirectory(directory.resolve("cfg")));
+    run(
+        "cfg",
+        "admin",
+        "{replSetInitiate: {_id: 'cfg', configsvr: true, members: [{_id: 0, host: '%s'}]}}"
+            .formatted(address("cfg")));
+    start(
+        "router",
+        ClusterRole.ROUTER,
+        mongod.resolveSibling("mongos"),
+        "--keyFile=" + key,
+        "--configdb=cfg/" + address("cfg"));
+    run("router", "admin", "{ping: 1}");
+    MongodAccess access =
+        new MongodAccess(
+            Optional.of(Credentials.of("keeper", "sesame")), Optional.empty(), Optional.of(key));
+
+    try (Mongods sidecar = new Mongods(access, Timeouts.HERE, HostPort::host, () -> {})) {
+      Callable<Catalog> read =
+          () -> sidecar.router(address("router")).catalog(Router.Detail.SUMMARY);
+      // The first heartbeat makes the second attempt use the password again.
+      for (int attempt = 0; attempt < 2; attempt++) {
+        await()
+            .atMost(TIMEOUT)
+            .until(read, it -> it.toString().contains("rejects the credentials"));
+      }
+      run("cfg", "admin", "{createUser: 'keeper', pwd: 'sesame', roles: ['root']}");
+
+      await().atMost(TIMEOUT).until(read, Catalog.Known.class::isInstance);
+    }
   }
 
   private void passUntil(String reason) {

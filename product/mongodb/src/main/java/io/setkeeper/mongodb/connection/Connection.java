@@ -43,7 +43,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>If the set's key file is given, it is used to authenticate to a mongod that does not know the
  * user, at any address and for every command. When such a mongod reports a change in its set, it
- * may know the user by now. So the user's credentials are tried again.
+ * may know the user by now. So the user's credentials are tried again. A router accepts no key and
+ * reports no change, so any refusal of the key also leads back to the user.
  *
  * <p>If nothing gives access, the answer stands for a while ({@link RejectedCredentials}).
  */
@@ -271,8 +272,7 @@ public final class Connection implements Commands, AutoCloseable {
       return reply;
     } catch (MongoSecurityException e) {
       if (Failures.isAuthFailure(e) && key.isPresent()) {
-        usesKey = true;
-        return asPeer(key.get(), command);
+        return asPeerInstead(e, key.get(), command);
       }
       if (!Failures.isAuthFailure(e)) {
         throw e;
@@ -287,6 +287,22 @@ public final class Connection implements Commands, AutoCloseable {
     }
   }
 
+  /** A router refuses the key's database, local. Its refusal of the user is then the answer. */
+  private <T> T asPeerInstead(
+      MongoSecurityException ofUser, PeerAuthentication byKey, Function<MongoClient, T> command) {
+    usesKey = true;
+    try {
+      return asPeer(byKey, command);
+    } catch (MongoSecurityException e) {
+      if (e.getCause() instanceof MongoCommandException refused
+          && refused.getErrorCode() == ErrorCodes.ILLEGAL_OPERATION) {
+        rejectedCredentials.add(ofUser);
+        throw ofUser;
+      }
+      throw e;
+    }
+  }
+
   /** Runs a command with the credentials of the key file. */
   private <T> T asPeer(PeerAuthentication byKey, Function<MongoClient, T> command) {
     try {
@@ -295,7 +311,7 @@ public final class Connection implements Commands, AutoCloseable {
       return reply;
     } catch (MongoSecurityException e) {
       boolean isUnusable = e.getCause() == null;
-      if (isUnusable || Failures.isAuthFailure(e)) {
+      if (isUnusable || e.getCause() instanceof MongoCommandException) {
         leaveAsPeer();
       }
       if (!Failures.isAuthFailure(e)) {
