@@ -12,6 +12,7 @@ import io.setkeeper.remote.cluster.SetCredentials;
 import io.setkeeper.restore.DeploymentUsers.State;
 import io.setkeeper.restore.common.LeakedCredentials;
 import io.setkeeper.restore.common.LeakedCredentials.Part;
+import io.setkeeper.status.problem.RemedyCommands;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -275,7 +276,8 @@ public record CredentialCommands(
   }
 
   private String setkeeper(String command, String arguments) {
-    return "setkeeper %s %s%s".formatted(command, arguments, options());
+    return new RemedyCommands(deployment.runtime(), deployment.namespace())
+        .setkeeper(command, arguments);
   }
 
   private String options() {

@@ -112,7 +112,7 @@ record BaseManifest(NewSet set) {
     values.put("uid", Integer.toString(uid()));
     String text =
         PLACEHOLDER
-            .matcher(forPlatform(forSource(template())))
+            .matcher(forPlatform(forSource(template("base.yaml"))))
             .replaceAll(
                 found ->
                     Matcher.quoteReplacement(Objects.requireNonNull(values.get(found.group(1)))));
@@ -266,9 +266,8 @@ record BaseManifest(NewSet set) {
     return file.replace(object, file.edit(object, edits.apply(pod)));
   }
 
-  private static String template() {
-    try (InputStream in =
-        Objects.requireNonNull(BaseManifest.class.getResourceAsStream("base.yaml"))) {
+  static String template(String file) {
+    try (InputStream in = Objects.requireNonNull(BaseManifest.class.getResourceAsStream(file))) {
       return new String(in.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException e) {
       throw new UncheckedIOException(e);

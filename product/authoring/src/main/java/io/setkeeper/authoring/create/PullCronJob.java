@@ -9,13 +9,8 @@ import io.setkeeper.manifests.text.Yaml;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.repository.isolated.PullProtocol;
 import io.setkeeper.status.backup.RepositoryAddress;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -71,7 +66,7 @@ public record PullCronJob(
     if (Platform.dependsOnKernel(mongodImage)) {
       all.put(MongodSpec.TUNABLES, Platform.KERNEL_WORKAROUND);
     }
-    return template()
+    return BaseManifest.template("pull.yaml")
         .formatted(
             name,
             Scalars.text(name),
@@ -90,15 +85,9 @@ public record PullCronJob(
                 .indent(12)
                 .stripTrailing(),
             PullProtocol.ISOLATED,
-            "false".equals(variables.get(PullProtocol.RESTORE_TEST)) ? "512Mi" : "1Gi");
-  }
-
-  private static String template() {
-    try (InputStream in = PullCronJob.class.getResourceAsStream("pull.yaml")) {
-      return new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+            "false".equals(variables.get(PullProtocol.RESTORE_TEST))
+                ? BackupContainer.MEMORY_WITHOUT_TEST
+                : BackupContainer.MEMORY);
   }
 
   private static void require(String option, String value, boolean isValid, String allowed) {

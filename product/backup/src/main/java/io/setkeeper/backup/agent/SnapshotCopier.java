@@ -6,7 +6,6 @@ import io.setkeeper.backup.task.AbortedException;
 import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.repository.history.CopyPlan;
 import io.setkeeper.repository.restic.SnapshotTransfer;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -52,12 +51,12 @@ public record SnapshotCopier(SnapshotTransfer transfer, String target, LongConsu
   /** Returns the reason for those of the snapshots that are still missing afterwards. */
   public String copy(List<String> ids, CopyPlan.Side from) throws InterruptedException {
     boolean isBaseBackup = from.baseBackups().containsAll(ids);
-    Path staging = transfer.stagingDirectory();
+
     try {
       if (transfer.isStaged()) {
         long bytes = ids.stream().mapToLong(from::bytes).sum();
-        DiskSpace.ofProcess().check(staging, bytes, "the copy to " + target);
-        SpaceWatch.of("the copy to " + target, staging)
+        DiskSpace.ofProcess().check(transfer.directory(), bytes, "the copy to " + target);
+        SpaceWatch.of("the copy to " + target, transfer.directory())
             .during(() -> transfer.copy(ids), () -> whileStaging.accept(isBaseBackup ? bytes : 0));
       } else {
         transfer.copy(ids);
@@ -70,7 +69,7 @@ public record SnapshotCopier(SnapshotTransfer transfer, String target, LongConsu
       transfer.clear();
       return String.valueOf(e.getMessage());
     } finally {
-      if (isBaseBackup || DiskSpace.used(staging) > SetArchive.SEGMENT_SIZE) {
+      if (isBaseBackup || DiskSpace.used(transfer.stagingDirectory()) > SetArchive.SEGMENT_SIZE) {
         transfer.clear();
       }
     }

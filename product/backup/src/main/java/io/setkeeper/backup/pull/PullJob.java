@@ -166,7 +166,8 @@ public record PullJob(
                     .formatted(text.words(it.seen()), it.what()))
         .ifPresent(problems::add);
     for (StoredSet stored : isolated.backups().side().sets()) {
-      PullVerification.current(stored)
+      stored
+          .current()
           .lastRestoreTest()
           .filter(it -> !it.fault().isEmpty() && !it.ended().isBefore(state.acknowledged().at()))
           .ifPresent(
@@ -181,7 +182,7 @@ public record PullJob(
   }
 
   private static String summary(StoredSet stored, PullSettings settings, ReportText text) {
-    Optional<RestoreTestResult> test = PullVerification.current(stored).lastRestoreTest();
+    Optional<RestoreTestResult> test = stored.current().lastRestoreTest();
     String untested =
         settings.mongod().isEmpty()
             ? "The restore test is disabled"

@@ -31,18 +31,12 @@ record PullVerification(
     PullSettings settings, ReceivedBackups backups, Function<String, Repository> repositories) {
   private static final Logger LOG = LoggerFactory.getLogger(PullVerification.class);
 
-  /** The backups of a StatefulSet's last replica set. */
-  static Backups current(StoredSet stored) {
-    List<BaseBackup> copies = stored.backups().copies();
-    return copies.isEmpty() ? Backups.NONE : stored.backups().only(copies.getLast().set());
-  }
-
   /**
    * The StatefulSets whose newest base backup can be tested, and has arrived since the last test.
    */
   List<StoredSet> due() {
     return backups.side().sets().stream()
-        .filter(it -> settings.mongod().isPresent() && isDue(current(it)))
+        .filter(it -> settings.mongod().isPresent() && isDue(it.current()))
         .toList();
   }
 
@@ -63,7 +57,7 @@ record PullVerification(
     for (StoredSet stored : due()) {
       Path mongod = settings.mongod().orElseThrow();
       Optional<MongoVersion> release = Versions.release(mongod);
-      Backups own = current(stored);
+      Backups own = stored.current();
       BaseBackup newest = own.copies().getLast();
       RecoveryPlan plan = own.restoreTestOf(newest).orElseThrow();
       Optional<MongoVersion> needed = release.flatMap(newest::needsInsteadOf);

@@ -55,9 +55,7 @@ public record BackupCheckpoint(
           new BackupCheckpoint(
               BackupReport.time(json, "at"),
               json.getString("repository").getValue(),
-              json.getArray("windows").stream()
-                  .map(it -> BackupReport.readWindow(it.asDocument()))
-                  .toList(),
+              BackupReport.readWindows(json, "windows"),
               json.getArray("baseBackups").stream().map(it -> it.asNumber().longValue()).toList(),
               BackupReport.part(json, "loss").map(BackupLoss::read)));
     } catch (JsonParseException | BsonInvalidOperationException | DateTimeException none) {
@@ -69,7 +67,7 @@ public record BackupCheckpoint(
     BsonDocument json =
         new BsonDocument("at", new BsonInt64(at.getEpochSecond()))
             .append("repository", new BsonString(repository))
-            .append("windows", new BsonArray(windows.stream().map(BackupReport::document).toList()))
+            .append("windows", BackupReport.array(windows))
             .append(
                 "baseBackups", new BsonArray(baseBackups.stream().map(BsonInt64::new).toList()));
     loss.ifPresent(it -> json.append("loss", it.document()));

@@ -88,16 +88,14 @@ public record BackupLoss(Instant noticed, List<String> what, List<Window> times,
     return new BackupLoss(
         BackupReport.time(json, "noticed"),
         json.getArray("what").stream().map(it -> it.asString().getValue()).toList(),
-        json.getArray("times").stream()
-            .map(it -> BackupReport.readWindow(it.asDocument()))
-            .toList(),
+        BackupReport.readWindows(json, "times"),
         json.getBoolean("traced").getValue());
   }
 
   BsonDocument document() {
     return new BsonDocument("noticed", new BsonInt64(noticed.getEpochSecond()))
         .append("what", new BsonArray(what.stream().map(BsonString::new).toList()))
-        .append("times", new BsonArray(times.stream().map(BackupReport::document).toList()))
+        .append("times", BackupReport.array(times))
         .append("traced", BsonBoolean.valueOf(isTraced));
   }
 }

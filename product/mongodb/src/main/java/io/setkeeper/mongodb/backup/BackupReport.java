@@ -178,10 +178,7 @@ public record BackupReport(
       return Optional.of(
           new BackupReport(
               time(json, "at"),
-              json.getArray("windows").stream()
-                  .map(BsonValue::asDocument)
-                  .map(BackupReport::readWindow)
-                  .toList(),
+              readWindows(json, "windows"),
               json.containsKey("copied") ? Optional.of(time(json, "copied")) : Optional.empty(),
               part(json, "proof")
                   .map(
@@ -215,6 +212,14 @@ public record BackupReport(
     }
   }
 
+  static List<Window> readWindows(BsonDocument json, String field) {
+    return json.getArray(field).stream().map(it -> readWindow(it.asDocument())).toList();
+  }
+
+  static BsonArray array(List<Window> all) {
+    return new BsonArray(all.stream().map(BackupReport::document).toList());
+  }
+
   static Window readWindow(BsonDocument json) {
     return new Window(number(json, "from"), number(json, "to"));
   }
@@ -233,8 +238,7 @@ public record BackupReport(
 
   /** The report as JSON. Times are seconds since 1970. */
   public String json() {
-    BsonArray all = new BsonArray(windows.stream().map(BackupReport::document).toList());
-    BsonDocument json = new BsonDocument("at", seconds(at)).append("windows", all);
+    BsonDocument json = new BsonDocument("at", seconds(at)).append("windows", array(windows));
     copied.ifPresent(time -> json.append("copied", seconds(time)));
     restoreTest.ifPresent(
         p ->

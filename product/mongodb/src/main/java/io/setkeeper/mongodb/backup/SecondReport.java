@@ -2,7 +2,6 @@ package io.setkeeper.mongodb.backup;
 
 import java.util.List;
 import java.util.Optional;
-import org.bson.BsonArray;
 import org.bson.BsonDocument;
 import org.bson.BsonInt32;
 import org.bson.BsonString;
@@ -28,16 +27,14 @@ public record SecondReport(String address, List<Window> windows, int pending, St
   static SecondReport read(BsonDocument json) {
     return new SecondReport(
         json.getString("address").getValue(),
-        json.getArray("windows").stream()
-            .map(it -> BackupReport.readWindow(it.asDocument()))
-            .toList(),
+        BackupReport.readWindows(json, "windows"),
         json.getNumber("pending").intValue(),
         json.getString("fault").getValue());
   }
 
   BsonDocument document() {
     return new BsonDocument("address", new BsonString(address))
-        .append("windows", new BsonArray(windows.stream().map(BackupReport::document).toList()))
+        .append("windows", BackupReport.array(windows))
         .append("pending", new BsonInt32(pending))
         .append("fault", new BsonString(fault));
   }

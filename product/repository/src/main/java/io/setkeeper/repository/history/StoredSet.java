@@ -46,6 +46,12 @@ public record StoredSet(
         .toList();
   }
 
+  /** The backups of the replica set that has the newest base backup. */
+  public Backups current() {
+    List<BaseBackup> copies = backups.copies();
+    return copies.isEmpty() ? Backups.NONE : backups.only(copies.getLast().set());
+  }
+
   /** Only the snapshots whose IDs are wanted. */
   public StoredSet filter(Predicate<String> isWanted) {
     return new StoredSet(

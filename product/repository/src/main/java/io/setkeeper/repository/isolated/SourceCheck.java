@@ -52,12 +52,11 @@ public record SourceCheck(
   /** The state in which the source, as it is now, counts as normal. */
   public PullState acknowledged() {
     Map<String, List<Window>> lost = new HashMap<>();
-    for (StoredSet stored : own.sets()) {
-      lost.put(stored.of(), lost(stored, periods()));
-    }
+    Map<String, Duration> periods = periods();
+    own.sets().forEach(it -> lost.put(it.of(), lost(it, periods)));
     return new PullState(
         Optional.empty(),
-        periods(),
+        periods,
         new PullState.Acknowledged(
             now, lost, refused.keySet().stream().limit(MOST_ACKNOWLEDGED).toList()),
         state.checked(),
@@ -114,8 +113,7 @@ public record SourceCheck(
   private Map<String, Duration> periods() {
     Map<String, Duration> periods = new TreeMap<>();
     for (StoredSet stored : source.sets()) {
-      Optional<BaseBackup> newest = stored.backups().copies().reversed().stream().findFirst();
-      Backups current = newest.map(it -> stored.backups().only(it.set())).orElse(Backups.NONE);
+      Backups current = stored.current();
       List<Long> times =
           current.windows().reversed().stream()
               .limit(1)

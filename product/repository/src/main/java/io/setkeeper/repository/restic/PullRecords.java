@@ -3,7 +3,6 @@ package io.setkeeper.repository.restic;
 import io.setkeeper.repository.isolated.PullState;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -23,10 +22,8 @@ public record PullRecords(Repository repository) {
 
   /** Records that these snapshots were received in this second, which gives them new IDs. */
   public void stamp(List<String> ids, Instant now) throws InterruptedException {
-    for (int from = 0; from < ids.size(); from += Repository.AT_ONCE) {
-      List<String> arguments =
-          new ArrayList<>(List.of("tag", "--add", Snapshots.RECEIVED + now.getEpochSecond()));
-      arguments.addAll(ids.subList(from, Math.min(ids.size(), from + Repository.AT_ONCE)));
+    String tag = Snapshots.RECEIVED + now.getEpochSecond();
+    for (List<String> arguments : Repository.batches(ids, "tag", "--add", tag)) {
       var _ = repository.run(arguments);
     }
   }
@@ -43,8 +40,7 @@ public record PullRecords(Repository repository) {
                   snapshot ->
                       Snapshots.tagsOf(snapshot).stream()
                           .filter(it -> it.startsWith(STATE))
-                          .forEach(
-                              it -> numbers.put(snapshot.getString("id").getValue(), number(it))));
+                          .forEach(it -> numbers.put(Inventory.id(snapshot), number(it))));
               return numbers;
             });
     long next = earlier.values().stream().mapToLong(Long::longValue).max().orElse(0) + 1;

@@ -24,6 +24,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 import org.bson.BsonDocument;
 
 /**
@@ -45,7 +47,7 @@ public final class Repository {
   private static final String SUMMARY = "\"message_type\":\"summary\"";
 
   /** The most snapshots in one command, whose length the system limits. */
-  static final int AT_ONCE = 2000;
+  private static final int AT_ONCE = 2000;
 
   /**
    * How long a base backup waits for a lock. The sets of a cluster are copied at once, and the
@@ -318,11 +320,17 @@ public final class Repository {
   public void delete(List<String> ids) throws InterruptedException {
     // The result of a restore test that could not be saved has no ID.
     List<String> named = ids.stream().filter(id -> !id.isEmpty()).toList();
-    for (int from = 0; from < named.size(); from += AT_ONCE) {
-      List<String> arguments = new ArrayList<>(List.of("forget"));
-      arguments.addAll(named.subList(from, Math.min(named.size(), from + AT_ONCE)));
+    for (List<String> arguments : batches(named, "forget")) {
       var _ = restic.delete(home(), arguments);
     }
+  }
+
+  /** The arguments of the runs of a command for any number of snapshots. */
+  static List<List<String>> batches(List<String> ids, String... command) {
+    return ids.stream()
+        .gather(Gatherers.windowFixed(AT_ONCE))
+        .map(it -> Stream.concat(Stream.of(command), it.stream()).toList())
+        .toList();
   }
 
   /**

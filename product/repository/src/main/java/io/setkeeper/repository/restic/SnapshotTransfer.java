@@ -54,6 +54,11 @@ public final class SnapshotTransfer {
     return !target.canBeOpenedWith(source);
   }
 
+  /** The directory that it fills, with the staging repository and restic's cache. */
+  public Path directory() {
+    return directory;
+  }
+
   public Path stagingDirectory() {
     return directory.resolve("staging");
   }

@@ -65,14 +65,15 @@ public record StoredFiles(Repository repository) {
    * snapshot lacks data. Both steps can be undone when the packs are back.
    */
   public void repair() throws InterruptedException {
-    run(List.of("rebuild-index"), List.of());
+    var _ = repository.run(List.of("rebuild-index"));
     Set<String> trees = check().trees;
     trees.retainAll(check().trees);
     for (Map.Entry<String, List<String>> set : users(trees).entrySet()) {
-      List<String> command =
-          List.of("tag", "--remove", Snapshots.of(set.getKey()), "--add", LOST + set.getKey());
-      for (int from = 0; from < set.getValue().size(); from += Repository.AT_ONCE) {
-        run(command, set.getValue().stream().skip(from).limit(Repository.AT_ONCE).toList());
+      String of = set.getKey();
+      for (List<String> arguments :
+          Repository.batches(
+              set.getValue(), "tag", "--remove", Snapshots.of(of), "--add", LOST + of)) {
+        var _ = repository.run(arguments);
       }
     }
   }
@@ -81,13 +82,6 @@ public record StoredFiles(Repository repository) {
   public List<String> lost() throws InterruptedException {
     return repository.read(
         List.of("snapshots", "--json", "--tag", LOST + repository.of()), Snapshots::ids);
-  }
-
-  private void run(List<String> command, List<String> ids) throws InterruptedException {
-    var _ =
-        repository
-            .restic()
-            .run(repository.home(), Stream.concat(command.stream(), ids.stream()).toList());
   }
 
   /** Checks the structure. With the cache, restic downloads only new index files and trees. */
@@ -133,7 +127,7 @@ public record StoredFiles(Repository repository) {
                 it ->
                     Optional.of(
                         new StoredTree(
-                            it.getString("id").getValue(),
+                            Inventory.id(it),
                             Snapshots.tag(Snapshots.tagsOf(it), Snapshots.of("")),
                             it.getString("tree").getValue().substring(0, 8))));
     Set<String> inner = new HashSet<>(trees);
