@@ -99,6 +99,8 @@ public record BackupSettings(Map<String, String> environment) {
   /** The size in MB from which a member restores the backups instead of making an initial sync. */
   public static final String ALL_MEMBERS_FROM = "SETKEEPER_RESTORE_ALL_MEMBERS_MB";
 
+  public static final String USUAL_ALL_MEMBERS_FROM = "256";
+
   /** The directory of a mongod's data if nothing else is said. */
   public static final String USUAL_DATA = "/data/db";
 
@@ -271,7 +273,7 @@ public record BackupSettings(Map<String, String> environment) {
 
   /** The bytes below which an initial sync is faster than a restore's three starts of mongod. */
   public long smallestRestored() {
-    String megabytes = value(ALL_MEMBERS_FROM, "256");
+    String megabytes = value(ALL_MEMBERS_FROM, USUAL_ALL_MEMBERS_FROM);
     if (!megabytes.matches("[0-9]{1,12}")) {
       throw new BackupFailure(
           "%s=%s is not a number of megabytes, such as 256".formatted(ALL_MEMBERS_FROM, megabytes));

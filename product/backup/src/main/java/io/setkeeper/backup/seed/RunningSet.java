@@ -168,8 +168,15 @@ final class RunningSet implements AutoCloseable {
 
     /** The seconds by which a member that ends with this entry lags. */
     long lag(OpTime entry) {
-      return entry.secondsBehind(
-          first(local("oplog.rs").find().sort(Sorts.descending("$natural"))));
+      return entry.secondsBehind(newest());
+    }
+
+    Duration oplogWindow() {
+      return Duration.ofSeconds(margin(newest()));
+    }
+
+    private OpTime newest() {
+      return first(local("oplog.rs").find().sort(Sorts.descending("$natural")));
     }
 
     /** About the seconds until the oplog overwrites this entry, at its recent rate of writes. */

@@ -1,6 +1,7 @@
 package io.setkeeper.backup.seed;
 
 import com.mongodb.MongoException;
+import io.setkeeper.backup.disk.DataFiles;
 import io.setkeeper.backup.disk.DiskSpace;
 import io.setkeeper.backup.mongod.InitialSyncNeeded;
 import io.setkeeper.backup.mongod.ReplayMode;
@@ -13,6 +14,8 @@ import io.setkeeper.core.state.SizeText;
 import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.repository.BackupSettings;
 import io.setkeeper.system.DurationText;
+import io.setkeeper.system.FileTree;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,7 +63,8 @@ public record SeedJob(BackupSettings settings, Path work, Consumer<String> out) 
   SeedReport seed(Supplier<List<HostPort>> siblings) throws IOException, InterruptedException {
     Instant begun = Instant.now();
     SeedVolume volume = new SeedVolume(settings.data());
-    try (RunningSet set = new RunningSet(siblings.get(), settings.access())) {
+    try (RunningSet set = new RunningSet(siblings.get(), settings.access());
+        Closeable _ = () -> FileTree.delete(scratch())) {
       prepare(set, volume.begin());
     } catch (IOException | RuntimeException e) {
       Interruption.check();
@@ -109,10 +113,16 @@ public record SeedJob(BackupSettings settings, Path work, Consumer<String> out) 
             case SeedAnswer.Granted(HostPort host) -> host;
             case SeedAnswer.Refused(String why) -> throw new InitialSyncNeeded(why);
           };
-      new Seeding(settings, work, set, out).run(self, bytes, ReplayMode.ofRestore(interrupted > 0));
+      new Seeding(settings, DataFiles.empty(scratch()), set, out)
+          .run(self, bytes, ReplayMode.ofRestore(interrupted > 0));
     } finally {
       withdraw(set);
     }
+  }
+
+  /** The backup container has the same work volume, and may run as another user. */
+  private Path scratch() {
+    return work.resolve(SeedReport.CONTAINER);
   }
 
   private void withdraw(RunningSet set) {

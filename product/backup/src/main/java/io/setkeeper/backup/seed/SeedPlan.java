@@ -7,6 +7,7 @@ import io.setkeeper.repository.history.Backups;
 import io.setkeeper.repository.history.BaseBackup;
 import io.setkeeper.repository.history.Limit;
 import io.setkeeper.repository.history.RecoveryPlan;
+import io.setkeeper.repository.history.RestoreRates;
 import io.setkeeper.system.DurationText;
 import java.time.Duration;
 import java.util.Optional;
@@ -24,18 +25,17 @@ record SeedPlan(RecoveryPlan recovery, boolean isTested, Duration estimate) {
   /** The starts of restic and mongod. */
   private static final Duration STARTS = Duration.ofSeconds(15);
 
-  /** A restore test measures download and validation together. This many downloads take as long. */
-  private static final int DOWNLOADS = 3;
-
   /**
    * Chooses the newest base backup, with all of the archive.
    *
    * @param set the {@code replicaSetId} of the running set
    * @param features its featureCompatibilityVersion
    * @param bytes the size of its files
+   * @param oplog the time that its oplog covers. A longer initial sync is no alternative.
    * @throws InitialSyncNeeded if that backup is unsuitable
    */
-  static SeedPlan of(Backups all, String set, Optional<MongoVersion> features, long bytes) {
+  static SeedPlan of(
+      Backups all, String set, Optional<MongoVersion> features, long bytes, Duration oplog) {
     Backups own = all.only(set);
     BaseBackup base =
         own.newest(set)
@@ -52,9 +52,12 @@ record SeedPlan(RecoveryPlan recovery, boolean isTested, Duration estimate) {
             .isPresent();
     RecoveryPlan plan = toEnd(own, base);
     Duration work =
-        all.rates().data(plan).dividedBy(isTested ? DOWNLOADS : 1).plus(all.rates().replay(plan));
+        all.rates()
+            .data(plan)
+            .dividedBy(isTested ? RestoreRates.DOWNLOADS : 1)
+            .plus(all.rates().replay(plan));
     Duration initialSync = Duration.ofSeconds(bytes / INITIAL_SYNC_RATE).plusMinutes(1);
-    if (work.compareTo(initialSync) > 0) {
+    if (work.compareTo(initialSync) > 0 && oplog.compareTo(initialSync) >= 0) {
       throw new InitialSyncNeeded(
           "the backup would be slower: about %s instead of %s"
               .formatted(DurationText.rounded(work), DurationText.rounded(initialSync)));

@@ -74,7 +74,9 @@ final class Seeding {
   void run(HostPort self, long bytes, ReplayMode mode) throws InterruptedException {
     Backups backups = repository.list();
     RunningSet.Primary primary = set.retry(RunningSet.PATIENCE, it -> it);
-    SeedPlan plan = SeedPlan.of(backups, primary.replicaSetId(), primary.features(), bytes);
+    SeedPlan plan =
+        SeedPlan.of(
+            backups, primary.replicaSetId(), primary.features(), bytes, primary.oplogWindow());
     OpTime archived = backups.reach(plan.base());
     if (!primary.has(archived)) {
       throw new InitialSyncNeeded(
@@ -103,7 +105,8 @@ final class Seeding {
                         Supervision.telling(out),
                         mode,
                         RestoreScope.ALL));
-              });
+              },
+              new PrimaryCheck(() -> set.primary().isPresent(), Instant::now));
     }
   }
 

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 
 class SeedPlanTest {
   private static final long SIZE = 10L << 30;
+  private static final Duration OPLOG = Duration.ofDays(1);
   private static final Optional<MongoVersion> FEATURES = MongoVersion.parse("8.0");
   private static final BaseBackup BASE = new BaseBackup("base", "rs", at(100), FEATURES, SIZE);
   private static final Backups BACKUPS =
@@ -26,7 +27,7 @@ class SeedPlanTest {
 
   @Test
   void theBackupsOfAnEarlierSetOrFromBeforeAnInPlaceRestoreAreNotUsed() {
-    assertThatThrownBy(() -> SeedPlan.of(BACKUPS, "new", FEATURES, SIZE))
+    assertThatThrownBy(() -> SeedPlan.of(BACKUPS, "new", FEATURES, SIZE, OPLOG))
         .hasMessageContaining("no base backup");
     assertThat(plan(BACKUPS.plus(new BaseBackup("newer", "other", at(150)))).base())
         .isEqualTo(BASE);
@@ -34,7 +35,7 @@ class SeedPlanTest {
 
   @Test
   void aBackupFromBeforeAnUpgradeIsNotUsed() {
-    assertThatThrownBy(() -> SeedPlan.of(BACKUPS, "rs", MongoVersion.parse("8.3"), SIZE))
+    assertThatThrownBy(() -> SeedPlan.of(BACKUPS, "rs", MongoVersion.parse("8.3"), SIZE, OPLOG))
         .hasMessageContaining("featureCompatibilityVersion");
   }
 
@@ -52,13 +53,15 @@ class SeedPlanTest {
   }
 
   @Test
-  void aReplayThatTakesLongerThanAnInitialSyncIsAvoided() {
+  void aReplayThatTakesLongerThanAnInitialSyncIsAvoidedUnlessTheOplogIsTooShort() {
     Backups busy =
         BACKUPS.plus(
             new OplogSegment(
                 "busy", "rs", at(200), at(300), 299, new ReplayWork(100_000_000, List.of(250L))));
 
     assertThatThrownBy(() -> plan(busy)).hasMessageContaining("would be slower");
+    assertThat(SeedPlan.of(busy, "rs", FEATURES, SIZE, Duration.ofMinutes(5)).base())
+        .isEqualTo(BASE);
   }
 
   private static Backups tested(long ended, String fault) {
@@ -70,7 +73,7 @@ class SeedPlanTest {
   }
 
   private static SeedPlan plan(Backups backups) {
-    return SeedPlan.of(backups, "rs", FEATURES, SIZE);
+    return SeedPlan.of(backups, "rs", FEATURES, SIZE, OPLOG);
   }
 
   private static OpTime at(long second) {

@@ -44,6 +44,15 @@ class SeedVolumeTest {
   }
 
   @Test
+  void nothingStaysOnTheWorkVolume(@TempDir Path work) throws Exception {
+    Files.createDirectories(work.resolve("seed/restic"));
+
+    var _ = new SeedJob(job("initiated", List.of()).settings(), work, _ -> {}).seed(List::of);
+
+    assertThat(work).isEmptyDirectory();
+  }
+
+  @Test
   void aLostSetIsNotRestored() throws Exception {
     assertThat(job("initiated", new ArrayList<>()).seed(List::of).line())
         .endsWith("no other member with data is reachable");

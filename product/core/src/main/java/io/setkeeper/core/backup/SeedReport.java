@@ -9,7 +9,7 @@ import java.util.Optional;
  * and can have another version, so the prefixes must not change.
  */
 public record SeedReport(Phase phase, String detail) {
-  /** The name of the container, and its argument. */
+  /** The name of the container. */
   public static final String CONTAINER = "seed";
 
   /** How far the container is, and what the detail says then. */

@@ -11,6 +11,9 @@ import java.time.Duration;
 public record RestoreRates(long bytesPerSecond, long workPerSecond) {
   public static final RestoreRates UNMEASURED = new RestoreRates(0, 0);
 
+  /** Download and validation are measured together. This many downloads take as long. */
+  public static final int DOWNLOADS = 3;
+
   /** About the rates of two slow cores. */
   private static final RestoreRates ASSUMED = new RestoreRates(50L << 20, 12_000);
 

@@ -23,6 +23,10 @@ public record Verification(String id, String set, RestoreTestResult result, Rest
 
   /** Whether it found the backups themselves sound. */
   public boolean foundSound() {
+    return isSound(result);
+  }
+
+  public static boolean isSound(RestoreTestResult result) {
     return result.fault().isEmpty() || result.fault().startsWith(ONLY_SPACE);
   }
 }

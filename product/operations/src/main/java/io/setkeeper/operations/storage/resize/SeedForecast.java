@@ -7,6 +7,9 @@ import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.backup.RecoveryTime;
 import io.setkeeper.mongodb.survey.StoredData;
+import io.setkeeper.repository.BackupSettings;
+import io.setkeeper.repository.history.RestoreRates;
+import io.setkeeper.repository.history.Verification;
 import io.setkeeper.status.backup.SetBackups;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,9 +27,6 @@ import tools.jackson.databind.JsonNode;
  */
 public record SeedForecast(Optional<Duration> time, Optional<StepReason> obstacle) {
   public static final SeedForecast NONE = new SeedForecast(Optional.empty(), Optional.empty());
-
-  /** A restore validates the files, and then takes about this many times as long. */
-  private static final int VALIDATION = 3;
 
   /** The report of a working archive can be this much behind. */
   private static final Duration REPORT_DELAY = Duration.ofMinutes(10);
@@ -50,9 +50,9 @@ public record SeedForecast(Optional<Duration> time, Optional<StepReason> obstacl
     }
     String megabytes =
         seed.get()
-            .variable("SETKEEPER_RESTORE_ALL_MEMBERS_MB")
+            .variable(BackupSettings.ALL_MEMBERS_FROM)
             .filter(it -> it.matches("[0-9]{1,12}"))
-            .orElse("256");
+            .orElse(BackupSettings.USUAL_ALL_MEMBERS_FROM);
     if (data.isPresent() && data.get().bytes() < Long.parseLong(megabytes) * 1_000_000) {
       return not(VolumeReason.SEED_TOO_SMALL.with(megabytes));
     }
@@ -62,12 +62,14 @@ public record SeedForecast(Optional<Duration> time, Optional<StepReason> obstacl
     if (report.recovery().isEmpty() || report.window().filter(it -> it.to() >= oldest).isEmpty()) {
       return not(VolumeReason.SEED_NO_BACKUP.with());
     }
-    if (report.restoreTest().filter(it -> !it.fault().isEmpty()).isPresent()) {
+    if (report.restoreTest().filter(it -> !Verification.isSound(it)).isPresent()) {
       return not(VolumeReason.SEED_TEST_FAILED.with());
     }
     RecoveryTime restore = report.recovery().get();
     Duration files =
-        restore.withoutOplog().dividedBy(report.restoreTest().isPresent() ? VALIDATION : 1);
+        restore
+            .withoutOplog()
+            .dividedBy(report.restoreTest().isPresent() ? RestoreRates.DOWNLOADS : 1);
     return new SeedForecast(Optional.of(files.plus(restore.replay())), Optional.empty());
   }
 

@@ -430,9 +430,10 @@ class ReplaceProcedureTest {
                 .formatted(now.getEpochSecond() - ageSeconds, fault));
   }
 
-  @Test
-  void aShortOplogRefusesOnlyAnInitialSync() {
-    hasAShortOplogAndBackups(5, "");
+  @ParameterizedTest
+  @CsvSource({"''", "'the data is identical, but a restore needs more space'"})
+  void aShortOplogRefusesOnlyAnInitialSync(String fault) {
+    hasAShortOplogAndBackups(5, fault);
     try (Operation operation = operation()) {
       assertThat(operation.plan().obstacles()).isEmpty();
       assertThat(operation.plan().steps())
