@@ -153,7 +153,7 @@ class LifecycleIT {
         "(?m)^ {12}name: shop-backup-password\n( {12}optional: true\n)?", "$0" + source.indent(8));
   }
 
-  /** All members restore the base backup, however small it is. */
+  /** All members restore the base backup, and new ones are seeded, however small it is. */
   private static String withParallelRestore(String manifest) {
     return manifest.replaceAll(
         "(?m)^( +)- name: SETKEEPER_BACKUP_OF$",
@@ -319,7 +319,19 @@ class LifecycleIT {
           }
           application.awaitWrites();
           terminal.type(failure.advice("setkeeper replace pod/" + failure.pod()));
-          assertThat(failure.isSurvived()).contains(NodeFailure.INITIAL_SYNC);
+          String log = failure.isSurvived();
+          if (VARIANT.equals("create")) {
+            assertThat(
+                    set.client()
+                        .pods()
+                        .resource(set.pod(failure.pod()))
+                        .inContainer("seed")
+                        .getLog())
+                .contains("Seeded from the backup");
+            assertThat(log).doesNotContain(NodeFailure.INITIAL_SYNC);
+          } else {
+            assertThat(log).contains(NodeFailure.INITIAL_SYNC);
+          }
           awaitTheDeclaredOplogSize();
         });
   }
