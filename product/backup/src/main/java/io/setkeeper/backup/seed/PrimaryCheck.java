@@ -4,22 +4,24 @@ import io.setkeeper.backup.mongod.InitialSyncNeeded;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.function.BooleanSupplier;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
- * Ends the seeding if the set stays without a primary. With {@code OrderedReady}, Kubernetes
- * recreates no later pod until this one is ready, and the election may need that pod.
+ * Ends the seeding if the set stays without a primary, or the sidecar keeps refusing it. With
+ * {@code OrderedReady}, Kubernetes recreates no later pod until this one is ready, and the election
+ * may need that pod.
  */
 final class PrimaryCheck implements Runnable {
   private static final Duration INTERVAL = Duration.ofSeconds(15);
 
-  private final BooleanSupplier hasPrimary;
+  private final Supplier<Optional<String>> obstacle;
   private final InstantSource clock;
   private Instant next = Instant.MIN;
   private int misses;
 
-  PrimaryCheck(BooleanSupplier hasPrimary, InstantSource clock) {
-    this.hasPrimary = hasPrimary;
+  PrimaryCheck(Supplier<Optional<String>> obstacle, InstantSource clock) {
+    this.obstacle = obstacle;
     this.clock = clock;
   }
 
@@ -28,10 +30,11 @@ final class PrimaryCheck implements Runnable {
     if (clock.instant().isBefore(next)) {
       return;
     }
-    misses = hasPrimary.getAsBoolean() ? 0 : misses + 1;
+    Optional<String> why = obstacle.get();
+    misses = why.isEmpty() ? 0 : misses + 1;
     next = clock.instant().plus(INTERVAL);
     if (misses > RunningSet.PATIENCE.dividedBy(INTERVAL)) {
-      throw new InitialSyncNeeded("the set has no primary");
+      throw new InitialSyncNeeded(why.orElseThrow());
     }
   }
 }

@@ -13,6 +13,7 @@ import io.setkeeper.backup.mongod.InitialSyncNeeded;
 import io.setkeeper.backup.mongod.SeededFiles;
 import io.setkeeper.backup.mongod.Versions;
 import io.setkeeper.backup.oplog.Entries;
+import io.setkeeper.core.backup.SeedAnswer;
 import io.setkeeper.core.backup.SeedSafety;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.MongoVersion;
@@ -26,6 +27,7 @@ import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.mongodb.connection.MongodAddress;
 import io.setkeeper.mongodb.connection.Replies;
 import io.setkeeper.mongodb.connection.Timeouts;
+import io.setkeeper.repository.BackupSettings;
 import io.setkeeper.system.Poll;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -131,6 +133,12 @@ final class RunningSet implements AutoCloseable {
       return new SeedRequests(
           (database, command) ->
               client(sibling).getDatabase(database).runCommand(command, BsonDocument.class));
+    }
+
+    /** Makes or repeats this pod's request, and returns the latest answer. */
+    Optional<SeedAnswer> request(BackupSettings settings) {
+      requests().ask(settings.pod(), settings.required("SETKEEPER_SEED_UID"));
+      return requests().answer(settings.pod());
     }
 
     String replicaSetId() {

@@ -95,19 +95,16 @@ public record SeedJob(BackupSettings settings, Path work, Consumer<String> out) 
     }
     // Not for long: an election may need this member's vote.
     var _ = set.retry(Duration.ofSeconds(10), it -> it);
-    String uid = settings.required("SETKEEPER_SEED_UID");
+
     try {
       SeedAnswer answer =
           set.retry(
               RunningSet.PATIENCE,
-              primary -> {
-                primary.requests().ask(settings.pod(), uid);
-                return primary
-                    .requests()
-                    .answer(settings.pod())
-                    .orElseThrow(
-                        () -> new InitialSyncNeeded("no sidecar has answered its request"));
-              });
+              primary ->
+                  primary
+                      .request(settings)
+                      .orElseThrow(
+                          () -> new InitialSyncNeeded("no sidecar has answered its request")));
       HostPort self =
           switch (answer) {
             case SeedAnswer.Granted(HostPort host) -> host;

@@ -1,5 +1,6 @@
 package io.setkeeper.backup.seed;
 
+import com.mongodb.MongoException;
 import io.setkeeper.backup.disk.DiskSpace;
 import io.setkeeper.backup.mongod.InitialSyncNeeded;
 import io.setkeeper.backup.mongod.ReplayMode;
@@ -11,6 +12,7 @@ import io.setkeeper.backup.restore.FetchedBackup;
 import io.setkeeper.backup.restore.RestoreProgress;
 import io.setkeeper.backup.restore.RestoreSpace;
 import io.setkeeper.backup.restore.SpaceWatch;
+import io.setkeeper.core.backup.SeedAnswer;
 import io.setkeeper.core.backup.SeedReport;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.OpTime;
@@ -23,6 +25,7 @@ import io.setkeeper.system.DurationText;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -38,6 +41,9 @@ final class Seeding {
    * The lag in seconds that is worth another round. A secondary serves reads while it catches up.
    */
   private static final long MOST_LAG = 180;
+
+  /** From an archive that is this far behind, those reads would be too stale. */
+  private static final Duration STOPPED = Duration.ofMinutes(15);
 
   /** The seconds that mongod has for starting and joining before its last entry is overwritten. */
   private static final long LEAST_MARGIN = 60;
@@ -82,6 +88,9 @@ final class Seeding {
       throw new InitialSyncNeeded(
           "the primary's oplog does not continue the backups, which end at " + archived.words());
     }
+    if (primary.lag(archived) > STOPPED.toSeconds()) {
+      throw new InitialSyncNeeded("the oplog archive has stopped at " + archived.words());
+    }
     if (primary.buildsIndex()) {
       throw new InitialSyncNeeded("an index build is in progress");
     }
@@ -106,7 +115,21 @@ final class Seeding {
                         mode,
                         RestoreScope.ALL));
               },
-              new PrimaryCheck(() -> set.primary().isPresent(), Instant::now));
+              new PrimaryCheck(this::obstacle, Instant::now));
+    }
+  }
+
+  private Optional<String> obstacle() {
+    Optional<RunningSet.Primary> primary = set.primary();
+    if (primary.isEmpty()) {
+      return Optional.of("the set has no primary");
+    }
+    try {
+      return primary.get().request(settings).orElse(null) instanceof SeedAnswer.Refused(String why)
+          ? Optional.of(why)
+          : Optional.empty();
+    } catch (MongoException lockedOrBusy) {
+      return Optional.empty();
     }
   }
 

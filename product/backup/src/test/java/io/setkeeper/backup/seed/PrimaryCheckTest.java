@@ -3,12 +3,15 @@ package io.setkeeper.backup.seed;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Instant;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class PrimaryCheckTest {
   private boolean hasPrimary;
   private Instant now = Instant.EPOCH;
-  private final PrimaryCheck check = new PrimaryCheck(() -> hasPrimary, () -> now);
+  private final PrimaryCheck check =
+      new PrimaryCheck(
+          () -> hasPrimary ? Optional.empty() : Optional.of("the set has no primary"), () -> now);
 
   @Test
   void seedingOutlastsElectionsButNotAMinuteWithoutAPrimary() {
