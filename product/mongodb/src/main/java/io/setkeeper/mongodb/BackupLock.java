@@ -172,13 +172,16 @@ public record BackupLock(Member member) {
     BsonDocument id = new BsonDocument("_id", own.get("_id"));
     BsonDocument mark =
         new BsonDocument("q", id).append("u", own).append("upsert", BsonBoolean.TRUE);
-    var _ =
+    BsonDocument reply =
         member.run(
             LOCAL,
             new BsonDocument("update", new BsonString(MARKS))
                 .append("updates", new BsonArray(List.of(mark)))
                 .append("writeConcern", HERE)
                 .append("maxTimeMS", new BsonInt64(MARK_MILLIS)));
+    if (reply.get("writeErrors") instanceof BsonArray errors) {
+      throw new MongoException(errors.getFirst().asDocument().getString("errmsg").getValue());
+    }
   }
 
   void delete(BsonDocument which) {

@@ -7,6 +7,7 @@ import com.mongodb.MongoCommandException;
 import com.mongodb.MongoInterruptedException;
 import com.mongodb.ServerAddress;
 import io.setkeeper.mongodb.connection.ErrorCodes;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.bson.BsonArray;
@@ -102,6 +103,36 @@ class BackupLockTest {
     assertThat(lock.state()).isEqualTo(BackupLock.State.ABANDONED);
   }
 
+  @Test
+  void nothingIsLockedOrSuspendedWithoutTheMarkThatLetsOthersEndIt() {
+    mongod.failsWrites = true;
+
+    assertThatThrownBy(() -> lock.take(true)).hasMessage("too busy");
+    assertThatThrownBy(() -> new CheckpointHold(mongod).take(Instant.EPOCH)).hasMessage("too busy");
+
+    assertThat(mongod.locks).isZero();
+    assertThat(mongod.syncDelay).isEqualTo(45);
+  }
+
+  @Test
+  void checkpointsResumeAtTheirFormerIntervalWhenTheHolderIsGoneOrTakesTooLong() {
+    CheckpointHold hold = new CheckpointHold(mongod);
+    mongod.holderIsConnected = true;
+    hold.take(Instant.EPOCH);
+    hold.take(Instant.EPOCH);
+    hold.releaseIfAbandoned(Instant.EPOCH.plusSeconds(3600));
+    assertThat(mongod.syncDelay).isZero();
+
+    hold.releaseIfAbandoned(Instant.EPOCH.plusSeconds(3 * 3600));
+    assertThat(mongod.syncDelay).isEqualTo(45);
+
+    hold.take(Instant.EPOCH);
+    mongod.holderIsConnected = false;
+    hold.releaseIfAbandoned(Instant.EPOCH);
+    assertThat(mongod.syncDelay).isEqualTo(45);
+    assertThat(mongod.mark).isEmpty();
+  }
+
   /** A mongod that answers these commands as the recorded one did (fsync_lock). */
   private static final class FakeMongod implements BackupLock.Member {
     private int locks;
@@ -109,6 +140,8 @@ class BackupLockTest {
     private boolean holderIsConnected;
     private boolean refusesLocks;
     private boolean isSlowToLock;
+    private boolean failsWrites;
+    private int syncDelay = 45;
 
     @Override
     public BsonDocument run(String database, BsonDocument command) {
@@ -120,7 +153,16 @@ class BackupLockTest {
           BsonArray batch = new BsonArray(mark.stream().toList());
           yield new BsonDocument("cursor", new BsonDocument("firstBatch", batch));
         }
+        case "getParameter" -> new BsonDocument("syncdelay", new BsonInt32(syncDelay));
+        case "setParameter" -> {
+          syncDelay = command.getNumber("syncdelay").intValue();
+          yield new BsonDocument();
+        }
         case "update" -> {
+          if (failsWrites) {
+            yield BsonDocument.parse(
+                "{n: 0, writeErrors: [{index: 0, errmsg: 'too busy'}], ok: 1}");
+          }
           if (locks > 0) {
             throw refusal(ErrorCodes.MAX_TIME_EXPIRED, "operation exceeded time limit");
           }
