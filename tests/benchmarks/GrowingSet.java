@@ -32,7 +32,10 @@ record GrowingSet(ReferenceSet reference, S3Bucket bucket, String mongodImage) {
   }
 
   void start(Consumer<StatefulSet> change) throws Exception {
-    apply(change, "--backup=" + S3Bucket.REPOSITORY, "--backup-pause-writes");
+    apply(
+        change.andThen(GrowingSet::separateWorkVolume),
+        "--backup=" + S3Bucket.REPOSITORY,
+        "--backup-pause-writes");
   }
 
   private void apply(Consumer<StatefulSet> change, String... backups) throws Exception {
@@ -51,6 +54,15 @@ record GrowingSet(ReferenceSet reference, S3Bucket bucket, String mongodImage) {
         .getFirst()
         .getCommand()
         .add("--oplogSize=1000");
+  }
+
+  /** On the node's file system, the backups would leave 15 % of the machine's disk free. */
+  private static void separateWorkVolume(StatefulSet set) {
+    set.getSpec().getTemplate().getSpec().getVolumes().stream()
+        .filter(it -> it.getEphemeral() != null)
+        .forEach(
+            it ->
+                it.getEphemeral().getVolumeClaimTemplate().getSpec().setStorageClassName("sized"));
   }
 
   /** Stops the set, which archives its last writes. */

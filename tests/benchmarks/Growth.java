@@ -7,7 +7,6 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.setkeeper.core.backup.SeedReport;
 import io.setkeeper.core.keys.Annotations;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.DoubleSummaryStatistics;
@@ -38,7 +37,6 @@ public final class Growth {
   private static final String MONGOD_TIME = "processor time of the running mongod (s)";
   private static final String POD_TIME = "processor time of its whole pod (s)";
   private static final String[] CONTAINERS = {GrowingSet.MONGOD, "setkeeper", "backup"};
-  private static final Duration IDLE = Duration.ofSeconds(5);
 
   private final Harness harness;
   private final Figures figures;
@@ -204,11 +202,8 @@ public final class Growth {
   }
 
   private void scaleUp(MongoClient admin, SeedReport.Phase method) throws Exception {
-    double beforeIdle = set.processorTime(CONTAINERS);
-    Thread.sleep(IDLE);
     double pod = set.processorTime(CONTAINERS);
     double mongod = set.processorTime(GrowingSet.MONGOD);
-    figures.note("the idle pod before (% of a core)", 100 * (pod - beforeIdle) / IDLE.toSeconds());
 
     Harness.Deed untilVoting =
         () -> {
@@ -254,7 +249,10 @@ public final class Growth {
     Instant begun = startIdle();
     ClusterSet cluster = backups.cluster();
     String namespace = set.namespace() + "-restored";
-    String[] command = {"restore", "--to=latest", "--replicas=1", "--into", namespace};
+    // With "latest", the time would include a wait of up to a minute for the archive.
+    String[] command = {
+      "restore", "--to=" + backups.archived(), "--replicas=1", "--into", namespace
+    };
     try {
       Footprint.during(
               () -> BackupProcess.in(backups.pods(namespace).stream()),
