@@ -16,6 +16,7 @@ import io.setkeeper.testkit.Run;
 import io.setkeeper.testkit.Shell;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bson.Document;
@@ -65,6 +66,36 @@ class ClusterUpgradeAndRestoreIT {
 
     ConnectionString restored = restore(original, "before", "after", "restored");
     admitAnonymousClients(restored, "restored", "before", "after", "restored", "anonymous");
+  }
+
+  @Test
+  @Tag("long")
+  void theNewMembersOfAShardAreSeededAndOneTakesOver() {
+    up(Need.MONGOD, 1, "--backup=" + directory.resolve("repository"), "--backup-pause-writes");
+    try (MongoClient client = MongoClients.create(openTheBank())) {
+      byte[] picture = new byte[1 << 20];
+      new Random(1).nextBytes(picture);
+      // A smaller shard would make an initial sync.
+      for (int i = 0; i < 260; i++) {
+        client
+            .getDatabase(Bank.DATABASE)
+            .getCollection("pictures")
+            .insertOne(new Document("picture", picture));
+      }
+      step("backup", "now", TIMEOUT);
+      new Bank(client).transfer("after", 1);
+
+      step("scale", "statefulset/shop-shard-0", "--replicas=3");
+      step("status", "--wait", TIMEOUT);
+
+      assertThat(List.of("pod/shop-shard-0-1", "pod/shop-shard-0-2"))
+          .allSatisfy(
+              pod ->
+                  assertThat(step("logs", pod, "-c", "seed")).contains("Seeded from the backup"));
+      step("delete", "pod/shop-shard-0-0");
+      step("status", "--wait", TIMEOUT);
+      transferAndAudit(client, "before", "after", "seeded");
+    }
   }
 
   private void admitAnonymousClients(ConnectionString uri, String namespace, String... transfers) {
