@@ -88,7 +88,7 @@ class ClusterUpgradeAndRestoreIT {
       step("scale", "statefulset/shop-shard-0", "--replicas=3");
       step("status", "--wait", TIMEOUT);
 
-      assertThat(List.of("pod/shop-shard-0-1", "pod/shop-shard-0-2"))
+      assertThat(List.of("shop-shard-0-1", "shop-shard-0-2"))
           .allSatisfy(
               pod ->
                   assertThat(step("logs", pod, "-c", "seed")).contains("Seeded from the backup"));

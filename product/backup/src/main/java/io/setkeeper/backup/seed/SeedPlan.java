@@ -19,7 +19,7 @@ import java.util.Optional;
  * @param estimate the time that seeding takes
  */
 record SeedPlan(RecoveryPlan recovery, boolean isTested, Duration estimate) {
-  /** The bytes of files that an initial sync writes each second on two cores (measured). */
+  /** The bytes of files that an initial sync writes each second on two busy cores (measured). */
   private static final long INITIAL_SYNC_RATE = 8L << 20;
 
   /** The starts of restic and mongod. */
