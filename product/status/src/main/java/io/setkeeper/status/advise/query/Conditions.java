@@ -1,0 +1,237 @@
+package io.setkeeper.status.advise.query;
+
+import static io.setkeeper.status.advise.query.ShapeWriter.firstName;
+import static io.setkeeper.status.advise.query.ShapeWriter.text;
+
+import io.setkeeper.status.advise.query.ExistingIndex.KeyField;
+import io.setkeeper.status.advise.query.NoIndex.Cause;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+
+/** The conditions of a shape's filter that must all hold, by what an index can do for them. */
+final class Conditions {
+  private static final int MAX_BRANCHES = 6;
+  private static final int MAX_FIELDS = 32;
+  private static final Pattern INDEXABLE =
+      Pattern.compile("[^.$][^.]*+(\\.([^.$][^.]*+|\\$id|\\$ref|\\$db))*+");
+
+  /** From the strongest to the weakest. The last two limit a scan little or not at all. */
+  private enum Kind {
+    EQUALITY,
+    IN,
+    RANGE,
+    NEGATION,
+    REGEX
+  }
+
+  private final Map<String, Kind> fields = new TreeMap<>();
+  private final Set<Cause> unserved = EnumSet.noneOf(Cause.class);
+  private final List<JsonNode> alternatives = new ArrayList<>();
+  private final List<String> changed = new ArrayList<>();
+  private String array = "";
+
+  /** Adds a filter. */
+  void add(JsonNode filter) {
+    add("", filter);
+  }
+
+  /** Notes that a stage changes a field. mongod can't move a later condition on it to the front. */
+  void change(String field) {
+    changed.add(field);
+  }
+
+  private void add(String parent, JsonNode filter) {
+    if (!filter.isObject()) {
+      unserved.add(Cause.COMPUTED);
+    }
+    for (Map.Entry<String, JsonNode> entry : filter.properties()) {
+      JsonNode value = entry.getValue();
+      switch (entry.getKey()) {
+        case "$and" -> value.forEach(it -> add(parent, it));
+        case "$expr" -> add(parent, value);
+        case "$or" -> {
+          if (parent.isEmpty() && changed.isEmpty()) {
+            alternatives.add(value);
+          } else {
+            unserved.add(Cause.COMPUTED);
+          }
+        }
+        case "$nor" -> unserved.add(Cause.UNSELECTIVE);
+        case "$text" -> unserved.add(Cause.SEARCH);
+        default -> condition(parent + entry.getKey(), value);
+      }
+    }
+  }
+
+  private void condition(String field, JsonNode condition) {
+    if (changed.stream().anyMatch(it -> isWithin(field, it) || isWithin(it, field))) {
+      unserved.add(Cause.NO_FILTER);
+      return;
+    }
+    if (!INDEXABLE.matcher(field).matches()) {
+      unserved.add(Cause.COMPUTED);
+      return;
+    }
+    if (!condition.isObject()) {
+      put(field, kind(condition, Kind.EQUALITY));
+    }
+    for (Map.Entry<String, JsonNode> entry : condition.properties()) {
+      JsonNode operand = entry.getValue();
+      switch (entry.getKey()) {
+        case "$eq", "$regex" -> put(field, kind(operand, Kind.EQUALITY));
+        case "$gt", "$gte", "$lt", "$lte" -> put(field, Kind.RANGE);
+        case "$ne", "$nin" -> put(field, Kind.NEGATION);
+        case "$in" ->
+            put(
+                field,
+                operand
+                    .valueStream()
+                    .map(it -> kind(it, Kind.IN))
+                    .max(Kind::compareTo)
+                    .orElse(Kind.IN));
+        case "$exists" -> {
+          if (operand.asBoolean(true)) {
+            unserved.add(Cause.UNSELECTIVE);
+          } else {
+            put(field, Kind.NEGATION);
+          }
+        }
+        case "$all", "$elemMatch" -> elements(field, operand);
+        case "$not", "$type" -> unserved.add(Cause.UNSELECTIVE);
+        case "$near", "$nearSphere", "$geoWithin", "$geoIntersects" -> unserved.add(Cause.SEARCH);
+        default -> unserved.add(Cause.COMPUTED);
+      }
+    }
+  }
+
+  /** An index can't have two arrays, unless one is inside the other. */
+  private void elements(String field, JsonNode operand) {
+    if (!array.isEmpty() && !isWithin(field, array)) {
+      unserved.add(Cause.COMPUTED);
+      return;
+    }
+    array = array.isEmpty() ? field : array;
+    String name = firstName(operand);
+    if (operand.isArray()) {
+      operand.forEach(it -> condition(field, it));
+    } else if (name.startsWith("$") && !name.equals("$and")) {
+      condition(field, operand);
+    } else {
+      add(field + ".", operand);
+    }
+  }
+
+  private static boolean isWithin(String field, String parent) {
+    return field.equals(parent) || field.startsWith(parent + ".");
+  }
+
+  private static Kind kind(JsonNode value, Kind plain) {
+    return switch (text(value)) {
+      case ShapeWriter.PREFIX, ShapeWriter.MANY -> Kind.RANGE;
+      case ShapeWriter.REGEX -> Kind.REGEX;
+      default -> plain;
+    };
+  }
+
+  private void put(String field, Kind kind) {
+    fields.merge(field, kind, (one, other) -> one.compareTo(other) < 0 ? one : other);
+  }
+
+  /**
+   * The conditions for each branch of the first {@code $or} that indexes can serve. mongod uses
+   * indexes for an {@code $or} only if every branch has one.
+   */
+  List<Conditions> branches() {
+    List<Conditions> served = List.of();
+    for (JsonNode or : alternatives) {
+      Optional<Cause> obstacle =
+          or.valueStream()
+              .flatMap(it -> new Conditions().with(it).branches().stream())
+              .filter(it -> !it.has(Kind.RANGE))
+              .map(it -> it.obstacle().orElse(Cause.UNSELECTIVE))
+              .findFirst();
+      List<Conditions> branches =
+          obstacle.isPresent() || !served.isEmpty() || or.size() > MAX_BRANCHES
+              ? List.of()
+              : or.valueStream().flatMap(it -> with(it).branches().stream()).toList();
+      if (branches.isEmpty() || branches.size() > MAX_BRANCHES) {
+        unserved.add(obstacle.orElse(Cause.COMPUTED));
+      } else {
+        served = branches;
+      }
+    }
+    served.forEach(it -> it.unserved.addAll(unserved));
+    return served.isEmpty() ? List.of(this) : served;
+  }
+
+  private Conditions with(JsonNode branch) {
+    Conditions both = new Conditions();
+    both.fields.putAll(fields);
+    both.array = array;
+    both.add(branch);
+    return both;
+  }
+
+  /** Whether a condition is at least that strong. */
+  private boolean has(Kind kind) {
+    return fields.values().stream().anyMatch(it -> it.compareTo(kind) <= 0);
+  }
+
+  /** Whether a condition limits an index scan to a part of the index. */
+  boolean isBounded() {
+    return has(Kind.RANGE);
+  }
+
+  boolean isEmpty() {
+    return fields.isEmpty() && unserved.isEmpty();
+  }
+
+  /** The kind of condition that no index can narrow down, if there is one. */
+  Optional<Cause> obstacle() {
+    if (unserved.contains(Cause.SEARCH)) {
+      return Optional.of(Cause.SEARCH);
+    }
+    return fields.containsValue(Kind.REGEX)
+        ? Optional.of(Cause.REGEX)
+        : unserved.stream().findFirst();
+  }
+
+  /** Whether an index can test all the conditions without the documents. */
+  boolean isCovered() {
+    return unserved.isEmpty();
+  }
+
+  IndexNeed need(List<KeyField> order) {
+    boolean isSortable =
+        order.stream()
+            .allMatch(
+                it ->
+                    it.direction() != 0
+                        && INDEXABLE.matcher(it.name()).matches()
+                        && (array.isEmpty() || !isWithin(it.name(), array)));
+    List<KeyField> sort =
+        order.stream().filter(it -> isSortable && fields.get(it.name()) != Kind.EQUALITY).toList();
+    List<String> equality = named(List.of(Kind.EQUALITY, Kind.IN), sort, sort.size());
+    List<String> range =
+        named(List.of(Kind.RANGE, Kind.NEGATION, Kind.REGEX), sort, sort.size() + equality.size());
+    return new IndexNeed(equality, sort, range);
+  }
+
+  private List<String> named(Collection<Kind> kinds, List<KeyField> sort, int used) {
+    return fields.entrySet().stream()
+        .filter(it -> kinds.contains(it.getValue()))
+        .sorted(Map.Entry.comparingByValue())
+        .map(Map.Entry::getKey)
+        .filter(name -> sort.stream().noneMatch(it -> it.name().equals(name)))
+        .limit(Math.max(0, MAX_FIELDS - used))
+        .toList();
+  }
+}

@@ -1,0 +1,74 @@
+package io.setkeeper.status.advise.query;
+
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.remote.MongoshCommand;
+import java.time.Duration;
+import java.util.List;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * An index that would help.
+ *
+ * @param options those of {@code createIndex}; usually empty
+ * @param shapes those that it serves, the most expensive first
+ * @param replaces the names of the indexes that it makes redundant
+ * @param notes sentences that qualify the suggestion
+ */
+public record IndexSuggestion(
+    CollectionFacts collection,
+    ObjectNode key,
+    ObjectNode options,
+    List<SlowShape> shapes,
+    List<String> replaces,
+    List<String> notes) {
+  /** An entry with a record ID and short values, after prefix compression. */
+  private static final int ENTRY_BYTES = 5;
+
+  private static final int FIELD_BYTES = 7;
+
+  public String namespace() {
+    return collection.namespace();
+  }
+
+  /** The totals of the operations that it serves. */
+  public SlowTotals totals() {
+    return shapes.stream().map(SlowShape::totals).reduce(SlowTotals.NONE, SlowTotals::plus);
+  }
+
+  public Duration time() {
+    return totals().time();
+  }
+
+  /** The key on one printable line, such as {@code {paid: 1, due: -1}}. */
+  public String keyText() {
+    return QueryShape.printable(QueryShape.literal(key));
+  }
+
+  /** The script for mongosh that creates it, to be passed to {@link MongoshCommand#of}. */
+  public String script() {
+    return collection.script(
+        "createIndex",
+        MongoshCommand.literal(key)
+            + (options.isEmpty() ? "" : ", " + MongoshCommand.literal(options)));
+  }
+
+  /** Its estimated size on each member. The build reads the collection's {@code dataBytes}. */
+  public long estimatedBytes() {
+    return collection.documents() * (ENTRY_BYTES + (long) FIELD_BYTES * key.size());
+  }
+
+  /**
+   * The additional work of each insert and delete, which now write the document and a key in each
+   * index. An update has additional work only if it changes a field of the key.
+   */
+  public int extraWritePercent() {
+    return Math.round(100f / (1 + Math.max(1, collection.indexes().size())));
+  }
+
+  /** The index as in {@code advise -o json}, without its command. */
+  public ObjectNode json() {
+    ObjectNode json = Json.object().put("namespace", namespace());
+    json.set("key", key.deepCopy());
+    return json.set("options", options.deepCopy());
+  }
+}

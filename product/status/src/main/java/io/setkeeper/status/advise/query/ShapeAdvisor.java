@@ -1,0 +1,273 @@
+package io.setkeeper.status.advise.query;
+
+import io.setkeeper.status.advise.query.NoIndex.Cause;
+import io.setkeeper.status.advise.query.SlowTotals.Measure;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import tools.jackson.databind.JsonNode;
+
+/** Decides which indexes one shape lacks, or why none would help. Pure. */
+final class ShapeAdvisor {
+  /** An operation that examines fewer documents is slow for another reason. */
+  private static final int MIN_EXAMINED = 1000;
+
+  /** A {@code $lookup} may read its collection once for each document. */
+  private static final int MIN_JOINED = 100;
+
+  private static final int MIN_GAIN = 10;
+  private static final int MAX_INDEXES = 64;
+
+  /** An index that a shape lacks. */
+  record Wanted(
+      CollectionFacts collection,
+      IndexCollation collation,
+      IndexNeed need,
+      SlowShape shape,
+      List<String> notes) {}
+
+  private final SlowShape shape;
+  private final Map<String, CollectionFacts> collections;
+  private final JsonNode pipeline;
+  private final String plan;
+
+  /** Only those of that plan: operations that ran after an index was created have another. */
+  private final SlowTotals totals;
+
+  private final List<Wanted> wanted = new ArrayList<>();
+  private final List<NoIndex> causes = new ArrayList<>();
+
+  ShapeAdvisor(SlowShape shape, Map<String, CollectionFacts> collections) {
+    this.shape = shape;
+    this.collections = collections;
+    this.pipeline = shape.query().pipeline();
+    this.plan = shape.plan();
+    this.totals = shape.plans().getOrDefault(plan, SlowTotals.NONE);
+    CollectionFacts collection = collections.get(shape.query().namespace());
+    if (collection != null && (!plan.isEmpty() || has("$match"))) {
+      advise(collection);
+    }
+  }
+
+  List<Wanted> wanted() {
+    return wanted;
+  }
+
+  /** Why the shape gets no index. Empty if it gets one, or examines too little to need one. */
+  Optional<NoIndex> cause() {
+    return wanted.isEmpty() ? causes.stream().findFirst() : Optional.empty();
+  }
+
+  private void advise(CollectionFacts collection) {
+    long examined =
+        perOperation(
+            Math.max(totals.get(Measure.DOCS_EXAMINED), totals.get(Measure.KEYS_EXAMINED)));
+    if (isMeasured() && examined < MIN_EXAMINED) {
+      return;
+    }
+    if (!collection.type().equals("collection")) {
+      if (isMeasured()) {
+        refuse(Cause.NO_COLLECTION);
+      }
+      return;
+    }
+    // The query's collation also applies to the collections that it joins.
+    IndexCollation collation =
+        pipeline
+            .valueStream()
+            .filter(it -> it.has("collation"))
+            .map(it -> IndexCollation.of(it.path("collation")))
+            .findFirst()
+            .orElse(collection.collation());
+    List<CollectionScan> joins = CollectionScan.joins(collection.namespace(), pipeline);
+    long own = examined;
+    if (!joins.isEmpty()) {
+      long read =
+          isCollectionScan()
+              ? collection.documents()
+              : perOperation(totals.get(Measure.KEYS_EXAMINED));
+      own = Math.min(examined, read);
+      // Only what it examined beyond its own documents can be a scan of another collection.
+      long others = isMeasured() ? Math.max(examined - own, examined / 2) : Long.MAX_VALUE;
+      joins.forEach(it -> adviseJoin(it, collation, others));
+    }
+    CollectionScan scan = CollectionScan.of(collection.namespace(), pipeline);
+    if (isMeasured() ? own >= MIN_EXAMINED : readsEverything(scan, collection)) {
+      adviseScan(scan, collection, collation, own);
+    }
+  }
+
+  /** For an operation that still runs or has failed, only the plan and the indexes can tell. */
+  private boolean readsEverything(CollectionScan scan, CollectionFacts collection) {
+    if (collection.documents() < MIN_EXAMINED) {
+      return false;
+    }
+    List<ExistingIndex> used =
+        collection.indexes().stream().filter(it -> plan.isEmpty() || it.isIn(plan)).toList();
+    return isCollectionScan()
+        || (!used.isEmpty()
+            && scan.branches().stream()
+                .filter(Conditions::isBounded)
+                .anyMatch(it -> used.stream().noneMatch(it.need(List.of())::bounds)));
+  }
+
+  private void adviseJoin(CollectionScan scan, IndexCollation collation, long examined) {
+    CollectionFacts from = collections.get(scan.namespace());
+    if (from == null
+        || !from.type().equals("collection")
+        || from.documents() < MIN_JOINED
+        || examined < from.documents() / 2
+        || !scan.branches().stream().allMatch(Conditions::isBounded)) {
+      return;
+    }
+    for (Conditions branch : scan.branches()) {
+      IndexNeed need = branch.need(scan.sort());
+      Optional<ExistingIndex> index =
+          find(from, collation, it -> need.isServedBy(it) || need.bounds(it));
+      if (index.isEmpty()) {
+        want(from, collation, need, List.of());
+      } else if (index.get().isHidden() || isNewer(index.get())) {
+        refuse(index.get().isHidden() ? Cause.HIDDEN : Cause.EXISTS_NOW, index.get());
+      }
+    }
+  }
+
+  private void adviseScan(
+      CollectionScan scan, CollectionFacts collection, IndexCollation collation, long examined) {
+    long returned = perOperation(totals.get(Measure.RETURNED));
+    long skipped = perOperation(totals.get(Measure.SKIPPED));
+    boolean isCounted =
+        isMeasured()
+            && scan.returnsMatches()
+            && totals.get(Measure.OPEN_SORTS) == 0
+            && !List.of("count", "mapReduce").contains(shape.query().operation());
+    Optional<Cause> obstacle =
+        scan.branches().stream().flatMap(it -> obstacle(it, scan, isCounted).stream()).findFirst();
+    if (obstacle.isPresent()) {
+      refuse(has("truncated") ? Cause.TRUNCATED : obstacle.get());
+    } else if (isMeasured() && !has("$unwind") && (returned + skipped) * MIN_GAIN > examined) {
+      refuse(skipped > returned ? Cause.SKIP : Cause.NEEDS_MOST);
+    } else if (has("hint")) {
+      refuse(Cause.HINT);
+    } else {
+      List<String> notes = new ArrayList<>();
+      if (!isCounted || !scan.branches().stream().allMatch(Conditions::isCovered)) {
+        notes.add("It helps only if few documents match its fields, which the log doesn't say.");
+      }
+      if (has("truncated")) {
+        notes.add("The log omits a part of the query, which may need more fields.");
+      }
+      if (scan.branches().size() > 1) {
+        notes.add("An $or uses indexes only when each of its branches has one.");
+      }
+      scan.branches().forEach(it -> adviseBranch(it, scan, collection, collation, notes));
+    }
+  }
+
+  /** What keeps every index from reducing the work. */
+  private Optional<Cause> obstacle(Conditions branch, CollectionScan scan, boolean isCounted) {
+    Optional<Cause> obstacle = branch.obstacle();
+    if (branch.isBounded()) {
+      return obstacle.filter(it -> it == Cause.SEARCH && !isCollectionScan());
+    }
+    if (obstacle.isPresent()) {
+      return obstacle;
+    }
+    if (scan.isLimited() && !branch.need(scan.sort()).sort().isEmpty()) {
+      return Optional.empty();
+    }
+    if (branch.isEmpty()) {
+      return Optional.of(has("$skip") && scan.isLimited() ? Cause.SKIP : Cause.NO_FILTER);
+    }
+    // An index serves a negation if it excludes most documents, and only the log can show that.
+    return isCounted ? Optional.empty() : Optional.of(Cause.UNSELECTIVE);
+  }
+
+  private void adviseBranch(
+      Conditions branch,
+      CollectionScan scan,
+      CollectionFacts collection,
+      IndexCollation collation,
+      List<String> notes) {
+    IndexNeed need = branch.need(scan.sort());
+    // A collection scan means that no index began with one of the fields then.
+    Optional<ExistingIndex> found =
+        find(collection, collation, need::isServedBy)
+            .or(
+                () ->
+                    find(
+                        collection,
+                        collation,
+                        it ->
+                            isCollectionScan()
+                                && !it.isHidden()
+                                && need.bounds(it)
+                                && (scan.branches().size() > 1 || isNewer(it))));
+    if (found.isEmpty()) {
+      want(collection, collation, need, notes);
+      return;
+    }
+    ExistingIndex index = found.get();
+    if (index.isHidden()) {
+      causes.addFirst(new NoIndex(shape, Cause.HIDDEN, Optional.of(index.name())));
+    } else if (index.isIn(plan)) {
+      refuse(branch.obstacle().orElse(Cause.INDEXED), index);
+    } else if (index.since().isEmpty() || isNewer(index)) {
+      causes.addFirst(new NoIndex(shape, Cause.EXISTS_NOW, Optional.of(index.name())));
+    } else {
+      refuse(Cause.NOT_CHOSEN, index);
+    }
+  }
+
+  /** An index that the query may use, or could if it weren't hidden. */
+  private Optional<ExistingIndex> find(
+      CollectionFacts collection, IndexCollation collation, Predicate<ExistingIndex> fits) {
+    return collection.indexes().stream()
+        .filter(it -> !it.key().isEmpty() && fits.test(it))
+        // There is only one index on _id alone, whatever the query's collation.
+        .filter(it -> it.collation().matches(collation) || it.name().equals("_id_"))
+        // Whether a partial index has the documents depends on values.
+        .filter(it -> !it.isPartial() || it.isIn(plan) || isNewer(it))
+        .min(Comparator.comparing(ExistingIndex::isHidden).thenComparing(it -> !it.isIn(plan)));
+  }
+
+  private boolean isNewer(ExistingIndex index) {
+    return index.since().filter(it -> it.isAfter(totals.lastStart())).isPresent();
+  }
+
+  private void want(
+      CollectionFacts collection, IndexCollation collation, IndexNeed need, List<String> notes) {
+    if (collection.indexes().size() >= MAX_INDEXES) {
+      refuse(Cause.TOO_MANY_INDEXES);
+    } else {
+      wanted.add(new Wanted(collection, collation, need, shape, notes));
+    }
+  }
+
+  private void refuse(Cause cause) {
+    causes.add(new NoIndex(shape, cause, Optional.empty()));
+  }
+
+  private void refuse(Cause cause, ExistingIndex index) {
+    causes.add(new NoIndex(shape, cause, Optional.of(index.name())));
+  }
+
+  private boolean has(String stage) {
+    return pipeline.valueStream().anyMatch(it -> it.has(stage));
+  }
+
+  private boolean isCollectionScan() {
+    return plan.startsWith("COLLSCAN");
+  }
+
+  private boolean isMeasured() {
+    return totals.get(Measure.MEASURED) > 0;
+  }
+
+  private long perOperation(long total) {
+    return total / Math.max(1, totals.get(Measure.MEASURED));
+  }
+}
