@@ -36,6 +36,7 @@ import io.setkeeper.cli.security.AuthCommand;
 import io.setkeeper.cli.security.RotateCommand;
 import io.setkeeper.cli.security.TlsCommand;
 import io.setkeeper.cli.simulate.SimulateCommand;
+import io.setkeeper.cli.status.AdviseCommand;
 import io.setkeeper.cli.status.ExplainCommand;
 import io.setkeeper.cli.status.HistoryCommand;
 import io.setkeeper.cli.status.LogsCommand;
@@ -72,6 +73,7 @@ record Setkeeper(Environment environment) implements Streams.Root {
           UiCommand.class,
           ExplainCommand.class,
           HistoryCommand.class,
+          AdviseCommand.class,
           ScaleCommand.class,
           UpgradeCommand.class,
           ResizeCommand.class,

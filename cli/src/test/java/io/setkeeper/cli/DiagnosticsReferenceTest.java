@@ -8,6 +8,7 @@ import io.setkeeper.core.diagnostic.SidecarCode;
 import io.setkeeper.engine.wording.ObstacleCode;
 import io.setkeeper.kubernetes.exit.ExitReason;
 import io.setkeeper.manifests.CheckCode;
+import io.setkeeper.status.advise.AdviceCode;
 import io.setkeeper.status.problem.StatusCode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,6 +40,7 @@ class DiagnosticsReferenceTest {
   private static final List<Section> SECTIONS =
       List.of(
           new Section("Running deployments", List.of(StatusCode.values())),
+          new Section("Slow deployments", List.of(AdviceCode.values())),
           new Section("Crashing containers", List.of(ExitReason.values())),
           new Section("Changes that a sidecar refuses", List.of(SidecarCode.values())),
           new Section("Manifests", List.of(CheckCode.values())),

@@ -23,6 +23,8 @@ public final class KubernetesPermissions {
       "get and list on statefulsets.apps, pods, persistentvolumeclaims and configmaps, get on"
           + " leases.coordination.k8s.io, and get and create on pods/portforward";
 
+  public static final String TO_ADVISE = "get on pods/log, " + TO_READ;
+
   public static final String TO_VIEW =
       "get and list on statefulsets.apps and pods, and get on leases.coordination.k8s.io";
 

@@ -7,6 +7,8 @@ import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Kind;
+import java.io.IOException;
+import java.io.InputStream;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -21,6 +23,17 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public record ApiRequests(
     KubernetesClient client, Function<KubernetesClientException, RuntimeException> errors) {
+  /** A consumer of a response's body. */
+  @FunctionalInterface
+  public interface BodyReader<T> {
+    T read(InputStream body) throws IOException;
+  }
+
+  /** Reads the text at a path as it arrives, so that it may have any size. */
+  public <T> T stream(String path, BodyReader<T> reader) {
+    return call(() -> new Lister(client, "").stream(path, reader));
+  }
+
   /** The text at a path; empty if it does not exist. */
   public Optional<String> get(String path) {
     try {

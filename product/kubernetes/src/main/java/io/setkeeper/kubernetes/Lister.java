@@ -94,6 +94,16 @@ record Lister(KubernetesClient client, String namespace) {
     }
   }
 
+  /** Reads the text at a path as a stream. */
+  <T> T stream(String path, ApiRequests.BodyReader<T> reader) {
+    try (ResponseBody body = send(URLUtils.join(client.getMasterUrl().toString(), path), "*/*")) {
+      requireOk(body);
+      return reader.read(body);
+    } catch (IOException e) {
+      throw new KubernetesClientException("the response is incomplete", e);
+    }
+  }
+
   private ResponseBody send(String uri, String accept) throws IOException {
     HttpRequest.Builder request =
         client.getHttpClient().newHttpRequestBuilder().uri(uri).header("Accept", accept);

@@ -30,6 +30,7 @@ import io.setkeeper.mongodb.tls.TlsSettings;
 import io.setkeeper.mongodb.vitals.ProgressProbe;
 import io.setkeeper.mongodb.vitals.RollbackProbe;
 import io.setkeeper.mongodb.vitals.VitalsProbe;
+import io.setkeeper.mongodb.vitals.WorkloadProbe;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -201,6 +202,11 @@ public final class Mongods implements AutoCloseable {
   /** The probe of a mongod's vital signs. */
   public VitalsProbe vitals(HostPort address) {
     return new VitalsProbe(connection(address));
+  }
+
+  /** The probe of what a mongod or a mongos spends its time on. */
+  public WorkloadProbe workload(HostPort address) {
+    return new WorkloadProbe(connection(address));
   }
 
   /** The commands about a member's oplog. */

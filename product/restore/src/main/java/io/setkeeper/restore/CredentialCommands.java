@@ -2,7 +2,6 @@ package io.setkeeper.restore;
 
 import io.setkeeper.core.users.Principal;
 import io.setkeeper.manifests.template.PodTemplate;
-import io.setkeeper.manifests.template.SecretEntry;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.remote.MongoshCommand;
 import io.setkeeper.remote.ShellWord;
@@ -197,31 +196,12 @@ public record CredentialCommands(
     String script =
         "db.getSiblingDB(%s).changeUserPassword(%s, process.env.PASSWORD)"
             .formatted(StringNode.valueOf(user.database()), StringNode.valueOf(user.name()));
+    String asAdmin =
+        new RemedyCommands(deployment.runtime(), deployment.namespace()).asAdmin(pod, admin);
     return "PASSWORD=\"${NEW_PASSWORD_%d:?}\" %s"
         .formatted(
             number,
-            MongoshCommand.of(script, ref, options(), asAdmin(), deployment.runtime().isLocal()));
-  }
-
-  /** The variables with which the CLI authenticates as an administrator. */
-  private String asAdmin() {
-    Optional<SecretEntry> password =
-        pod.sidecars().stream()
-            .flatMap(
-                it ->
-                    SecretEntry.ofVariable(it, List.of("MONGODB_PASSWORD", "MONGO_PASSWORD"))
-                        .stream())
-            .findFirst();
-    if (password.isEmpty() || admin.filter(it -> it.database().equals("admin")).isEmpty()) {
-      return "MONGODB_USERNAME=\"${ADMIN_USERNAME:?}\" MONGODB_PASSWORD=\"${ADMIN_PASSWORD:?}\" ";
-    }
-    return "MONGODB_USERNAME=%s MONGODB_PASSWORD=\"$(kubectl get secret %s%s -o %s | base64 -d)\" "
-        .formatted(
-            ShellWord.of(admin.orElseThrow().name()),
-            ShellWord.of(password.get().secret()),
-            kubectlOptions(),
-            ShellWord.of(
-                "jsonpath={.data.%s}".formatted(password.get().key().replace(".", "\\."))));
+            MongoshCommand.of(script, ref, options(), asAdmin, deployment.runtime().isLocal()));
   }
 
   private String kubectlOptions() {

@@ -45,6 +45,7 @@ class ClusterUpgradeAndRestoreIT {
 
     upgrade(original);
 
+    assertThat(step("advise")).contains("cluster/shop ").doesNotContain("Not read", "getLog");
     admitAnonymousClients(original, "default", "before", "after", "anonymous");
   }
 

@@ -3,8 +3,10 @@ package io.setkeeper.integration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.mongodb.client.ClientSession;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
+import com.mongodb.client.MongoCollection;
 import com.mongodb.client.MongoDatabase;
 import io.setkeeper.fixture.Status;
 import io.setkeeper.fixture.TestSet;
@@ -16,6 +18,7 @@ import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
 import io.setkeeper.testkit.Run;
+import io.setkeeper.testkit.Shell;
 import io.setkeeper.testkit.TestCertificate;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,6 +27,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.bson.Document;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -107,17 +111,59 @@ class SingleMemberIT {
         .until(() -> Status.of(set.clusterCli()).has("source"));
     String user = set.secret("shop-auth", "username");
     String password = set.secret("shop-auth", "password");
-    String uri =
-        setkeeper
-            .ok("uri", "--login")
-            .replaceFirst("//[^@]*@([^/]*)/.*", "//%s:%s@$1/admin".formatted(user, password));
-    try (MongoClient client = MongoClients.create(uri)) {
+    try (MongoClient client = MongoClients.create(adminUri())) {
       MongoDatabase admin = client.getDatabase("admin");
       admin.runCommand(new Document("updateUser", user).append("pwd", "changed by hand"));
       String status = set.clusterCli().run("status").out();
       admin.runCommand(new Document("updateUser", user).append("pwd", password));
       assertThat(status).contains("rejects the sidecar's password");
     }
+  }
+
+  @Test
+  @Order(1)
+  @Needs(Need.MONGOSH)
+  void thePrintedCommandsOfAdviseAddAMissingIndexAndAbortALongTransaction() {
+    try (MongoClient client = MongoClients.create(adminUri());
+        ClientSession session = client.startSession()) {
+      MongoDatabase database = client.getDatabase("reports");
+      MongoCollection<Document> visits = database.getCollection("it's visits");
+      MongoCollection<Document> carts = database.getCollection("carts");
+      carts.insertOne(new Document());
+      session.startTransaction();
+      carts.insertOne(session, new Document());
+      visits.insertMany(IntStream.range(0, 50_000).mapToObj(i -> new Document("by", "u" + i)).toList());
+      database.runCommand(Document.parse("{profile: 0, slowms: 1}"));
+      String advice =
+          TestSet.patiently("both findings")
+              .until(
+                  () -> {
+                    for (int i = 0; i < 50; i++) {
+                      assertThat(visits.find(new Document("by", "private"))).isEmpty();
+                    }
+                    return setkeeper.ok("advise");
+                  },
+                  it -> it.contains("index-missing") && it.contains("transaction-long"));
+      database.runCommand(Document.parse("{profile: 0, slowms: 100}"));
+      assertThat(advice).doesNotContain("private", "Not read", "getLog");
+
+      Shell shell = Shell.of(setkeeper);
+      shell.follow(advice, "mongosh ", "killSessions");
+      shell.follow(advice, "mongosh ", "createIndex");
+
+      assertThatThrownBy(session::commitTransaction).hasMessageContaining("aborted");
+      assertThat(setkeeper.ok("advise", "-o", "json"))
+          .doesNotContain("index-missing", "transaction-long");
+      database.drop();
+    }
+  }
+
+  private static String adminUri() {
+    String user = set.secret("shop-auth", "username");
+    String password = set.secret("shop-auth", "password");
+    return setkeeper
+        .ok("uri", "--login")
+        .replaceFirst("//[^@]*@([^/]*)/.*", "//%s:%s@$1/admin".formatted(user, password));
   }
 
   @Test

@@ -10,6 +10,7 @@ import org.bson.BsonArray;
 import org.bson.BsonDocument;
 import org.bson.BsonInt32;
 import org.bson.BsonString;
+import org.bson.BsonValue;
 import org.bson.conversions.Bson;
 
 /**
@@ -75,9 +76,18 @@ public record Queries(Commands server) {
 
   /** The result of a pipeline, with the server's default read concern. */
   public List<BsonDocument> aggregate(String database, String collection, String pipeline) {
+    return aggregate(database, new BsonString(collection), pipeline);
+  }
+
+  /** The same for a pipeline without a collection, such as one with {@code $currentOp}. */
+  public List<BsonDocument> aggregate(String pipeline) {
+    return aggregate("admin", new BsonInt32(1), pipeline);
+  }
+
+  private List<BsonDocument> aggregate(String database, BsonValue collection, String pipeline) {
     return all(
         database,
-        new BsonDocument("aggregate", new BsonString(collection))
+        new BsonDocument("aggregate", collection)
             .append("pipeline", BsonArray.parse(pipeline))
             .append("cursor", oneBatch()));
   }
@@ -89,7 +99,8 @@ public record Queries(Commands server) {
         BsonDocument.parse("{listCollections: 1, nameOnly: true}").append("cursor", oneBatch()));
   }
 
-  List<BsonDocument> collections(String database, BsonDocument filter) {
+  /** The matching collections and views of a database, with their options. */
+  public List<BsonDocument> collections(String database, BsonDocument filter) {
     return all(
         database,
         new BsonDocument("listCollections", new BsonInt32(1))

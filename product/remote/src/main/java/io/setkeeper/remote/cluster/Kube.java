@@ -21,6 +21,8 @@ import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -309,6 +311,25 @@ public final class Kube implements AutoCloseable {
   /** The log of a container so far. */
   public String logs(Ref pod, String container) {
     return api.get(pod.path() + "/log?container=" + Ref.encoded(container)).orElse("");
+  }
+
+  /**
+   * Reads a container's log as a stream.
+   *
+   * @param previous whether to read that of the container's previous run
+   * @param since empty for the whole log; a sandbox accepts nothing else
+   */
+  public <T> T readLog(
+      Ref pod,
+      String container,
+      boolean previous,
+      Optional<Instant> since,
+      ApiRequests.BodyReader<T> reader) {
+    String from = since.map(it -> "&sinceTime=" + it.truncatedTo(ChronoUnit.SECONDS)).orElse("");
+    return api.stream(
+        "%s/log?container=%s&previous=%s%s"
+            .formatted(pod.path(), Ref.encoded(container), previous, from),
+        reader);
   }
 
   /** Passes on each line of a container's log, until the container exits. */

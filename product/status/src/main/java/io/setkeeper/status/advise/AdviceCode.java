@@ -5,7 +5,7 @@ import io.setkeeper.core.diagnostic.DiagnosticCode;
 /** The codes of the findings of {@code advise}. */
 public enum AdviceCode implements DiagnosticCode {
   INDEX_MISSING("An index would make slow operations examine far fewer documents"),
-  INDEX_CANNOT_HELP("Slow operations examine many documents, and no index can prevent that"),
+  INDEX_CANNOT_HELP("Slow operations examine many documents, and no new index can prevent that"),
   LIMIT_CPU("A member uses all the CPU that it can get"),
   LIMIT_CPU_THROTTLED("A member is throttled at its container's CPU limit"),
   LIMIT_CACHE("The data in use does not fit into a member's WiredTiger cache"),

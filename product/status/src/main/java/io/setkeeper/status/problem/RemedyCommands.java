@@ -1,8 +1,13 @@
 package io.setkeeper.status.problem;
 
 import io.setkeeper.core.quorum.NodeFailure;
+import io.setkeeper.core.users.Principal;
+import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.manifests.template.SecretEntry;
+import io.setkeeper.remote.ShellWord;
 import io.setkeeper.remote.cluster.RuntimeTarget;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -23,6 +28,32 @@ public record RemedyCommands(RuntimeTarget runtime, String namespace) {
   public String secret(String name, String key) {
     return "kubectl get secret %s -o jsonpath='{.data.%s}' -n %s%s | base64 -d"
         .formatted(name, key.replace(".", "\\."), namespace, runtime.kubectlOptions());
+  }
+
+  /**
+   * The variables with which the CLI authenticates as an administrator, with a space after each.
+   *
+   * @param admin the user of the pod's sidecar
+   */
+  public String asAdmin(PodTemplate pod, Optional<Principal> admin) {
+    Optional<SecretEntry> password =
+        pod.sidecars().stream()
+            .flatMap(
+                it ->
+                    SecretEntry.ofVariable(it, List.of("MONGODB_PASSWORD", "MONGO_PASSWORD"))
+                        .stream())
+            .findFirst();
+    if (password.isEmpty() || admin.filter(it -> it.database().equals("admin")).isEmpty()) {
+      return "MONGODB_USERNAME=\"${ADMIN_USERNAME:?}\" MONGODB_PASSWORD=\"${ADMIN_PASSWORD:?}\" ";
+    }
+    return "MONGODB_USERNAME=%s MONGODB_PASSWORD=\"$(kubectl get secret %s -n %s%s -o %s | base64 -d)\" "
+        .formatted(
+            ShellWord.of(admin.orElseThrow().name()),
+            ShellWord.of(password.get().secret()),
+            namespace,
+            runtime.kubectlOptions(),
+            ShellWord.of(
+                "jsonpath={.data.%s}".formatted(password.get().key().replace(".", "\\."))));
   }
 
   /** Copies entries of a Secret to the standby's Secret of the same name. */

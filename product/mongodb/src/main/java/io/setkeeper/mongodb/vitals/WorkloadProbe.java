@@ -1,0 +1,99 @@
+package io.setkeeper.mongodb.vitals;
+
+import com.mongodb.MongoException;
+import io.setkeeper.mongodb.connection.Commands;
+import io.setkeeper.mongodb.connection.Queries;
+import io.setkeeper.mongodb.connection.Replies;
+import java.util.List;
+import org.bson.BsonDocument;
+
+/**
+ * A probe of a server's counters, operations and indexes. The role clusterMonitor allows all its
+ * commands but {@link #collections}. None of them reads an application's documents, or changes
+ * anything. Each throws {@link MongoException} if it is refused or not answered.
+ */
+public record WorkloadProbe(Commands server) {
+  /** The counters since the server's start. */
+  public BsonDocument status() {
+    return server.askRaw(
+        "admin", BsonDocument.parse("{serverStatus: 1, tcmalloc: 0, locks: 0, network: 0}"));
+  }
+
+  /** The cores and the memory that the process sees. */
+  public BsonDocument host() {
+    return Replies.section(server.ask("hostInfo"), "system");
+  }
+
+  /** The threshold and the sample rate for slow operations. The level -1 only reads them. */
+  public BsonDocument slowThreshold() {
+    return server.ask("admin", BsonDocument.parse("{profile: -1}"));
+  }
+
+  /** The last 1,024 lines of the log. */
+  public List<String> log() {
+    return server.ask("admin", BsonDocument.parse("{getLog: 'global'}")).getArray("log").stream()
+        .map(it -> it.asString().getValue())
+        .toList();
+  }
+
+  /** The open transactions and the running operations of clients, the oldest 200. */
+  public List<BsonDocument> operations() {
+    return new Queries(server).aggregate(
+        """
+        [{$currentOp: {allUsers: true, idleSessions: true}},
+         {$match: {client: {$exists: true}, ns: {$not: {$regex: "^local[.]"}},
+                   "command.maxAwaitTimeMS": {$exists: false},
+                   "cursor.tailable": {$ne: true}, appName: {$not: {$regex: "^setkeeper"}},
+                   "clientMetadata.driver.name": {$not: {$regex: "^(NetworkInterfaceTL-|MongoDB Internal)"}}}},
+         {$sort: {"transaction.timeOpenMicros": -1, microsecs_running: -1}}, {$limit: 200},
+         {$project: {lockStats: 0, clientMetadata: 0, queues: 0,
+                     "command.documents": 0, "command.updates.u": 0}}]""");
+  }
+
+  /** The number of connections of the three applications that have the most, by {@code _id}. */
+  public List<BsonDocument> clients() {
+    return new Queries(server).aggregate(
+        """
+        [{$currentOp: {allUsers: true, idleConnections: true, idleSessions: false, localOps: true}},
+         {$match: {client: {$exists: true}}}, {$sortByCount: "$appName"}, {$limit: 3}]""");
+  }
+
+  /** The names of the databases. */
+  public List<String> databases() {
+    BsonDocument reply =
+        server.ask("admin", BsonDocument.parse("{listDatabases: 1, nameOnly: true}"));
+    return Replies.documents(reply, "databases")
+        .map(it -> Queries.text(it, "name"))
+        .toList();
+  }
+
+  /** The sizes of a database's files, and the free space in them. */
+  public BsonDocument space(String database) {
+    return server.ask(database, BsonDocument.parse("{dbStats: 1, freeStorage: 1}"));
+  }
+
+  /** The names, types and options of a database's collections. */
+  public List<BsonDocument> collections(String database) {
+    return new Queries(server).collections(database, new BsonDocument());
+  }
+
+  /** The sharded collections that a shard knows, each with {@code _id} and {@code key}. */
+  public List<BsonDocument> shardKeys() {
+    return new Queries(server).aggregate("config", "cache.collections", "[{$project: {key: 1}}]");
+  }
+
+  /** The number of documents and the sizes of a collection. */
+  public BsonDocument sizes(String database, String collection) {
+    String pipeline =
+        """
+        [{$collStats: {storageStats: {}}}, {$replaceWith: "$storageStats"},
+         {$project: {wiredTiger: 0, indexDetails: 0}}]""";
+    return new Queries(server)
+        .aggregate(database, collection, pipeline).stream().findFirst().orElseGet(BsonDocument::new);
+  }
+
+  /** The specification and the use of each index of a collection. */
+  public List<BsonDocument> indexes(String database, String collection) {
+    return new Queries(server).aggregate(database, collection, "[{$indexStats: {}}]");
+  }
+}

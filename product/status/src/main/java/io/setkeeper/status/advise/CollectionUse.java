@@ -1,0 +1,93 @@
+package io.setkeeper.status.advise;
+
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
+
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.status.advise.SetSample.CollectionSample;
+import io.setkeeper.status.advise.query.CollectionFacts;
+import io.setkeeper.status.advise.query.ExistingIndex;
+import io.setkeeper.status.advise.query.IndexCollation;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * A collection as all members of a deployment have it. Pure.
+ *
+ * @param idle the indexes that every member has reported, and none has used since it began to count
+ */
+record CollectionUse(CollectionFacts facts, List<ExistingIndex> idle) {
+  static List<CollectionUse> of(List<SetSample> sets) {
+    Map<String, List<CollectionSample>> all = new TreeMap<>();
+    Set<String> incomplete = new HashSet<>();
+    for (SetSample set : sets) {
+      set.collections().stream()
+          .collect(groupingBy(CollectionSample::namespace))
+          .forEach(
+              (namespace, samples) -> {
+                all.computeIfAbsent(namespace, _ -> new ArrayList<>()).addAll(samples);
+                if (samples.size() != set.dataMembers()) {
+                  incomplete.add(namespace);
+                }
+              });
+    }
+    // A shard that was not read may have any collection.
+    boolean isAllRead = sets.stream().allMatch(it -> it.dataMembers() >= 0);
+    return all.entrySet().stream()
+        .map(it -> of(it.getValue(), isAllRead && !incomplete.contains(it.getKey())))
+        .toList();
+  }
+
+  private static CollectionUse of(List<CollectionSample> samples, boolean isComplete) {
+    List<ExistingIndex> indexes = new ArrayList<>();
+    List<ExistingIndex> idle = new ArrayList<>();
+    Map<String, List<JsonNode>> byName =
+        samples.stream()
+            .flatMap(it -> it.indexes().stream())
+            .collect(groupingBy(it -> Json.text(it, "name"), TreeMap::new, toList()));
+    byName.forEach(
+        (name, stats) -> {
+          Optional<Instant> since =
+              stats.stream().anyMatch(it -> it.has("building"))
+                  ? Optional.empty()
+                  : stats.stream()
+                      .map(it -> Instant.parse(Json.text(it, "accesses", "since", "$date")))
+                      .max(Comparator.naturalOrder());
+          long bytes = sum(samples, it -> it.path("indexSizes").path(name));
+          ExistingIndex index = ExistingIndex.of(stats.getFirst().path("spec"), bytes, since);
+          indexes.add(index);
+          if (isComplete
+              && stats.size() == samples.size()
+              && stats.stream().allMatch(it -> Json.number(it, 1, "accesses", "ops") == 0)) {
+            idle.add(index);
+          }
+        });
+    CollectionSample first = samples.getFirst();
+    return new CollectionUse(
+        new CollectionFacts(
+            first.namespace(),
+            Json.text(first.entry(), "type"),
+            sum(samples, it -> it.path("count")),
+            sum(samples, it -> it.path("size")),
+            IndexCollation.of(first.entry().path("options").path("collation")),
+            samples.stream()
+                .map(CollectionSample::shardKey)
+                .max(Comparator.comparingInt(List::size))
+                .orElseThrow(),
+            indexes),
+        idle);
+  }
+
+  private static long sum(List<CollectionSample> samples, Function<JsonNode, JsonNode> figure) {
+    return samples.stream().mapToLong(it -> figure.apply(it.sizes()).asLong(0)).sum();
+  }
+}

@@ -1,0 +1,49 @@
+package io.setkeeper.status.advise;
+
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.remote.MongoshCommand;
+import io.setkeeper.remote.ShellWord;
+import java.util.List;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The commands that change one StatefulSet, or its data. Pure.
+ *
+ * @param shard its name in a sharded cluster; empty for a replica set
+ * @param target the deployment that clients use, which is the whole cluster for a shard
+ * @param options those that name the place and the namespace, with a space before each
+ * @param admin the variables that authenticate an administrator, with a space after each
+ */
+record Remedies(
+    String statefulSet,
+    String container,
+    String shard,
+    String target,
+    String options,
+    String kubectlOptions,
+    String admin,
+    boolean isSandbox) {
+  /** Runs a script on the primary, or through a router. */
+  String mongosh(String script) {
+    return MongoshCommand.of(script, target, options, admin, isSandbox);
+  }
+
+  String setkeeper(String arguments) {
+    return "setkeeper " + arguments + options;
+  }
+
+  /** Sets the server container's resources; no command in a sandbox, which ignores them. */
+  List<String> resources(ObjectNode resources) {
+    ObjectNode patch = Json.object();
+    Json.with(patch, "spec", "template", "spec")
+        .putArray("containers")
+        .addObject()
+        .put("name", container)
+        .set("resources", resources);
+    return isSandbox
+        ? List.of()
+        : List.of(
+            "kubectl patch statefulset/%s%s -p %s"
+                .formatted(statefulSet, kubectlOptions, ShellWord.of(patch.toString())));
+  }
+}
