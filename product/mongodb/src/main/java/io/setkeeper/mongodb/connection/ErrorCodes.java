@@ -10,6 +10,7 @@ public final class ErrorCodes {
   static final int AUTHENTICATION_FAILED = 18;
   static final int ILLEGAL_OPERATION = 20;
   static final int ALREADY_INITIALIZED = 23;
+  public static final int NAMESPACE_NOT_FOUND = 26;
   public static final int MAX_TIME_EXPIRED = 50;
   public static final int COMMAND_NOT_FOUND = 59;
   static final int NETWORK_TIMEOUT = 89;

@@ -72,7 +72,8 @@ public final class AdviceReader {
               .formatted(deployment.ref(), first.map(it -> ", such as " + it.cause()).orElse("")),
           first.map(Diagnostic::remedy).orElse("Start its pods"));
     }
-    return new AdviceRules(sets, since, Instant.now()).advise(deployment.ref());
+    boolean isWhole = reader.whole.ref().equals(deployment.ref());
+    return new AdviceRules(sets, isWhole, since, Instant.now()).advise(deployment.ref());
   }
 
   private SetSample sample(MongoSet set, String admin) {

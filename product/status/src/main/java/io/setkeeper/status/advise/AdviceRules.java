@@ -21,15 +21,15 @@ import java.util.Set;
 /**
  * The advice that follows from the samples of a deployment. Pure.
  *
- * @param sets first the one that has the users
+ * @param isWhole false for one set of a sharded cluster
  */
-record AdviceRules(List<SetSample> sets, Instant since, Instant now) {
+record AdviceRules(List<SetSample> sets, boolean isWhole, Instant since, Instant now) {
   private static final int SHAPES = 100;
   private static final int LONG_OPERATIONS = 3;
 
   Advice advise(String target) {
     SlowLog log = SlowLog.merge(sets.stream().flatMap(it -> it.logs().values().stream()).toList());
-    List<CollectionUse> collections = CollectionUse.of(sets);
+    List<CollectionUse> collections = CollectionUse.of(sets, isWhole);
     IndexAdvisor.Result indexes =
         IndexAdvisor.advise(log.shapes(), collections.stream().map(CollectionUse::facts).toList());
     Set<QueryShape> solved =

@@ -26,7 +26,12 @@ import tools.jackson.databind.JsonNode;
  * @param idle the indexes that every member has reported, and none has used since it began to count
  */
 record CollectionUse(CollectionFacts facts, List<ExistingIndex> idle) {
-  static List<CollectionUse> of(List<SetSample> sets) {
+  /**
+   * All collections of these sets.
+   *
+   * @param isWhole whether no other shard has the collections
+   */
+  static List<CollectionUse> of(List<SetSample> sets, boolean isWhole) {
     Map<String, List<CollectionSample>> all = new TreeMap<>();
     Set<String> incomplete = new HashSet<>();
     for (SetSample set : sets) {
@@ -41,13 +46,13 @@ record CollectionUse(CollectionFacts facts, List<ExistingIndex> idle) {
               });
     }
     // A shard that was not read may have any collection.
-    boolean isAllRead = sets.stream().allMatch(it -> it.dataMembers() >= 0);
+    boolean isAllRead = isWhole && sets.stream().allMatch(it -> it.dataMembers() >= 0);
     return all.entrySet().stream()
-        .map(it -> of(it.getValue(), isAllRead && !incomplete.contains(it.getKey())))
+        .map(it -> merged(it.getValue(), isAllRead && !incomplete.contains(it.getKey())))
         .toList();
   }
 
-  private static CollectionUse of(List<CollectionSample> samples, boolean isComplete) {
+  private static CollectionUse merged(List<CollectionSample> samples, boolean isComplete) {
     List<ExistingIndex> indexes = new ArrayList<>();
     List<ExistingIndex> idle = new ArrayList<>();
     Map<String, List<JsonNode>> byName =

@@ -99,7 +99,7 @@ record SetSampler(Probes probes, Remedies remedies, Map<String, MongodSpec> spec
     return new SetSample(
         remedies,
         snapshot.ownMongod() instanceof Mongod.InSet in
-            ? (int) in.config().members().stream().filter(it -> !it.arbiter()).count()
+            ? (int) in.config().members().stream().filter(it -> !it.arbiterOnly()).count()
             : -1,
         sampled.servers(),
         slow,
