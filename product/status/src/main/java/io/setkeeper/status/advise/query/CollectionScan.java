@@ -63,7 +63,7 @@ record CollectionScan(
         }
         default -> {
           boolean isReshaping = ShapeWriter.RESHAPING.contains(name);
-          value.forEach(it -> conditions.change(it.asString()));
+          value.forEach(it -> conditions.change(ShapeWriter.text(it)));
           takesFilter &= isReshaping || name.equals("$unwind");
           takesSort = false;
           returnsMatches &= isReshaping;

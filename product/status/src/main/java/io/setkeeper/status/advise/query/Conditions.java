@@ -6,7 +6,7 @@ import static io.setkeeper.status.advise.query.ShapeWriter.text;
 import io.setkeeper.status.advise.query.ExistingIndex.KeyField;
 import io.setkeeper.status.advise.query.NoIndex.Cause;
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +27,8 @@ final class Conditions {
   private enum Kind {
     EQUALITY,
     IN,
+    /** A range with two ends. */
+    INTERVAL,
     RANGE,
     NEGATION,
     REGEX
@@ -87,7 +89,8 @@ final class Conditions {
       JsonNode operand = entry.getValue();
       switch (entry.getKey()) {
         case "$eq", "$regex" -> put(field, kind(operand, Kind.EQUALITY));
-        case "$gt", "$gte", "$lt", "$lte" -> put(field, Kind.RANGE);
+        case "$gt", "$gte", "$lt", "$lte" ->
+            put(field, condition.size() > 1 ? Kind.INTERVAL : Kind.RANGE);
         case "$ne", "$nin" -> put(field, Kind.NEGATION);
         case "$in" ->
             put(
@@ -135,7 +138,7 @@ final class Conditions {
 
   private static Kind kind(JsonNode value, Kind plain) {
     return switch (text(value)) {
-      case ShapeWriter.PREFIX, ShapeWriter.MANY -> Kind.RANGE;
+      case ShapeWriter.PREFIX, ShapeWriter.MANY -> Kind.INTERVAL;
       case ShapeWriter.REGEX -> Kind.REGEX;
       default -> plain;
     };
@@ -180,9 +183,13 @@ final class Conditions {
     return both;
   }
 
-  /** Whether a condition is at least that strong. */
   private boolean has(Kind kind) {
-    return fields.values().stream().anyMatch(it -> it.compareTo(kind) <= 0);
+    return fields.keySet().stream().anyMatch(it -> is(it, kind));
+  }
+
+  /** Whether a field has a condition that is at least that strong. */
+  private boolean is(String field, Kind kind) {
+    return fields.getOrDefault(field, Kind.REGEX).compareTo(kind) <= 0;
   }
 
   /** Whether a condition limits an index scan to a part of the index. */
@@ -209,7 +216,15 @@ final class Conditions {
     return unserved.isEmpty();
   }
 
-  IndexNeed need(List<KeyField> order) {
+  /**
+   * The fields for an index.
+   *
+   * <p>mongod limits an index scan only if the first field has a condition. Without an equality, an
+   * index can therefore serve the sort or the ranges, but not both.
+   *
+   * @param mayStopEarly whether a scan in the order of the sort is likely to reach its limit soon
+   */
+  IndexNeed need(List<KeyField> order, boolean mayStopEarly) {
     boolean isSortable =
         order.stream()
             .allMatch(
@@ -219,19 +234,19 @@ final class Conditions {
                         && (array.isEmpty() || !isWithin(it.name(), array)));
     List<KeyField> sort =
         order.stream().filter(it -> isSortable && fields.get(it.name()) != Kind.EQUALITY).toList();
-    List<String> equality = named(List.of(Kind.EQUALITY, Kind.IN), sort, sort.size());
-    List<String> range =
-        named(List.of(Kind.RANGE, Kind.NEGATION, Kind.REGEX), sort, sort.size() + equality.size());
-    return new IndexNeed(equality, sort, range);
-  }
-
-  private List<String> named(Collection<Kind> kinds, List<KeyField> sort, int used) {
-    return fields.entrySet().stream()
-        .filter(it -> kinds.contains(it.getValue()))
-        .sorted(Map.Entry.comparingByValue())
-        .map(Map.Entry::getKey)
-        .filter(name -> sort.stream().noneMatch(it -> it.name().equals(name)))
-        .limit(Math.max(0, MAX_FIELDS - used))
-        .toList();
+    List<String> names =
+        fields.keySet().stream()
+            .filter(name -> sort.stream().noneMatch(it -> it.name().equals(name)))
+            .sorted(Comparator.comparing(fields::get))
+            .limit(Math.max(0, MAX_FIELDS - sort.size()))
+            .toList();
+    int equalities = (int) names.stream().filter(it -> is(it, Kind.IN)).count();
+    if (equalities > 0 || names.isEmpty() || sort.isEmpty() || is(sort.getFirst().name(), Kind.RANGE)) {
+      return new IndexNeed(
+          names.subList(0, equalities), sort, names.subList(equalities, names.size()));
+    }
+    return mayStopEarly && !has(Kind.INTERVAL)
+        ? new IndexNeed(List.of(), sort, List.of())
+        : need(List.of(), false);
   }
 }

@@ -111,7 +111,7 @@ final class ShapeAdvisor {
         || (!used.isEmpty()
             && scan.branches().stream()
                 .filter(Conditions::isBounded)
-                .anyMatch(it -> used.stream().noneMatch(it.need(List.of())::bounds)));
+                .anyMatch(it -> used.stream().noneMatch(it.need(List.of(), false)::bounds)));
   }
 
   private void adviseJoin(CollectionScan scan, IndexCollation collation, long examined) {
@@ -124,7 +124,7 @@ final class ShapeAdvisor {
       return;
     }
     for (Conditions branch : scan.branches()) {
-      IndexNeed need = branch.need(scan.sort());
+      IndexNeed need = branch.need(scan.sort(), false);
       Optional<ExistingIndex> index =
           find(from, collation, it -> need.isServedBy(it) || need.bounds(it));
       if (index.isEmpty()) {
@@ -176,7 +176,7 @@ final class ShapeAdvisor {
     if (obstacle.isPresent()) {
       return obstacle;
     }
-    if (scan.isLimited() && !branch.need(scan.sort()).sort().isEmpty()) {
+    if (scan.isLimited() && !branch.need(scan.sort(), true).sort().isEmpty()) {
       return Optional.empty();
     }
     if (branch.isEmpty()) {
@@ -192,7 +192,11 @@ final class ShapeAdvisor {
       CollectionFacts collection,
       IndexCollation collation,
       List<String> notes) {
-    IndexNeed need = branch.need(scan.sort());
+    boolean mayStopEarly =
+        scan.isLimited()
+            && isCollectionScan()
+            && totals.get(Measure.BELOW_LIMIT) * 2 <= totals.count();
+    IndexNeed need = branch.need(scan.sort(), mayStopEarly);
     // A collection scan means that no index began with one of the fields then.
     Optional<ExistingIndex> found =
         find(collection, collation, need::isServedBy)

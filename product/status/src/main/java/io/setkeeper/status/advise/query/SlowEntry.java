@@ -68,14 +68,19 @@ final class SlowEntry {
     json.nextToken();
     readFields(json);
     add(Measure.COUNT, 1);
-    long micros = values[SlowTotals.index(Measure.MICROS)];
+    long micros = get(Measure.MICROS);
     add(Measure.LAST_START, seenMillis - micros / 1000);
     add(Measure.LONGEST_MICROS, micros);
     add(Measure.OPEN_SORTS, hasSort && hasCursor && !isExhausted ? 1 : 0);
     add(Measure.SKIPPED, command.path("skip").asLong(0));
+    // A write with a sort changes one document.
+    long limit = Math.max(1, command.path("limit").asLong(0));
     for (JsonNode stage : command.path("pipeline")) {
       add(Measure.SKIPPED, stage.path("$skip").asLong(0));
+      limit = stage.path("$limit").asLong(limit);
     }
+    boolean isBelow = get(Measure.MEASURED) > 0 && !hasCursor && get(Measure.RETURNED) < limit;
+    add(Measure.BELOW_LIMIT, isBelow ? 1 : 0);
   }
 
   private void readFields(JsonParser json) {
@@ -130,6 +135,10 @@ final class SlowEntry {
     }
   }
 
+  private long get(Measure measure) {
+    return values[SlowTotals.index(measure)];
+  }
+
   private void add(Measure measure, long value) {
     values[SlowTotals.index(measure)] += Math.max(0, value);
   }
@@ -141,7 +150,7 @@ final class SlowEntry {
 
   /** The current number, or the sum of the numbers in the current object. */
   private static long sum(JsonParser json) {
-    long sum = json.getValueAsLong(0);
+    long sum = json.currentToken().isNumeric() ? json.getNumberValue().longValue() : 0;
     if (json.isExpectedStartObjectToken()) {
       while (json.nextName() != null) {
         json.nextToken();

@@ -17,6 +17,8 @@ public final class SlowTotals {
     MEASURED,
     /** How many sorted more documents than they had returned when they were logged. */
     OPEN_SORTS,
+    /** How many returned fewer documents than their limit, or none. */
+    BELOW_LIMIT,
     MICROS,
     DOCS_EXAMINED,
     KEYS_EXAMINED,

@@ -21,6 +21,9 @@
  *   <li>The fields follow MongoDB's rule: equality, sort, range. {@code $in} is an equality, but a
  *       range if it has more than 200 values. A case-sensitive regular expression that starts with
  *       {@code ^} and a prefix is a range. So are {@code $ne} and {@code $nin}.
+ *   <li>Without an equality, mongod uses an index for the sort or for a range on another field, not
+ *       for both. The index is for the sort if the query reaches its limit and the range has only
+ *       one end. Otherwise it is for the range.
  *   <li>Each branch of an {@code $or} needs an index. A {@code $lookup} needs one in the other
  *       collection. A query on a view needs one in the view's collection.
  *   <li>The index has the collation of the query.

@@ -1,0 +1,263 @@
+package io.setkeeper.status.advise.query;
+
+import static io.setkeeper.status.advise.query.LogLines.SCAN;
+import static io.setkeeper.status.advise.query.LogLines.collection;
+import static io.setkeeper.status.advise.query.LogLines.find;
+import static io.setkeeper.status.advise.query.LogLines.json;
+import static io.setkeeper.status.advise.query.LogLines.line;
+import static io.setkeeper.status.advise.query.LogLines.read;
+import static io.setkeeper.status.advise.query.LogLines.recorded;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class IndexAdvisorTest {
+  private static final String DUE = "{'name':'due_1','key':{'due':1}}";
+  private static final String BY_DUE =
+      "'planSummary':'IXSCAN { due: 1 }','keysExamined':5000,'docsExamined':5000,'nreturned':0";
+  private static final String PAID =
+      "{'find':'orders','filter':{'paid':40},'sort':{'due':-1},'limit':5}";
+
+  private static IndexAdvisor.Result result(String log, CollectionFacts... collections) {
+    return IndexAdvisor.advise(read(log).shapes(), List.of(collections));
+  }
+
+  private static IndexSuggestion suggestion(String log, CollectionFacts collection) {
+    return result(log, collection).suggestions().getFirst();
+  }
+
+  /** The suggested keys, each with a question mark if it is qualified, and the causes. */
+  private static String advice(String log, CollectionFacts... collections) {
+    IndexAdvisor.Result result = result(log, collections);
+    return Stream.concat(
+            result.suggestions().stream()
+                .map(
+                    it ->
+                        it.namespace().replaceAll("shop\\.(orders)?", "")
+                            + it.keyText()
+                            + (it.notes().toString().contains("only if few") ? "?" : "")),
+            result.withoutIndex().stream().map(it -> it.cause().name()))
+        .collect(Collectors.joining(" "));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          find | {name: 1, due: -1}
+          getMore | {customer: 1}
+          aggregate | {customer: 1, n: -1}?
+          count | {customer: 1}?
+          distinct | {customer: 1}?
+          findAndModify | {customer: 1, n: 1}
+          update | {customer: 1}
+          delete | {n: 1}
+          truncated | {customer: 1}
+          view | {customer: 1, status: 1}
+          lookup | customers{number: 1}
+          lookupUnwind | customers{number: 1}
+          lookupPipeline | customers{number: 1}
+          or | {customer: 1} {n: 1}
+          hint | HINT
+          where | COMPUTED
+          insert | ''
+          """)
+  void whatARealMongodLoggedGetsItsAdvice(String step, String expected) {
+    CollectionFacts many = collection("customers");
+    CollectionFacts customers =
+        new CollectionFacts(
+            many.namespace(), many.type(), 2000, 0, many.collation(), List.of(), many.indexes());
+
+    for (String version : List.of("7.0", "8.0")) {
+      assertThat(advice(recorded(version, step), collection("orders", DUE), customers))
+          .as(version)
+          .isEqualTo(expected);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          {'r':{'$gt':1},'e':1},'sort':{'s':-1} ; {e: 1, s: -1, r: 1}
+          {'r':{'$gt':1},'e':1},'sort':{'e':1,'r':-1} ; {e: 1, r: -1}
+          {'r':{'$gt':1}},'sort':{'s':-1} ; {r: 1}
+          {'r':{'$gt':1}},'sort':{'s':-1},'limit':5 ; {s: -1}
+          {'r':{'$gt':1}},'sort':{'s':-1},'limit':6 ; {r: 1}
+          {'r':{'$gt':1,'$lt':2}},'sort':{'s':-1},'limit':5 ; {r: 1}
+          {'a':{'$in':[1,2]},'z':1},'sort':{'s':1} ; {z: 1, a: 1, s: 1}
+          {'$and':[{'a':{'$lt':1}},{'b':{'$eq':1}}]} ; {b: 1, a: 1}
+          {'t':1,'$or':[{'a':1},{'b':{'$gt':1}}]} ; {a: 1, t: 1} {t: 1, b: 1}
+          {'$or':[{'a':1},{'$or':[{'b':1},{'c':1}]}]} ; {b: 1} {c: 1} {a: 1}
+          {'$or':[{'_id':1},{'b':1}]} ; {b: 1}
+          {'$or':[{'a':1},{'b':{'$regex':'x'}}]} ; REGEX
+          {'t':1,'$or':[{'a':1},{'b':{'$size':1}}]} ; {t: 1}?
+          {'i':{'$elemMatch':{'q':{'$gt':1},'sku':1}}} ; {i.sku: 1, i.q: 1}
+          {'i':{'$elemMatch':{'$gt':1}},'tags':{'$all':[1]}} ; {i: 1}?
+          {'tags':{'$all':[1,2]}},'sort':{'tags':1} ; {tags: 1}
+          {'a':{'$regex':'^abc'}} ; {a: 1}
+          {'a':{'$regex':'^abc','$options':'i'}} ; REGEX
+          {'a':{'$regex':'^.*abc'}} ; REGEX
+          {'a':{'$regex':'^a|b'}} ; REGEX
+          {'a':{'$regex':'abc'},'b':1} ; {b: 1, a: 1}
+          {'a':{'$ne':1}} ; {a: 1}
+          {'a':{'$nin':[1]},'b':1} ; {b: 1, a: 1}
+          {'a':{'$exists':false}} ; {a: 1}
+          {'a':{'$exists':true}} ; UNSELECTIVE
+          {'$expr':{'$gt':['$a','$b']}} ; COMPUTED
+          {'$expr':{'$lt':[5,'$a']}} ; {a: 1}
+          {'$expr':{'$eq':[{'$toLower':'$a'},'x']}} ; COMPUTED
+          {'a':{'$geoWithin':{}}} ; SEARCH
+          {'a.$**':1} ; COMPUTED
+          {},'sort':{'s':-1},'limit':5 ; {s: -1}
+          {},'sort':{'s':-1} ; NO_FILTER
+          {},'sort':{'$natural':-1},'limit':5 ; NO_FILTER
+          {'a':1},'skip':4000,'limit':5 ; SKIP
+          """)
+  void aFilterGetsTheIndexOfEqualitySortAndRangeOrACause(String query, String expected) {
+    assertThat(advice(find(query), collection("orders"))).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          {'$sort':{'s':1}},{'$match':{'a':1}},{'$limit':5} ; {a: 1, s: 1}
+          {'$set':{'x':1}},{'$match':{'a':1}} ; {a: 1}
+          {'$set':{'a':1}},{'$match':{'a.b':1}} ; NO_FILTER
+          {'$project':{'a':1,'b':'$c'}},{'$match':{'a':1,'b':1}} ; {a: 1}?
+          {'$group':{'_id':'$a'}},{'$match':{'a':1}} ; NO_FILTER
+          {'$match':{'a':1}},{'$group':{'_id':'$a'}},{'$sort':{'s':1}},{'$limit':5} ; {a: 1}?
+          {'$match':{'a':{'$ne':1}}},{'$count':'n'} ; UNSELECTIVE
+          {'$limit':9000},{'$match':{'a':1}} ; NO_FILTER
+          """)
+  void onlyTheStagesThatMongodMovesToTheFrontCount(String stages, String expected) {
+    String log = line("{'aggregate':'orders','pipeline':[" + stages + "]}", SCAN);
+
+    assertThat(advice(log, collection("orders"))).isEqualTo(expected);
+  }
+
+  @Test
+  void anIndexScanThatFetchesEverythingGetsAnIndexWithItsCost() {
+    IndexSuggestion index = suggestion(line(PAID, BY_DUE), collection("orders", DUE));
+
+    assertThat(index.script())
+        .isEqualTo(
+            "db.getSiblingDB(\"shop\").getCollection(\"orders\").createIndex({\"paid\": 1, \"due\": -1})");
+    assertThat(index.time()).hasMillis(200);
+    assertThat(index.estimatedBytes()).isBetween(50_000L, 200_000L);
+    assertThat(index.extraWritePercent()).isEqualTo(33);
+  }
+
+  @Test
+  void anOperationThatReportedNoFiguresIsJudgedByItsPlan() {
+    String log = line(PAID, "'planSummary':'IXSCAN { due: 1 }','errCode':50");
+    String bounded = line(PAID, "'planSummary':'IXSCAN { paid: 1 }','errCode':50");
+    CollectionFacts orders = collection("orders", DUE, "{'name':'p','key':{'paid':1}}");
+
+    assertThat(advice(log, collection("orders", DUE))).isEqualTo("{paid: 1, due: -1}?");
+    assertThat(advice(bounded, orders)).isEmpty();
+  }
+
+  @Test
+  void noIndexIsSuggestedIfItWouldNotCutTheWorkToATenth() {
+    String log = find("{'a':1}");
+
+    assertThat(advice(log.replace("\"nreturned\":5", "\"nreturned\":501"), collection("orders")))
+        .isEqualTo("NEEDS_MOST");
+    assertThat(advice(log.replace("5000", "999"), collection("orders"))).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          {'name':'new','key':{'paid':-1,'due':1,'x':1}} ; EXISTS_NOW
+          {'name':'new','key':{'paid':1}} ; EXISTS_NOW
+          {'name':'old','key':{'paid':1,'due':-1}} ; NOT_CHOSEN
+          {'name':'old','key':{'paid':1,'due':-1},'hidden':true} ; HIDDEN
+          {'name':'old','key':{'paid':1,'due':-1},'partialFilterExpression':{}} ; {paid: 1, due: -1}
+          {'name':'new','key':{'paid':1,'due':-1},'collation':{'locale':'de'}} ; {paid: 1, due: -1}
+          """)
+  void anIndexThatExistsIsNotSuggested(String index, String expected) {
+    String log =
+        index.contains("'due'") ? line(PAID, BY_DUE) : line(PAID, SCAN);
+
+    assertThat(advice(log, collection("orders", DUE, index))).isEqualTo(expected);
+  }
+
+  @Test
+  void anIndexOfAJoinThatWasCreatedSinceSolvesIt() {
+    String lookup = recorded("8.0", "lookupUnwind");
+    CollectionFacts customers = collection("customers", "{'name':'new','key':{'number':1}}");
+
+    assertThat(IndexAdvisor.namespaces(read(lookup).shapes()))
+        .containsExactly("shop.orders", "shop.customers");
+    assertThat(result(lookup, collection("orders", DUE), customers).withoutIndex())
+        .singleElement()
+        .returns(true, NoIndex::isSolved)
+        .returns("The index new exists now, and serves it.", NoIndex::reason);
+  }
+
+  @Test
+  void suggestionsThatShareAPrefixAreMergedAndReplaceAnExistingPrefix() {
+    String log =
+        find("{'c':1}") + find("{'b':1,'c':1,'a':1}") + find("{'c':1,'b':{'$gt':1}}") + find("{'d':1}");
+
+    assertThat(advice(log, collection("orders"))).isEqualTo("{c: 1, b: 1, a: 1} {d: 1}");
+    assertThat(suggestion(log, collection("orders")).time()).hasMillis(600);
+    assertThat(
+            suggestion(
+                line("{'find':'orders','filter':{'a':1,'due':1}}", BY_DUE),
+                collection("orders", DUE)))
+        .returns("{due: 1, a: 1}", IndexSuggestion::keyText)
+        .returns(List.of("due_1"), IndexSuggestion::replaces);
+  }
+
+  @Test
+  void anIndexHasTheCollationOfItsQuery() {
+    CollectionFacts plain = collection("orders");
+    CollectionFacts english =
+        new CollectionFacts(
+            plain.namespace(),
+            plain.type(),
+            5000,
+            0,
+            IndexCollation.of(json("{'locale':'en','strength':2,'caseFirst':'off','version':'57'}")),
+            List.of(),
+            plain.indexes());
+    String collated = recorded("8.0", "collation");
+
+    assertThat(suggestion(collated, plain).options())
+        .isEqualTo(json("{'collation':{'locale':'en','strength':2},'name':'name_1_en_2'}"));
+    assertThat(suggestion(collated, english).options()).isEmpty();
+    assertThat(suggestion(find("{'a':1},'collation':{'locale':'simple'}"), english).options())
+        .isEqualTo(json("{'collation':{'locale':'simple'},'name':'a_1_simple'}"));
+    assertThat(result(collated + find("{'name':1}"), plain).suggestions()).hasSize(2);
+  }
+
+  @Test
+  void namesStayTextInAScriptAndOnATerminal() {
+    String log = find("{'a\\'b\\u001b\\u202e':1,'7':{'$gt':1}}").replace("shop.orders", "shop.a`b");
+
+    IndexSuggestion index = suggestion(log, collection("a`b"));
+
+    assertThat(index.script())
+        .isEqualTo(
+            "db.getSiblingDB(\"shop\").getCollection(\"a`b\").createIndex("
+                + "new Map([[\"a\\\"b\\u001B\\u{202e}\", 1], [\"7\", 1]]))");
+    assertThat(index.keyText() + index.shapes().getFirst().query().text()).matches("[ -~]+");
+  }
+}
