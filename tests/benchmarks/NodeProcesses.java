@@ -4,6 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalDouble;
 import java.util.stream.Stream;
 
 /** The processes in the containers of {@code e2e/cluster}, which run on this machine. */
@@ -68,11 +69,19 @@ final class NodeProcesses {
 
   /** The resident memory in MiB. */
   static double rss(long process) {
+    return mebibytes(process, "VmRSS:").orElseThrow();
+  }
+
+  /** The highest resident memory so far in MiB; 0 if the process has ended. */
+  static double peakRss(long process) {
+    return mebibytes(process, "VmHWM:").orElse(0);
+  }
+
+  private static OptionalDouble mebibytes(long process, String field) {
     return read(Path.of("/proc/" + process + "/status"))
         .lines()
-        .filter(line -> line.startsWith("VmRSS:"))
+        .filter(line -> line.startsWith(field))
         .mapToDouble(line -> Long.parseLong(line.replaceAll("\\D", "")) / 1024.0)
-        .findFirst()
-        .orElseThrow();
+        .findFirst();
   }
 }

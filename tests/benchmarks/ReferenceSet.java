@@ -1,7 +1,17 @@
+import com.mongodb.ConnectionString;
+import com.mongodb.MongoClientSettings;
+import com.mongodb.MongoCredential;
+import com.mongodb.client.MongoClient;
+import com.mongodb.client.MongoClients;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.setkeeper.core.state.MemberKeys;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -9,6 +19,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import javax.net.ssl.SSLContext;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -16,6 +27,9 @@ import tools.jackson.databind.json.JsonMapper;
 record ReferenceSet(Harness harness, ClusterSet cluster, Path directory) {
   /** The name of the set, and of the application's database. */
   static final String NAME = "mongo";
+
+  /** The label selector of its pods. */
+  static final String PODS = "app.kubernetes.io/name=mongodb,app.kubernetes.io/instance=" + NAME;
 
   /**
    * Creates the set on the workers, and waits for its first base backup.
@@ -110,6 +124,50 @@ record ReferenceSet(Harness harness, ClusterSet cluster, Path directory) {
     Path uri = mount.resolve("uri");
     Files.writeString(uri, Files.readString(uri).replace("/bindings/mongodb", mount.toString()));
     return mount;
+  }
+
+  List<Pod> pods() {
+    return cluster
+        .kubernetes()
+        .pods()
+        .inNamespace(cluster.namespace())
+        .withLabelSelector(PODS)
+        .list()
+        .getItems();
+  }
+
+  /** Connects to one mongod with the key file, which also works before it has users. */
+  MongoClient connectAsMember(String pod) throws Exception {
+    String key = MemberKeys.parse(secret("auth", "key")).keys().getFirst();
+    SSLContext tls = FailoverSettings.trusting(writeCa(Files.createTempDirectory(directory, "ca")));
+    return MongoClients.create(
+        MongoClientSettings.builder()
+            .applyConnectionString(
+                new ConnectionString(
+                    "mongodb://%s.%s.%s.svc.cluster.local/?directConnection=true"
+                        .formatted(pod, NAME, cluster.namespace())))
+            .credential(MongoCredential.createCredential("__system", "local", key.toCharArray()))
+            .applyToSslSettings(ssl -> ssl.enabled(true).context(tls))
+            .build());
+  }
+
+  /** Writes the file {@code ca.crt} into a directory. */
+  Path writeCa(Path target) throws Exception {
+    return Files.writeString(target.resolve("ca.crt"), secret("tls", "ca.crt"));
+  }
+
+  private String secret(String suffix, String key) {
+    var secrets = cluster.kubernetes().secrets().inNamespace(cluster.namespace());
+    String encoded = secrets.withName(NAME + "-" + suffix).require().getData().get(key);
+    return new String(Base64.getDecoder().decode(encoded), StandardCharsets.UTF_8);
+  }
+
+  /** Keeps a run of the maintenance CronJob out of a short measurement. */
+  void suspendMaintenance() {
+    var cronJobs = cluster.kubernetes().batch().v1().cronjobs().inNamespace(cluster.namespace());
+    cronJobs
+        .withName(NAME + "-maintain")
+        .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\": {\"suspend\": true}}");
   }
 
   /** The node of the member with this host name. */

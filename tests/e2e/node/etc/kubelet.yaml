@@ -27,3 +27,5 @@ nodeStatusUpdateFrequency: 3s
 nodeStatusReportFrequency: 5m
 # A heartbeat every 4 s. The controller manager calls a node dead after 25 s without one, which is half its default.
 nodeLeaseDurationSeconds: 16
+# kubectl logs shows only the current file. With the default of 10Mi, three pods could not have the 100 MB of a benchmark.
+containerLogMaxSize: 100Mi

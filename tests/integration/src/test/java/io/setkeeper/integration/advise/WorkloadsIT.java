@@ -72,7 +72,7 @@ class WorkloadsIT {
   private static final int LIMIT = 3;
 
   private static final String APPLICATION = "storefront";
-  private static final int MOST_CONNECTIONS = 300;
+  private static final int MOST_CONNECTIONS = 200;
   private static final Duration PERIOD = Duration.ofSeconds(6);
   private static final Duration PAUSE = Duration.ofMillis(20);
 
@@ -286,11 +286,11 @@ class WorkloadsIT {
   @Order(LIMIT)
   void anOversizedPoolIsLimitedByConnections() {
     int primary = primary();
-    int spare = 20;
+    int spare = 15;
     int size = availableConnections(primary) - spare;
 
     try (MongoClient _ = connect(primary, "&minPoolSize=%d&maxPoolSize=%d".formatted(size, size))) {
-      TestSet.patiently("a full pool").until(() -> availableConnections(primary) <= spare + 5);
+      TestSet.patiently("a full pool").until(() -> availableConnections(primary) <= spare + 3);
 
       assertFirst(
           adviceDuringReads(n -> orders.find(eq("email", text("email", n)))), "limit-connections");
