@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,6 +39,9 @@ final class EventFinder {
 
   /** The running DDL coordinators by their ID, with an event for each of their namespaces. */
   private final Map<String, List<OplogEvent>> coordinators = new HashMap<>();
+
+  /** The time series that {@code $out} fills. A rename that replaces its target has no flag. */
+  private final Set<String> temporarySeries = new HashSet<>();
 
   private final WriteCounter writes;
   private final Consumer<OplogEvent> out;
@@ -97,7 +101,7 @@ final class EventFinder {
     boolean isFromMigration = operation.isFromMigration() || entry.isFromMigration();
     Origin origin = isFromMigration ? Origin.CLUSTER : Origin.CLIENT;
     if (type == 'c') {
-      command(Namespaces.database(operation.namespace()), operation.document(), origin);
+      command(Namespaces.database(operation.namespace()), operation, origin);
     } else if ((type == 'i' || type == 'd') && operation.isIn(COORDINATORS)) {
       coordinator(operation.document().getDocument("o"), type == 'i');
     } else if (type == 'i') {
@@ -106,7 +110,7 @@ final class EventFinder {
         lastDrops.remove(Namespaces.database(operation.namespace()));
       }
     } else if ((type == 'd' || type == 'u') && !isFromMigration) {
-      String namespace = operation.namespace();
+      String namespace = operation.stored(operation.namespace());
       if (!lastDrops.isEmpty()) {
         lastDrops.remove(Namespaces.database(namespace));
       }
@@ -128,14 +132,18 @@ final class EventFinder {
     }
   }
 
-  private void command(String database, BsonDocument entry, Origin origin) {
+  private void command(String database, RawEntry operation, Origin origin) {
+    BsonDocument entry = operation.document();
     BsonDocument command = entry.getDocument("o");
     BsonDocument more = entry.getDocument("o2", new BsonDocument());
     long count = Math.max(0, more.getNumber("numRecords", new BsonInt64(0)).longValue());
     String name = command.getFirstKey();
-    String namespace = database + "." + text(command, name);
+    String namespace = operation.stored(database + "." + text(command, name));
     if (name.equals("create")) {
       writes.capped(namespace, BsonBoolean.TRUE.equals(command.get("capped")));
+      if (command.containsKey("timeseries") && Namespaces.isInternal(namespace)) {
+        temporarySeries.add(Namespaces.visible(namespace));
+      }
     }
     switch (name) {
       case "drop" -> drop(namespace, count, origin);
@@ -213,11 +221,12 @@ final class EventFinder {
   private void rename(BsonDocument command, long count, Origin origin) {
     String from = Namespaces.visible(text(command, "renameCollection"));
     String to = text(command, "to");
+    boolean isTimeSeries = temporarySeries.remove(from) || Namespaces.hasBuckets(to);
     writes.finish(from);
     writes.finish(to);
     if (command.get("dropTarget", BsonBoolean.FALSE).equals(BsonBoolean.FALSE)) {
       hold(event(EventType.RENAME, from, 0, to, origin));
-    } else if (Namespaces.hasBuckets(to)) {
+    } else if (isTimeSeries) {
       source(from)
           .ifPresent(
               _ ->

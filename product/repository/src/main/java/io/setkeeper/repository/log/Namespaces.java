@@ -30,6 +30,13 @@ final class Namespaces {
     return collection(namespace).startsWith(BUCKETS);
   }
 
+  /** The name of a time series' buckets before MongoDB 9.0. */
+  static String buckets(String namespace) {
+    return collection(namespace).startsWith("system.")
+        ? namespace
+        : database(namespace) + "." + BUCKETS + collection(namespace);
+  }
+
   /** The name that clients use, which differs for a time series. */
   static String visible(String namespace) {
     return hasBuckets(namespace)

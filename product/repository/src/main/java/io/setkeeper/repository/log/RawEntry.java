@@ -17,6 +17,7 @@ final class RawEntry {
   private static final long TXN_NUMBER = RawFields.key("txnNumber");
   private static final long PREV_OP_TIME = RawFields.key("prevOpTime");
   private static final long FROM_MIGRATE = RawFields.key("fromMigrate");
+  private static final long IS_TIME_SERIES = RawFields.key("isTimeseries");
 
   private final byte[] bytes;
   private final int offset;
@@ -28,6 +29,7 @@ final class RawEntry {
   private long millis;
   private boolean hasTxnNumber;
   private boolean isFromMigration;
+  private boolean isTimeSeries;
 
   RawEntry(byte[] bytes, int offset) {
     this.bytes = bytes;
@@ -51,6 +53,8 @@ final class RawEntry {
         previous = at;
       } else if (name == FROM_MIGRATE) {
         isFromMigration = bytes[at] == 1;
+      } else if (name == IS_TIME_SERIES) {
+        isTimeSeries = bytes[at] == 1;
       }
     }
   }
@@ -68,6 +72,15 @@ final class RawEntry {
         StandardCharsets.UTF_8);
   }
 
+  /**
+   * The name of a collection that it concerns. From MongoDB 9.0 on, a time series stores its
+   * buckets under its own name, and its entries have a flag. It gets the former name of its buckets
+   * here.
+   */
+  String stored(String collection) {
+    return isTimeSeries ? Namespaces.buckets(collection) : collection;
+  }
+
   boolean isIn(String asciiNamespace) {
     return RawFields.int32(bytes, namespace) - 1 == asciiNamespace.length()
         && RawFields.has(bytes, namespace + Integer.BYTES, asciiNamespace);
@@ -81,7 +94,7 @@ final class RawEntry {
     while (bytes[at] != '.' && bytes[at] != 0) {
       at++;
     }
-    return bytes[at] == '.' && RawFields.has(bytes, at + 1, Namespaces.BUCKETS);
+    return isTimeSeries || (bytes[at] == '.' && RawFields.has(bytes, at + 1, Namespaces.BUCKETS));
   }
 
   /** The format of the bucket that it inserts or replaces; 0 if it has only a difference. */

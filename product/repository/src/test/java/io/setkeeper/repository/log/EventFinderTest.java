@@ -229,6 +229,25 @@ class EventFinderTest {
   }
 
   @Test
+  void aTimeSeriesWithoutAViewIsRecognizedByItsFlag() {
+    String flag = "isTimeseries: true, ";
+    write(flag + bucket('i', 2).replace("system.buckets.", ""));
+    repeat(20, 1, flag + UPDATE.replace("orders", "prices"));
+    BsonTimestamp start = write(flag + bucket('u', 2).replace("system.buckets.", ""));
+    write(batch(1, "").replace("op: 'd'", flag + "op: 'd'").replace("orders", "prices"));
+    write(flag + command("create: 'tmp.agg_out.1', timeseries: {timeField: 'at'}"));
+    BsonTimestamp out =
+        write(command("renameCollection: 'shop.tmp.agg_out.1', to: 'shop.copy', dropTarget: 1"));
+    BsonTimestamp drop = write(flag + command("drop: 'prices'"));
+
+    assertEvents(
+        found(),
+        summary(EventType.DELETE_BUCKETS, "shop.prices", 2, start),
+        summary(EventType.DROP_TIME_SERIES, "shop.copy", 3, out),
+        summary(EventType.DROP_TIME_SERIES, "shop.prices", 3, drop));
+  }
+
+  @Test
   void bucketsThatOlderVersionsCompressOrReopenAreNotDeleted() {
     write(bucket('u', 2));
     write(bucket('i', 1));
