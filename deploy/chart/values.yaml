@@ -73,7 +73,8 @@ mongod:
   image: ""
   # Empty: Kubernetes chooses by the tag.
   pullPolicy: ""
-  # Additional arguments for mongod, such as ["--wiredTigerCacheSizeGB", "2"].
+  # Additional arguments for mongod, such as ["--wiredTigerCacheSizeGB", "2"]. The chart refuses those with which mongod
+  # would not work, and warns of unknown ones (docs/reference/checks.md#options-of-mongod-and-mongos).
   args: []
   # Its environment variables. Backups and routers inherit GLIBC_TUNABLES (docs/deploy/scheduling.md#linux-kernels).
   env: {}

@@ -67,7 +67,7 @@ the part's own .Values and .Live, and in .Part:
 {{- $part := last . -}}
 {{- $values := toJson $root.Values | fromJson -}}
 {{- $context := dict "Values" $values "Part" $part -}}
-{{- range list "Release" "Chart" "Capabilities" "StatefulSets" }}{{ $_ := set $context . (get $root .) }}{{ end -}}
+{{- range list "Release" "Chart" "Capabilities" "Files" "StatefulSets" }}{{ $_ := set $context . (get $root .) }}{{ end -}}
 {{- $name := include "setkeeper.name" $context -}}
 {{- $_ := set $values "replicaSet" $name -}}
 {{- $_ := set $values "primaryService" false -}}

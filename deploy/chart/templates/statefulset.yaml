@@ -68,45 +68,9 @@ spec:
         imagePullPolicy: {{ . }}
         {{- end }}
         command:
-        {{- include "setkeeper.server" . | nindent 8 }}
-        - "--bind_ip_all"
-        {{- if and .Values.mongod.failoverParameters (not (regexMatch ":4([.@-]|$)" (include "setkeeper.image" .))) }}
-        {{- range list "oplogNetworkTimeoutBufferSeconds=1" "oplogFetcherSteadyStateMaxFetcherRestarts=0" }}
-        {{- if not (contains (first (splitList "=" .)) (join " " $.Values.mongod.args)) }}
-        - {{ printf "--setParameter=%s" . | quote }}
-        {{- end }}
-        {{- end }}
-        {{- end }}
-        {{- /* The sidecar has the chart's key file, so it needs no localhost exception. With these arguments it may. */}}
-        {{- if not (regexMatch "enableLocalhostAuthBypass|--keyFile|--clusterAuthMode|--config|(^| )-f " (join " " .Values.mongod.args)) }}
-        - "--setParameter=enableLocalhostAuthBypass=false"
-        {{- end }}
-        {{- with include "setkeeper.oplogOption" . }}
-        - {{ quote . }}
-        {{- end }}
-        {{- if include "setkeeper.authSecret" . }}
-        - "--keyFile"
-        - /etc/mongod/key/key
-        {{- if and (eq (include "setkeeper.loginMode" .) "transition") (not (has "--transitionToAuth" (.Values.mongod.args | default list))) }}
-        - "--transitionToAuth"
-        {{- end }}
-        {{- end }}
-        {{- if include "setkeeper.tlsSecret" . }}
-        - "--tlsMode"
-        - {{ include "setkeeper.tlsMode" . }}
-        - "--tlsCertificateKeyFile"
-        - {{ printf "/etc/mongod/tls/%s" .Values.tls.certificate | quote }}
-        - "--tlsCAFile"
-        - {{ printf "/etc/mongod/tls/%s" .Values.tls.ca | quote }}
-        {{- if and (include "setkeeper.anyClient" .) (not (has "--tlsAllowConnectionsWithoutCertificates" (.Values.mongod.args | default list))) }}
-        - "--tlsAllowConnectionsWithoutCertificates"
-        {{- end }}
-        {{- end }}
-        {{- if and (include "setkeeper.ipv6" .) (not (has "--ipv6" (.Values.mongod.args | default list))) }}
-        - "--ipv6"
-        {{- end }}
-        {{- range .Values.mongod.args }}
-        - {{ . | quote }}
+        {{- include "setkeeper.command" . | nindent 8 }}
+        {{- range include "setkeeper.checkOptions" . | splitList "\n" | compact }}
+        # {{ . }}
         {{- end }}
         {{- with .Values.mongod.env }}
         env:

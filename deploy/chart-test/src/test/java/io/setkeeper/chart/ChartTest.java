@@ -44,7 +44,7 @@ class ChartTest {
     "keeper.env.SETKEEPER_LOG_FORMAT=json",
     "keeper.resources.limits.memory=256Mi",
     "mongod.resources.requests.cpu=500m",
-    "mongod.args[0]=--wiredTigerCacheSizeGB",
+    "mongod.args[0]=--wiredTigerCacheSizeGB=2",
     "mongod.pullPolicy=Always",
     "imagePullSecrets[0]=registry",
     "nodeSelector.disk=ssd",

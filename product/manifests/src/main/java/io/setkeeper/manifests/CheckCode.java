@@ -21,7 +21,7 @@ public enum CheckCode implements DiagnosticCode {
   APPLY_VERSION("An apply would change the MongoDB image"),
   BACKUP("The backup container has a wrong image or setting"),
   BACKUP_IMAGE("The backup image is not from the sidecar's registry"),
-  BIND_ADDRESS("The server listens only on loopback"),
+  BIND_ADDRESS("The server listens only on loopback, or not where the sidecar connects"),
   CA_CHANGE("A new CA from the issuer would split the set"),
   CLUSTER_KEY("The authentication or key file differs from that of the config servers"),
   CLUSTER_LABEL("The pods lack the label of their sharded cluster"),
@@ -36,6 +36,7 @@ public enum CheckCode implements DiagnosticCode {
   HEADLESS_SERVICE("The governing Service is not headless"),
   HOST_NETWORK("The pods use their nodes' host names"),
   INIT_DATA("The image writes initial data, but only empty members can join"),
+  INVALID_OPTION("An option of `mongod` or `mongos` is malformed or repeated, or makes it exit"),
   IPV6("A Service or a pod uses IPv6, but `mongod` listens only on IPv4"),
   KEY_FILE("The key file is missing or invalid"),
   MAINTENANCE("The maintenance policy is invalid, or the CronJob's Role or placement is outdated"),
@@ -77,6 +78,7 @@ public enum CheckCode implements DiagnosticCode {
   UNKNOWN_OPTIONS("Options of `mongod` are outside the manifests, and can't be checked"),
   UNKNOWN_VARIABLE("An environment variable resembles a setting, but has no effect"),
   UNQUOTED_VALUE("A string is written as a number or boolean"),
+  UNRECOGNIZED_OPTION("An option of `mongod` or `mongos` is misspelled, or newer than the image"),
   UNSAFE_VERSION("The MongoDB version has a serious vulnerability, or its support has ended"),
   USERS("A declared user or role is invalid, or can't be applied");
 

@@ -172,7 +172,7 @@ final class BackupCheck implements Check {
                 CheckCode.BACKUP.error(
                     set.item(),
                     "container %s can't make backups: %s".formatted(container.name(), why),
-                    "Remove the container"));
+                    "Remove the container, or correct that before the members have data"));
   }
 
   /**

@@ -50,6 +50,7 @@ public final class Checks {
   private static final List<Check> FOR_ROUTERS =
       List.of(
           new RouterCheck(),
+          new OptionCheck(),
           new ServiceCheck(),
           new LabelCheck(),
           new KeyFileCheck(),

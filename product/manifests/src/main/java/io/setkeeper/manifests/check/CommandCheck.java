@@ -37,6 +37,36 @@ final class CommandCheck implements Check {
                   .formatted(container),
               "Add --bind_ip_all to its command"));
     }
+    if (excludesSidecar(set)) {
+      findings.add(
+          CheckCode.BIND_ADDRESS.error(
+              item,
+              "%s: mongod does not listen on 127.0.0.1, where the sidecar connects"
+                  .formatted(container),
+              "Add 127.0.0.1 to --bind_ip, or replace that option with --bind_ip_all"));
+    }
+    // The image's entry point would look for a program of that name, too.
+    if (set.member().gaps().stream().anyMatch(it -> it.matches("(?s)it runs \\S*mongod\\s.*"))) {
+      return Stream.of(
+          CheckCode.INVALID_OPTION.error(
+              item,
+              "%s does not start, because mongod and its options are one item".formatted(container),
+              "Write mongod, each option and each value as an item of its own"));
+    }
     return findings.stream();
+  }
+
+  private static boolean excludesSidecar(DeclaredSet set) {
+    return set.member().gaps().isEmpty()
+        && set.member().listensForOthers()
+        && !set.member().has("--bind_ip_all")
+        && set.keeper()
+            .filter(it -> !it.hasVariable("SETKEEPER_MONGOD_HOST") && !it.mayHaveMoreVariables())
+            .isPresent()
+        && set.member()
+            .option("--bind_ip")
+            .filter(it -> it.known() && !it.value().isEmpty())
+            .filter(it -> !it.value().matches(".*(localhost|127\\.0\\.0\\.1|0\\.0\\.0\\.0|\\*).*"))
+            .isPresent();
   }
 }

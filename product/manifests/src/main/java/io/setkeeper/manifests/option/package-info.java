@@ -1,4 +1,7 @@
-/** The editor of mongod's options, for manifests and for the StatefulSet of a running set. */
+/**
+ * The editor and the check of mongod's options, for manifests and for the StatefulSet of a running
+ * set.
+ */
 @NullMarked
 package io.setkeeper.manifests.option;
 

@@ -24,7 +24,7 @@ final class RefusedOptions implements Rule.OfSet {
     return RemovedOptions.of(option.flag(), option.value())
         .filter(
             removed ->
-                removed.values().isEmpty()
+                (!removed.isValue() && RemovedOptions.isRefused(option, Optional.empty()))
                     || RemovedOptions.isRefused(option, set.member().version()))
         .flatMap(
             removed ->

@@ -9,7 +9,10 @@ import tools.jackson.databind.JsonNode;
 public final class BackupSupport {
   /** Another mongod opens the files only if it has the same options. */
   private static final List<String> UNUSUAL_FILES =
-      List.of("--directoryperdb", "--wiredTigerDirectoryForIndexes");
+      OptionTable.options().stream()
+          .filter(it -> it.effect().equals("layout"))
+          .map(OptionTable.OptionRow::flag)
+          .toList();
 
   private BackupSupport() {}
 

@@ -60,6 +60,9 @@ final class ConfigFile {
           Map.entry("storage.repairPath", "--repairpath"),
           Map.entry("storage.smallFiles", "--smallfiles"),
           Map.entry("storage.wiredTiger.engineConfig.cacheSizeGB", "--wiredTigerCacheSizeGB"),
+          Map.entry(
+              "storage.wiredTiger.engineConfig.directoryForIndexes",
+              "--wiredTigerDirectoryForIndexes"),
           Map.entry("systemLog.logAppend", "--logappend"),
           Map.entry("systemLog.path", "--logpath"),
           Map.entry("systemLog.quiet", "--quiet"),

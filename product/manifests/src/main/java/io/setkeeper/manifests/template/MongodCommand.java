@@ -5,15 +5,24 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /**
  * The search for mongod, or mongos, in what a container runs. It looks behind wrappers such as
  * {@code numactl}, and into shell scripts that the manifests show.
  *
+ * @param server {@code mongod} or {@code mongos}
  * @param arguments mongod's arguments, without the program
  * @param gaps what the manifests do not show, in words; empty if they show everything
+ * @param isExact false if a script, or an unknown entry point, may pass other arguments than these
+ * @param endsContainer whether the container ends when the process that it starts exits
  */
-record MongodCommand(List<Argument> arguments, List<String> gaps) {
+public record MongodCommand(
+    String server,
+    List<Argument> arguments,
+    List<String> gaps,
+    boolean isExact,
+    boolean endsContainer) {
   private static final String MONGOD = "mongod";
   private static final String MONGOS = "mongos";
   private static final Set<String> SHELLS = Set.of("sh", "bash", "dash", "ash", "ksh", "zsh");
@@ -76,13 +85,29 @@ record MongodCommand(List<Argument> arguments, List<String> gaps) {
   /** The deepest nesting of scripts that is followed. */
   private static final int DEEPEST = 5;
 
-  MongodCommand {
+  /** Arrays, {@code eval}, and variables in a script that branches: these are not followed. */
+  private static final Pattern INEXACT =
+      Pattern.compile(
+          "(?s)=\\(|\\beval\\b|\\A(?=.*\\$).*(\\b(if|case|for|while|until|set|shift|IFS)\\b(?! -[a-zA-Z])|&& *\\w+=|\\|\\||\\+=)");
+
+  /** Copies the lists. */
+  public MongodCommand {
     arguments = List.copyOf(arguments);
     gaps = List.copyOf(gaps);
   }
 
   private static MongodCommand of(List<Argument> arguments) {
-    return new MongodCommand(arguments, List.of());
+    return new MongodCommand(MONGOD, arguments, List.of(), true, true);
+  }
+
+  private MongodCommand within(boolean isFollowed, boolean isLast) {
+    return new MongodCommand(
+        server, arguments, gaps, isExact && isFollowed, endsContainer && isLast);
+  }
+
+  /** The options, and each word that belongs to none as a flag of its own. */
+  public List<MongodOption> words() {
+    return MongodOptions.withStrayWords(arguments);
   }
 
   /** The command of a container's mongod; empty if the container runs something else. */
@@ -93,7 +118,9 @@ record MongodCommand(List<Argument> arguments, List<String> gaps) {
       return official ? Optional.of(of(words)) : Optional.empty();
     }
     if (!container.hasCommand() && words.getFirst().text().startsWith("-")) {
-      return official || hasMongodFlag(words) ? Optional.of(of(words)) : Optional.empty();
+      return official || hasMongodFlag(words)
+          ? Optional.of(of(words).within(official, official))
+          : Optional.empty();
     }
     return new Search(MONGOD, container, files).program(words, DEEPEST);
   }
@@ -128,7 +155,9 @@ record MongodCommand(List<Argument> arguments, List<String> gaps) {
       }
       if (mongod >= 0) {
         return name(words.get(mongod).text()).equals(server)
-            ? Optional.of(of(words.subList(mongod + 1, words.size())))
+            ? Optional.of(
+                new MongodCommand(
+                    server, words.subList(mongod + 1, words.size()), List.of(), true, true))
             : Optional.empty();
       }
       String program = words.getFirst().text();
@@ -176,13 +205,17 @@ record MongodCommand(List<Argument> arguments, List<String> gaps) {
         return Optional.empty();
       }
       if (hasMongodFlag(arguments)) {
-        return Optional.of(of(arguments)); // an entry point that passes them on
+        return Optional.of(
+            of(arguments).within(false, false)); // an entry point that passes them on
       }
       return KnownImages.isMongod(container.image())
           ? Optional.of(
               new MongodCommand(
+                  MONGOD,
                   List.of(),
-                  List.of("it runs %s, which these manifests do not show".formatted(path))))
+                  List.of("it runs %s, which these manifests do not show".formatted(path)),
+                  false,
+                  false))
           : Optional.empty();
     }
 
@@ -216,7 +249,9 @@ record MongodCommand(List<Argument> arguments, List<String> gaps) {
               here.stream()
                   .flatMap(mongod -> mongod.arguments().stream())
                   .anyMatch(argument -> argument.text().equals("--shutdown"));
-          found = here.isPresent() && !ends ? here : found;
+          boolean isLast = command.equals(commands.getLast());
+          boolean isFollowed = !INEXACT.matcher(script).find();
+          found = here.isPresent() && !ends ? here.map(it -> it.within(isFollowed, isLast)) : found;
         }
       }
       return found;

@@ -12,6 +12,9 @@ import java.util.List;
  * @param words the number of arguments that it takes; 0 in a config file
  */
 public record MongodOption(String flag, String value, boolean known, Origin origin, int words) {
+  /** The pattern of the flags that raise the verbosity, which can be repeated. */
+  public static final String VERBOSITY = "--?v+|--verbose";
+
   /** Whether the option is an entry of a config file. */
   public boolean isFromConfigFile() {
     return words == 0;

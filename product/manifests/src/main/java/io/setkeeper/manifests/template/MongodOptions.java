@@ -1,83 +1,20 @@
 package io.setkeeper.manifests.template;
 
+import io.setkeeper.manifests.template.OptionTable.ValueKind;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 
 /** The parser of mongod's command line. */
 final class MongodOptions {
-  /** The flags without a value. */
-  private static final Set<String> SWITCHES =
-      Set.of(
-          "--auth",
-          "--autoresync",
-          "--bind_ip_all",
-          "--configsvr",
-          "--cpu",
-          "--directoryperdb",
-          "--dur",
-          "--fastsync",
-          "--fork",
-          "--httpinterface",
-          "--ipv6",
-          "--journal",
-          "--jsonp",
-          "--logappend",
-          "--master",
-          "--moveParanoia",
-          "--noIndexBuildRetry",
-          "--noMoveParanoia",
-          "--noauth",
-          "--nodur",
-          "--nohttpinterface",
-          "--nojournal",
-          "--noobjcheck",
-          "--noprealloc",
-          "--noscripting",
-          "--notablescan",
-          "--nounixsocket",
-          "--objcheck",
-          "--pretouch",
-          "--quiet",
-          "--quota",
-          "--repair",
-          "--rest",
-          "--shardsvr",
-          "--shutdown",
-          "--slave",
-          "--smallfiles",
-          "--sslAllowConnectionsWithoutCertificates",
-          "--sslAllowInvalidCertificates",
-          "--sslAllowInvalidHostnames",
-          "--sslFIPSMode",
-          "--sslOnNormalPorts",
-          "--sslWeakCertificateValidation",
-          "--syslog",
-          "--sysinfo",
-          "--tlsAllowConnectionsWithoutCertificates",
-          "--tlsAllowInvalidCertificates",
-          "--tlsAllowInvalidHostnames",
-          "--tlsFIPSMode",
-          "--tlsOnNormalPorts",
-          "--traceExceptions",
-          "--transitionToAuth",
-          "--upgrade",
-          "--verbose",
-          "--wiredTigerDirectoryForIndexes",
-          "-v",
-          "-vv",
-          "-vvv",
-          "-vvvv",
-          "-vvvvv",
-          "-h",
-          "--help",
-          "--version");
+  private static final Map<String, String> LETTERS = Map.of("-f", "--config", "-h", "--help");
 
   private MongodOptions() {}
 
   /** Whether a flag takes no value. */
   static boolean isSwitch(String flag) {
-    return SWITCHES.contains(flag);
+    return flag.matches(MongodOption.VERBOSITY)
+        || OptionTable.find(flag).filter(it -> it.value() == ValueKind.NONE).isPresent();
   }
 
   /**
@@ -85,39 +22,52 @@ final class MongodOptions {
    * runs may stand for any options, and counts as one of them.
    */
   static List<MongodOption> of(List<Argument> arguments) {
+    return withStrayWords(arguments).stream()
+        .filter(option -> option.flag().startsWith("-") || !option.known())
+        .toList();
+  }
+
+  /** The same, with each word that belongs to no option as a flag of its own. */
+  static List<MongodOption> withStrayWords(List<Argument> arguments) {
     List<MongodOption> options = new ArrayList<>();
-    int at = 0;
-    while (at < arguments.size()) {
-      MongodOption option = option(arguments, at);
-      if (option.flag().startsWith("-") || !option.known()) {
-        options.add(option);
-      }
-      at += option.words();
+    for (int at = 0; at < arguments.size(); at += options.getLast().words()) {
+      options.add(option(arguments, at));
     }
     return options;
   }
 
   private static MongodOption option(List<Argument> arguments, int at) {
     Argument first = arguments.get(at);
-    int equals = first.text().indexOf('=');
-    if (first.text().startsWith("--") && equals > 0) {
+    String text = withTwoDashes(first.text());
+    int equals = text.indexOf('=');
+    if (text.startsWith("--") && equals > 0) {
       return new MongodOption(
-          first.text().substring(0, equals),
-          first.text().substring(equals + 1),
-          first.known(),
-          first.origin(),
-          1);
+          text.substring(0, equals), text.substring(equals + 1), first.known(), first.origin(), 1);
     }
-    String flag = first.text().equals("-f") ? "--config" : first.text();
     boolean hasValue =
-        flag.startsWith("-")
-            && !SWITCHES.contains(flag)
+        text.startsWith("-")
+            && !isSwitch(text)
             && at + 1 < arguments.size()
-            && !arguments.get(at + 1).text().startsWith("-");
+            && isValue(arguments.get(at + 1).text());
     if (!hasValue) {
-      return new MongodOption(flag, "", first.known(), first.origin(), 1);
+      return new MongodOption(text, "", first.known(), first.origin(), 1);
     }
     Argument value = arguments.get(at + 1);
-    return new MongodOption(flag, value.text(), first.known() && value.known(), first.origin(), 2);
+    return new MongodOption(text, value.text(), first.known() && value.known(), first.origin(), 2);
+  }
+
+  /** A value may begin with a dash, as in {@code --slowms -1}. */
+  private static boolean isValue(String word) {
+    return !withTwoDashes(word).startsWith("--") && !word.matches(MongodOption.VERBOSITY);
+  }
+
+  /** Every option can be written with one dash, but none can be abbreviated. */
+  private static String withTwoDashes(String word) {
+    if (OptionTable.find("-" + word.split("[=\\s]", 2)[0]).isPresent()) {
+      return "-" + word;
+    }
+    return word.matches("-f[/.].*")
+        ? "--config=" + word.substring(2)
+        : LETTERS.getOrDefault(word, word);
   }
 }

@@ -18,7 +18,8 @@ import tools.jackson.databind.JsonNode;
  * @param options those of the command line first, because they win over the config file
  * @param gaps what the manifests do not show, in words; empty if they show everything
  */
-public record MongodSpec(Container container, List<MongodOption> options, List<String> gaps) {
+public record MongodSpec(
+    Container container, MongodCommand command, List<MongodOption> options, List<String> gaps) {
   /** The variable that adapts MongoDB's allocator to the kernel. Backups and routers inherit it. */
   public static final String TUNABLES = "GLIBC_TUNABLES";
 
@@ -71,7 +72,7 @@ public record MongodSpec(Container container, List<MongodOption> options, List<S
                         () ->
                             gaps.add(
                                 "its config file %s is not in these manifests".formatted(path))));
-    return new MongodSpec(container, options, gaps);
+    return new MongodSpec(container, command, options, gaps);
   }
 
   /** The mongos that a container runs, given its files; empty if it runs something else. */
