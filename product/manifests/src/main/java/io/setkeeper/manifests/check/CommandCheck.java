@@ -2,6 +2,7 @@ package io.setkeeper.manifests.check;
 
 import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.manifests.CheckCode;
+import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Item;
 import java.util.ArrayList;
@@ -45,8 +46,7 @@ final class CommandCheck implements Check {
                   .formatted(container),
               "Add 127.0.0.1 to --bind_ip, or replace that option with --bind_ip_all"));
     }
-    // The image's entry point would look for a program of that name, too.
-    if (set.member().gaps().stream().anyMatch(it -> it.matches("(?s)it runs \\S*mongod\\s.*"))) {
+    if (isOneItem(set)) {
       return Stream.of(
           CheckCode.INVALID_OPTION.error(
               item,
@@ -54,6 +54,14 @@ final class CommandCheck implements Check {
               "Write mongod, each option and each value as an item of its own"));
     }
     return findings.stream();
+  }
+
+  /** The runtime, or the image's entry point, looks for a program with that whole name. */
+  private static boolean isOneItem(DeclaredSet set) {
+    return Stream.of("command", "args")
+        .flatMap(list -> Fields.texts(set.mongod().tree(), list).stream())
+        .limit(1)
+        .anyMatch(program -> program.matches("(?s)\\S*mongod\\s.*"));
   }
 
   private static boolean excludesSidecar(DeclaredSet set) {
