@@ -57,4 +57,14 @@ class NotesTest {
     assertThat(Chart.notes()).contains("with the labels setkeeper.io/client=true.");
     assertThat(Chart.notes("networkPolicy.enabled=false")).doesNotContain("may connect");
   }
+
+  @Test
+  void aDelayedMemberThatVotesOrLeavesTwoVotersGetsAWarning() {
+    String member = "statefulSet.annotations.setkeeper\\.io/member-2=\\{\"delay\": 60%s}";
+
+    assertThat(Chart.notes(member.formatted(""))).contains("Raise replicas by 1");
+    assertThat(Chart.notes(member.formatted(""), "replicas=4")).doesNotContain("delay");
+    assertThat(Chart.notes(member.formatted("\\, \"votes\": 1"), "replicas=4"))
+        .contains("setkeeper.io/member-2 gives a delayed member a vote");
+  }
 }

@@ -140,6 +140,7 @@ record ControllerWiring(
       listeners.addAll(forHistory(shared, history, observer));
       listeners.add(forRollbacks(shared, observer));
       listeners.add(forOplog(shared));
+      listeners.add(forIndexBuilds(shared, names));
       listeners.add(new SyncSourceRequests(shared.mongods(), settings.ownMongod()));
       listeners.add(forStatus(reporter));
       listeners.add(forSharding(shared, routers, reporter, observer));
@@ -428,6 +429,21 @@ record ControllerWiring(
             podEvents::record);
     shutdown.onHalt(oplog.start()::interrupt);
     return oplog;
+  }
+
+  /** The loop closes its connections to the members that it does not need, so these are apart. */
+  private Listener forIndexBuilds(Shared shared, MemberHostnames names) {
+    IndexBuildRelease builds =
+        new IndexBuildRelease(
+            () -> shared.mongods().vitals(settings.ownMongod()).indexBuilds(),
+            member -> {
+              try (Mongods other = new Mongods(settings.access(), names::of, () -> {})) {
+                return other.vitals(member).indexBuilds().list().orElse(List.of());
+              }
+            },
+            shared.setEvents()::record);
+    shutdown.onHalt(builds.start()::interrupt);
+    return builds;
   }
 
   private Listener forStatus(MemberReporter reporter) {

@@ -11,7 +11,9 @@ import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.vitals.DiskUse;
+import io.setkeeper.core.vitals.IndexBuild;
 import io.setkeeper.core.vitals.OplogWindow;
+import io.setkeeper.mongodb.vitals.MemberWaits;
 import io.setkeeper.mongodb.vitals.SyncProgress;
 import io.setkeeper.mongodb.vitals.VitalSigns;
 import io.setkeeper.observe.MemberReport;
@@ -32,7 +34,18 @@ class MemberReporterTest implements MemberReporter.Access {
           new VitalSigns(
               Optional.of(new DiskUse(1, 2)),
               Optional.of(new OplogWindow(Duration.ofHours(3), 4, 5, Duration.ofHours(6))),
-              Optional.of(new SyncProgress(7, 8))),
+              Optional.of(new SyncProgress(7, 8)),
+              new MemberWaits(
+                  List.of(
+                      new IndexBuild(
+                          "shop.orders",
+                          List.of("a_1"),
+                          "scanning collection",
+                          Optional.of(9),
+                          Duration.ofSeconds(10),
+                          Optional.of("2"))),
+                  true,
+                  3)),
           Optional.empty());
 
   private final List<MemberReport> published = new CopyOnWriteArrayList<>();

@@ -31,6 +31,8 @@ public enum CheckCode implements DiagnosticCode {
   CLUSTER_TLS("The TLS mode is incompatible with that of the config servers"),
   CLUSTER_USERS("Routers or a shard declare users that belong on the config servers"),
   CONFIGDB("`--configdb` is missing or does not match the config servers"),
+  DELAYED_MEMBER("A delayed member leaves too few voters to tolerate a failure"),
+  DELAYED_VOTER("A delayed member votes, so index builds and majority writes can wait for it"),
   EXTERNAL("External access lacks a valid address, TLS or authentication"),
   EXTERNAL_SERVICE("A Service for external access is missing, left over or unsuitable"),
   HEADLESS_SERVICE("The governing Service is not headless"),

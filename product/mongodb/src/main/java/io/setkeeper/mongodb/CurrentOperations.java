@@ -9,7 +9,7 @@ import org.bson.BsonDocument;
 import org.bson.BsonInt32;
 
 /** The reader of {@code $currentOp}. Unlike the command {@code currentOp}, it cuts off no entry. */
-final class CurrentOperations {
+public final class CurrentOperations {
   private CurrentOperations() {}
 
   /**
@@ -17,7 +17,7 @@ final class CurrentOperations {
    *
    * @throws MongoException if it is refused, or if the answer is not complete
    */
-  static List<BsonDocument> read(Commands mongod, String pipeline) {
+  public static List<BsonDocument> read(Commands mongod, String pipeline) {
     BsonDocument command =
         new BsonDocument("aggregate", new BsonInt32(1))
             .append("pipeline", BsonArray.parse(pipeline))

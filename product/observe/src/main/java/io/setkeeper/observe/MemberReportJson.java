@@ -18,11 +18,13 @@ import io.setkeeper.core.state.PeerView;
 import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.core.state.SiteRole;
 import io.setkeeper.core.vitals.DiskUse;
+import io.setkeeper.core.vitals.IndexBuild;
 import io.setkeeper.core.vitals.OplogWindow;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.mongodb.tls.CertificateText;
+import io.setkeeper.mongodb.vitals.MemberWaits;
 import io.setkeeper.mongodb.vitals.SyncProgress;
 import io.setkeeper.mongodb.vitals.VitalSigns;
 import java.time.Duration;
@@ -207,6 +209,38 @@ public final class MemberReportJson {
                     .put("seconds", it.span().toSeconds())
                     .put("retentionSeconds", it.minRetention().toSeconds()));
     details.certificate().ifPresent(it -> json.put("certificate", it.text()));
+    if (!vitals.waits().equals(MemberWaits.NONE)) {
+      put(json.putObject("waits"), vitals.waits());
+    }
+  }
+
+  private static void put(ObjectNode json, MemberWaits waits) {
+    json.put("throttled", waits.isThrottled()).put("defaultW", waits.defaultW());
+    for (IndexBuild build : waits.indexBuilds()) {
+      ObjectNode entry = Json.list(json, "indexBuilds").addObject();
+      entry.put("ns", build.namespace()).put("phase", build.phase());
+      entry.put("seconds", build.age().toSeconds());
+      build.indexes().forEach(entry.putArray("indexes")::add);
+      build.percent().ifPresent(it -> entry.put("percent", it));
+      build.quorum().ifPresent(it -> entry.put("quorum", it));
+    }
+  }
+
+  private static MemberWaits waits(JsonNode json) {
+    return new MemberWaits(
+        Fields.objects(json, "indexBuilds").stream().map(MemberReportJson::indexBuild).toList(),
+        Fields.flag(json, "throttled"),
+        number(json, "defaultW"));
+  }
+
+  private static IndexBuild indexBuild(JsonNode json) {
+    return new IndexBuild(
+        Json.text(json, "ns"),
+        Fields.texts(json, "indexes"),
+        Json.text(json, "phase"),
+        json.optional("percent").map(JsonNode::asInt),
+        Duration.ofSeconds(number(json, "seconds")),
+        Fields.optional(json, "quorum"));
   }
 
   private static ObjectNode putBytes(ObjectNode json, String name, long bytes, long of) {
@@ -220,7 +254,8 @@ public final class MemberReportJson {
             json.optional("disk").map(it -> new DiskUse(number(it, "bytes"), number(it, "of"))),
             json.optional("oplog").map(MemberReportJson::oplog),
             json.optional("sync")
-                .map(it -> new SyncProgress(number(it, "bytes"), number(it, "of")))),
+                .map(it -> new SyncProgress(number(it, "bytes"), number(it, "of"))),
+            waits(json.path("waits"))),
         Fields.optional(json, "certificate")
             .map(it -> new CertificateText("The reported certificate", it))
             .filter(it -> !it.certificates().isEmpty()));

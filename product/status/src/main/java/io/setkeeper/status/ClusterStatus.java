@@ -46,6 +46,11 @@ public record ClusterStatus(
     return new ClusterStatus(at, routing, diagnosed, backups, connection, found);
   }
 
+  /** The index builds of its replica sets that no warning names. */
+  public List<String> buildLines() {
+    return needed().flatMap(it -> it.state().vitals().buildLines().stream()).toList();
+  }
+
   /** The warnings about the vital signs of its replica sets. One that they share appears once. */
   public List<Diagnostic> vitalWarnings() {
     return needed().flatMap(it -> it.state().vitals().warnings().stream()).distinct().toList();

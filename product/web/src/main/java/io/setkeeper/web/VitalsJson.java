@@ -4,6 +4,7 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.status.ClusterStatus;
 import io.setkeeper.status.vitals.CertificateStatus;
 import io.setkeeper.status.vitals.SetVitals;
+import java.util.List;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -15,6 +16,7 @@ final class VitalsJson {
   static ObjectNode of(SetVitals set) {
     return panel(
         set.certificate(),
+        set.buildLines(),
         set.members().stream().map(it -> new Row(it.pod(), it.diskText(), it.oplogText())));
   }
 
@@ -22,6 +24,7 @@ final class VitalsJson {
   static ObjectNode of(ClusterStatus cluster) {
     return panel(
         cluster.certificate(),
+        cluster.buildLines(),
         cluster.sets().stream()
             .filter(it -> !it.state().vitals().members().isEmpty())
             .map(
@@ -32,8 +35,10 @@ final class VitalsJson {
                         it.state().vitals().oplogText())));
   }
 
-  private static ObjectNode panel(CertificateStatus certificate, Stream<Row> rows) {
+  private static ObjectNode panel(
+      CertificateStatus certificate, List<String> builds, Stream<Row> rows) {
     ObjectNode json = Json.object();
+    builds.forEach(it -> Json.list(json, "indexBuilds").add(it));
     certificate.expiry().ifPresent(it -> json.put("certificateExpiry", it.getEpochSecond()));
     return json.set("rows", Json.MAPPER.valueToTree(rows.toList()));
   }

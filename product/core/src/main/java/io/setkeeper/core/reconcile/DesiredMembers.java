@@ -73,9 +73,12 @@ public record DesiredMembers(List<Wanted> members) {
   }
 
   private static String why(PrimaryView end, Member member) {
-    return VoteAssignment.settings(end, member).votes().orElse(1) == 0
+    if (VoteAssignment.mayVote(end, member)) {
+      return odd(end);
+    }
+    return VoteAssignment.settings(end, member).votes().isPresent()
         ? "its annotation says so"
-        : odd(end);
+        : "it is delayed";
   }
 
   private static String odd(PrimaryView end) {

@@ -24,6 +24,9 @@ import java.util.Optional;
  * <p>A primary that is to become unelectable steps down first, because mongod refuses a config in
  * which the primary that writes it can't be elected (recorded: reconfig_refusals).
  *
+ * <p>A voter that is to lose its vote gets its delay only afterwards. While the vote can't be
+ * taken, the majority needs this member, and the delay would stop majority writes.
+ *
  * <p>An attribute that never had an annotation stays as it is in the config, with one exception: a
  * voter without priority gets one, unless it is hidden or delayed. Such a voter is half promoted
  * ({@link Promotion}), or it was about to be removed and is wanted again. An annotation can keep
@@ -71,7 +74,9 @@ final class MemberAttributes {
   static Member desired(PrimaryView view, Member member) {
     MemberSpec annotations = VoteAssignment.settings(view, member);
     boolean hidden = annotations.hidden().orElse(member.hidden());
-    long delay = annotations.delaySecs().orElse(member.delaySecs());
+    boolean losesVoteFirst =
+        member.votes() > 0 && member.delaySecs() == 0 && !VoteAssignment.mayVote(view, member);
+    long delay = losesVoteFirst ? 0 : VoteAssignment.delay(view, member);
     double priority = member.votes() == 0 ? 0 : priority(view, member);
     return member
         .with()
@@ -87,7 +92,7 @@ final class MemberAttributes {
     MemberSpec annotations = VoteAssignment.settings(view, member);
     if (annotations.votes().orElse(1) == 0
         || annotations.hidden().orElse(member.hidden())
-        || annotations.delaySecs().orElse(member.delaySecs()) > 0) {
+        || VoteAssignment.delay(view, member) > 0) {
       return 0;
     }
     return annotations.priority().orElse(member.priority() == 0 ? 1 : member.priority());

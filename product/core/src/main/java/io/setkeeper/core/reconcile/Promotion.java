@@ -34,7 +34,7 @@ final class Promotion {
 
   static Optional<Decision> decide(PrimaryView view) {
     List<Member> managed = VoteAssignment.managed(view);
-    List<Member> ready = managed.stream().filter(m -> m.voting() || view.isCaughtUp(m)).toList();
+    List<Member> ready = managed.stream().filter(m -> m.voting() || isReady(view, m)).toList();
     List<Member> holders = VoteAssignment.holders(view, ready);
     Optional<Member> gets = holders.stream().filter(m -> !m.voting()).findFirst();
     Optional<Member> loses = loser(view, managed, holders);
@@ -42,6 +42,11 @@ final class Promotion {
     return full || gets.isEmpty()
         ? loses.map(member -> view.isSelf(member) ? switchOver(view) : demote(view, member))
         : gets.map(member -> promote(view, member));
+  }
+
+  /** A member that is to lose its delay is still behind by it, and must catch up first. */
+  private static boolean isReady(PrimaryView view, Member member) {
+    return view.isCaughtUp(member) && VoteAssignment.delay(view, member) >= member.delaySecs();
   }
 
   /**
@@ -54,8 +59,7 @@ final class Promotion {
     return managed.reversed().stream()
         .filter(m -> m.voting() && !holders.contains(m) && !atLast.contains(m))
         .min(
-            Comparator.comparing(view::isSelf)
-                .thenComparingInt(m -> VoteAssignment.settings(view, m).votes().orElse(1)));
+            Comparator.comparing(view::isSelf).thenComparing(m -> VoteAssignment.mayVote(view, m)));
   }
 
   private static Decision promote(PrimaryView view, Member member) {
@@ -88,7 +92,9 @@ final class Promotion {
     String why =
         VoteAssignment.settings(view, member).votes().orElse(1) == 0
             ? "its annotation gives it no vote"
-            : "an odd number of votes tolerates as many failures as the even number above it";
+            : VoteAssignment.mayVote(view, member)
+                ? "an odd number of votes tolerates as many failures as the even number above it"
+                : "majority writes and index builds would wait for a delayed voter";
     return view.reconfig(next, RULE, "Taking the vote of " + view.name(member), why);
   }
 }

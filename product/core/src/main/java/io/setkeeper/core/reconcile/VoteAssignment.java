@@ -13,12 +13,16 @@ import java.util.List;
  * <p>An even number of votes tolerates no more failures than the odd number below it, and needs one
  * more voter for a majority. So four members have three votes, and six have five. Two members both
  * vote, so that a majority write is on both. MongoDB allows seven votes.
+ *
+ * <p>A delayed member votes only if its annotation says so. It acknowledges a write only after its
+ * delay, so its vote raises the majority without helping to reach it. Three members of which one is
+ * delayed thus have two votes, like two members.
  */
-final class VoteAssignment {
+public final class VoteAssignment {
   private VoteAssignment() {}
 
   /** The number of votes for this number of members that could vote. */
-  static int wanted(int members) {
+  public static int wanted(int members) {
     if (members <= 2) {
       return members;
     }
@@ -37,8 +41,7 @@ final class VoteAssignment {
    * @param candidates members of the StatefulSet, by ordinal
    */
   static List<Member> holders(PrimaryView view, List<Member> candidates) {
-    List<Member> willing =
-        candidates.stream().filter(m -> settings(view, m).votes().orElse(1) > 0).toList();
+    List<Member> willing = candidates.stream().filter(m -> mayVote(view, m)).toList();
     long others =
         view.config().voters().stream()
             .filter(m -> !isManaged(view, m) && !view.isScaledDown(m))
@@ -52,6 +55,16 @@ final class VoteAssignment {
                 .thenComparing(m -> !m.voting()))
         .limit(Math.max(0, votes))
         .toList();
+  }
+
+  /** Whether the member's settings let it vote. */
+  static boolean mayVote(PrimaryView view, Member member) {
+    return settings(view, member).votes().orElse(delay(view, member) > 0 ? 0 : 1) > 0;
+  }
+
+  /** The delay that the member should have, in seconds. */
+  static long delay(PrimaryView view, Member member) {
+    return settings(view, member).delaySecs().orElse(member.delaySecs());
   }
 
   /**

@@ -51,10 +51,18 @@ public final class Asked {
   }
 
   static AnnotationSpec delay(int ordinal, long seconds) {
+    return delay(ordinal, seconds, OptionalInt.empty());
+  }
+
+  static AnnotationSpec delayedVoter(int ordinal, long seconds) {
+    return delay(ordinal, seconds, OptionalInt.of(1));
+  }
+
+  private static AnnotationSpec delay(int ordinal, long seconds, OptionalInt votes) {
     return member(
         ordinal,
         new MemberSpec(
-            OptionalInt.empty(),
+            votes,
             OptionalDouble.empty(),
             Optional.empty(),
             OptionalLong.of(seconds),

@@ -63,7 +63,7 @@ class ConvergenceStatusTest {
   }
 
   @Test
-  void aMemberThatIsDelayedByWishGetsItsVoteAllTheSame() {
+  void aDelayedMemberThatAsksForAVoteGetsItDespiteItsLag() {
     Expect.reconfig(
         Scene.wholeSetOf(2)
             .replicas(3)
@@ -71,7 +71,7 @@ class ConvergenceStatusTest {
             .member(new Member(2, Scene.host(2), 0, 0, true, 60, false, false, Map.of()))
             .highestId(2)
             .sees(2, MemberState.SECONDARY, new OpTime(1, 940, 1))
-            .annotations(Asked.delay(2, 60)));
+            .annotations(Asked.delayedVoter(2, 60)));
   }
 
   @Test

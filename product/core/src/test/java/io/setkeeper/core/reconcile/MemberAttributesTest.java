@@ -33,7 +33,7 @@ class MemberAttributesTest {
 
   @Test
   void aMemberThatIsDelayedHasNoPriority() {
-    assertThat(changed(1, Asked.delay(1, 3600)))
+    assertThat(changed(1, Asked.delayedVoter(1, 3600)))
         .isEqualTo(
             new Member(
                 1, Scene.host(1), 1, 0, false, 3600, false, false, Map.of("setkeeper", "delay")));

@@ -43,6 +43,7 @@ public final class Checks {
           new PodSecurityCheck(),
           new MaintenanceCheck(),
           new OplogCheck(),
+          new DelayCheck(),
           new ClusterPartsCheck(),
           new ClusterRoleCheck(),
           new ClusterAccessCheck());

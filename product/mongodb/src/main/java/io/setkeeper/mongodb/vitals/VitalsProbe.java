@@ -45,11 +45,18 @@ public record VitalsProbe(Commands mongod) {
 
   /** The oplog window. No entry is fetched, because one can be 16 MB large. */
   public Optional<OplogWindow> oplog() {
-    return ask("admin", serverStatus().append("wiredTiger", OFF).append("oplog", ON))
-        .flatMap(this::oplogWindow);
+    return replicationStatus().flatMap(this::oplogWindow);
   }
 
-  private Optional<OplogWindow> oplogWindow(BsonDocument status) {
+  Optional<BsonDocument> replicationStatus() {
+    return ask("admin", serverStatus().append("wiredTiger", OFF).append("oplog", ON));
+  }
+
+  public IndexBuildCommands indexBuilds() {
+    return new IndexBuildCommands(mongod);
+  }
+
+  Optional<OplogWindow> oplogWindow(BsonDocument status) {
     BsonDocument oplog = section(status, "oplog");
     if (!(oplog.get("earliestOptime") instanceof BsonTimestamp first)
         || !(oplog.get("latestOptime") instanceof BsonTimestamp last)

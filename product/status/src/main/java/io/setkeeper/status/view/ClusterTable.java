@@ -53,6 +53,7 @@ public final class ClusterTable {
         .ifPresent(
             it -> lines.add("No shard is added or drained until this operation finishes: " + it));
     ClusterWarnings warnings = new ClusterWarnings(status);
+    lines.addAll(status.buildLines());
     lines.addAll(SetTable.warnings(status.vitalWarnings(), colours));
     lines.addAll(SetTable.warnings(status.backupWarnings(), colours));
     lines.addAll(SetTable.warnings(warnings.version().stream().toList(), colours));

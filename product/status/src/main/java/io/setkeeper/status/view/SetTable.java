@@ -63,6 +63,7 @@ public final class SetTable {
     snapshot.status().migration().map(MigrationStatus::lines).ifPresent(lines::addAll);
     snapshot.status().standby().ifPresent(it -> lines.add(it.title()));
     lines.addAll(warnings(snapshot.status().standbyWarnings(), colours));
+    lines.addAll(vitals.buildLines());
     lines.addAll(warnings(vitals.warnings(), colours));
     snapshot.status().backup().ifPresent(it -> lines.addAll(warnings(it.warnings(), colours)));
     lines.addAll(warnings(snapshot.status().versionWarning().stream().toList(), colours));

@@ -3,6 +3,7 @@ package io.setkeeper.status.vitals;
 import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.vitals.DiskUse;
 import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Json;
 import io.setkeeper.status.problem.Problems;
 import java.time.Instant;
 import java.util.Comparator;
@@ -14,10 +15,14 @@ import tools.jackson.databind.node.ObjectNode;
  * The vital signs of a replica set. They do not count for its health.
  *
  * @param members those that report any, by ordinal
- * @param warnings about its volumes, oplog, certificates, rollbacks and scheduled maintenance
+ * @param warnings about its volumes, oplog, certificates, rollbacks, scheduled maintenance and
+ *     waits
  */
 public record SetVitals(
-    List<MemberVitals> members, CertificateStatus certificate, List<Diagnostic> warnings) {
+    List<MemberVitals> members,
+    CertificateStatus certificate,
+    List<Diagnostic> warnings,
+    List<IndexBuildStatus> indexBuilds) {
   public static final SetVitals UNKNOWN =
       new SetVitals(List.of(), CertificateStatus.UNKNOWN, List.of());
 
@@ -26,6 +31,20 @@ public record SetVitals(
   public SetVitals {
     members = List.copyOf(members);
     warnings = List.copyOf(warnings);
+  }
+
+  /** The vital signs of a set without index builds. */
+  public SetVitals(
+      List<MemberVitals> members, CertificateStatus certificate, List<Diagnostic> warnings) {
+    this(members, certificate, warnings, List.of());
+  }
+
+  /** A line for each index build that no warning names. */
+  public List<String> buildLines() {
+    return indexBuilds.stream()
+        .filter(it -> it.warning().isEmpty())
+        .map(IndexBuildStatus::text)
+        .toList();
   }
 
   public Optional<MemberVitals> member(String pod) {
@@ -57,6 +76,7 @@ public record SetVitals(
         .put("certificateExpiry", certificate.expiry().map(Instant::getEpochSecond).orElse(null))
         .putArray("members")
         .addAll(members.stream().map(MemberVitals::json).toList());
+    indexBuilds.forEach(it -> Json.list(Json.with(status, FIELD), "indexBuilds").add(it.json()));
     return status;
   }
 

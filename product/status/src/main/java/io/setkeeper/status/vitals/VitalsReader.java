@@ -14,6 +14,7 @@ import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.mongodb.vitals.MemberWaits;
 import io.setkeeper.mongodb.vitals.VitalSigns;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
@@ -24,7 +25,9 @@ import io.setkeeper.system.Parallel;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -44,6 +47,8 @@ public final class VitalsReader {
   private List<MemberVitals> members = List.of();
   private List<Diagnostic> warnings = List.of();
   private List<Diagnostic> rollbacks = List.of();
+  private final Map<String, MemberWaits> waits = new ConcurrentHashMap<>();
+  private Optional<? extends JsonNode> statefulSet = Optional.empty();
   private Instant expiry = Instant.MIN;
 
   /** A reader that sends no request yet. */
@@ -70,21 +75,31 @@ public final class VitalsReader {
             .toList();
     if (now.isAfter(expiry) || !answering.equals(queried)) {
       List<JsonNode> pods = set.pods(kube);
+      statefulSet = kube.find(set.ref());
+      waits.clear();
       members = answering.isEmpty() ? List.of() : queryAll(answering, pods);
       rollbacks = MemberRollbacks.warnings(pods, commands, now);
       warnings =
           Stream.concat(
-                  kube.find(set.ref()).stream()
+                  statefulSet.stream()
                       .flatMap(it -> new VitalWarnings(it, members, commands).all(now).stream()),
                   OutdatedSidecars.warning(pods).stream())
               .toList();
       queried = answering;
       expiry = now.plus(MAX_AGE);
     }
+    Optional<SetWaits> waiting = SetWaits.of(snapshot, waits);
+    List<Diagnostic> ofWaits =
+        waiting
+            .flatMap(it -> statefulSet.map(own -> it.warnings(own, commands).toList()))
+            .orElse(List.of());
     return new SetVitals(
         members,
         certificate,
-        Stream.of(warnings, certificate.warnings(), rollbacks).flatMap(List::stream).toList());
+        Stream.of(ofWaits, warnings, certificate.warnings(), rollbacks)
+            .flatMap(List::stream)
+            .toList(),
+        waiting.map(SetWaits::indexBuilds).orElse(List.of()));
   }
 
   private List<MemberVitals> queryAll(List<Member> answering, List<JsonNode> pods) {
@@ -97,6 +112,7 @@ public final class VitalsReader {
 
   private MemberVitals query(Member member, Optional<JsonNode> pod, List<JsonNode> pvcs) {
     VitalSigns signs = reader.apply(member.pod(), member.state());
+    waits.put(member.pod().name(), signs.waits());
     Optional<DiskUse> disk = signs.disk();
     long growth = pod.map(it -> DiskGrowth.of(it).orElse(0)).orElse(0L);
     return new MemberVitals(

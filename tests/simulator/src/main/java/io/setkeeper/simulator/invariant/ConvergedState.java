@@ -63,8 +63,17 @@ public final class ConvergedState {
       if (ordinal.isPresent() && hasLeftovers(wanted.annotations(), ordinal.getAsInt(), member)) {
         return Optional.of(member.host() + " still has a setting that its annotation has lost");
       }
+      if (ordinal.isPresent() && member.voting() && isDelayedOnly(wanted, ordinal.getAsInt())) {
+        return Optional.of(member.host() + " is delayed and still votes");
+      }
     }
     return Optional.empty();
+  }
+
+  /** Whether the annotation asks for a delay, and not for a vote. */
+  private static boolean isDelayedOnly(StatefulSetView.Known wanted, int ordinal) {
+    MemberSpec desired = wanted.annotations().member(ordinal);
+    return desired.delaySecs().orElse(0) > 0 && desired.votes().orElse(0) == 0;
   }
 
   private static boolean hasLeftovers(AnnotationSpec annotations, int ordinal, Member member) {

@@ -7,6 +7,7 @@ import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.core.state.ConfigVersion;
 import io.setkeeper.core.state.Member;
+import io.setkeeper.core.state.MemberSpec;
 import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.RecoveryRequest;
 import io.setkeeper.core.state.ReplicaSetConfig;
@@ -24,6 +25,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -160,6 +162,30 @@ class ScenariosTest {
                 m.arbiterOnly(),
                 m.newlyAdded(),
                 Map.of("by", "hand")));
+  }
+
+  @Test
+  void aPrimaryThatIsToBeDelayedLosesItsVoteAndAFourthMemberGetsOne() {
+    Scenario scenario = Scenario.ofAWholeSet(SimulationSettings.calm());
+    int delayed =
+        IntStream.range(0, 3).filter(it -> scenario.mongod(it).writable()).findAny().orElseThrow();
+    MemberSpec none = MemberSpec.NONE;
+    MemberSpec delay =
+        new MemberSpec(
+            none.votes(), none.priority(), none.hidden(), OptionalLong.of(60), false, none.tags());
+
+    scenario
+        .cluster()
+        .api()
+        .order("delayed", StatefulSetEdits.annotate(StatefulSetEdits.member(delayed, delay)));
+    scenario.untilWhole();
+    assertThat(scenario.config().voters()).hasSize(2);
+
+    scenario.scaleTo(4);
+    scenario.untilWhole();
+    assertThat(scenario.config().voters()).hasSize(3).allMatch(it -> it.delaySecs() == 0);
+    assertThat(scenario.config().member(Names.host(delayed)).orElseThrow().delaySecs())
+        .isEqualTo(60);
   }
 
   @Test
