@@ -33,7 +33,7 @@ class WaitsIT {
   void theMemberGetsItsVoteBackWithoutItsDelay() {
     client.close();
     set.annotate(THIRD, "{}");
-    set.awaitWhole(3, 3);
+    Status.awaitHealthy(set.cli(), it -> voters(it) == 3);
   }
 
   @Test
@@ -41,7 +41,7 @@ class WaitsIT {
     set.annotate(THIRD, DELAYED);
 
     assertThat(awaitWarning("delayed-member").path("cause").asString()).contains("2 of 3");
-    assertThat(set.seen().voters()).isEqualTo(2);
+    assertThat(voters(Status.of(set.cli()))).isEqualTo(2);
     awaitDone(createIndex("plain", ""));
   }
 
@@ -104,6 +104,10 @@ class WaitsIT {
                 .formatted(collection, options));
     return CompletableFuture.supplyAsync(
         () -> shop.runCommand(command), Thread::startVirtualThread);
+  }
+
+  private static int voters(JsonNode status) {
+    return status.path("members").valueStream().mapToInt(it -> it.path("votes").asInt()).sum();
   }
 
   private static void awaitDone(CompletableFuture<Document> build) {
