@@ -56,8 +56,8 @@ spec:
         'labels': ['setkeeper.io/role'],
         'annotations': [
           'setkeeper.io/backup', 'setkeeper.io/capabilities', 'setkeeper.io/condition', 'setkeeper.io/decision',
-          'setkeeper.io/decision-kind', 'setkeeper.io/disk-growth', 'setkeeper.io/member-report', 'setkeeper.io/reason',
-          'setkeeper.io/rollbacks', 'setkeeper.io/rule', 'setkeeper.io/users-report']},
+          'setkeeper.io/decision-kind', 'setkeeper.io/disk-failovers', 'setkeeper.io/disk-growth', 'setkeeper.io/member-report',
+          'setkeeper.io/reason', 'setkeeper.io/rollbacks', 'setkeeper.io/rule', 'setkeeper.io/users-report']},
        'secrets': {
         'labels': ['setkeeper.io/users-of'],
         'annotations': ['tls.setkeeper.io/switch-at']}}[request.resource.resource]

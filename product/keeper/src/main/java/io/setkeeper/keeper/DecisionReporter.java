@@ -49,7 +49,8 @@ final class DecisionReporter implements ControlLoop.Listener {
         OwnPod.Status.of(
             role(step.snapshot().ownMongod()),
             step.decision(),
-            step.snapshot().selfPod().flatMap(Pod::condition)));
+            step.snapshot().selfPod().flatMap(Pod::condition),
+            step.memory().stalls().failovers()));
   }
 
   private void report(Reconciliation step, String text) {

@@ -6,6 +6,7 @@ import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.core.decision.Reason;
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.keys.Labels;
+import io.setkeeper.core.stall.DiskFailovers;
 import io.setkeeper.core.stall.MemberCondition;
 import io.setkeeper.core.vitals.VolumeRollbacks;
 import io.setkeeper.kubernetes.history.RollbackAnnotation;
@@ -74,11 +75,12 @@ public final class OwnPod {
       String rule,
       String what,
       String why,
-      Optional<MemberCondition> condition) {
-    public static Status of(String role, Decision decision, Optional<MemberCondition> condition) {
+      Optional<MemberCondition> condition,
+      DiskFailovers failovers) {
+    public static Status of(String role, Decision decision, Optional<MemberCondition> condition, DiskFailovers failovers) {
       Reason reason = decision.reason();
       return new Status(
-          role, decision.kind(), reason.rule(), reason.what(), reason.why(), condition);
+          role, decision.kind(), reason.rule(), reason.what(), reason.why(), condition, failovers);
     }
   }
 
@@ -92,8 +94,22 @@ public final class OwnPod {
                     .allMatch(it -> it.path("state").has("running")));
   }
 
-  /** Writes the status and the sidecar's capabilities on the pod. */
+  /** The set's latest failovers because of a disk, as this pod has them. */
+  public static DiskFailovers diskFailovers(PodObject pod) {
+    return DiskFailovers.parse(Meta.annotation(pod.tree(), Annotations.DISK_FAILOVERS));
+  }
+
+  /**
+   * Writes the status and the sidecar's capabilities on the pod. An older admission policy refuses
+   * the failovers, which must not keep the role from being written.
+   */
   public Outcome publish(Status status) {
+    String failovers = status.failovers().text();
+    Outcome outcome = publish(status, failovers);
+    return outcome instanceof Outcome.Refused && !failovers.isEmpty() ? publish(status, "") : outcome;
+  }
+
+  private Outcome publish(Status status, String failovers) {
     return merge(
         Map.of(
             "labels",
@@ -104,6 +120,7 @@ public final class OwnPod {
                 .put(Annotations.REASON, status.why())
                 .put(Annotations.DECISION_KIND, status.kind())
                 .put(Annotations.RULE, status.rule())
+                .put(Annotations.DISK_FAILOVERS, failovers.isEmpty() ? null : failovers)
                 .put(
                     Annotations.CONDITION,
                     status.condition().map(MemberCondition::text).orElse(null))

@@ -97,6 +97,7 @@ final class StateMapper {
             Placements.of(pod),
             scope.host(pod.name()),
             OwnPod.condition(pod),
+            OwnPod.diskFailovers(pod),
             Containers.seed(pod)));
   }
 

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.setkeeper.core.decision.Outcome;
+import io.setkeeper.core.stall.DiskFailovers;
 import io.setkeeper.core.state.LeaseView;
 import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Pod;
@@ -13,6 +14,7 @@ import io.setkeeper.core.state.Pvc;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.testkit.FakeApi;
 import io.setkeeper.testkit.kubernetes.ApiResponse;
 import java.time.Duration;
@@ -273,13 +275,28 @@ class PermissionsTest {
   }
 
   @Test
+  void withTheRightToPatchThePodTheFailoversAreWrittenAndRemoved() throws ApiException {
+    OwnPod pod = new OwnPod(client, "default", "mongo-0");
+    DiskFailovers two = DiskFailovers.parse("2026-12-01T11:50:00Z,2026-12-01T11:40:00Z");
+    assertThat(two.times()).hasSize(2);
+    for (DiskFailovers known : List.of(two, DiskFailovers.NONE)) {
+      assertThat(pod.publish(new OwnPod.Status("primary", "", "", "", "", Optional.empty(), known)))
+          .isEqualTo(new Outcome.Done());
+      assertThat(new NamespacedApi(client, "default").get(Kind.POD, "mongo-0"))
+          .map(PodObject::new)
+          .map(OwnPod::diskFailovers)
+          .hasValue(known);
+    }
+  }
+
+  @Test
   void withoutTheRightToPatchThePodTheRefusalNamesIt() {
     api.forbidding("patch pods");
     assertThat(
             new OwnPod(client, "default", "mongo-0")
                 .publish(
                     new OwnPod.Status(
-                        "primary", "rest", "whole", "Nothing to do", "", Optional.empty())))
+                        "primary", "rest", "whole", "Nothing to do", "", Optional.empty(), DiskFailovers.NONE)))
         .isInstanceOfSatisfying(
             Outcome.Refused.class,
             refused -> assertThat(refused.why()).contains("may not patch pods mongo-0"));

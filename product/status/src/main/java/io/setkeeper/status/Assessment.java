@@ -203,7 +203,7 @@ public final class Assessment {
     return List.copyOf(issues);
   }
 
-  /** A slow disk is no issue: all disks may be slow, and operations must still be possible. */
+  /** A slow or saturated disk is no issue: all disks may be slow, and operations must still be possible. */
   private static Stream<Issue> conditions(Snapshot snapshot) {
     return snapshot.pods().stream()
         .flatMap(
@@ -211,6 +211,7 @@ public final class Assessment {
                 pod.condition().stream()
                     .map(MemberCondition::kind)
                     .filter(it -> it != MemberCondition.Kind.DISK_SLOW)
+                    .filter(it -> it != MemberCondition.Kind.DISK_SATURATED)
                     .map(it -> new Issue(pod.name(), "is impaired: " + it.cause())));
   }
 

@@ -174,6 +174,9 @@ public final class Annotations {
   /** The member's fault, such as {@code disk-stalled since 2026-01-01T00:00:00Z}. */
   public static final String CONDITION = "setkeeper.io/condition";
 
+  /** The times of the set's latest failovers because of a disk, separated by commas. */
+  public static final String DISK_FAILOVERS = "setkeeper.io/disk-failovers";
+
   /** The state of the backups, beside the process that makes them. */
   public static final String BACKUP_REPORT = "setkeeper.io/backup";
 

@@ -72,12 +72,19 @@ public record Reconciliation(
     /** The complete pass, with the outcome of its action. */
     public Reconciliation with(Optional<Outcome> outcome) {
       StallMemory stalls = snapshot.memory().stalls();
+      StallMemory moved =
+          StallRecovery.fault(snapshot.selfPod())
+              .filter(_ -> isDone(outcome))
+              .map(stalls::havingFailedOver)
+              .orElse(stalls);
       boolean isProbation = decision.reason().rule().equals(StallRecovery.PROBATION);
       SidecarMemory memory =
           switch (action().orElse(null)) {
             case Action.StepUp(long term) -> snapshot.memory().havingRun(term);
             case Action.FailOver _ ->
-                snapshot.memory().withStalls(stalls.havingRequestedElection());
+                snapshot.memory().withStalls(moved.havingRequestedElection());
+            case Action.StepDown _ when decision.reason().rule().equals(StallRecovery.RULE) ->
+                snapshot.memory().withStalls(moved);
             case Action.RestartMongod(var reason) when isDone(outcome) ->
                 snapshot.memory().withStalls(stalls.havingRestarted(reason));
             case Action.Freeze(var period, Instant until) when isProbation && isDone(outcome) ->

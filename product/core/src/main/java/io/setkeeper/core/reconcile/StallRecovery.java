@@ -6,6 +6,7 @@ import io.setkeeper.core.decision.Policy;
 import io.setkeeper.core.decision.Reason;
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.quorum.RemainingVoters;
+import io.setkeeper.core.stall.DiskFailovers;
 import io.setkeeper.core.stall.MemberCondition;
 import io.setkeeper.core.stall.MemberCondition.Kind;
 import io.setkeeper.core.stall.StallDetector;
@@ -30,6 +31,7 @@ import java.util.Optional;
  *   its disk has stalled, and it is primary    another member is elected, then mongod is restarted
  *   its disk has stalled, or mongod hangs      mongod is restarted after 30 s
  *   its disk is slow, and it is primary        it steps down after two minutes
+ *   its disk is saturated                      nothing: a successor would get the same load
  * </pre>
  *
  * <p>A stalled primary can't step down or shut down: both wait for the disk. It also keeps
@@ -57,6 +59,10 @@ import java.util.Optional;
  *       minutes, but only while another primary works and can stay primary. A slow primary steps
  *       down only if a successor can stay. If a disk has become slow with its member's election,
  *       the load is the cause, and a step-down would only move it.
+ *   <li><b>A wrong diagnosis does not repeat itself.</b> After two {@link DiskFailovers} within an
+ *       hour, the fault probably follows the primary. A slow primary then stays, and a stalled one
+ *       gets two minutes, so that a disk that is really lost still does not stop the set for good.
+ *       The limit only delays actions, so it can't break the points above.
  * </ol>
  */
 public final class StallRecovery {
@@ -66,6 +72,9 @@ public final class StallRecovery {
   public static final String PROBATION = "no-takeover-after-stall";
 
   private static final Duration SLOW_FOR = Duration.ofMinutes(2);
+
+  /** How long a stall must last for a failover beyond the limit. */
+  public static final Duration STALL_BEYOND_LIMIT = Duration.ofMinutes(2);
 
   /** How long the other disks must have been fast in every pass. */
   private static final Duration OTHERS_FAST_FOR = Duration.ofSeconds(30);
@@ -93,7 +102,7 @@ public final class StallRecovery {
             it ->
                 switch (it.kind()) {
                   case DISK_STALLED, NOT_RESPONDING, DISK_SLOW -> true;
-                  case LOCKED, DISK_FULL, NO_CONNECTIONS -> false;
+                  case LOCKED, DISK_FULL, NO_CONNECTIONS, DISK_SATURATED -> false;
                 });
   }
 
@@ -123,7 +132,12 @@ public final class StallRecovery {
   public static StallMemory remember(StallMemory before, Snapshot snapshot, Instant now) {
     Optional<MemberCondition> fault = fault(snapshot.selfPod());
     Optional<RemainingVoters> others = fault.flatMap(it -> working(snapshot, it));
-    StallMemory current = before.havingHeld(before.heldUntil().filter(now::isBefore));
+    List<Instant> published =
+        snapshot.pods().stream().flatMap(it -> it.diskFailovers().times().stream()).toList();
+    StallMemory current =
+        before
+            .havingHeld(before.heldUntil().filter(now::isBefore))
+            .withFailovers(before.failovers().and(published, now));
     StallMemory memory =
         fault.isEmpty()
             ? current
@@ -176,6 +190,13 @@ public final class StallRecovery {
     }
     if (others.get().primary().isPresent()) {
       return restart(snapshot, self, stall, why, now);
+    }
+    if (leads
+        && snapshot.memory().stalls().failovers().limit(stall)
+        && now.isBefore(stall.since().plus(STALL_BEYOND_LIMIT))) {
+      return waits(
+          "Delaying the failover until the stall has lasted two minutes",
+          why + "; " + DiskFailovers.LIMIT_TEXT);
     }
     return others
         .get()
@@ -245,6 +266,7 @@ public final class StallRecovery {
             && own.writable()
             && set.annotations().stallTimeout().acts()
             && !cameWithTheLoad
+            && !snapshot.memory().stalls().failovers().limit(slow)
             && !now.isBefore(slow.since().plus(SLOW_FOR))
             && !wasNeededWithin(snapshot, OTHERS_FAST_FOR, now)
             && ElectableSecondaries.hasSuccessor(

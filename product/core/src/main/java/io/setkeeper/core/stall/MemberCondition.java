@@ -39,8 +39,12 @@ public record MemberCondition(Kind kind, Instant since) {
         "Restart the client that leaks connections or lower its maxPoolSize, or else raise mongod's --maxConns or its limit of open files"),
     DISK_SLOW(
         "Disk slow",
-        "its disk takes more than 100 ms for each journal sync, although it has little to do",
-        "Check its volume, its node and the storage system");
+        "its disk takes more than 100 ms for each journal sync",
+        "Check its volume, its node and the storage system. If all members are slow, check whether the volumes have reached their limit of IOPS"),
+    DISK_SATURATED(
+        "Disk saturated",
+        "its disk works, but can't keep up with the load, so writes wait",
+        "Give the volumes more IOPS and throughput (a faster class, or a larger size if that sets the limit), or write less. A failover would only move the load");
 
     private final String title;
     private final String cause;
@@ -84,7 +88,7 @@ public record MemberCondition(Kind kind, Instant since) {
   public boolean isStall() {
     return switch (kind) {
       case LOCKED, DISK_STALLED, NOT_RESPONDING -> true;
-      case DISK_FULL, NO_CONNECTIONS, DISK_SLOW -> false;
+      case DISK_FULL, NO_CONNECTIONS, DISK_SLOW, DISK_SATURATED -> false;
     };
   }
 

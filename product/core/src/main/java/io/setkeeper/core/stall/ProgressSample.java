@@ -1,6 +1,7 @@
 package io.setkeeper.core.stall;
 
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -22,7 +23,8 @@ public sealed interface ProgressSample {
    * @param io empty without WiredTiger, and on 5.0 while a step-down waits for its lock
    * @param commitPoint the timestamp of the last majority-committed write that it knows
    * @param activity empty unless {@link StallDetector#needsActivity} has asked for it
-   * @param freeBytes the free space of its volume; it is not read for each sample
+   * @param space the space of its volume; it is not read for each sample
+   * @param devices the block devices of its node by name, which the sidecar adds
    */
   record Answered(
       boolean replicates,
@@ -30,8 +32,19 @@ public sealed interface ProgressSample {
       boolean acceptsConnections,
       OptionalLong commitPoint,
       Optional<Activity> activity,
-      OptionalLong freeBytes)
-      implements ProgressSample {}
+      Optional<Space> space,
+      Map<String, Device> devices)
+      implements ProgressSample {
+    public Answered withDevices(Map<String, Device> read) {
+      return new Answered(replicates, io, acceptsConnections, commitPoint, activity, space, read);
+    }
+  }
+
+  /** The size of a file system, and what is left of it. */
+  record Space(long totalBytes, long freeBytes) {}
+
+  /** The size of a block device, and the kernel's counters of the requests that it has completed. */
+  record Device(long bytes, long reads, long writes, long writtenBytes) {}
 
   /** What a mongod is doing that can explain a lack of progress. */
   enum Activity {

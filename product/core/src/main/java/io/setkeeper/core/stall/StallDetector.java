@@ -3,7 +3,9 @@ package io.setkeeper.core.stall;
 import io.setkeeper.core.stall.MemberCondition.Kind;
 import io.setkeeper.core.stall.ProgressSample.Activity;
 import io.setkeeper.core.stall.ProgressSample.Answered;
+import io.setkeeper.core.stall.ProgressSample.Device;
 import io.setkeeper.core.stall.ProgressSample.Io;
+import io.setkeeper.core.stall.ProgressSample.Space;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumMap;
@@ -30,6 +32,11 @@ import java.util.stream.Stream;
  * <ul>
  *   <li><b>Overload.</b> Operations that wait for locks, tickets, the cache or the processor don't
  *       wait for the file system, and the journal is still synced.
+ *   <li><b>A saturated disk.</b> While a journal sync waits behind the fsync of a checkpoint,
+ *       mongod's counters stand still exactly as in a stall (measured). Only the kernel's counters
+ *       of the {@link VolumeDevice} move. So there is no stall while that device has written 512 KiB,
+ *       or another fsync has returned, within the timeout. A disk that stops does neither, so
+ *       this does not delay its stall. A sync that takes five minutes is a stall in any case.
  *   <li><b>A long checkpoint.</b> A journal sync may wait behind the checkpoint's data. The timeout
  *       grows by the time that a slow disk needs for that data.
  *   <li><b>An index build.</b> Its temporary files are not counted, so it adds a fixed time.
@@ -72,10 +79,23 @@ public final class StallDetector {
   private static final Duration SLOW_SYNC = Duration.ofMillis(100);
   private static final Duration SLOW_AFTER = Duration.ofMinutes(1);
 
-  /** A disk that does more than this is busy, and would be as busy under any other primary. */
-  private static final long SLOW_CALLS_PER_SECOND = 200;
+  /** A disk that does more than one of these is busy, and would be under any other primary. */
+  private static final long BUSY_CALLS_PER_SECOND = 200;
 
-  private record Reading(Io io, Instant at) {}
+  private static final long BUSY_BYTES_PER_SECOND = 1L << 20;
+
+  /** Less than the 100 IOPS of the smallest cloud volumes. */
+  private static final long BUSY_REQUESTS_PER_SECOND = 80;
+
+  /** A third of what such a volume writes in the default timeout, in its smallest blocks. */
+  private static final long PROGRESS_BYTES = 512L << 10;
+
+  private static final Duration LONGEST_SYNC = Duration.ofMinutes(5);
+
+  /** Longer than the pause between two checkpoints. */
+  private static final Duration SATURATION_LASTS = Duration.ofMinutes(2);
+
+  private record Reading(Io io, Map<String, Device> devices, Instant at) {}
 
   /** The conditions that apply. Their order is that of their kinds. */
   private final Map<Kind, MemberCondition> conditions = new EnumMap<>(Kind.class);
@@ -83,6 +103,10 @@ public final class StallDetector {
   private Optional<Reading> last = Optional.empty();
   private Optional<Reading> lastSync = Optional.empty();
   private Optional<Reading> windowStart = Optional.empty();
+  private Optional<Reading> slowStart = Optional.empty();
+  private Optional<Reading> lastProgress = Optional.empty();
+  private Optional<Instant> workedAt = Optional.empty();
+  private Optional<Instant> saturatedAt = Optional.empty();
   private Optional<Instant> blockedSince = Optional.empty();
   private Optional<Instant> unsyncedSince = Optional.empty();
   private Optional<Instant> silentSince = Optional.empty();
@@ -93,6 +117,7 @@ public final class StallDetector {
   private Optional<Instant> committedAt = Optional.empty();
   private OptionalLong commitPoint = OptionalLong.empty();
   private Activity activity = Activity.NONE;
+  private VolumeDevice device = new VolumeDevice();
   private boolean isSyncing;
   private long flushedBytes;
 
@@ -103,7 +128,7 @@ public final class StallDetector {
 
   /** The delay before the next sample. It is shorter while the timeout runs. */
   public Duration interval() {
-    return isSuspected() && conditions.isEmpty() ? INTERVAL_WHILE_WAITING : INTERVAL;
+    return isSuspected() && condition().filter(it -> it.kind() != Kind.DISK_SATURATED).isEmpty() ? INTERVAL_WHILE_WAITING : INTERVAL;
   }
 
   /** Whether the next sample needs {@link Answered#activity}, which takes another command. */
@@ -148,6 +173,7 @@ public final class StallDetector {
         moment);
     set(Kind.DISK_FULL, fullAt.filter(it -> !hasLasted(it, FULL_LASTS, now)), moment);
     set(Kind.NO_CONNECTIONS, refusedAt.filter(it -> !hasLasted(it, REFUSAL_LASTS, now)), moment);
+    set(Kind.DISK_SATURATED, saturatedAt.filter(it -> !hasLasted(it, SATURATION_LASTS, now)), moment);
   }
 
   private void add(Answered answer, Duration timeout, Moment moment) {
@@ -162,25 +188,33 @@ public final class StallDetector {
       commitPoint = answer.commitPoint();
       committedAt = Optional.of(now);
     }
-    answer
-        .freeBytes()
-        .ifPresent(free -> fullAt = Optional.of(now).filter(_ -> free < FULL_BELOW_BYTES));
+    if (answer.space().orElse(null) instanceof Space(long total, long free)) {
+      fullAt = Optional.of(now).filter(_ -> free < FULL_BELOW_BYTES);
+      device.setFileSystemBytes(total);
+    }
     set(Kind.LOCKED, Optional.of(now).filter(_ -> activity == Activity.USER_LOCK), moment);
-    answer.io().ifPresent(io -> add(new Reading(io, now), answer, timeout, moment));
+    answer.io().ifPresent(io -> add(new Reading(io, answer.devices(), now), answer, timeout, moment));
   }
 
   private void add(Reading reading, Answered answer, Duration timeout, Moment moment) {
+    device.add(reading.io(), reading.devices());
     track(reading, answer.replicates());
+    trackProgress(reading);
     Optional<Instant> waiting =
         Stream.concat(blockedSince.stream(), unsyncedSince.stream()).min(Instant::compareTo);
-    Duration allowed = timeout.plus(allowance(reading.io()));
+    boolean works = workedAt.filter(it -> !hasLasted(it, timeout, reading.at())).isPresent();
+    Duration allowed = timeout.plus(works ? LONGEST_SYNC : allowance(reading.io()));
     boolean isStalled =
         conditions.containsKey(Kind.DISK_STALLED)
             || (answer.activity().isPresent()
                 && waiting.filter(it -> hasLasted(it, allowed, reading.at())).isPresent());
     set(Kind.DISK_STALLED, waiting.filter(_ -> isStalled), moment);
+    if (works && !isStalled && waiting.filter(it -> hasLasted(it, timeout, reading.at())).isPresent()) {
+      saturate(reading.at());
+    }
     measureLatency(reading, answer.replicates());
-    set(Kind.DISK_SLOW, slowSince.filter(it -> hasLasted(it, SLOW_AFTER, reading.at())), moment);
+    Instant measuredAt = windowStart.orElseThrow().at();
+    set(Kind.DISK_SLOW, slowSince.filter(it -> hasLasted(it, SLOW_AFTER, measuredAt)), moment);
     last = Optional.of(reading);
   }
 
@@ -209,6 +243,25 @@ public final class StallDetector {
             .filter(_ -> counts && hasUnsyncedWrites && io.fsyncs().active() > 0);
   }
 
+  /**
+   * Notes when the disk last did work without completing a journal sync. That is dated back to the
+   * sample before, so that it does not lie after the start of a stall, unless samples are missing.
+   */
+  private void trackProgress(Reading reading) {
+    if (lastSync.orElseThrow().at().equals(reading.at())) {
+      lastProgress = Optional.of(reading);
+      return;
+    }
+    Reading mark = lastProgress.orElseThrow();
+    if (reading.io().fsyncs().completed() > mark.io().fsyncs().completed()
+        || device.growth(mark.devices(), reading.devices(), Device::writtenBytes) >= PROGRESS_BYTES) {
+      Instant before = last.orElseThrow().at();
+      boolean isGap = hasLasted(before, INTERVAL.multipliedBy(2), reading.at());
+      workedAt = Optional.of(isGap ? reading.at().minus(INTERVAL) : before);
+      lastProgress = Optional.of(reading);
+    }
+  }
+
   /** The time that a working disk may need for what mongod has recently written. */
   private Duration allowance(Io io) {
     long seconds = (io.dataBytes() - flushedBytes) / SLOW_BYTES_PER_SECOND;
@@ -224,18 +277,32 @@ public final class StallDetector {
     if (latency.isEmpty() || !hasLasted(start.at(), WINDOW, reading.at())) {
       return;
     }
-    long seconds = Duration.between(start.at(), reading.at()).toSeconds();
-    long calls = reading.io().completedCalls() - start.io().completedCalls();
-    long bytes = reading.io().dataBytes() - start.io().dataBytes();
     boolean isSlow =
-        latency.get().compareTo(SLOW_SYNC) >= 0
-            && calls < SLOW_CALLS_PER_SECOND * seconds
-            && bytes < SLOW_BYTES_PER_SECOND * seconds
-            && replicates
-            && activity == Activity.NONE;
+        latency.get().compareTo(SLOW_SYNC) >= 0 && replicates && activity == Activity.NONE;
+    slowStart = Optional.of(slowStart.orElse(start)).filter(_ -> isSlow);
     // A window that a stall has stretched counts no more than any other.
     slowSince = Optional.of(slowSince.orElse(reading.at().minus(WINDOW))).filter(_ -> isSlow);
     windowStart = Optional.of(reading);
+    // A whole minute has a checkpoint, and the time between two of them.
+    if (slowSince.filter(it -> hasLasted(it, SLOW_AFTER, reading.at())).isPresent()
+        && isBusy(slowStart.orElseThrow(), reading)) {
+      saturate(reading.at());
+    }
+  }
+
+  private boolean isBusy(Reading from, Reading to) {
+    long seconds = Duration.between(from.at(), to.at()).toSeconds();
+    return to.io().completedCalls() - from.io().completedCalls() >= BUSY_CALLS_PER_SECOND * seconds
+        || to.io().dataBytes() - from.io().dataBytes() >= BUSY_BYTES_PER_SECOND * seconds
+        || device.growth(from.devices(), to.devices(), it -> it.reads() + it.writes())
+            >= BUSY_REQUESTS_PER_SECOND * seconds;
+  }
+
+  /** The load explains the slow syncs so far. */
+  private void saturate(Instant now) {
+    saturatedAt = Optional.of(now);
+    slowSince = Optional.empty();
+    slowStart = Optional.empty();
   }
 
   /** A stalled mongod that is being restarted rejects commands, and is still stalled. */
@@ -259,6 +326,9 @@ public final class StallDetector {
     unsyncedSince = Optional.empty();
     silentSince = Optional.empty();
     slowSince = Optional.empty();
+    slowStart = Optional.empty();
+    saturatedAt = Optional.empty();
+    device = new VolumeDevice();
     activity = Activity.NONE;
     isSyncing = false;
   }

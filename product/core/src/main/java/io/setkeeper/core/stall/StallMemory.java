@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param elections the number of elections that this sidecar has requested for other members
  * @param restartedFor the last condition for which the kubelet was asked to restart mongod
  * @param heldUntil until when mongod is frozen, to keep it from a priority takeover
+ * @param failovers those of the whole set in the last hour
  */
 @RecordBuilder
 public record StallMemory(
@@ -25,7 +26,8 @@ public record StallMemory(
     Optional<Instant> secondaryAt,
     int elections,
     Optional<MemberCondition> restartedFor,
-    Optional<Instant> heldUntil)
+    Optional<Instant> heldUntil,
+    DiskFailovers failovers)
     implements StallMemoryBuilder.With {
   /** The memory of a sidecar that has just started. */
   public static final StallMemory NONE =
@@ -37,7 +39,8 @@ public record StallMemory(
           Optional.empty(),
           0,
           Optional.empty(),
-          Optional.empty());
+          Optional.empty(),
+          DiskFailovers.NONE);
 
   /** The memory after a pass in which the member had a fault. */
   public StallMemory havingFault(boolean isReplaceable, Instant now) {
@@ -61,6 +64,11 @@ public record StallMemory(
   /** The memory after another member was asked to run for election. */
   public StallMemory havingRequestedElection() {
     return after(elections + 1, restartedFor, heldUntil);
+  }
+
+  /** The memory after this pass has moved the primary away, which needs a working majority. */
+  public StallMemory havingFailedOver(MemberCondition fault) {
+    return replaceableAt.map(now -> withFailovers(failovers.after(fault, now))).orElse(this);
   }
 
   /** The memory after the kubelet was asked to restart mongod. */

@@ -1,5 +1,6 @@
 package io.setkeeper.core.state;
 
+import io.setkeeper.core.stall.DiskFailovers;
 import io.setkeeper.core.stall.MemberCondition;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
@@ -24,6 +25,7 @@ import java.util.Optional;
  * @param placement its node, and what its status shows of that node
  * @param clusterHost the DNS name under the governing Service, and the port that mongod listens on
  * @param condition what its sidecar reports against its running mongod
+ * @param diskFailovers those that its sidecar knows
  * @param seed its init container that seeds an empty volume
  */
 @RecordBuilder
@@ -41,6 +43,7 @@ public record Pod(
     Placement placement,
     HostPort clusterHost,
     Optional<MemberCondition> condition,
+    DiskFailovers diskFailovers,
     Seed seed)
     implements PodBuilder.With {
 
@@ -83,6 +86,7 @@ public record Pod(
         Placement.UNKNOWN,
         host,
         Optional.empty(),
+        DiskFailovers.NONE,
         Seed.NONE);
   }
 

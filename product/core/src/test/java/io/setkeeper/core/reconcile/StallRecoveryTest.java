@@ -11,6 +11,7 @@ import io.setkeeper.core.decision.Policy;
 import io.setkeeper.core.loop.Readiness;
 import io.setkeeper.core.loop.Reconciliation;
 import io.setkeeper.core.quorum.Quorum;
+import io.setkeeper.core.stall.DiskFailovers;
 import io.setkeeper.core.stall.MemberCondition;
 import io.setkeeper.core.stall.MemberCondition.Kind;
 import io.setkeeper.core.stall.StallTimeout;
@@ -33,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -48,6 +50,7 @@ class StallRecoveryTest {
   private SidecarMemory memory = scene.snapshot().memory();
   private Instant now = NOW;
   private boolean hasProbe = true;
+  private DiskFailovers published = DiskFailovers.NONE;
 
   @Test
   void aStalledPrimaryIsReplacedAndThenRestartedOnce() {
@@ -138,6 +141,67 @@ class StallRecoveryTest {
       assertThat(action()).isEmpty();
       assertThat(StallRecovery.podsToTest(snapshot())).isEmpty();
     }
+  }
+
+  @Test
+  void aSaturatedPrimaryIsOnlyReportedEvenIfTheOthersAreFast() {
+    has(0, Kind.DISK_SATURATED);
+    syncs.put("mongo-0", Duration.ofSeconds(1));
+    now = NOW.plusSeconds(600);
+
+    assertThat(pass()).isInstanceOf(Decision.Converged.class);
+    assertThat(objection()).isEmpty();
+  }
+
+  @Test
+  void aFailoverIsRecordedOnceAndDoesNotLimitItsOwnNextElection() {
+    published = failoversAgo(600);
+    has(0, Kind.DISK_STALLED);
+
+    for (int election = 0; election < 3; election++) {
+      now = now.plusSeconds(5);
+      assertThat(action()).containsInstanceOf(Action.FailOver.class);
+    }
+    assertThat(memory.stalls().failovers()).isEqualTo(failoversAgo(600, -5));
+  }
+
+  @Test
+  void afterTwoFailoversThatAnotherPodShowsAStallMustLastTwoMinutes() {
+    published = failoversAgo(600, 300);
+    pass();
+    published = DiskFailovers.NONE;
+    has(0, Kind.DISK_STALLED);
+
+    now = NOW.plusSeconds(119);
+    assertThat(pass().reason().why()).contains("twice within an hour");
+    now = NOW.plusSeconds(120);
+    assertThat(action()).containsInstanceOf(Action.FailOver.class);
+  }
+
+  @Test
+  void aFailoverAnHourAgoOrFarAheadLimitsNothing() {
+    published = failoversAgo(3600, 300, -7200);
+    has(0, Kind.DISK_STALLED);
+
+    assertThat(action()).containsInstanceOf(Action.FailOver.class);
+    assertThat(memory.stalls().failovers()).isEqualTo(failoversAgo(300, 0));
+  }
+
+  @Test
+  void afterTwoFailoversASlowPrimaryStaysUntilTheFirstIsAnHourAgo() {
+    published = failoversAgo(600, 300);
+    has(0, Kind.DISK_SLOW);
+    syncs.put("mongo-0", Duration.ofMillis(200));
+
+    now = NOW.plusSeconds(2999);
+    assertThat(action()).isEmpty();
+    now = NOW.plusSeconds(3000);
+    assertThat(action()).contains(new Action.StepDown());
+    assertThat(memory.stalls().failovers()).isEqualTo(failoversAgo(300, -3000));
+  }
+
+  private static DiskFailovers failoversAgo(long... seconds) {
+    return new DiskFailovers(LongStream.of(seconds).mapToObj(NOW::minusSeconds).toList());
   }
 
   @Test
@@ -355,6 +419,7 @@ class StallRecoveryTest {
                 .map(
                     it ->
                         it.withMongod(container)
+.withDiskFailovers(it.ordinal() == 2 ? published : DiskFailovers.NONE)
                             .withCondition(Optional.ofNullable(conditions.get(it.name()))))
                 .toList())
         .withJournalSyncs(syncs);

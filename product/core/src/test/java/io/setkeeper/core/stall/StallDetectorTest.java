@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.setkeeper.core.stall.MemberCondition.Kind;
 import io.setkeeper.core.stall.ProgressSample.Activity;
 import io.setkeeper.core.stall.ProgressSample.Calls;
+import io.setkeeper.core.stall.ProgressSample.Device;
+import io.setkeeper.core.stall.ProgressSample.Space;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
@@ -17,6 +20,7 @@ class StallDetectorTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(4);
   private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
   private static final long MIB = 1 << 20;
+  private static final long VOLUME = 20_480 * MIB;
 
   private final StallDetector detector = new StallDetector();
   private Instant now = START;
@@ -32,10 +36,19 @@ class StallDetectorTest {
   private long activeWrites;
   private long activeFsyncs;
   private long freeBytes = 1000 * MIB;
+  private long otherFsyncs;
   private boolean checkpointRuns;
   private boolean replicates = true;
   private boolean acceptsConnections = true;
   private Optional<Activity> activity = Optional.of(Activity.NONE);
+
+  // The node's devices: the volume's, and that of another pod.
+  private boolean hasDevice = true;
+  private long deviceReads;
+  private long deviceWrites;
+  private long deviceBytes;
+  private long neighbourSize = VOLUME;
+  private long neighbourBytes;
 
   @Test
   void aWriteThatDoesNotReturnIsAStallAfterTheTimeout() {
@@ -246,14 +259,134 @@ class StallDetectorTest {
   }
 
   @Test
-  void slowSyncsOfABusyDiskAreOverload() {
+  void slowSyncsOfABusyDiskAreSaturation() {
     Runnable saturated =
         () -> {
           sync(300);
           reads += 1000;
         };
 
-    assertThat(pass(600, saturated)).isEmpty();
+    assertThat(pass(60, saturated)).isEmpty();
+    for (int second = 0; second < 600; second++) {
+      assertThat(pass(1, saturated)).contains(Kind.DISK_SATURATED);
+    }
+  }
+
+  @Test
+  void aVolumeAtItsLimitOfAHundredIopsIsSaturatedAndNotSlow() {
+    work(3);
+    Runnable limited =
+        () -> {
+          sync(300);
+          reads += 99;
+          deviceReads += 99;
+        };
+
+    assertThat(pass(180, limited)).contains(Kind.DISK_SATURATED);
+  }
+
+  @Test
+  void aJournalThatWaitsWhileTheDeviceWritesIsSaturationUntilTwoMinutesLater() {
+    work(3);
+
+    assertThat(pass(4, this::flush)).isEmpty();
+    assertThat(pass(1, this::flush)).contains(Kind.DISK_SATURATED);
+    MemberCondition first = detector.condition().orElseThrow();
+    for (int checkpoint = 0; checkpoint < 5; checkpoint++) {
+      pass(30, this::flush);
+      activeFsyncs = 0;
+      pass(1, () -> sync(30_000));
+      work(60);
+      assertThat(detector.condition()).contains(first);
+    }
+    assertThat(work(60)).isEmpty();
+  }
+
+  @Test
+  void aSaturatedDiskThatStopsHasStalledAfterTheTimeout() {
+    work(3);
+    pass(30, this::flush);
+
+    assertThat(detector.interval()).isLessThan(StallDetector.INTERVAL);
+    assertThat(pass(2)).contains(Kind.DISK_SATURATED);
+    assertThat(pass(1)).contains(Kind.DISK_STALLED);
+  }
+
+  @Test
+  void whatTheDeviceWroteUntilItStoppedDoesNotDelayTheStall() {
+    work(3);
+    pass(1, this::flush);
+
+    assertThat(pass(3)).isEmpty();
+    assertThat(pass(1)).contains(Kind.DISK_STALLED);
+  }
+
+  @Test
+  void missingSamplesDoNotMakeASaturatedDiskStalled() {
+    work(3);
+    pass(10, this::flush);
+    silence(8);
+
+    assertThat(pass(1, this::flush)).contains(Kind.DISK_SATURATED);
+  }
+
+  @Test
+  void aTrickleOfWritesIsAStall() {
+    work(3);
+    activeFsyncs = 1;
+
+    assertThat(pass(5, () -> deviceBytes += 16 << 10)).contains(Kind.DISK_STALLED);
+  }
+
+  @Test
+  void aSyncThatTakesFiveMinutesIsAStallWhateverTheDeviceDoes() {
+    work(3);
+
+    assertThat(pass(304, this::flush)).contains(Kind.DISK_SATURATED);
+    assertThat(pass(1, this::flush)).contains(Kind.DISK_STALLED);
+  }
+
+  @Test
+  void anotherBusyDeviceOfTheSameSizeExcusesNoStall() {
+    pass(10, () -> {
+          sync(1);
+          neighbourBytes += MIB;
+        });
+    activeFsyncs = 1;
+
+    assertThat(pass(5, () -> neighbourBytes += 9 * MIB)).contains(Kind.DISK_STALLED);
+  }
+
+  @Test
+  void aNetworkFileSystemIsNotTakenForADeviceThatWasIdleDuringASync() {
+    hasDevice = false;
+    work(3);
+    activeFsyncs = 1;
+
+    assertThat(pass(5, () -> neighbourBytes += 9 * MIB)).contains(Kind.DISK_STALLED);
+  }
+
+  @Test
+  void aNetworkFileSystemIsNotTakenForABusyDeviceOfAnotherSize() {
+    hasDevice = false;
+    neighbourSize = 2 * VOLUME;
+    pass(10, () -> {
+          sync(1);
+          neighbourBytes += MIB;
+        });
+    activeFsyncs = 1;
+
+    assertThat(pass(5, () -> neighbourBytes += 9 * MIB)).contains(Kind.DISK_STALLED);
+  }
+
+  @Test
+  void withoutADeviceOtherFsyncsThatReturnShowSaturation() {
+    hasDevice = false;
+    work(3);
+    activeFsyncs = 2;
+    writeJournal();
+
+    assertThat(pass(60, () -> otherFsyncs++)).contains(Kind.DISK_SATURATED);
   }
 
   @Test
@@ -310,6 +443,13 @@ class StallDetectorTest {
     return detector.condition().orElseThrow();
   }
 
+  /** A second in which only the device's counters move, as measured under a limit of 3 MB/s. */
+  private void flush() {
+    activeFsyncs = 2;
+    deviceWrites += 2;
+    deviceBytes += 3 * MIB;
+  }
+
   private void writeJournal() {
     journalBytes += 128;
     writes++;
@@ -318,6 +458,7 @@ class StallDetectorTest {
   private void sync(int millis) {
     writeJournal();
     syncs++;
+    deviceWrites++;
     syncTime = syncTime.plusMillis(millis);
   }
 
@@ -345,11 +486,14 @@ class StallDetectorTest {
                       checkpointRuns,
                       new Calls(reads, activeReads),
                       new Calls(writes, activeWrites),
-                      new Calls(syncs, activeFsyncs))),
+                      new Calls(syncs + otherFsyncs, activeFsyncs))),
               acceptsConnections,
               OptionalLong.of(syncs),
               activity.filter(_ -> isAsked),
-              OptionalLong.of(freeBytes)));
+              Optional.of(new Space(VOLUME - 64 * MIB, freeBytes)),
+              Map.of(
+                  "vdb", new Device(hasDevice ? VOLUME : 0, deviceReads, deviceWrites, deviceBytes),
+                  "vdc", new Device(neighbourSize, 0, neighbourBytes / MIB, neighbourBytes))));
     }
     return detector.condition().map(MemberCondition::kind);
   }

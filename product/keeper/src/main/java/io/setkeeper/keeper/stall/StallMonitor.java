@@ -10,6 +10,7 @@ import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.keeper.loop.ControlLoop;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -149,7 +150,10 @@ public final class StallMonitor implements ControlLoop.Listener {
       nextFreeSpace = now.plus(FREE_SPACE_INTERVAL);
     }
     try {
-      return mongod.sample(detector.needsActivity(now), withFreeSpace);
+      ProgressSample sample = mongod.sample(detector.needsActivity(now), withFreeSpace);
+      return sample instanceof ProgressSample.Answered answer
+          ? answer.withDevices(BlockDevices.read(Path.of("/proc")))
+          : sample;
     } catch (RuntimeException e) {
       log.debug("Can't sample the progress of mongod", e);
       return new ProgressSample.Failed();

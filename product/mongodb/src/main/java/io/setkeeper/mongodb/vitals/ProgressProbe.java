@@ -9,13 +9,13 @@ import io.setkeeper.core.stall.ProgressSample;
 import io.setkeeper.core.stall.ProgressSample.Activity;
 import io.setkeeper.core.stall.ProgressSample.Calls;
 import io.setkeeper.core.stall.ProgressSample.Io;
-import io.setkeeper.core.vitals.DiskUse;
 import io.setkeeper.mongodb.connection.Commands;
 import io.setkeeper.mongodb.connection.Failures;
 import io.setkeeper.mongodb.connection.Replies;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
@@ -87,9 +87,9 @@ public record ProgressProbe(Commands mongod, BooleanSupplier isLockedByBackup) {
             ? OptionalLong.of(ts.getValue())
             : OptionalLong.empty(),
         withActivity ? activity() : Optional.empty(),
-        io.filter(_ -> withFreeSpace).flatMap(_ -> new VitalsProbe(mongod).disk()).stream()
-            .mapToLong(DiskUse::freeBytes)
-            .findFirst());
+        io.filter(_ -> withFreeSpace).flatMap(_ -> new VitalsProbe(mongod).disk())
+            .map(it -> new ProgressSample.Space(it.totalBytes(), it.freeBytes())),
+        Map.of());
   }
 
   /**

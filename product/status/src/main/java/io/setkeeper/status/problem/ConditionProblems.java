@@ -3,6 +3,7 @@ package io.setkeeper.status.problem;
 import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.reconcile.StallRecovery;
+import io.setkeeper.core.stall.DiskFailovers;
 import io.setkeeper.core.stall.MemberCondition;
 import io.setkeeper.kubernetes.OwnPod;
 import io.setkeeper.manifests.json.Meta;
@@ -24,7 +25,7 @@ record ConditionProblems(SetObjects set, RemedyCommands commands) {
                     .error(
                         "pod/" + pod.name(),
                         "%s (since %s)".formatted(it.kind().cause(), it.since()),
-                        remedy(pod, it.kind())));
+                        remedy(pod, it.kind()) + limit(pod, it)));
   }
 
   private static StatusCode code(MemberCondition.Kind kind) {
@@ -35,6 +36,7 @@ record ConditionProblems(SetObjects set, RemedyCommands commands) {
       case DISK_FULL -> StatusCode.DISK_FULL;
       case NO_CONNECTIONS -> StatusCode.CONNECTIONS_EXHAUSTED;
       case DISK_SLOW -> StatusCode.DISK_SLOW;
+      case DISK_SATURATED -> StatusCode.DISK_SATURATED;
     };
   }
 
@@ -48,8 +50,18 @@ record ConditionProblems(SetObjects set, RemedyCommands commands) {
           Stream.of(Optional.of(kind.remedy()), decision(pod), manualRestart(pod))
               .flatMap(Optional::stream)
               .collect(Collectors.joining("\n"));
-      case NO_CONNECTIONS, DISK_SLOW -> kind.remedy();
+      case NO_CONNECTIONS, DISK_SLOW, DISK_SATURATED -> kind.remedy();
     };
+  }
+
+  private static String limit(PodObject pod, MemberCondition condition) {
+    boolean isOfDisk =
+        condition.kind() == MemberCondition.Kind.DISK_STALLED
+            || condition.kind() == MemberCondition.Kind.DISK_SLOW;
+    return isOfDisk && OwnPod.diskFailovers(pod).limit(condition)
+        ? "\nFailovers are limited, as %s: a slow primary stays, and a stalled one is replaced after two minutes"
+            .formatted(DiskFailovers.LIMIT_TEXT)
+        : "";
   }
 
   private static Optional<String> decision(PodObject pod) {

@@ -33,6 +33,7 @@ public enum StatusCode implements DiagnosticCode {
   DEPENDENCY_MISSING("A Secret, ConfigMap, key or ServiceAccount of the pods is missing"),
   DISK_FILLING("A member's disk is nearly full, or will be full soon"),
   DISK_FULL("A member's volume has no free space"),
+  DISK_SATURATED("A member's disk works, but can't keep up with the load"),
   DISK_SLOW("A member's journal syncs are slow"),
   DISK_STALLED("A member's disk has stalled"),
   FLOW_CONTROL("The primary throttles writes, because the majority lags"),

@@ -25,6 +25,25 @@ class ConditionProblemsTest {
   }
 
   @Test
+  void aSaturatedDiskIsNamedWithTheChangeThatHelps() {
+    Diagnostic problem = problem("disk-saturated", PROBE);
+
+    assertThat(problem.code()).isEqualTo(StatusCode.DISK_SATURATED);
+    assertThat(problem.cause()).doesNotContain("stall");
+    assertThat(problem.remedy()).contains("more IOPS");
+  }
+
+  @Test
+  void theLimitOfFailoversIsNamedOnceItIsReached() {
+    String one = "2026-12-01T11:50:00Z";
+
+    assertThat(problem("disk-slow", PROBE, one).remedy()).doesNotContain("limited");
+    assertThat(problem("disk-slow", PROBE, one + ",noon").remedy()).doesNotContain("limited");
+    assertThat(problem("disk-slow", PROBE, one + ",2026-12-01T11:40:00Z").remedy())
+        .contains("Failovers are limited", "twice within an hour");
+  }
+
+  @Test
   void withoutTheRestartProbeTheRemedyHasTheCommandThatRestartsTheMember() {
     assertThat(problem("not-responding", "").remedy())
         .contains("setkeeper modernize", "kubectl delete pod tea-0");
@@ -47,6 +66,10 @@ class ConditionProblemsTest {
   }
 
   private static Diagnostic problem(String condition, String probe) {
+    return problem(condition, probe, "");
+  }
+
+  private static Diagnostic problem(String condition, String probe, String failovers) {
     JsonNode pod =
         read(
             """
@@ -54,11 +77,12 @@ class ConditionProblemsTest {
               name: tea-0
               annotations:
                 setkeeper.io/condition: %s since 2026-12-01T12:00:00Z
+                setkeeper.io/disk-failovers: '%s'
                 setkeeper.io/rule: recover-from-stall
                 setkeeper.io/decision: Waiting for a working majority
             spec: {containers: [{name: mongod, command: [mongod, --replSet, rs0], %s}]}
             """
-                .formatted(condition, probe));
+                .formatted(condition, failovers, probe));
     JsonNode pvc =
         read("{metadata: {name: data-tea-0}, spec: {resources: {requests: {storage: 100Gi}}}}");
     SetObjects set =

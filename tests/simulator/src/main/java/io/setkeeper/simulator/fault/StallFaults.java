@@ -1,6 +1,8 @@
 package io.setkeeper.simulator.fault;
 
 import io.setkeeper.core.invariant.Violation;
+import io.setkeeper.core.reconcile.StallRecovery;
+import io.setkeeper.core.stall.MemberCondition;
 import io.setkeeper.core.stall.StallTimeout;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.ReplicaSetConfig;
@@ -75,7 +77,7 @@ public final class StallFaults {
       case 1 -> stall(pods, random.between(0, 15_000), millis);
       case 2, 3 -> stall(pods.stream().filter(_ -> random.happens(0.5)).toList(), 5_000, millis);
       case 4 -> set(pod, State.SLOW, 3 * millis);
-      case 5 -> set(pod, State.CHECKPOINT, millis / 2);
+      case 5 -> set(pod, millis % 2 == 0 ? State.CHECKPOINT : State.SATURATED, millis / 2);
       case 6 -> lock(pod, millis);
       case 7 -> new ProcessFaults(context).freeze(pod, true, false, 30_000, 70_000);
       default -> set(pod, State.STALLED, millis);
@@ -203,7 +205,11 @@ public final class StallFaults {
         others.size() >= config.majority()
             && others.stream().anyMatch(it -> it.priority() > 0)
             && cluster.lacks().isEmpty();
-    long deadline = timeout() + RESUME;
+    MemberCondition stall =
+        new MemberCondition(MemberCondition.Kind.DISK_STALLED, cluster.timeline().instant());
+    boolean isLimited =
+        cluster.api().state().pods().stream().anyMatch(it -> it.diskFailovers().limit(stall));
+    long deadline = (isLimited ? StallRecovery.STALL_BEYOND_LIMIT.toMillis() : timeout()) + RESUME;
     int before = cluster.checker().writesAcknowledged();
     set(pod, State.STALLED, deadline + 1);
     if (pass(deadline) && isReplaceable) {

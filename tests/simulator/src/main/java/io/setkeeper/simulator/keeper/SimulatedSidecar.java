@@ -9,6 +9,7 @@ import io.setkeeper.core.loop.Reconciliation;
 import io.setkeeper.core.loop.RequeuePolicy;
 import io.setkeeper.core.loop.TerminationHold;
 import io.setkeeper.core.reconcile.SeedAdmission;
+import io.setkeeper.core.stall.DiskFailovers;
 import io.setkeeper.core.stall.MemberCondition;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Pod;
@@ -53,6 +54,7 @@ public final class SimulatedSidecar implements Sidecar {
   private Readiness readiness = Readiness.waitingFor("the loop has not begun");
   private boolean isPrimary;
   private Optional<MemberCondition> published = Optional.empty();
+  private DiskFailovers publishedFailovers = DiskFailovers.NONE;
   private Optional<Snapshot> latest = Optional.empty();
 
   /**
@@ -177,6 +179,11 @@ public final class SimulatedSidecar implements Sidecar {
     return published;
   }
 
+  @Override
+  public DiskFailovers diskFailovers() {
+    return publishedFailovers;
+  }
+
   /** Returns whether its watches have missed no change since a moment. */
   public boolean hasWatchedSince(long moment) {
     return cache.hasWatchedSince(moment);
@@ -257,6 +264,7 @@ public final class SimulatedSidecar implements Sidecar {
     if (context.reachesApi(self)) {
       isPrimary = step.snapshot().ownMongod() instanceof Mongod.InSet in && in.writable();
       published = step.snapshot().selfPod().flatMap(Pod::condition);
+      publishedFailovers = step.memory().stalls().failovers();
     }
     long longest = requeue.after(step, context.timeline().instant()).toMillis();
     if (woken || longest == 0) {

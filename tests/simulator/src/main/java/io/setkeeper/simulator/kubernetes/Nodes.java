@@ -1,6 +1,7 @@
 package io.setkeeper.simulator.kubernetes;
 
 import io.setkeeper.core.plan.StuckPod;
+import io.setkeeper.core.stall.DiskFailovers;
 import io.setkeeper.core.stall.MemberCondition;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.core.state.Pod;
@@ -474,7 +475,9 @@ public final class Nodes {
     }
     Optional<MemberCondition> condition =
         pod.sidecar().map(Sidecar::condition).orElse(pod.condition);
-    if (ready != pod.ready || isPrimary != pod.isPrimary || !condition.equals(pod.condition)) {
+    DiskFailovers failovers = pod.sidecar().map(Sidecar::diskFailovers).orElse(pod.diskFailovers);
+    if (ready != pod.ready || isPrimary != pod.isPrimary || !condition.equals(pod.condition) || !failovers.equals(pod.diskFailovers)) {
+      pod.diskFailovers = failovers;
       pod.condition = condition;
       pod.ready = ready;
       pod.isPrimary = isPrimary;

@@ -1,5 +1,6 @@
 package io.setkeeper.simulator.kubernetes;
 
+import io.setkeeper.core.stall.DiskFailovers;
 import io.setkeeper.core.stall.MemberCondition;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.MongoVersion;
@@ -27,6 +28,7 @@ public final class PodRun {
   Optional<SimulatedMongod> mongod = Optional.empty();
   Optional<Sidecar> sidecar = Optional.empty();
   Optional<MemberCondition> condition = Optional.empty();
+  DiskFailovers diskFailovers = DiskFailovers.NONE;
   boolean hasRestartProbe;
   int restarts;
 
@@ -151,6 +153,7 @@ public final class PodRun {
         namesNode ? Placement.on("node-" + ordinal) : Placement.UNKNOWN,
         host,
         condition,
+        diskFailovers,
         new Pod.Seed(seeding, ""));
   }
 }

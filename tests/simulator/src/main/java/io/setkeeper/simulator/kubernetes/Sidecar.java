@@ -1,5 +1,6 @@
 package io.setkeeper.simulator.kubernetes;
 
+import io.setkeeper.core.stall.DiskFailovers;
 import io.setkeeper.core.stall.MemberCondition;
 import java.util.Optional;
 
@@ -34,6 +35,9 @@ public interface Sidecar {
 
   /** Returns the condition that it has published on its pod. */
   Optional<MemberCondition> condition();
+
+  /** Returns the failovers that it has published on its pod. */
+  DiskFailovers diskFailovers();
 
   /** The factory for the sidecars of pods. */
   interface Starter {

@@ -1,11 +1,14 @@
 package io.setkeeper.simulator.mongod;
 
 import io.setkeeper.core.stall.ProgressSample.Calls;
+import io.setkeeper.core.stall.ProgressSample.Device;
 import io.setkeeper.core.stall.ProgressSample.Io;
+import io.setkeeper.core.stall.ProgressSample.Space;
 import io.setkeeper.simulator.time.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 
 /**
@@ -21,6 +24,8 @@ public final class Disk {
     STALLED,
     /** The journal waits behind the data of a long checkpoint. */
     CHECKPOINT,
+    /** The same without an allowance: only the device's counters show that the disk works. */
+    SATURATED,
     /** The disk and mongod work, but the sidecar's samples time out. */
     UNSAMPLED
   }
@@ -29,11 +34,14 @@ public final class Disk {
   public record Period(long since, State state, boolean locked) {
     /** Returns whether writes become durable. */
     public boolean works() {
-      return !locked && state != State.STALLED && state != State.CHECKPOINT;
+      return !locked && state != State.STALLED && state != State.CHECKPOINT && state != State.SATURATED;
     }
   }
 
+  static final Space SPACE = new Space(20L << 30, 10L << 30);
+
   private static final long CHECKPOINT_BYTES = 400L << 20;
+  private static final long SATURATED_BYTES_PER_MILLI = 3_000;
 
   private final VirtualTime timeline;
   private final List<Period> periods = new ArrayList<>(List.of(new Period(0, State.WORKS, false)));
@@ -43,6 +51,7 @@ public final class Disk {
   private long syncs;
   private Duration syncTime = Duration.ZERO;
   private long dataBytes;
+  private long deviceBytes;
 
   Disk(VirtualTime timeline) {
     this.timeline = timeline;
@@ -105,13 +114,20 @@ public final class Disk {
   private void count() {
     long more = now().works() ? Math.ceilDiv(timeline.now() - countedAt, 500) : 0;
     syncs += more;
+    if (now().state() == State.SATURATED) {
+      deviceBytes += (timeline.now() - countedAt) * SATURATED_BYTES_PER_MILLI;
+    }
     syncTime = syncTime.plus(latency().multipliedBy(more));
     countedAt = timeline.now();
   }
 
+  Map<String, Device> devices() {
+    return Map.of("vdb", new Device(SPACE.totalBytes(), 0, syncs, deviceBytes));
+  }
+
   Io counters() {
     count();
-    boolean checkpoint = now().state() == State.CHECKPOINT;
+    boolean checkpoint = now().state() == State.CHECKPOINT || now().state() == State.SATURATED;
     int active = checkpoint || (hasPendingWrite && now().state() == State.STALLED) ? 1 : 0;
     Calls idle = new Calls(syncs, 0);
     Calls fsyncs = new Calls(syncs, active);

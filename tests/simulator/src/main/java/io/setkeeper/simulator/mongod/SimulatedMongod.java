@@ -201,7 +201,8 @@ public final class SimulatedMongod {
         OptionalLong.empty(),
         Optional.of(withLock && disk.locked() ? Activity.USER_LOCK : Activity.NONE)
             .filter(_ -> withActivity),
-        OptionalLong.empty());
+        Optional.of(Disk.SPACE),
+        self.disk.devices());
   }
 
   /** Makes a test write, and returns the time of its journal sync; empty if none completes. */
