@@ -16,6 +16,8 @@ import io.setkeeper.status.ClusterStatus;
 import io.setkeeper.status.ClusterStatusReader;
 import io.setkeeper.status.StatusReader;
 import io.setkeeper.status.StatusSnapshot;
+import io.setkeeper.status.advise.Advice;
+import io.setkeeper.status.advise.AdviceReader;
 import io.setkeeper.status.explain.SetExplanation;
 import io.setkeeper.status.history.DeploymentHistory;
 import io.setkeeper.status.history.SetHistory;
@@ -36,6 +38,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class DetailReader implements Feeds.Source<ObjectNode> {
   private final Site site;
   private final Query.Name name;
+  private final LoadRates load = new LoadRates();
   private Optional<Connections> open = Optional.empty();
 
   DetailReader(Site site, Query.Name name) {
@@ -69,26 +72,53 @@ final class DetailReader implements Feeds.Source<ObjectNode> {
   /** The history and the backups are known even if no member can be queried. */
   private ObjectNode set(Connections connections) {
     Overview at = connections.at();
-    Supplier<CommandException> missing =
-        () ->
-            SavedStatefulSet.interrupted(at.kube(), name.namespace(), Optional.of(name.name()))
-                .orElseGet(
-                    () -> missing("StatefulSet '" + name.name() + "' with a mongod --replSet"));
-    JsonNode statefulSet =
-        at.kube()
-            .find(Ref.to(Kind.STATEFUL_SET, name.namespace(), name.name()))
-            .orElseThrow(missing);
-    SetRow row = at.row(statefulSet, connections.set()).orElseThrow(missing);
+    JsonNode statefulSet = statefulSet(at);
+    SetRow row = at.row(statefulSet, connections.set()).orElseThrow(() -> missingSet(at));
     MongoSet set = row.summary().set();
     Instant now = Instant.now();
     Optional<SetDetail.Members> members = row.state().map(it -> members(connections, set, it, now));
     MongoDeployment deployment = new MongoDeployment.ReplicaSet(at.kube(), at.runtime(), set);
     SetHistory history = history(at, deployment, now);
-    return WebJson.detail(
+    ObjectNode json = WebJson.detail(
         new SetDetail(at.runtime(), now, statefulSet, row, members, history),
         row.answers()
             .map(it -> DeploymentInventory.read(deployment, connections.set().get(), it.state()))
             .orElseGet(() -> DeploymentInventory.readRestores(deployment)));
+    return row.answers().isEmpty() ? json : withLoad(json, () -> List.of(connections.set().get()));
+  }
+
+  private ObjectNode withLoad(ObjectNode json, Supplier<List<StatusReader>> sets) {
+    load.point(Instant.now(), () -> LoadRates.sample(sets.get())).ifPresent(it -> json.set("load", it));
+    return json;
+  }
+
+  /** Reads the advice, with connections of its own. */
+  Advice advise(Instant since) {
+    return site.with(at -> AdviceReader.read(deployment(at), at::access, since));
+  }
+
+  private MongoDeployment deployment(Overview at) {
+    if (name.isCluster()) {
+      return new MongoDeployment.Sharded(at.kube(), at.runtime(), shardedCluster(at));
+    }
+    JsonNode statefulSet = statefulSet(at);
+    return new MongoDeployment.ReplicaSet(at.kube(), at.runtime(), MongoSet.of(at.kube(), statefulSet).orElseThrow(() -> missingSet(at)));
+  }
+
+  private JsonNode statefulSet(Overview at) {
+    return at.kube()
+        .find(Ref.to(Kind.STATEFUL_SET, name.namespace(), name.name()))
+        .orElseThrow(() -> missingSet(at));
+  }
+
+  private CommandException missingSet(Overview at) {
+    return SavedStatefulSet.interrupted(at.kube(), name.namespace(), Optional.of(name.name()))
+        .orElseGet(() -> missing("StatefulSet '" + name.name() + "' with a mongod --replSet"));
+  }
+
+  private ShardedCluster shardedCluster(Overview at) {
+    return ShardedCluster.find(at.kube(), name.namespace(), name.name())
+        .orElseThrow(() -> missing("sharded cluster '" + name.name() + "'"));
   }
 
   private static SetDetail.Members members(
@@ -120,18 +150,17 @@ final class DetailReader implements Feeds.Source<ObjectNode> {
 
   private ObjectNode cluster(Connections connections) {
     Overview at = connections.at();
-    ShardedCluster cluster =
-        ShardedCluster.find(at.kube(), name.namespace(), name.name())
-            .orElseThrow(() -> missing("sharded cluster '" + name.name() + "'"));
+    ShardedCluster cluster = shardedCluster(at);
     MongoSet first = cluster.parts().getFirst().set();
     MongodAccess access = connections.cluster().access(first, () -> at.access(first));
     ClusterStatusReader reader = connections.cluster().orOpen(() -> at.open(cluster));
     ClusterStatus status = reader.diagnose();
     MongoDeployment deployment = new MongoDeployment.Sharded(at.kube(), at.runtime(), cluster);
     SetHistory history = history(at, deployment, status.at());
-    return WebJson.detail(
+    ObjectNode json = WebJson.detail(
         new ClusterDetail(at.runtime(), status, history, access.credentials()),
         DeploymentInventory.read(deployment, reader, status));
+    return withLoad(json, () -> status.sets().stream().map(it -> reader.reader(it.set())).toList());
   }
 
   private CommandException missing(String what) {

@@ -19,6 +19,7 @@ import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The answers to the web UI's requests. All data leaves through here, without its credentials. */
 final class RequestHandler extends Handler.Abstract {
@@ -100,7 +101,11 @@ final class RequestHandler extends Handler.Abstract {
   }
 
   private static Answer json(int status, JsonNode body) {
-    return new Answer(status, "application/json", Redaction.of(body, Optional.empty()).toString());
+    JsonNode shown = Redaction.of(body, Optional.empty());
+    if (shown instanceof ObjectNode fields && body.has(AdviceRuns.FIELD)) {
+      fields.set(AdviceRuns.FIELD, body.get(AdviceRuns.FIELD));
+    }
+    return new Answer(status, "application/json", shown.toString());
   }
 
   private static Answer text(int status, String body) {

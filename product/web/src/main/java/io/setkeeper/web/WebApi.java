@@ -28,13 +28,15 @@ public final class WebApi implements AutoCloseable {
       Site site,
       SetList list,
       Feeds<Query.Name, ObjectNode> details,
-      Feeds<Query.Name, ObjectNode> clusters) {
+      Feeds<Query.Name, ObjectNode> clusters,
+      AdviceRuns advice) {
     Shown(Site site, Site.Pace pace) {
       this(
           site,
           new SetList(site, pace),
           new Feeds<>(pace.detail(), Site.Pace.IDLE, name -> new DetailReader(site, name)),
-          new Feeds<>(pace.list(), Site.Pace.IDLE, name -> new DetailReader(site, name)));
+          new Feeds<>(pace.list(), Site.Pace.IDLE, name -> new DetailReader(site, name)),
+          new AdviceRuns((name, since) -> new DetailReader(site, name).advise(since), Site.Pace.LONGEST_ADVICE));
     }
   }
 
@@ -63,6 +65,7 @@ public final class WebApi implements AutoCloseable {
         "GET api/set", query -> detail(runtime(query).details().look(query.deployment(false))));
     routes.put(
         "GET api/cluster", query -> detail(runtime(query).clusters().look(query.deployment(true))));
+    routes.put("GET api/advice", this::advice);
     playground.ifPresent(
         it -> {
           routes.put("GET api/playground", query -> it.state(query.statefulSet(), Instant.now()));
@@ -74,6 +77,11 @@ public final class WebApi implements AutoCloseable {
   private JsonNode sets(Query query) {
     List<Shown> chosen = query.find("all").isPresent() ? runtimes : List.of(runtime(query));
     return json().sets(names(), chosen.stream().map(it -> it.list().look()).toList());
+  }
+
+  private JsonNode advice(Query query) {
+    Query.Name name = query.deployment(query.get("of").equals("cluster"));
+    return runtime(query).advice().look(name, query.find("since"));
   }
 
   private JsonNode detail(Feeds.Latest<ObjectNode> latest) {
@@ -104,6 +112,7 @@ public final class WebApi implements AutoCloseable {
   public void close() {
     playground.ifPresent(Playground::close);
     for (Shown runtime : runtimes) {
+      runtime.advice().close();
       runtime.details().close();
       runtime.clusters().close();
       runtime.list().close();

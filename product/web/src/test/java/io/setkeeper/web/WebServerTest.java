@@ -172,6 +172,17 @@ class WebServerTest {
   }
 
   @Test
+  void theAdviceIsReadOnlyOnRequestAndForAnOfferedPeriod() throws IOException {
+    String advice = "api/advice?place=prod&namespace=shop&name=gone&of=set";
+
+    assertThat(send("GET", advice, LOCAL)).endsWith("{\"isReading\":false}");
+    assertThat(send("GET", advice + "&since=9y", LOCAL)).contains(" 400 ", "no period '9y'");
+    assertThat(cluster.requests()).isEmpty();
+    assertThat(send("GET", advice + "&since=1h", LOCAL)).contains(" 200 ");
+    assertThat(awaitAnswer(advice, "failure")).contains("no StatefulSet 'gone'");
+  }
+
+  @Test
   void aPortInUseIsRefused() {
     assertThatThrownBy(() -> WebServer.start(server.address().getPort(), Map.of()))
         .isInstanceOf(CommandException.class)

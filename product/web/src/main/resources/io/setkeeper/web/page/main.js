@@ -2,8 +2,10 @@
 import { poll } from './lib/api.js';
 import { mount, redraw } from './lib/dom.js';
 import { currentRoute, linkToEntry } from './lib/route.js';
+import { fetchAdvice } from './views/advice.js';
 import { clusterView } from './views/cluster.js';
 import { frame } from './views/frame.js';
+import { withPoint } from './views/load.js';
 import { setView } from './views/set.js';
 import { setsView } from './views/sets.js';
 
@@ -14,9 +16,10 @@ let polls;
 function follow() {
   polls?.abort();
   polls = new AbortController();
-  state = { route: currentRoute(), connection: 'live', choices: {} };
+  state = { route: currentRoute(), connection: 'live', choices: {}, load: [], signal: polls.signal };
   const { view, query } = state.route;
   poll(view, query, 700, polls.signal, { sets: receiveSets, set: receiveSet, cluster: receive }[view], lose);
+  if (view !== 'sets') fetchAdvice(state);
   redraw();
 }
 
@@ -35,7 +38,7 @@ function receiveSet(answer) {
   receive(answer);
 }
 
-const receive = answer => update({ answer, connection: 'live', failure: null });
+const receive = answer => update({ answer, load: withPoint(state.load, answer.detail?.load), connection: 'live', failure: null });
 
 function lose(failure) {
   const connection = { 0: 'lost', 403: 'refused' }[failure.status];

@@ -50,6 +50,9 @@ class PageIT {
     assertThat(browser.texts("main img, main b")).isEmpty();
     browser.press("Start the writer");
     awaitWrites(3);
+    browser.awaitText("#load", "Operations a second");
+    browser.press("Analyze");
+    browser.awaitText("#advice", "The logs cover");
 
     String successor = failOver("Kill");
     awaitWrites(3);

@@ -13,14 +13,18 @@ import io.setkeeper.status.vitals.MemberVitals;
 import io.setkeeper.status.vitals.SetVitals;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
+import io.setkeeper.web.AdviceRuns;
+import io.setkeeper.web.MadeUpAdvice;
 import io.setkeeper.web.MadeUpSet;
 import io.setkeeper.web.PageState;
+import io.setkeeper.web.Query;
 import io.setkeeper.web.WebServer;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -40,6 +44,8 @@ class PageStatesIT {
   private static Browser browser;
 
   private volatile ObjectNode answer = Json.object();
+  private volatile ObjectNode advice = Json.object();
+  private final List<String> periods = new CopyOnWriteArrayList<>();
   private final WebServer server =
       WebServer.start(
           0,
@@ -50,6 +56,8 @@ class PageStatesIT {
               _ -> answer,
               "GET api/cluster",
               _ -> answer,
+              "GET api/advice",
+              this::advice,
               "GET api/playground",
               _ -> playground()));
 
@@ -67,6 +75,11 @@ class PageStatesIT {
   void noScriptHasFailed() {
     server.close();
     assertThat(browser.errors()).isEmpty();
+  }
+
+  private ObjectNode advice(Query query) {
+    query.find("since").ifPresent(periods::add);
+    return periods.isEmpty() ? Json.object() : advice;
   }
 
   private void show(ObjectNode first) {
@@ -150,6 +163,27 @@ class PageStatesIT {
     browser.awaitText("#vitals", "expires in 400 days");
     assertThat(browser.texts("#vitals td")).containsExactly("90% of 10 GiB", "30h");
     fitsBothWidths("vital-signs");
+  }
+
+  @Test
+  void theAdviceIsReadOnRequestBesideTheGraphsAndItsNamesStayText() throws IOException {
+    advice = AdviceRuns.json(MadeUpAdvice.SLOW);
+    show(MadeUpAdvice.withLoad(PageState.set(PageState.orders(3)), 1));
+    browser.awaitText("#load", "reads 1.2K");
+    answer = MadeUpAdvice.withLoad(PageState.set(PageState.orders(3)), 2);
+    browser.awaitText("#load", "reads 2.4K");
+    assertThat(browser.texts("#load canvas")).hasSize(2);
+    assertThat(periods).isEmpty();
+
+    browser.find("#advice .segments :last-child").click();
+    browser.press("Analyze");
+
+    browser.awaitText("#slow", MadeUpAdvice.APPLICATION);
+    assertThat(browser.texts("#advice .tag")).containsExactly("index-missing", "limit-cache");
+    assertThat(browser.texts("#advice .copyable code")).containsExactly(MadeUpAdvice.COMMAND);
+    assertThat(browser.texts("main img")).isEmpty();
+    assertThat(periods).containsExactly("24h");
+    fitsBothWidths("advice");
   }
 
   @Test

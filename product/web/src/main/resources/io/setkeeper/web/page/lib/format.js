@@ -21,6 +21,7 @@ export function duration(seconds) {
 
 export const ago = (seconds, now) => `${duration(Math.max(0, Math.round(now - seconds)))} ago`;
 export const latency = millis => (millis < 1000 ? `${Math.round(millis)} ms` : duration(millis / 1000));
+export const amount = new Intl.NumberFormat('en-US', { notation: 'compact', maximumSignificantDigits: 3 }).format;
 export const count = (number, noun) => `${number} ${noun}${number === 1 ? '' : 's'}`;
 
 /** Capitalizes the first word, unless it looks like a name. */

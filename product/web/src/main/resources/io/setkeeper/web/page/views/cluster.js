@@ -3,6 +3,7 @@ import { h } from '../lib/dom.js';
 import { count, sentence } from '../lib/format.js';
 import { icon } from '../lib/icons.js';
 import { linkToSet } from '../lib/route.js';
+import { performancePanels } from './advice.js';
 import { backupsPanel } from './backups.js';
 import { detailView, findingsPanel } from './detail.js';
 import { historyPanel } from './history.js';
@@ -13,7 +14,8 @@ import { vitalsPanel } from './vitals.js';
 
 export const clusterView = state => detailView(state, 'cluster', ['sharded cluster'], panels);
 
-function panels({ answer: { detail }, route, choices }) {
+function panels(state) {
+  const { answer: { detail }, route, choices } = state;
   const link = ({ statefulSet }, text = statefulSet) => h('a.part', { href: linkToSet({ ...route.query, statefulSet }) }, text);
   return [
     findingsPanel('problems', 'Needs attention', 'bad', detail.problems),
@@ -21,6 +23,7 @@ function panels({ answer: { detail }, route, choices }) {
     h('div.pair', routersPanel(detail), configPanel(detail, link)),
     shardsPanel(detail, link),
     historyPanel(detail.history, choices),
+    performancePanels(state),
     vitalsPanel(detail, 'Replica set'),
     backupsPanel(detail.backups, 'cluster'),
     findingsPanel('warnings', 'Warnings', 'warning', detail.warnings),

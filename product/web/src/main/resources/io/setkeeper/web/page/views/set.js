@@ -1,6 +1,7 @@
 // One set: the order of its panels, and the small ones among them.
 import { h } from '../lib/dom.js';
 import { duration, moment } from '../lib/format.js';
+import { performancePanels } from './advice.js';
 import { backupsPanel } from './backups.js';
 import { detailView, findingsPanel } from './detail.js';
 import { historyPanel } from './history.js';
@@ -30,6 +31,7 @@ function panels(state) {
     // Nothing appears above the playground, or its buttons would move under the pointer.
     isSandbox ? [h('div.stage', members, playgroundPanel(state)), news] : [news, members],
     historyPanel(detail.history, state.choices),
+    performancePanels(state),
     vitalsPanel(detail, 'Member'),
     backupsPanel(detail.backups, 'set'),
     findingsPanel('warnings', 'Warnings', 'warning', detail.warnings),
