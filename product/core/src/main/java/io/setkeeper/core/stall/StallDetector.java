@@ -209,7 +209,9 @@ public final class StallDetector {
             || (answer.activity().isPresent()
                 && waiting.filter(it -> hasLasted(it, allowed, reading.at())).isPresent());
     set(Kind.DISK_STALLED, waiting.filter(_ -> isStalled), moment);
-    if (works && !isStalled && waiting.filter(it -> hasLasted(it, timeout, reading.at())).isPresent()) {
+    if (isStalled) {
+      saturatedAt = Optional.empty();
+    } else if (works && waiting.filter(it -> hasLasted(it, timeout, reading.at())).isPresent()) {
       saturate(reading.at());
     }
     measureLatency(reading, answer.replicates());

@@ -310,6 +310,7 @@ class StallDetectorTest {
     assertThat(detector.interval()).isLessThan(StallDetector.INTERVAL);
     assertThat(pass(2)).contains(Kind.DISK_SATURATED);
     assertThat(pass(1)).contains(Kind.DISK_STALLED);
+    assertThat(work(1)).isEmpty();
   }
 
   @Test
