@@ -77,7 +77,11 @@ public final class OwnPod {
       String why,
       Optional<MemberCondition> condition,
       DiskFailovers failovers) {
-    public static Status of(String role, Decision decision, Optional<MemberCondition> condition, DiskFailovers failovers) {
+    public static Status of(
+        String role,
+        Decision decision,
+        Optional<MemberCondition> condition,
+        DiskFailovers failovers) {
       Reason reason = decision.reason();
       return new Status(
           role, decision.kind(), reason.rule(), reason.what(), reason.why(), condition, failovers);
@@ -106,7 +110,9 @@ public final class OwnPod {
   public Outcome publish(Status status) {
     String failovers = status.failovers().text();
     Outcome outcome = publish(status, failovers);
-    return outcome instanceof Outcome.Refused && !failovers.isEmpty() ? publish(status, "") : outcome;
+    return outcome instanceof Outcome.Refused && !failovers.isEmpty()
+        ? publish(status, "")
+        : outcome;
   }
 
   private Outcome publish(Status status, String failovers) {

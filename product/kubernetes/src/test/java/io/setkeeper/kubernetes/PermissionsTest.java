@@ -296,7 +296,13 @@ class PermissionsTest {
             new OwnPod(client, "default", "mongo-0")
                 .publish(
                     new OwnPod.Status(
-                        "primary", "rest", "whole", "Nothing to do", "", Optional.empty(), DiskFailovers.NONE)))
+                        "primary",
+                        "rest",
+                        "whole",
+                        "Nothing to do",
+                        "",
+                        Optional.empty(),
+                        DiskFailovers.NONE)))
         .isInstanceOfSatisfying(
             Outcome.Refused.class,
             refused -> assertThat(refused.why()).contains("may not patch pods mongo-0"));

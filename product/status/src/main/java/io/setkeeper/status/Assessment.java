@@ -203,7 +203,10 @@ public final class Assessment {
     return List.copyOf(issues);
   }
 
-  /** A slow or saturated disk is no issue: all disks may be slow, and operations must still be possible. */
+  /**
+   * A slow or saturated disk is no issue: all disks may be slow, and operations must still be
+   * possible.
+   */
   private static Stream<Issue> conditions(Snapshot snapshot) {
     return snapshot.pods().stream()
         .flatMap(

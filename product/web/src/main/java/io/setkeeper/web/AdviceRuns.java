@@ -96,7 +96,7 @@ public final class AdviceRuns implements AutoCloseable {
     results.put(name, Json.object().set("failure", FailureJson.json(FailureJson.explained(e))));
   }
 
-  /** A result: the JSON of {@code advise}, with its first rows. Pure. */
+  /** A result: the JSON of {@code setkeeper advise}, with its first rows. Pure. */
   public static ObjectNode json(Advice advice) {
     ObjectNode json =
         AdviceJson.of(

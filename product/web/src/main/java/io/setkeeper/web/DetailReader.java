@@ -79,16 +79,19 @@ final class DetailReader implements Feeds.Source<ObjectNode> {
     Optional<SetDetail.Members> members = row.state().map(it -> members(connections, set, it, now));
     MongoDeployment deployment = new MongoDeployment.ReplicaSet(at.kube(), at.runtime(), set);
     SetHistory history = history(at, deployment, now);
-    ObjectNode json = WebJson.detail(
-        new SetDetail(at.runtime(), now, statefulSet, row, members, history),
-        row.answers()
-            .map(it -> DeploymentInventory.read(deployment, connections.set().get(), it.state()))
-            .orElseGet(() -> DeploymentInventory.readRestores(deployment)));
+    ObjectNode json =
+        WebJson.detail(
+            new SetDetail(at.runtime(), now, statefulSet, row, members, history),
+            row.answers()
+                .map(
+                    it -> DeploymentInventory.read(deployment, connections.set().get(), it.state()))
+                .orElseGet(() -> DeploymentInventory.readRestores(deployment)));
     return row.answers().isEmpty() ? json : withLoad(json, () -> List.of(connections.set().get()));
   }
 
   private ObjectNode withLoad(ObjectNode json, Supplier<List<StatusReader>> sets) {
-    load.point(Instant.now(), () -> LoadRates.sample(sets.get())).ifPresent(it -> json.set("load", it));
+    load.point(Instant.now(), () -> LoadRates.sample(sets.get()))
+        .ifPresent(it -> json.set("load", it));
     return json;
   }
 
@@ -102,7 +105,10 @@ final class DetailReader implements Feeds.Source<ObjectNode> {
       return new MongoDeployment.Sharded(at.kube(), at.runtime(), shardedCluster(at));
     }
     JsonNode statefulSet = statefulSet(at);
-    return new MongoDeployment.ReplicaSet(at.kube(), at.runtime(), MongoSet.of(at.kube(), statefulSet).orElseThrow(() -> missingSet(at)));
+    return new MongoDeployment.ReplicaSet(
+        at.kube(),
+        at.runtime(),
+        MongoSet.of(at.kube(), statefulSet).orElseThrow(() -> missingSet(at)));
   }
 
   private JsonNode statefulSet(Overview at) {
@@ -157,9 +163,10 @@ final class DetailReader implements Feeds.Source<ObjectNode> {
     ClusterStatus status = reader.diagnose();
     MongoDeployment deployment = new MongoDeployment.Sharded(at.kube(), at.runtime(), cluster);
     SetHistory history = history(at, deployment, status.at());
-    ObjectNode json = WebJson.detail(
-        new ClusterDetail(at.runtime(), status, history, access.credentials()),
-        DeploymentInventory.read(deployment, reader, status));
+    ObjectNode json =
+        WebJson.detail(
+            new ClusterDetail(at.runtime(), status, history, access.credentials()),
+            DeploymentInventory.read(deployment, reader, status));
     return withLoad(json, () -> status.sets().stream().map(it -> reader.reader(it.set())).toList());
   }
 

@@ -28,7 +28,8 @@ final class LoadRates {
   /** The counters by pod, of the members that have answered for the readers' last readings. */
   static Map<String, ServerLoad> sample(List<StatusReader> sets) {
     Map<String, ServerLoad> all = new HashMap<>();
-    Parallel.map(sets, LoadRates::sample).forEach(it -> it.forEach(e -> all.put(e.getKey(), e.getValue())));
+    Parallel.map(sets, LoadRates::sample)
+        .forEach(it -> it.forEach(e -> all.put(e.getKey(), e.getValue())));
     return all;
   }
 
@@ -36,11 +37,15 @@ final class LoadRates {
     var snapshot = set.snapshot();
     var serving =
         snapshot.pods().stream()
-            .filter(it -> snapshot.mongod(it.name()) instanceof Mongod.InSet in && in.state().readable())
+            .filter(
+                it ->
+                    snapshot.mongod(it.name()) instanceof Mongod.InSet in && in.state().readable())
             .toList();
     return Parallel.map(
             serving,
-            pod -> set.send(pod, (mongods, at) -> mongods.vitals(at).load()).map(it -> Map.entry(pod.name(), it)))
+            pod ->
+                set.send(pod, (mongods, at) -> mongods.vitals(at).load())
+                    .map(it -> Map.entry(pod.name(), it)))
         .stream()
         .flatMap(Optional::stream)
         .toList();

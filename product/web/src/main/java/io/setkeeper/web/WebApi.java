@@ -36,7 +36,9 @@ public final class WebApi implements AutoCloseable {
           new SetList(site, pace),
           new Feeds<>(pace.detail(), Site.Pace.IDLE, name -> new DetailReader(site, name)),
           new Feeds<>(pace.list(), Site.Pace.IDLE, name -> new DetailReader(site, name)),
-          new AdviceRuns((name, since) -> new DetailReader(site, name).advise(since), Site.Pace.LONGEST_ADVICE));
+          new AdviceRuns(
+              (name, since) -> new DetailReader(site, name).advise(since),
+              Site.Pace.LONGEST_ADVICE));
     }
   }
 

@@ -81,8 +81,7 @@ public record Reconciliation(
       SidecarMemory memory =
           switch (action().orElse(null)) {
             case Action.StepUp(long term) -> snapshot.memory().havingRun(term);
-            case Action.FailOver _ ->
-                snapshot.memory().withStalls(moved.havingRequestedElection());
+            case Action.FailOver _ -> snapshot.memory().withStalls(moved.havingRequestedElection());
             case Action.StepDown _ when decision.reason().rule().equals(StallRecovery.RULE) ->
                 snapshot.memory().withStalls(moved);
             case Action.RestartMongod(var reason) when isDone(outcome) ->

@@ -43,7 +43,9 @@ public sealed interface ProgressSample {
   /** The size of a file system, and what is left of it. */
   record Space(long totalBytes, long freeBytes) {}
 
-  /** The size of a block device, and the kernel's counters of the requests that it has completed. */
+  /**
+   * The size of a block device, and the kernel's counters of the requests that it has completed.
+   */
   record Device(long bytes, long reads, long writes, long writtenBytes) {}
 
   /** What a mongod is doing that can explain a lack of progress. */

@@ -34,8 +34,8 @@ import java.util.stream.Stream;
  *       wait for the file system, and the journal is still synced.
  *   <li><b>A saturated disk.</b> While a journal sync waits behind the fsync of a checkpoint,
  *       mongod's counters stand still exactly as in a stall (measured). Only the kernel's counters
- *       of the {@link VolumeDevice} move. So there is no stall while that device has written 512 KiB,
- *       or another fsync has returned, within the timeout. A disk that stops does neither, so
+ *       of the {@link VolumeDevice} move. So there is no stall while that device has written 512
+ *       KiB, or another fsync has returned, within the timeout. A disk that stops does neither, so
  *       this does not delay its stall. A sync that takes five minutes is a stall in any case.
  *   <li><b>A long checkpoint.</b> A journal sync may wait behind the checkpoint's data. The timeout
  *       grows by the time that a slow disk needs for that data.
@@ -128,7 +128,9 @@ public final class StallDetector {
 
   /** The delay before the next sample. It is shorter while the timeout runs. */
   public Duration interval() {
-    return isSuspected() && condition().filter(it -> it.kind() != Kind.DISK_SATURATED).isEmpty() ? INTERVAL_WHILE_WAITING : INTERVAL;
+    return isSuspected() && condition().filter(it -> it.kind() != Kind.DISK_SATURATED).isEmpty()
+        ? INTERVAL_WHILE_WAITING
+        : INTERVAL;
   }
 
   /** Whether the next sample needs {@link Answered#activity}, which takes another command. */
@@ -173,7 +175,10 @@ public final class StallDetector {
         moment);
     set(Kind.DISK_FULL, fullAt.filter(it -> !hasLasted(it, FULL_LASTS, now)), moment);
     set(Kind.NO_CONNECTIONS, refusedAt.filter(it -> !hasLasted(it, REFUSAL_LASTS, now)), moment);
-    set(Kind.DISK_SATURATED, saturatedAt.filter(it -> !hasLasted(it, SATURATION_LASTS, now)), moment);
+    set(
+        Kind.DISK_SATURATED,
+        saturatedAt.filter(it -> !hasLasted(it, SATURATION_LASTS, now)),
+        moment);
   }
 
   private void add(Answered answer, Duration timeout, Moment moment) {
@@ -193,7 +198,9 @@ public final class StallDetector {
       device.setFileSystemBytes(total);
     }
     set(Kind.LOCKED, Optional.of(now).filter(_ -> activity == Activity.USER_LOCK), moment);
-    answer.io().ifPresent(io -> add(new Reading(io, answer.devices(), now), answer, timeout, moment));
+    answer
+        .io()
+        .ifPresent(io -> add(new Reading(io, answer.devices(), now), answer, timeout, moment));
   }
 
   private void add(Reading reading, Answered answer, Duration timeout, Moment moment) {
@@ -256,7 +263,8 @@ public final class StallDetector {
     }
     Reading mark = lastProgress.orElseThrow();
     if (reading.io().fsyncs().completed() > mark.io().fsyncs().completed()
-        || device.growth(mark.devices(), reading.devices(), Device::writtenBytes) >= PROGRESS_BYTES) {
+        || device.growth(mark.devices(), reading.devices(), Device::writtenBytes)
+            >= PROGRESS_BYTES) {
       Instant before = last.orElseThrow().at();
       boolean isGap = hasLasted(before, INTERVAL.multipliedBy(2), reading.at());
       workedAt = Optional.of(isGap ? reading.at().minus(INTERVAL) : before);

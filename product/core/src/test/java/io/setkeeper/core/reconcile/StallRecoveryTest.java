@@ -419,7 +419,7 @@ class StallRecoveryTest {
                 .map(
                     it ->
                         it.withMongod(container)
-.withDiskFailovers(it.ordinal() == 2 ? published : DiskFailovers.NONE)
+                            .withDiskFailovers(it.ordinal() == 2 ? published : DiskFailovers.NONE)
                             .withCondition(Optional.ofNullable(conditions.get(it.name()))))
                 .toList())
         .withJournalSyncs(syncs);

@@ -349,7 +349,9 @@ class StallDetectorTest {
 
   @Test
   void anotherBusyDeviceOfTheSameSizeExcusesNoStall() {
-    pass(10, () -> {
+    pass(
+        10,
+        () -> {
           sync(1);
           neighbourBytes += MIB;
         });
@@ -371,7 +373,9 @@ class StallDetectorTest {
   void aNetworkFileSystemIsNotTakenForABusyDeviceOfAnotherSize() {
     hasDevice = false;
     neighbourSize = 2 * VOLUME;
-    pass(10, () -> {
+    pass(
+        10,
+        () -> {
           sync(1);
           neighbourBytes += MIB;
         });

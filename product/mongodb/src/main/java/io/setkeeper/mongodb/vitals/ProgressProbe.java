@@ -87,7 +87,8 @@ public record ProgressProbe(Commands mongod, BooleanSupplier isLockedByBackup) {
             ? OptionalLong.of(ts.getValue())
             : OptionalLong.empty(),
         withActivity ? activity() : Optional.empty(),
-        io.filter(_ -> withFreeSpace).flatMap(_ -> new VitalsProbe(mongod).disk())
+        io.filter(_ -> withFreeSpace)
+            .flatMap(_ -> new VitalsProbe(mongod).disk())
             .map(it -> new ProgressSample.Space(it.totalBytes(), it.freeBytes())),
         Map.of());
   }

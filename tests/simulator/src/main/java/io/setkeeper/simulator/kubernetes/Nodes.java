@@ -476,7 +476,10 @@ public final class Nodes {
     Optional<MemberCondition> condition =
         pod.sidecar().map(Sidecar::condition).orElse(pod.condition);
     DiskFailovers failovers = pod.sidecar().map(Sidecar::diskFailovers).orElse(pod.diskFailovers);
-    if (ready != pod.ready || isPrimary != pod.isPrimary || !condition.equals(pod.condition) || !failovers.equals(pod.diskFailovers)) {
+    if (ready != pod.ready
+        || isPrimary != pod.isPrimary
+        || !condition.equals(pod.condition)
+        || !failovers.equals(pod.diskFailovers)) {
       pod.diskFailovers = failovers;
       pod.condition = condition;
       pod.ready = ready;

@@ -34,7 +34,10 @@ public final class Disk {
   public record Period(long since, State state, boolean locked) {
     /** Returns whether writes become durable. */
     public boolean works() {
-      return !locked && state != State.STALLED && state != State.CHECKPOINT && state != State.SATURATED;
+      return !locked
+          && state != State.STALLED
+          && state != State.CHECKPOINT
+          && state != State.SATURATED;
     }
   }
 
