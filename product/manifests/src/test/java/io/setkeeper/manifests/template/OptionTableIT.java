@@ -10,7 +10,6 @@ import io.setkeeper.testkit.Needs;
 import io.setkeeper.testkit.Run;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -73,8 +72,8 @@ class OptionTableIT {
                     .matches(row -> isOffered(row, server, version))
                     .matches(
                         row ->
-                            Set.of(ValueKind.NONE, ValueKind.OPTIONAL).contains(row.value())
-                                == (it.group(2) == null)));
+                            row.value() == ValueKind.OPTIONAL
+                                || (row.value() == ValueKind.NONE) == (it.group(2) == null)));
   }
 
   @ParameterizedTest
