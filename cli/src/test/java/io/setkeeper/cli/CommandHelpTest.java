@@ -100,7 +100,9 @@ class CommandHelpTest {
   @ParameterizedTest
   @CsvSource({"text, false", "table, false", "json, true"})
   void everyCommandAcceptsTheSameFormats(String word, boolean isJson) {
-    assertThat(List.of("status", "explain", "history", "advise", "connect", "backup list", "check dir"))
+    assertThat(
+            List.of(
+                "status", "explain", "history", "advise", "connect", "backup list", "check dir"))
         .map(
             command ->
                 parse(command + " -o " + word).mixins().values().stream()

@@ -94,7 +94,7 @@ public final class StatusCommand implements Callable<Integer> {
         StatusSession.Reading reading =
             waiting.read(
                 session::read,
-                it -> it.status().healthy(),
+                it -> it.status().healthy() || it.status().isSuspended(),
                 it -> it.status().obstacle(),
                 streams.err());
         status = reading.status();

@@ -17,7 +17,8 @@ final class WaitOption {
 
   @Option(
       names = "--wait",
-      description = "Waits until the set or the sharded cluster is healthy, and then shows it.")
+      description =
+          "Waits until the set or the sharded cluster is healthy, and then shows it. It does not wait for one that is stopped or paused.")
   private boolean waits;
 
   @Option(
@@ -39,17 +40,18 @@ final class WaitOption {
   }
 
   /**
-   * Reads a state: once, or else until it is healthy or the time is over.
+   * Reads a state: once, or else until it is final or the time is over.
    *
+   * @param isFinal whether a wait can add nothing to a state
    * @param progress gets each new obstacle
    */
   <T> T read(
-      Supplier<T> reader, Predicate<T> healthy, Function<T, String> obstacle, PrintWriter progress)
+      Supplier<T> reader, Predicate<T> isFinal, Function<T, String> obstacle, PrintWriter progress)
       throws InterruptedException {
     Poll poll = Poll.of(PAUSE, timeout.orElse(DEFAULT));
     T state = reader.get();
     String shown = "";
-    while (waits && !healthy.test(state) && !poll.isOver()) {
+    while (waits && !isFinal.test(state) && !poll.isOver()) {
       if (!obstacle.apply(state).equals(shown)) {
         shown = obstacle.apply(state);
         progress.println("Not healthy yet: " + shown);

@@ -67,6 +67,16 @@ public record ObservedSet(
         stuck());
   }
 
+  /** A wait for the members. A stopped or paused set does not become healthy without a person. */
+  public StepResult waiting(StepReason why) {
+    if (pods() == 0) {
+      return StepResult.Blocked.unhealthy(OperationReason.STOPPED.with(name()));
+    }
+    return snapshot.statefulSet().paused()
+        ? StepResult.Blocked.unhealthy(OperationReason.PAUSED.with(name()))
+        : new StepResult.Waiting(why);
+  }
+
   /**
    * The primary's release and the FCV; empty without a primary, or without credentials. A standby
    * has those of the member with the newest FCV, and among these the oldest release.

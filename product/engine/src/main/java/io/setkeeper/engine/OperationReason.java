@@ -6,6 +6,8 @@ import io.setkeeper.core.plan.StepReason;
 public enum OperationReason implements StepReason.Code {
   CONFLICT(""),
   TAKEN_BACK(""),
+  STOPPED("name"),
+  PAUSED("name"),
   POD_DELETED("pod"),
   RUN_AGAIN(""),
   NOTHING_TO_DO(""),

@@ -32,7 +32,7 @@ public interface SetProcedure extends Procedure<ObservedSet> {
       Supplier<List<StepReason>> summary) {
     return switch (next) {
       case Next.Do<S>(S step) -> apply.apply(step);
-      case Next.Wait<S>(StepReason why) -> new StepResult.Waiting(why);
+      case Next.Wait<S>(StepReason why) -> set.waiting(why);
       case Next.Halt<S>(StepReason why) -> new StepResult.Blocked(why, true, advice(set));
       case Next.Refuse<S>(StepReason why) -> StepResult.Blocked.refused(why);
       case Next.Finished<S> _ -> new StepResult.Done(summary.get());

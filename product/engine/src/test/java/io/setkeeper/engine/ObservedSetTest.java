@@ -2,7 +2,11 @@ package io.setkeeper.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.plan.RollOutReason;
+import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.StuckPod;
+import io.setkeeper.core.state.AnnotationSpec;
+import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.manifests.json.Json;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -73,6 +77,25 @@ class ObservedSetTest {
 
       assertThat(fixture.requests("DELETE"))
           .containsExactly(request + " {\"preconditions\":{\"uid\":\"pod-1\"}}");
+    }
+  }
+
+  @Test
+  void anOperationDoesNotWaitForASetThatIsStoppedOrPaused() {
+    StepReason why = RollOutReason.SET_NOT_HEALTHY.with("No primary");
+    try (ProcedureFixture own = new ProcedureFixture()) {
+      FakeSet db = new FakeSet(own, "db", 3);
+      assertThat(db.read().waiting(why)).isEqualTo(new StepResult.Waiting(why));
+
+      StatefulSetView paused =
+          new StatefulSetView.Known(
+              "shop", "db", 3, 0, false, true, AnnotationSpec.NONE.withPaused(true));
+      assertThat(db.read(FakeSet.NO_MEMBERS.withStatefulSet(paused)).waiting(why))
+          .isEqualTo(StepResult.Blocked.unhealthy(OperationReason.PAUSED.with("db")));
+
+      db.statefulSet.withObject("/spec").put("replicas", 0);
+      assertThat(db.read().waiting(why))
+          .isEqualTo(StepResult.Blocked.unhealthy(OperationReason.STOPPED.with("db")));
     }
   }
 }

@@ -70,7 +70,8 @@ public final class Assessment {
             primary.or(() -> SourcePrimary.of(snapshot).map(_ -> SourceDryRun.sidecar(snapshot))),
             decision.reason().what(),
             decision.reason().why(),
-            decision.reason().awaited()),
+            decision.reason().awaited(),
+            snapshot.statefulSet().paused()),
         processes(pods, rss),
         MongodVersion.UNKNOWN,
         List.of(),
@@ -183,9 +184,7 @@ public final class Assessment {
       String name = member.pod().orElse(member.host());
       pods.stream()
           .filter(pod -> pod.name().equals(name) && !pod.isReady())
-          .map(
-              pod ->
-                  new Issue(name, "is not ready: %s %s".formatted(pod.readiness(), pod.status())))
+          .map(pod -> new Issue(name, Issue.NOT_READY + pod.readiness() + " " + pod.status()))
           .forEach(issues::add);
       MemberState state = MemberState.of(member.state());
       if (state == MemberState.STARTUP2) {

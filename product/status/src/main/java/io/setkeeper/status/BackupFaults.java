@@ -27,8 +27,9 @@ import java.util.Optional;
  * The failures of a replica set's base backups, oplog archive and restore tests. Pure.
  *
  * @param pods none if they are not known
+ * @param replicas those of the StatefulSet. A new set has fewer pods
  */
-public record BackupFaults(BackupReport report, List<Pod> pods, Instant now) {
+public record BackupFaults(BackupReport report, List<Pod> pods, int replicas, Instant now) {
   /** The time after the start of the last mongod in which a backup process reports. */
   private static final Duration FIRST_REPORT = Duration.ofMinutes(10);
 
@@ -46,9 +47,13 @@ public record BackupFaults(BackupReport report, List<Pod> pods, Instant now) {
 
   /** The failures, the worst first, given the command that requests a base backup. */
   public List<Diagnostic> warnings(String backupNow) {
+    boolean isRunning =
+        !report.progress().step().isEmpty() && report.at().plus(ReportText.SILENCE).isAfter(now);
     String retry =
-        "The backup container's log has the details. After you fix the cause, take a new base backup: "
-            + backupNow;
+        "The backup container's log has the details. "
+            + (isRunning
+                ? "A new base backup is in progress, so wait for its result"
+                : "After you fix the cause, take a new base backup: " + backupNow);
     List<Diagnostic> all = new ArrayList<>();
     report
         .loss()
@@ -68,13 +73,12 @@ public record BackupFaults(BackupReport report, List<Pod> pods, Instant now) {
     String trouble = isForming() ? BackupReport.POSTPONED + report.trouble() : report.trouble();
     // The stored report marks a postponement only by this prefix.
     boolean isPostponed = trouble.startsWith(BackupReport.POSTPONED);
-    Optional<String> tooSmall =
-        Optional.of(PauseWritesSetting.REMEDY)
-            .filter(_ -> trouble.endsWith(BackupReport.NO_SPARE_MEMBER) && pods.size() < 3);
+    boolean lacksMember = trouble.endsWith(BackupReport.NO_SPARE_MEMBER);
+    String addMember = PauseWritesSetting.withoutSpareMember(replicas);
     if (!trouble.isEmpty() && !isPostponed) {
       all.add(
           StatusCode.BACKUP_FAILED.warning(
-              "backups are failing: " + trouble, tooSmall.orElse(retry)));
+              "backups are failing: " + trouble, lacksMember ? addMember : retry));
     }
     if (report.window().filter(it -> ReportText.hasStopped(it, now)).isPresent()) {
       all.add(
@@ -125,7 +129,8 @@ public record BackupFaults(BackupReport report, List<Pod> pods, Instant now) {
     if (isPostponed) {
       all.add(
           StatusCode.BACKUP_POSTPONED.warning(
-              trouble, tooSmall.orElse("The backup is retried automatically.")));
+              trouble,
+              lacksMember && replicas < 3 ? addMember : "The backup is retried automatically."));
     }
     return List.copyOf(all);
   }

@@ -140,7 +140,8 @@ public record ClusterStatus(
             .filter(it -> !it.status().healthy())
             .flatMap(
                 it -> new Symptoms(it.state()).obstacle().map((it.name() + ": ")::concat).stream()),
-        routing.routerIssuesBeside(problems()));
+        routing.routerIssuesBeside(
+            Stream.concat(problems().stream(), diagnosis.stream()).toList()));
   }
 
   /** Whether all its StatefulSets are scaled to zero. */
@@ -148,6 +149,13 @@ public record ClusterStatus(
     return config().isPresent()
         && routing.wantedRouters() == 0
         && sets.stream().allMatch(it -> it.state().isStopped());
+  }
+
+  @Override
+  public boolean isSuspended() {
+    // An in-place restore stops all parts, and starts them again.
+    return needed().anyMatch(it -> it.state().isSuspended())
+        && problems().stream().noneMatch(it -> it.is(StatusCode.IN_PLACE_SWITCH));
   }
 
   @Override
@@ -189,7 +197,17 @@ public record ClusterStatus(
             .map(it -> new ClusterProblems(routing).withoutPrimary(it.set()))
             .stream();
     return Problems.rootCauses(
-        Stream.of(diagnosis.stream(), ofSets, ofConfig, ofRouting.stream()).flatMap(it -> it));
+            Stream.of(diagnosis.stream(), ofSets, ofConfig, ofRouting.stream()).flatMap(it -> it))
+        .stream()
+        .filter(it -> !isExplainedRouter(it))
+        .toList();
+  }
+
+  /** A router that can't be queried adds nothing to a problem of a Secret. */
+  private boolean isExplainedRouter(Diagnostic problem) {
+    return problem.is(StatusCode.UNREADABLE)
+        && routers().stream().anyMatch(it -> problem.object().equals("pod/" + it.pod().name()))
+        && diagnosis.stream().anyMatch(it -> it.object().startsWith("secret/"));
   }
 
   /** The versions of all mongods and routers. */

@@ -12,6 +12,9 @@ public sealed interface DeploymentStatus permits StatusSnapshot, ClusterStatus {
   /** Why it is not healthy. */
   String obstacle();
 
+  /** Whether a replica set is stopped or paused, so that only a person can make it healthy. */
+  boolean isSuspended();
+
   /** Its problems, causes before their effects. */
   List<Diagnostic> problems();
 

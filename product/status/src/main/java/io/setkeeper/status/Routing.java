@@ -115,13 +115,13 @@ public record Routing(
     return routerIssuesBeside(List.of());
   }
 
-  /** The same without the routers that are not ready because of one of these problems. */
+  /** The same without the routers that do not serve because of one of these problems. */
   Stream<String> routerIssuesBeside(List<Diagnostic> problems) {
     return Stream.concat(
         routers.stream()
             .filter(
                 it ->
-                    it.pod().isReady()
+                    (it.pod().isReady() && it.failure().isEmpty())
                         || !Symptoms.isExplained(it.pod().name(), List.of(it.pod()), problems))
             .flatMap(it -> it.issue().stream()),
         Stream.of(

@@ -3,6 +3,7 @@ package io.setkeeper.status;
 import io.setkeeper.core.diagnostic.DataFault;
 import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.state.ConfigVersion;
+import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.users.UserStatus;
 import io.setkeeper.kubernetes.exit.ExitReason;
 import io.setkeeper.status.migration.MigrationStatus;
@@ -126,7 +127,23 @@ public record SetStatus(
     SetStatus next = withSyncs(found);
     Stream<Issue> others = memberIssues.stream().filter(it -> !next.isSeeding(it.member()));
     return next.withMemberIssues(
-        Stream.concat(others, found.stream().map(MemberSync::issue)).toList());
+            Stream.concat(others, found.stream().map(MemberSync::issue)).toList())
+        .withProblems(problems.stream().filter(it -> !next.isProbeOfSync(it)).toList());
+  }
+
+  /** A pod is not ready until its member has the data. */
+  private boolean isProbeOfSync(Diagnostic problem) {
+    return problem.is(StatusCode.PROBE_FAILED) && isSyncing(problem.object().replace("pod/", ""));
+  }
+
+  /** Whether the member of a pod is seeded, makes an initial sync, or catches up after seeding. */
+  boolean isSyncing(String pod) {
+    return syncs.stream().anyMatch(it -> it.pod().equals(pod))
+        || members.stream()
+            .anyMatch(
+                it ->
+                    it.pod().equals(Optional.of(pod))
+                        && MemberState.of(it.state()) == MemberState.STARTUP2);
   }
 
   public boolean isSeeding(String pod) {
@@ -240,11 +257,16 @@ public record SetStatus(
    * @param decision the decision that it takes now
    * @param reason the reason for that decision
    * @param awaited the member that it waits for
+   * @param isPaused whether an annotation keeps it from acting
    */
   public record SidecarStatus(
-      Optional<String> writer, String decision, String reason, Optional<String> awaited) {
+      Optional<String> writer,
+      String decision,
+      String reason,
+      Optional<String> awaited,
+      boolean isPaused) {
     public SidecarStatus(Optional<String> writer, String decision, String reason) {
-      this(writer, decision, reason, Optional.empty());
+      this(writer, decision, reason, Optional.empty(), false);
     }
 
     public String text() {
@@ -254,6 +276,8 @@ public record SetStatus(
 
   /** A sign that a member is not healthy, such as {@code is DOWN}. */
   public record Issue(String member, String state) {
+    static final String NOT_READY = "is not ready: ";
+
     String text() {
       return member + " " + state;
     }

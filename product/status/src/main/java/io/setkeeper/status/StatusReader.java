@@ -263,7 +263,11 @@ public final class StatusReader implements DeploymentReader {
             snapshot.ownMongod() instanceof Mongod.InSet in ? in.compatibility() : Optional.empty(),
             new ReportText(clock.instant(), ZoneId.systemDefault()))
         .withWarnings(
-            new BackupFaults(report, BackupFaults.podsOf(snapshot), clock.instant())
+            new BackupFaults(
+                    report,
+                    BackupFaults.podsOf(snapshot),
+                    new StatefulSetObject(statefulSet).replicas(),
+                    clock.instant())
                 .warnings(
                     new RemedyCommands(runtime, set.namespace()).setkeeper("backup now", target)))
         .withNeedsAccount(identity.isUsed(statefulSet, own, clock.instant()));

@@ -3,7 +3,6 @@ package io.setkeeper.status;
 import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.users.UserStatus;
 import io.setkeeper.remote.cluster.PodInfo;
-import io.setkeeper.status.problem.Problems;
 import io.setkeeper.status.problem.StatusCode;
 import io.setkeeper.status.risk.MissingSafeguards;
 import io.setkeeper.status.risk.Risks;
@@ -63,16 +62,15 @@ public record StatusSnapshot(
 
   @Override
   public List<String> warnings() {
+    Findings all = Findings.of(this);
     return Stream.of(
-            Problems.grouped(problems()).stream().map(Diagnostic::cause),
-            operationalWarnings().stream().map(Diagnostic::cause),
-            status.backup().stream().flatMap(it -> it.warnings().stream()).map(Diagnostic::cause),
+            Stream.of(all.problems(), all.operational(), all.backups())
+                .flatMap(List::stream)
+                .map(Diagnostic::cause),
             status.risks().known().stream().map(Risks.Risk::cause),
             status.risks().external().stream(),
-            MissingSafeguards.known(status.open()).map(Diagnostic::cause),
-            users().stream()
-                .filter(it -> it.state() == UserStatus.State.PROBLEM)
-                .map(UserStatus::text))
+            MissingSafeguards.known(all.open()).map(Diagnostic::cause),
+            all.users().stream().map(Diagnostic::remedy))
         .flatMap(it -> it)
         .toList();
   }
@@ -106,6 +104,12 @@ public record StatusSnapshot(
   public boolean isStopped() {
     return problems().stream()
         .anyMatch(it -> it.is(StatusCode.STOPPED, StatusCode.IN_PLACE_SWITCH));
+  }
+
+  @Override
+  public boolean isSuspended() {
+    return status.keeper().isPaused()
+        || problems().stream().anyMatch(it -> it.is(StatusCode.STOPPED));
   }
 
   /** The member that runs in a pod. */

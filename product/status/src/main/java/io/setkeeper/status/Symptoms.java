@@ -16,9 +16,21 @@ public record Symptoms(StatusSnapshot snapshot) {
   /** The issues of the members whose pods have no known problem. */
   public List<String> issues() {
     return snapshot.status().memberIssues().stream()
-        .filter(issue -> !isExplained(issue.member()))
+        .filter(issue -> !isExplained(issue.member()) && !followsFromSync(issue))
         .map(SetStatus.Issue::text)
         .toList();
+  }
+
+  /** The report on a sync says more than the member's state, and that more than its readiness. */
+  private boolean followsFromSync(SetStatus.Issue issue) {
+    SetStatus status = snapshot.status();
+    return status.syncs().stream()
+        .filter(it -> it.pod().equals(issue.member()))
+        .findFirst()
+        .map(it -> !it.issue().equals(issue))
+        .orElse(
+            status.isSyncing(issue.member())
+                && issue.state().startsWith(SetStatus.Issue.NOT_READY));
   }
 
   /** What the sidecars do or wait for; empty if they only wait for a problem to be solved. */

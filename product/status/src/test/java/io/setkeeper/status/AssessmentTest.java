@@ -79,6 +79,16 @@ class AssessmentTest {
         .returns(List.of("db-2 is syncing: its state is STARTUP2"), SetStatus::issues);
   }
 
+  @Test
+  void nobodyWaitsForAPausedSet() {
+    for (boolean isPaused : List.of(false, true)) {
+      Snapshot look = Snapshots.of(isPaused, 3, List.of(host(0), host(1), host(2)));
+      SetStatus status = Assessment.of(SET, look, List.of(), NOW, _ -> -1);
+
+      assertThat(StatusSnapshot.blank("rs0").with(status).isSuspended()).isEqualTo(isPaused);
+    }
+  }
+
   private static List<Member> members(Third third) {
     return List.of(Member.voter(0, host(0)), Member.voter(1, host(1)), member(third));
   }

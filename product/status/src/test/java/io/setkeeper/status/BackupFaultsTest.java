@@ -50,7 +50,7 @@ class BackupFaultsTest {
     BackupStatus backup =
         new BackupStatus(report, "")
             .withWarnings(
-                new BackupFaults(report, List.of(), NOW).warnings("setkeeper backup now"));
+                new BackupFaults(report, List.of(), 1, NOW).warnings("setkeeper backup now"));
     return StatusJson.of(SetStatus.unknown("rs0").withBackup(Optional.of(backup)))
         .at("/backup/warnings")
         .findValuesAsString("cause");
@@ -62,6 +62,40 @@ class BackupFaultsTest {
     BackupReport report =
         new BackupReport(
             NOW, List.of(), Optional.empty(), Optional.empty(), BackupReport.NO_SPARE_MEMBER);
+
+    assertThat(new BackupFaults(report, firstPod(age), 3, NOW).warnings(""))
+        .singleElement()
+        .matches(it -> it.is(code))
+        .asString()
+        .doesNotContain("3 members", "pause");
+  }
+
+  @Test
+  void aNewSetOfOneIsToldToRunThreeMembers() {
+    BackupReport report = BackupReport.NONE.withAt(NOW).withTrouble(BackupReport.NO_SPARE_MEMBER);
+
+    assertThat(new BackupFaults(report, firstPod(60), 1, NOW).warnings("").getFirst().remedy())
+        .contains("Run 3 members", "--backup-pause-writes");
+  }
+
+  @Test
+  void aBackupThatIsInProgressIsNotAskedForAgain() {
+    BackupReport failed = BackupReport.NONE.withAt(NOW).withTrouble("the bucket is full");
+    BackupReport running = failed.withProgress(BaseBackupProgress.NONE.withStep("Uploading"));
+
+    assertThat(remedy(failed)).endsWith("setkeeper backup now");
+    assertThat(remedy(running)).contains("in progress").doesNotContain("setkeeper backup now");
+    assertThat(remedy(running.withAt(NOW.minusSeconds(3600)))).endsWith("setkeeper backup now");
+  }
+
+  private static String remedy(BackupReport report) {
+    return new BackupFaults(report, List.of(), 3, NOW)
+        .warnings("setkeeper backup now")
+        .getFirst()
+        .remedy();
+  }
+
+  private static List<Pod> firstPod(int age) {
     Pod first =
         new Pod(
                 "db-0",
@@ -74,9 +108,7 @@ class BackupFaultsTest {
                 Optional.empty())
             .withMongod(Optional.of(new MongodContainer("mongo", NOW.minusSeconds(age), false)));
 
-    assertThat(new BackupFaults(report, List.of(first), NOW).warnings(""))
-        .singleElement()
-        .matches(it -> it.is(code));
+    return List.of(first);
   }
 
   @ParameterizedTest
@@ -99,7 +131,7 @@ class BackupFaultsTest {
     BackupReport report = BackupReport.parse(sent.json()).orElseThrow();
 
     var warning =
-        new BackupFaults(report, List.of(), NOW)
+        new BackupFaults(report, List.of(), 1, NOW)
             .warnings("setkeeper backup now cluster/shop")
             .getFirst();
 
@@ -118,7 +150,7 @@ class BackupFaultsTest {
 
     assertThat(text.of("rs0", report.withSeen(Optional.of(NOW)))).startsWith("rs0 can be restored");
     assertThat(text.of("rs0", unseen)).startsWith("It is unknown whether rs0 can be restored.");
-    assertThat(new BackupFaults(unseen, List.of(), NOW).warnings(""))
+    assertThat(new BackupFaults(unseen, List.of(), 1, NOW).warnings(""))
         .singleElement()
         .matches(it -> it.is(StatusCode.BACKUP_UNCONFIRMED));
   }
@@ -136,7 +168,7 @@ class BackupFaultsTest {
                 "{at: 1, windows: [], trouble: '', maintenanceFaults: ['a snapshot is unreadable']}")
             .orElseThrow();
 
-    assertThat(new BackupFaults(report, List.of(), NOW).warnings("setkeeper backup now"))
+    assertThat(new BackupFaults(report, List.of(), 1, NOW).warnings("setkeeper backup now"))
         .containsExactly(
             StatusCode.REPOSITORY_MAINTENANCE_FAILED.warning(
                 "a snapshot is unreadable",
@@ -153,7 +185,7 @@ class BackupFaultsTest {
             .json();
 
     assertThat(
-            new BackupFaults(BackupReport.parse(json).orElseThrow(), List.of(), NOW)
+            new BackupFaults(BackupReport.parse(json).orElseThrow(), List.of(), 1, NOW)
                 .warnings("")
                 .toString())
         .contains("--backup-pause-writes", "--backup-work-volume 90Gi");

@@ -93,7 +93,8 @@ class BackupStatusTest {
 
     assertThat(new BackupStatus(report, "").lines())
         .contains("A restore would take about 1 h 20 min (target: 1 h).");
-    assertThat(new BackupFaults(report, List.of(), Instant.EPOCH).warnings("").getFirst().cause())
+    assertThat(
+            new BackupFaults(report, List.of(), 3, Instant.EPOCH).warnings("").getFirst().cause())
         .contains(why);
   }
 }

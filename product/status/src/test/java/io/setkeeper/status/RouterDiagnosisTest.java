@@ -86,7 +86,6 @@ class RouterDiagnosisTest {
 
     assertThat(text(status))
         .contains(
-            "db-router-0 can't be queried: the TLS handshake fails",
             "secret/db-tls: its CA has not signed the certificate in use on db-router-0",
             "kubectl delete pod db-router-0");
     assertThat(status.json().at("/routers/0/failure").asString(""))
@@ -99,23 +98,22 @@ class RouterDiagnosisTest {
 
     assertThat(text(status))
         .contains(
-            "db-router-0 can't be queried: authentication fails",
             "pod/db-router-0: the server is running",
-            "Check MONGODB_USERNAME and MONGODB_PASSWORD");
+            "authentication fails",
+            "Check MONGODB_USERNAME and MONGODB_PASSWORD")
+        .doesNotContain("can't be queried");
     assertThat(status.json().at("/routers/0/failure").asString(""))
         .isEqualTo("authentication fails");
   }
 
   /** Without the Secret, the command has no CA, and connects without TLS. */
   @Test
-  void aMissingTlsSecretComesBeforeTheFailureThatItCauses() throws Exception {
+  void aMissingTlsSecretReplacesTheFailureThatItCauses() throws Exception {
     ClusterStatus status = reading("secret");
 
     assertThat(text(status))
-        .containsSubsequence(
-            "db-router-0 can't be queried: the TLS handshake fails",
-            "the Secret db-tls does not exist",
-            "Fix secret/db-tls first");
+        .contains("the Secret db-tls does not exist")
+        .doesNotContain("the TLS handshake fails");
   }
 
   private static String text(ClusterStatus status) {

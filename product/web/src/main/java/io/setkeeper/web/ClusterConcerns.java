@@ -3,11 +3,10 @@ package io.setkeeper.web;
 import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.status.ClusterSet;
 import io.setkeeper.status.ClusterStatus;
-import io.setkeeper.status.ClusterWarnings;
+import io.setkeeper.status.Findings;
 import io.setkeeper.status.RouterStatus;
 import io.setkeeper.status.Routing;
 import io.setkeeper.status.overview.SetRow.Condition;
-import io.setkeeper.status.problem.Problems;
 import io.setkeeper.status.problem.StatusCode;
 import java.util.List;
 import java.util.stream.Stream;
@@ -21,33 +20,21 @@ record ClusterConcerns(ClusterStatus status) {
     if (!status.healthy()) {
       return Condition.UNHEALTHY;
     }
-    if (!status.problems().isEmpty()
-        || ofUsers().findAny().isPresent()
-        || !status.vitalWarnings().isEmpty()) {
-      return Condition.PROBLEM;
-    }
-    return status.backupWarnings().isEmpty() ? Condition.HEALTHY : Condition.BACKUPS;
+    Findings findings = Findings.of(status);
+    return Condition.ofHealthy(findings, findings.backups());
   }
 
   /** What is wrong now. */
   List<Diagnostic> problems() {
-    return Stream.of(
-            Problems.grouped(status.problems()).stream(),
-            ofSets(),
-            ofRouters(),
-            ofUsers(),
-            status.vitalWarnings().stream(),
-            status.backupWarnings().stream())
+    Findings findings = Findings.of(status);
+    return Stream.of(findings.problems().stream(), ofSets(), ofRouters(), findings.users().stream())
         .flatMap(it -> it)
         .toList();
   }
 
   /** What could go wrong. */
   List<Diagnostic> warnings() {
-    ClusterWarnings all = new ClusterWarnings(status);
-    return Stream.of(all.version().stream(), all.risks().stream(), all.open().stream())
-        .flatMap(it -> it)
-        .toList();
+    return Findings.of(status).warnings();
   }
 
   /** The sets that are not healthy, although their objects show no cause. */
@@ -64,7 +51,7 @@ record ClusterConcerns(ClusterStatus status) {
         .map(
             it ->
                 Concerns.unhealthy(
-                    it.status(), it.name() + ": ", status.routing().command("explain", it.name())));
+                    it.state(), it.name() + ": ", status.routing().command("explain", it.name())));
   }
 
   private Stream<Diagnostic> ofRouters() {
@@ -92,9 +79,5 @@ record ClusterConcerns(ClusterStatus status) {
   private boolean isDiagnosed(RouterStatus router) {
     return status.diagnosis().stream()
         .anyMatch(it -> it.object().equals("pod/" + router.pod().name()));
-  }
-
-  private Stream<Diagnostic> ofUsers() {
-    return status.needed().flatMap(it -> Concerns.ofUsers(it.status()));
   }
 }

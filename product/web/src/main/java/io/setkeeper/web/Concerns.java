@@ -3,18 +3,18 @@ package io.setkeeper.web;
 import io.setkeeper.core.decision.Decision;
 import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.diagnostic.DiagnosticCode;
-import io.setkeeper.core.diagnostic.SidecarCode;
 import io.setkeeper.core.state.StatefulSetView;
-import io.setkeeper.core.users.UserStatus;
-import io.setkeeper.manifests.CheckCode;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.status.Findings;
 import io.setkeeper.status.SetStatus;
+import io.setkeeper.status.StatusSnapshot;
+import io.setkeeper.status.Symptoms;
 import io.setkeeper.status.explain.SetExplanation;
 import io.setkeeper.status.overview.SetSummary;
-import io.setkeeper.status.problem.Problems;
 import io.setkeeper.status.problem.StatusCode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -23,41 +23,32 @@ import tools.jackson.databind.node.ObjectNode;
 record Concerns(SetDetail detail) {
   /** What is wrong now. */
   List<Diagnostic> problems() {
-    List<Diagnostic> all =
-        new ArrayList<>(
-            detail.members().map(this::ofMembers).orElseGet(() -> List.of(unreadable())));
-    detail.members().stream().flatMap(this::ofAnnotations).forEach(all::add);
-    detail.members().stream().flatMap(it -> ofUsers(it.state().status())).forEach(all::add);
-    all.addAll(detail.row().summary().warnings());
-    String remedy =
-        "List the backups in the repository: %s\nAfter you fix the cause, take a new base backup: %s"
-            .formatted(detail.command("backup list"), detail.command("backup now"));
-    detail
-        .row()
-        .backupFaults(detail.at(), detail.command("backup now"))
-        .forEach(it -> all.add(it.is(StatusCode.BACKUP_LOST) ? it : it.withRemedy(remedy)));
-    return all;
+    return detail.members().map(this::problems).orElseGet(() -> List.of(unreadable()));
   }
 
-  /** What could go wrong. */
-  List<Diagnostic> warnings() {
-    return detail.members().map(it -> warnings(it.state().status())).orElse(List.of());
-  }
-
-  private List<Diagnostic> warnings(SetStatus status) {
-    String spread =
-        "Spread the voting members across nodes and zones"
-            + " (docs/deploy/scheduling.md#single-points-of-failure). See where they run: "
-            + detail.kubectl("get pods -o wide");
+  private List<Diagnostic> problems(SetDetail.Members members) {
+    Findings findings = Findings.of(members.state());
     return Stream.of(
-            status.versionWarning().stream(),
-            status.risks().known().stream()
-                .map(it -> StatusCode.SINGLE_POINT_OF_FAILURE.warning(it.cause(), spread)),
-            status.risks().external().stream()
-                .map(it -> SidecarCode.EXTERNAL_ACCESS.warning("External access", it)),
-            status.open().stream())
+            ofMembers(members),
+            findings.problems().stream()
+                .map(it -> withCommand(it, detail.kubectl("describe " + it.object()))),
+            ofAnnotations(members),
+            findings.users().stream())
         .flatMap(it -> it)
         .toList();
+  }
+
+  /** What could go wrong. The pods report on the backups even if no member can be queried. */
+  List<Diagnostic> warnings() {
+    Optional<StatusSnapshot> state = detail.members().map(SetDetail.Members::state);
+    List<Diagnostic> all = new ArrayList<>();
+    if (state.flatMap(it -> it.status().backup()).isEmpty()) {
+      all.addAll(detail.row().backupFaults(detail.at(), detail.command("backup now")));
+    }
+    state.ifPresent(it -> all.addAll(Findings.of(it).warnings()));
+    String nodes = "See where they run: " + detail.kubectl("get pods -o wide");
+    all.replaceAll(it -> it.is(StatusCode.SINGLE_POINT_OF_FAILURE) ? withCommand(it, nodes) : it);
+    return all;
   }
 
   private Diagnostic unreadable() {
@@ -68,25 +59,22 @@ record Concerns(SetDetail detail) {
         code.error(cause, summary.remedy()), "Test the access: " + detail.command("status"));
   }
 
-  private List<Diagnostic> ofMembers(SetDetail.Members members) {
+  private Stream<Diagnostic> ofMembers(SetDetail.Members members) {
     SetStatus status = members.state().status();
-    if (status.problems().isEmpty()
-        && !status.healthy()
-        && !status.isCutOff()
-        && !status.onlySeeds()
-        && !isExplainedElsewhere(members)) {
-      return List.of(unhealthy(status, "", detail.command("explain")));
-    }
-    return Problems.grouped(status.problems()).stream()
-        .map(it -> withCommand(it, detail.kubectl("describe " + it.object())))
-        .toList();
+    return status.problems().isEmpty()
+            && !status.healthy()
+            && !status.isCutOff()
+            && !status.onlySeeds()
+            && !isExplainedElsewhere(members)
+        ? Stream.of(unhealthy(members.state(), "", detail.command("explain")))
+        : Stream.empty();
   }
 
   /** The problem of a set whose objects show no cause. The prefix names it if no member does. */
-  static Diagnostic unhealthy(SetStatus status, String prefix, String explain) {
-    List<String> issues = status.issues();
+  static Diagnostic unhealthy(StatusSnapshot state, String prefix, String explain) {
+    List<String> issues = new Symptoms(state).issues();
     return StatusCode.UNHEALTHY.error(
-        issues.isEmpty() ? prefix + status.keeper().decision() : String.join("\n", issues),
+        issues.isEmpty() ? prefix + state.status().keeper().decision() : String.join("\n", issues),
         "If this persists, check the state of each member: " + explain);
   }
 
@@ -112,12 +100,6 @@ record Concerns(SetDetail detail) {
             .map(it -> "The annotation %s can't be used: %s".formatted(it.annotation(), it.why()))
             .map(it -> StatusCode.ANNOTATION_INVALID.error(it, edit))
         : Stream.empty();
-  }
-
-  static Stream<Diagnostic> ofUsers(SetStatus status) {
-    return status.users().stream()
-        .filter(it -> it.state() == UserStatus.State.PROBLEM)
-        .map(it -> CheckCode.USERS.error("A declared user or role can't be applied", it.text()));
   }
 
   static ArrayNode json(List<Diagnostic> diagnostics) {

@@ -3,6 +3,7 @@ package io.setkeeper.web;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.decision.Reason;
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.sharding.Candidate;
 import io.setkeeper.core.sharding.ClusterDecision;
@@ -11,8 +12,11 @@ import io.setkeeper.status.history.HistoryText;
 import io.setkeeper.status.overview.ClusterSummary;
 import io.setkeeper.status.overview.Overview;
 import io.setkeeper.status.problem.CredentialsProblem;
+import io.setkeeper.status.problem.StatusCode;
 import io.setkeeper.status.view.ClusterTable;
 import io.setkeeper.status.view.Colours;
+import io.setkeeper.status.vitals.CertificateStatus;
+import io.setkeeper.status.vitals.SetVitals;
 import java.time.ZoneOffset;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -82,10 +86,11 @@ class ClusterStatusTest {
   }
 
   @Test
-  void configServersThatAreDownComeBeforeTheRoutersAndLeaveTheShardsUnknown() {
+  void configServersThatAreDownExplainWhyTheShardsAreUnknown() {
     cluster.down("orders-config", 1).serving(0);
     assertThat(text())
-        .containsSubsequence("no primary of the config servers", "no router lists the shards");
+        .contains("no primary of the config servers")
+        .doesNotContain("no router lists the shards");
     JsonNode shard = ClusterJson.of(cluster.status()).at("/shards/0");
     assertThat(shard.path("state").asString()).isEqualTo("unknown");
     assertThat(shard.path("chunks").isNull()).isTrue();
@@ -154,5 +159,27 @@ class ClusterStatusTest {
     assertThat(detail.path("problems").findValuesAsString("command"))
         .filteredOn(it -> !it.isEmpty())
         .containsExactly("setkeeper rotate certificates cluster/orders -n shop");
+  }
+
+  @Test
+  void aWarningOfAShardIsAWarningInStatusAndOnThePage() {
+    Diagnostic filling = StatusCode.DISK_FILLING.warning("the disk is 90% full", "Expand it");
+    cluster
+        .part("orders-shard-0")
+        .with(new SetVitals(List.of(), CertificateStatus.UNKNOWN, List.of(filling)));
+
+    assertThat(text()).contains("Warning: " + filling.cause());
+    assertThat(cluster.detail().path("warnings").findValuesAsString("cause"))
+        .contains(filling.cause());
+    assertThat(cluster.detail().path("problems")).isEmpty();
+    assertThat(cluster.detail().path("condition").asString()).isEqualTo("warning");
+  }
+
+  @Test
+  void nobodyWaitsForAClusterWithAStoppedShard() {
+    assertThat(cluster.down("orders-shard-0", 2).status().isSuspended()).isFalse();
+
+    cluster.part("orders-shard-0").with(StatusCode.STOPPED.error("it is stopped", "Start it"));
+    assertThat(cluster.status().isSuspended()).isTrue();
   }
 }

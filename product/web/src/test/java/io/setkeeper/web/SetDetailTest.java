@@ -2,6 +2,7 @@ package io.setkeeper.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.state.AccessFailure;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.manifests.json.Json;
@@ -10,6 +11,10 @@ import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.backup.Window;
 import io.setkeeper.status.overview.SetRow;
 import io.setkeeper.status.problem.StatusCode;
+import io.setkeeper.status.view.Colours;
+import io.setkeeper.status.view.SetTable;
+import io.setkeeper.status.vitals.CertificateStatus;
+import io.setkeeper.status.vitals.SetVitals;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -68,16 +73,16 @@ class SetDetailTest {
   }
 
   @Test
-  void lostBackupsAreAProblemWithTheirTimesAndTheCommandThatAcknowledgesThem() {
+  void lostBackupsAreAWarningWithTheirTimesAndTheCommandThatAcknowledgesThem() {
     BackupLoss loss =
         new BackupLoss(MadeUpSet.NOW, List.of("snapshots"), List.of(new Window(10, 20)), true);
     MadeUpSet set =
         PageState.orders(3).with(Optional.of(MadeUpPast.VERIFIED.withLoss(Optional.of(loss))));
 
     assertThat(set.row().condition(MadeUpSet.NOW)).isEqualTo(SetRow.Condition.BACKUPS);
-    assertThat(set.detail().at("/problems/0/cause").asString())
+    assertThat(set.detail().at("/warnings/0/cause").asString())
         .contains("disappeared", "1970-01-01T00:00:10Z", "No second repository has them");
-    assertThat(set.detail().at("/problems/0").findValuesAsString("command"))
+    assertThat(set.detail().at("/warnings/0").findValuesAsString("command"))
         .anyMatch(it -> it.startsWith("setkeeper backup acknowledge"));
   }
 
@@ -116,5 +121,20 @@ class SetDetailTest {
     assertThat(set.detail().findValues("notes").toString()).contains("about 3 min left");
     assertThat(set.detail().path("problems")).isEmpty();
     assertThat(set.with(3, MemberState.DOWN).detail().path("problems")).isNotEmpty();
+  }
+
+  @Test
+  void whatStatusCallsAWarningIsAWarningOnThePage() {
+    Diagnostic filling = StatusCode.DISK_FILLING.warning("the disk is 90% full", "Expand it");
+    MadeUpSet set =
+        PageState.orders(3)
+            .with(new SetVitals(List.of(), CertificateStatus.UNKNOWN, List.of(filling)));
+
+    assertThat(SetTable.render(set.row().state().orElseThrow(), Colours.NONE, List.of()))
+        .contains("Warning: " + filling.cause());
+    assertThat(set.detail().path("warnings").findValuesAsString("cause"))
+        .containsExactly(filling.cause());
+    assertThat(set.detail().path("problems")).isEmpty();
+    assertThat(set.row().condition(MadeUpSet.NOW)).isEqualTo(SetRow.Condition.WARNING);
   }
 }

@@ -142,7 +142,7 @@ class RecipeIT {
                     sets.findValuesAsString("reason").stream()
                         .anyMatch(it -> it.startsWith("the disk of mongo-"));
                 assertThat(sets.findValuesAsString("condition"))
-                    .containsExactly(isFull ? "problem" : "healthy");
+                    .containsExactly(isFull ? "warning" : "healthy");
               });
       TestSet.patiently("two sync sources")
           .untilAsserted(

@@ -132,7 +132,8 @@ class SingleMemberIT {
       carts.insertOne(new Document());
       session.startTransaction();
       carts.insertOne(session, new Document());
-      visits.insertMany(IntStream.range(0, 50_000).mapToObj(i -> new Document("by", "u" + i)).toList());
+      visits.insertMany(
+          IntStream.range(0, 50_000).mapToObj(i -> new Document("by", "u" + i)).toList());
       database.runCommand(Document.parse("{profile: 0, slowms: 1}"));
       String advice =
           TestSet.patiently("both findings")

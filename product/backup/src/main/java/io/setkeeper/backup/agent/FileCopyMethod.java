@@ -52,7 +52,7 @@ record FileCopyMethod(Path data, RestoreVerifier verifier, Path directory)
       if (!isTested) {
         return true;
       }
-      attempt.catalog().hasStep("Running the restore test");
+      attempt.catalog().hasStep("Checking that the base backup opens");
       try {
         verifier.verify(copy, files);
       } catch (UnusableBackupException e) {

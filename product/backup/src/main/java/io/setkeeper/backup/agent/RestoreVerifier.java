@@ -128,6 +128,7 @@ record RestoreVerifier(
       LOG.warn("Restore test skipped: this MongoDB version can't open the previous base backup");
       return;
     }
+    catalog.hasStep("Running the restore test");
     conclude(copy, begun, compare(plan.get(), expected, bytes));
   }
 

@@ -69,6 +69,11 @@ class RestoreVerifierIT {
 
   private String verify(BackedUpMongod set, BaseBackup copy, Path files, Path mongod)
       throws Exception {
+    return verified(set, copy, files, mongod).backups().lastRestoreTest().orElseThrow().fault();
+  }
+
+  private BackupCatalog verified(BackedUpMongod set, BaseBackup copy, Path files, Path mongod)
+      throws Exception {
     BackupCatalog catalog = new BackupCatalog(_ -> {});
     catalog.begin(set.repository().list(), Optional.of(BackedUpMongod.SET));
     new RestoreVerifier(
@@ -78,7 +83,25 @@ class RestoreVerifierIT {
             directory.resolve("proof"),
             directory.toFile()::getTotalSpace)
         .verify(copy, files);
-    return catalog.backups().lastRestoreTest().orElseThrow().fault();
+    return catalog;
+  }
+
+  @Test
+  @Tag("long")
+  void theRestoreTestIsAnnouncedOnlyIfItRuns() throws Exception {
+    Path files = directory.resolve("copy");
+    Path mongod = Need.MONGOD.program();
+    try (BackedUpMongod set = new BackedUpMongod(directory)) {
+      var _ = set.insert("shop", "orders", "{_id: 1}");
+      BaseBackup first = saveShort(set, files);
+      assertThat(verified(set, first, files, mongod).state().progress().step()).isEmpty();
+
+      var _ = set.insert("shop", "orders", "{_id: 2}");
+      BaseBackup second = saveShort(set, files);
+      set.archive(first.at(), second.at());
+      assertThat(verified(set, second, files, mongod).state().progress().step())
+          .isEqualTo("Running the restore test");
+    }
   }
 
   /** Leaves 30 MB in the oplog, and nothing in the data. */

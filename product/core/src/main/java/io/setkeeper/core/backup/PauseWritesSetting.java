@@ -10,4 +10,11 @@ public final class PauseWritesSetting {
       "With one or two members, let base backups pause the writes: run `setkeeper modernize --in-place DIR --backup-pause-writes` and apply the files, or set the chart's backup.pauseWrites=true. In a sandbox: `setkeeper up --backup DIR --backup-pause-writes`";
 
   private PauseWritesSetting() {}
+
+  /** The remedy for a StatefulSet with this many replicas, of which a base backup can lock none. */
+  public static String withoutSpareMember(int replicas) {
+    return replicas < 3
+        ? "Run 3 members with data, or add a non-voting member. " + REMEDY
+        : "Base backups resume when the members are healthy. If they are, add one with data: arbiters and delayed members can't be backed up";
+  }
 }

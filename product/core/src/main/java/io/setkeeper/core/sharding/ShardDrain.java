@@ -110,8 +110,11 @@ public record ShardDrain(
       return shard.draining()
           ? refuse(
               "drain-unordered",
-              "MongoDB is draining it, but statefulset/%s has no annotation %s"
-                  .formatted(part.name(), Annotations.DRAIN),
+              "MongoDB is draining it, but statefulset/%s has %s annotation %s"
+                  .formatted(
+                      part.name(),
+                      part.orders().staysOut() ? "an invalid value in the" : "no",
+                      Annotations.DRAIN),
               "to continue, run setkeeper drain shard %s; %s"
                   .formatted(shard.name(), cancellation()))
           : new ClusterDecision.Converged(

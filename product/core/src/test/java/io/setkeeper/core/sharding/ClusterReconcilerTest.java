@@ -78,6 +78,14 @@ class ClusterReconcilerTest {
   }
 
   @Test
+  void aMistypedOrderOnADrainingShardIsNotCalledAbsent() {
+    shard("a", Map.of(Annotations.DRAIN, "yes"), true, 0);
+    shard("b", Map.of(), false, 0);
+
+    assertRefused(decide(), "has an invalid value in the annotation");
+  }
+
+  @Test
   void aShardOfLostConfigServersIsNeitherAddedNorCalledRemoved() {
     parts.add(part(ClusterRole.SHARD, "new", DRAIN));
     candidate = new Candidate.Foreign("former");

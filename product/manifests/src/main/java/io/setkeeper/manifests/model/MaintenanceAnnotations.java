@@ -37,6 +37,9 @@ public final class MaintenanceAnnotations {
   public static final String LAST_RUN = STATUS + "last-run";
   public static final String FAILURE = STATUS + "failure";
 
+  /** On a PVC: when its last expansion was requested. */
+  public static final String EXPANDED_AT = STATUS + "expanded-at";
+
   /** The kubelet and the sidecar need up to two minutes to load a renewed certificate. */
   private static final Duration SHORTEST_LIFETIME = Duration.ofMinutes(5);
 

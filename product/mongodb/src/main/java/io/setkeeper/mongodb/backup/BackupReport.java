@@ -76,11 +76,13 @@ public record BackupReport(
    */
   public static final String POSTPONED = "the backup was postponed, because ";
 
-  /**
-   * The trouble of a set in which no member can be copied. Older processes report the same text.
-   */
+  /** The trouble of a set in which no member can be copied. The reader knows the remedy. */
   public static final String NO_SPARE_MEMBER =
-      "a base backup needs a healthy secondary that the replica set does not need for its majority. Run 3 members with data, or add a non-voting member";
+      "a base backup needs a healthy secondary that the replica set does not need for its majority";
+
+  /** What older processes append to that, even in a set of three. */
+  private static final String FORMER_ADVICE =
+      ". Run 3 members with data, or add a non-voting member";
 
   /** What is known before any process has reported. */
   public static final BackupReport NONE =
@@ -187,7 +189,7 @@ public record BackupReport(
                               time(p, "ended"),
                               Duration.ofSeconds(number(p, "seconds")),
                               p.getString("fault").getValue())),
-              json.getString("trouble").getValue(),
+              json.getString("trouble").getValue().replace(FORMER_ADVICE, ""),
               json.getArray("earlier", new BsonArray()).stream()
                   .map(BsonValue::asDocument)
                   .map(set -> new EarlierSet(set.getString("id").getValue(), readWindow(set)))

@@ -5,12 +5,14 @@ import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.engine.AnnotationPatch;
 import io.setkeeper.engine.BlockedException;
+import io.setkeeper.engine.OperationReason;
 import io.setkeeper.engine.Plan;
 import io.setkeeper.engine.Procedure;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.pod.BackupContainer;
+import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.backup.BaseBackupProgress;
 import io.setkeeper.mongodb.backup.RestoreTestResult;
@@ -128,8 +130,23 @@ public final class BackupProcedure implements Procedure<List<JsonNode>> {
       if (backups(kube, set).isEmpty()) {
         throw new BlockedException(about(set, BackupReason.NO_BACKUPS.with()));
       }
+      if (set.replicas() == 0) {
+        throw BlockedException.unhealthy(OperationReason.STOPPED.with(set.name()));
+      }
+      if (isTooSmall(set, report(set, pods))) {
+        StepReason why = BackupOutcome.notCopied(BackupReport.NO_SPARE_MEMBER, set.replicas());
+        throw BlockedException.unhealthy(about(set, why));
+      }
     }
     return sets;
+  }
+
+  /** Whether no member can be locked, and no wait changes that. */
+  private boolean isTooSmall(MongoSet set, BackupReport report) {
+    return set.replicas() < 3
+        && report.trouble().equals(BackupReport.NO_SPARE_MEMBER)
+        && PodTemplate.of(kube.find(set.ref()).orElseThrow(set::gone)).containers().stream()
+            .noneMatch(it -> it.hasVariable(PauseWritesSetting.VARIABLE));
   }
 
   /** A sharded cluster can be restored only to a time that the archives of all sets cover. */
@@ -209,7 +226,8 @@ public final class BackupProcedure implements Procedure<List<JsonNode>> {
       idleSince = report.progress().step().isEmpty() ? idleSince : now;
       last = report;
       StepResult outcome =
-          new BackupOutcome(time, text()).of(report, Duration.between(idleSince, now));
+          new BackupOutcome(time, set.replicas(), text())
+              .of(report, Duration.between(idleSince, now));
       if (outcome instanceof StepResult.Waiting waiting) {
         await(waiting.what(), now);
         return;
@@ -245,7 +263,7 @@ public final class BackupProcedure implements Procedure<List<JsonNode>> {
    *
    * @param order the time that the base backup must have reached
    */
-  record BackupOutcome(Instant order, ReportText text) {
+  record BackupOutcome(Instant order, int replicas, ReportText text) {
     /** A process sees a request within seconds, unless it is deleting old backups or starting. */
     private static final Duration TROUBLE_COUNTS = Duration.ofSeconds(20);
 
@@ -264,23 +282,23 @@ public final class BackupProcedure implements Procedure<List<JsonNode>> {
       Optional<BaseBackupProgress.Failure> failure =
           progress.failure().filter(it -> !it.order().isBefore(order));
       if (failure.isPresent()) {
-        return StepResult.Blocked.unhealthy(notCopied(failure.get().why()));
+        return StepResult.Blocked.unhealthy(notCopied(failure.get().why(), replicas));
       }
       Optional<Instant> copied = report.copied().filter(time -> !time.isBefore(order));
       if (copied.isPresent()) {
         return made(report, copied.get());
       }
       if (!report.trouble().isEmpty() && idle.compareTo(TROUBLE_COUNTS) > 0) {
-        return StepResult.Blocked.unhealthy(notCopied(report.trouble()));
+        return StepResult.Blocked.unhealthy(notCopied(report.trouble(), replicas));
       }
       return idle.compareTo(ANSWERS_WITHIN) > 0
           ? StepResult.Blocked.unhealthy(BackupReason.NO_ANSWER.with(ANSWERS_WITHIN))
           : new StepResult.Waiting(BackupReason.NOT_BEGUN.with());
     }
 
-    private static StepReason notCopied(String why) {
+    private static StepReason notCopied(String why, int replicas) {
       return why.endsWith(BackupReport.NO_SPARE_MEMBER)
-          ? BackupReason.NO_SPARE_MEMBER.with(why, PauseWritesSetting.REMEDY)
+          ? BackupReason.NO_SPARE_MEMBER.with(why, PauseWritesSetting.withoutSpareMember(replicas))
           : BackupReason.NOT_COPIED.with(why);
     }
 

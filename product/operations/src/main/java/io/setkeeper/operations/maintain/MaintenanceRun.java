@@ -1,6 +1,7 @@
 package io.setkeeper.operations.maintain;
 
 import io.setkeeper.core.maintenance.Maintenance;
+import io.setkeeper.core.maintenance.MaintenanceReason;
 import io.setkeeper.core.maintenance.MaintenanceTask;
 import io.setkeeper.core.maintenance.StorageSize;
 import io.setkeeper.core.plan.StepReason;
@@ -13,6 +14,7 @@ import io.setkeeper.engine.RollbackFilesReason;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.engine.wording.Wording;
 import io.setkeeper.kubernetes.Events;
+import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.MaintenanceAnnotations;
@@ -107,6 +109,7 @@ public final class MaintenanceRun implements AutoCloseable {
         tasks.stream()
             .filter(MaintenanceTask.Report.class::isInstance)
             .map(MaintenanceTask.Report.class::cast)
+            .filter(it -> !callsInvalidAbsent(it, seen))
             .toList();
     List<Duration> delays = new ArrayList<>();
     for (MaintenanceTask task : tasks) {
@@ -115,6 +118,17 @@ public final class MaintenanceRun implements AutoCloseable {
       }
     }
     return delays.stream().min(Comparator.naturalOrder());
+  }
+
+  /** The policy takes an invalid annotation for an absent one, and the run fails with its error. */
+  private static boolean callsInvalidAbsent(
+      MaintenanceTask.Report report, ObservedDeployment seen) {
+    return report.why().code() == MaintenanceReason.EXPANSION_DISABLED
+        && Json.has(
+            seen.set(report.statefulSet()).set().statefulSet(),
+            "metadata",
+            "annotations",
+            MaintenanceAnnotations.MAX_STORAGE);
   }
 
   /** Reports the state after the last pass, records the run, and returns what has failed. */

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class BackupOutcomeTest {
   private static final Instant ORDER = Instant.ofEpochSecond(1000);
   private static final BackupOutcome OUTCOME =
-      new BackupOutcome(ORDER, new ReportText(ORDER, ZoneOffset.UTC));
+      new BackupOutcome(ORDER, 3, new ReportText(ORDER, ZoneOffset.UTC));
 
   private static BackupReport report(long copied, long verified, String fault, String trouble) {
     return new BackupReport(

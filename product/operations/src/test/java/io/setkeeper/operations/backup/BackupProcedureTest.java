@@ -17,6 +17,7 @@ import io.setkeeper.mongodb.backup.Topology;
 import io.setkeeper.mongodb.backup.Window;
 import io.setkeeper.remote.cluster.KubeSession;
 import io.setkeeper.remote.cluster.MongoDeployment;
+import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.ShardedCluster;
 import java.time.Duration;
 import java.time.Instant;
@@ -88,6 +89,32 @@ class BackupProcedureTest {
     assertThat(step(backup))
         .isEqualTo(
             "The backup process has reported nothing for 90 s: Waiting for the backup process");
+  }
+
+  @Test
+  void aStoppedSetIsRefusedBeforeAnythingIsRequested() {
+    assertThat(step(begin(shardOf(0)))).startsWith("statefulset/shop-shard-0 is stopped");
+    assertThat(fixture.requests("PATCH")).isEmpty();
+  }
+
+  @Test
+  void aSetThatIsTooSmallIsRefusedAtOnceAndANewSetOfThreeIsAwaited() {
+    ObjectNode pod = Meta.create("v1", "Pod", "prod", "shop-shard-0-0");
+    Json.with(pod, "metadata", "annotations")
+        .put(
+            Annotations.BACKUP_REPORT,
+            BackupReport.NONE.withAt(now).withTrouble(BackupReport.NO_SPARE_MEMBER).json());
+    fixture.store("prod", List.of(pod));
+
+    assertThat(step(begin(shardOf(1)))).contains("did not begin");
+    assertThat(step(begin(shardOf(3)))).startsWith("Requested");
+  }
+
+  private MongoDeployment shardOf(int replicas) {
+    ObjectNode shard = session.kube().find(cluster.replicaSets().getLast().ref()).orElseThrow();
+    Json.with(shard, "spec").put("replicas", replicas);
+    fixture.store("prod", List.of(shard));
+    return cluster.open(MongoSet.of(shard).orElseThrow());
   }
 
   private Operation begin(MongoDeployment deployment) {

@@ -138,6 +138,18 @@ class MaintenanceRunTest {
   }
 
   @Test
+  void anInvalidMaximumIsNotAlsoCalledAbsent() {
+    issue(0, 0);
+    assertThat(run(true)).isEmpty();
+    assertThat(lines).anyMatch(it -> it.contains("has no annotation"));
+
+    lines.clear();
+    annotate(set.ref(), MaintenanceAnnotations.MAX_STORAGE, "500GB");
+    assertThat(run(true)).singleElement().asString().contains("500GB is not a size");
+    assertThat(lines).noneMatch(it -> it.contains("has no annotation"));
+  }
+
+  @Test
   void backupsAndNewMembersGetTheExpandedSizeWhileTheTemplateKeepsItsOwn() {
     issue(0, 0);
     annotate(set.ref(), MaintenanceAnnotations.MAX_STORAGE, "500Gi");

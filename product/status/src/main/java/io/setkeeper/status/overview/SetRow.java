@@ -5,16 +5,15 @@ import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.Snapshot;
-import io.setkeeper.core.users.UserStatus;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.mongodb.connection.Credentials;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.status.BackupFaults;
+import io.setkeeper.status.Findings;
 import io.setkeeper.status.Redaction;
 import io.setkeeper.status.SetStatus;
 import io.setkeeper.status.StatusSnapshot;
-import io.setkeeper.status.problem.Problems;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -38,17 +37,29 @@ public record SetRow(
   /** How a set is, with what needs a person most at the top. */
   public enum Condition {
     UNHEALTHY,
-    /**
-     * The members are healthy, but a node, a declared user, the standby or a vital sign has a
-     * problem.
-     */
+    /** The members are healthy, but a node, a Secret or a declared user has a problem. */
     PROBLEM,
+
+    /** The members are healthy, but there is a warning about the standby or a vital sign. */
+    WARNING,
+
     /** The members are healthy, but the backups have a fault. */
     BACKUPS,
     UNKNOWN,
     /** The members have not been asked yet. */
     READING,
     HEALTHY;
+
+    /** The condition of a deployment whose members are healthy. */
+    public static Condition ofHealthy(Findings findings, List<Diagnostic> backupFaults) {
+      if (findings.hasProblem()) {
+        return PROBLEM;
+      }
+      if (!findings.operational().isEmpty()) {
+        return WARNING;
+      }
+      return backupFaults.isEmpty() ? HEALTHY : BACKUPS;
+    }
 
     public String label() {
       return name().toLowerCase(Locale.ROOT);
@@ -67,10 +78,7 @@ public record SetRow(
       case UNHEALTHY -> Condition.UNHEALTHY;
       case UNKNOWN -> summary.reason().isEmpty() ? Condition.READING : Condition.UNKNOWN;
       case HEALTHY ->
-          problem()
-              .map(_ -> Condition.PROBLEM)
-              .or(() -> backupFault(now).map(_ -> Condition.BACKUPS))
-              .orElse(Condition.HEALTHY);
+          Condition.ofHealthy(Findings.of(summary.state().orElseThrow()), backupFaults(now, ""));
     };
   }
 
@@ -89,15 +97,12 @@ public record SetRow(
   }
 
   private Optional<String> problem() {
-    return state().stream()
-        .map(StatusSnapshot::status)
+    return state().map(Findings::of).stream()
         .flatMap(
-            status ->
+            it ->
                 Stream.concat(
-                    Problems.grouped(status.problems()).stream().map(Diagnostic::cause),
-                    status.users().stream()
-                        .filter(it -> it.state() == UserStatus.State.PROBLEM)
-                        .map(UserStatus::text)))
+                    it.problems().stream().map(Diagnostic::cause),
+                    it.users().stream().map(Diagnostic::remedy)))
         .findFirst()
         .or(() -> summary.warnings().stream().map(Diagnostic::cause).findFirst());
   }
@@ -116,7 +121,7 @@ public record SetRow(
     List<Pod> pods = answers.map(it -> BackupFaults.podsOf(it.snapshot())).orElse(List.of());
     return summary
         .backups()
-        .map(it -> new BackupFaults(it, pods, now).warnings(backupNow))
+        .map(it -> new BackupFaults(it, pods, summary.set().replicas(), now).warnings(backupNow))
         .orElse(List.of());
   }
 

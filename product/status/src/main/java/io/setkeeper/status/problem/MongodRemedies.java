@@ -61,7 +61,7 @@ record MongodRemedies(SetObjects set, RemedyCommands commands) {
         .map(arguments -> "Expand the volumes: " + commands.setkeeper("resize", arguments));
   }
 
-  private static long bytes(JsonNode pvc) {
+  static long bytes(JsonNode pvc) {
     return Quantity.parse(Json.text(pvc, "spec", "resources", "requests", "storage"))
         .orElse(Quantity.NONE)
         .bytes();

@@ -52,7 +52,7 @@ public final class ProblemReader {
   public List<Diagnostic> of(SetObjects set, Instant now) {
     return set.replicas() == 0
         ? stopped(set, List.of())
-        : Problems.rootCauses(ofObjects(set, List.of(), now));
+        : present(set, ofObjects(set, List.of(), now));
   }
 
   /**
@@ -80,13 +80,19 @@ public final class ProblemReader {
             set ->
                 set.replicas() == 0
                     ? stopped(set, snapshot.pvcs())
-                    : Problems.rootCauses(
+                    : present(
+                        set,
                         Stream.of(
                                 stale,
                                 ofObjects(set, ofNodes(set, snapshot, now), now),
                                 refusal(set, mongo, decision, formed))
                             .flatMap(it -> it)))
         .orElseGet(List::of);
+  }
+
+  private List<Diagnostic> present(SetObjects set, Stream<Diagnostic> found) {
+    AppliedRemedies applied = new AppliedRemedies(set, new RemedyCommands(runtime, namespace));
+    return Problems.rootCauses(found.map(applied::update));
   }
 
   /** The reason why the volume of a StatefulSet's PVC does not grow; empty if none is known. */

@@ -31,6 +31,11 @@ public final class Problems {
       case StatusCode.DISK_FULL -> isSameObject && cause.is(ExitReason.DISK_FULL);
       case StatusCode.CONTAINER_CANNOT_RUN, StatusCode.POD_NOT_CREATED ->
           cause.is(StatusCode.DEPENDENCY_MISSING) && lacks(effect, cause.object());
+      case StatusCode.SHARDS_UNKNOWN ->
+          cause.is(
+              StatusCode.CONFIG_PRIMARY_MISSING,
+              StatusCode.PASSWORD_REJECTED,
+              StatusCode.UNREADABLE);
       default -> false;
     };
   }

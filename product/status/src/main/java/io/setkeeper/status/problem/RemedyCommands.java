@@ -81,10 +81,14 @@ public record RemedyCommands(RuntimeTarget runtime, String namespace) {
     return "setkeeper %s %s%s".formatted(command, object, runtime.options(namespace));
   }
 
+  /** Runs kubectl in the set's namespace. */
+  public String kubectl(String words) {
+    return "kubectl %s -n %s%s".formatted(words, namespace, runtime.kubectlOptions());
+  }
+
   /** Restarts pods. */
   public String deletePods(List<String> pods) {
-    return "kubectl delete pod %s -n %s%s"
-        .formatted(String.join(" ", pods), namespace, runtime.kubectlOptions());
+    return kubectl("delete pod " + String.join(" ", pods));
   }
 
   /** What a person can do about the failure of a pod's node, a sentence in each line. */

@@ -1,5 +1,7 @@
 package io.setkeeper.status.risk;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
+import io.setkeeper.core.diagnostic.SidecarCode;
 import io.setkeeper.core.quorum.SinglePoint;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.manifests.json.Fields;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -89,6 +92,17 @@ public record Risks(List<Risk> known, List<String> withoutZone, List<String> ext
     }
     external.forEach(warning -> lines.add("Warning: " + warning));
     return List.copyOf(lines);
+  }
+
+  /** The same warnings with their codes. */
+  public List<Diagnostic> warnings() {
+    String spread = "Spread the voting members across nodes and zones (%s)".formatted(PAGE);
+    return Stream.concat(
+            known.stream()
+                .filter(this::isNews)
+                .map(it -> StatusCode.SINGLE_POINT_OF_FAILURE.warning(it.cause(), spread)),
+            external.stream().map(it -> SidecarCode.EXTERNAL_ACCESS.warning("External access", it)))
+        .toList();
   }
 
   /** A drain that is held back adds nothing to a node that is named already. */

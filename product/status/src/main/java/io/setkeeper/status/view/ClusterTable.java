@@ -9,7 +9,7 @@ import io.setkeeper.remote.cluster.PodInfo;
 import io.setkeeper.remote.cluster.RuntimeTarget;
 import io.setkeeper.status.ClusterSet;
 import io.setkeeper.status.ClusterStatus;
-import io.setkeeper.status.ClusterWarnings;
+import io.setkeeper.status.Findings;
 import io.setkeeper.status.RouterStatus;
 import io.setkeeper.status.SetStatus;
 import io.setkeeper.status.ShardStatus;
@@ -52,13 +52,11 @@ public final class ClusterTable {
         .filter(it -> !OperationMarks.holder(it).changesVersion())
         .ifPresent(
             it -> lines.add("No shard is added or drained until this operation finishes: " + it));
-    ClusterWarnings warnings = new ClusterWarnings(status);
     lines.addAll(status.buildLines());
-    lines.addAll(SetTable.warnings(status.vitalWarnings(), colours));
-    lines.addAll(SetTable.warnings(status.backupWarnings(), colours));
-    lines.addAll(SetTable.warnings(warnings.version().stream().toList(), colours));
-    lines.addAll(SetTable.warnings(warnings.risks(), colours));
-    MissingSafeguards.line(warnings.open()).ifPresent(lines::add);
+    Findings findings = Findings.of(status);
+    lines.addAll(SetTable.warnings(findings.stateWarnings(), colours));
+    lines.addAll(SetTable.warnings(findings.risks(), colours));
+    MissingSafeguards.line(findings.open()).ifPresent(lines::add);
     lines.addAll(UserOutput.lines(status.users()));
     lines.addAll(advice);
     status.restorable(ZoneId.systemDefault()).ifPresent(lines::add);

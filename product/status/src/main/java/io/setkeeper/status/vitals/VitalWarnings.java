@@ -108,9 +108,15 @@ record VitalWarnings(JsonNode statefulSet, List<MemberVitals> members, RemedyCom
 
   private Optional<Diagnostic> oplog() {
     return members.stream()
-        .filter(it -> it.oplog().filter(OplogWindow::isShort).isPresent())
+        .filter(it -> it.oplog().filter(this::isShortAsDeclared).isPresent())
         .min(Comparator.comparing(it -> it.oplog().orElseThrow().span()))
         .map(it -> oplogWarning(it.pod(), it.oplog().orElseThrow()));
+  }
+
+  /** A larger oplog that is declared, but not applied yet, has a warning of its own. */
+  private boolean isShortAsDeclared(OplogWindow oplog) {
+    long declared = OplogAnnotations.of(statefulSet).spec().mebibytes().orElse(0L) * MIB;
+    return oplog.isShort() && declared <= oplog.maxBytes();
   }
 
   /** Proposes a size for one day, but at most half of the free space and of the disk. */

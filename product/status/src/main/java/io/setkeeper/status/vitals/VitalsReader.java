@@ -20,7 +20,9 @@ import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.remote.cluster.RuntimeTarget;
+import io.setkeeper.status.problem.AppliedRemedies;
 import io.setkeeper.status.problem.RemedyCommands;
+import io.setkeeper.status.problem.SetObjects;
 import io.setkeeper.system.Parallel;
 import java.time.Duration;
 import java.time.Instant;
@@ -77,12 +79,15 @@ public final class VitalsReader {
       List<JsonNode> pods = set.pods(kube);
       statefulSet = kube.find(set.ref());
       waits.clear();
-      members = answering.isEmpty() ? List.of() : queryAll(answering, pods);
+      List<JsonNode> pvcs =
+          answering.isEmpty()
+              ? List.of()
+              : kube.listIfAllowed(Kind.PERSISTENT_VOLUME_CLAIM, set.namespace()).orElse(List.of());
+      members = queryAll(answering, pods, pvcs);
       rollbacks = MemberRollbacks.warnings(pods, commands, now);
       warnings =
           Stream.concat(
-                  statefulSet.stream()
-                      .flatMap(it -> new VitalWarnings(it, members, commands).all(now).stream()),
+                  statefulSet.stream().flatMap(it -> warnings(it, pods, pvcs, now)),
                   OutdatedSidecars.warning(pods).stream())
               .toList();
       queried = answering;
@@ -102,9 +107,15 @@ public final class VitalsReader {
         waiting.map(SetWaits::indexBuilds).orElse(List.of()));
   }
 
-  private List<MemberVitals> queryAll(List<Member> answering, List<JsonNode> pods) {
-    List<JsonNode> pvcs =
-        kube.listIfAllowed(Kind.PERSISTENT_VOLUME_CLAIM, set.namespace()).orElse(List.of());
+  private Stream<Diagnostic> warnings(
+      JsonNode statefulSet, List<JsonNode> pods, List<JsonNode> pvcs, Instant now) {
+    SetObjects objects = new SetObjects(statefulSet, pods, pvcs, List.of(), List.of());
+    return new VitalWarnings(statefulSet, members, commands)
+        .all(now).stream().map(new AppliedRemedies(objects, commands)::update);
+  }
+
+  private List<MemberVitals> queryAll(
+      List<Member> answering, List<JsonNode> pods, List<JsonNode> pvcs) {
     return Parallel.map(answering, it -> query(it, named(it.pod().name(), pods), pvcs)).stream()
         .filter(it -> !it.diskText().isEmpty() || !it.oplogText().isEmpty())
         .toList();

@@ -37,7 +37,7 @@ public final class Snapshots {
    * A snapshot of members with these hosts, each with a pod, and of further pods that are not
    * members yet.
    */
-  static Snapshot of(boolean paused, int pods, List<HostPort> hosts) {
+  public static Snapshot of(boolean paused, int pods, List<HostPort> hosts) {
     List<Member> members =
         IntStream.range(0, hosts.size()).mapToObj(i -> Member.voter(i, hosts.get(i))).toList();
     Map<String, Mongod> mongods = new HashMap<>();

@@ -150,4 +150,14 @@ class VitalWarningsTest {
     assertThat(SetVitals.withoutMeasurements(snapshot(10, 100).json()))
         .isEqualTo(SetVitals.withoutMeasurements(snapshot(11, 100).json()));
   }
+
+  @Test
+  void aLargerOplogThatIsDeclaredIsNotAdvisedAgain() {
+    oplog = Optional.of(new OplogWindow(Duration.ofHours(4), GIB, GIB, Duration.ZERO));
+    Json.with(statefulSet, "metadata", "annotations").put(Annotations.OPLOG_SIZE, "6Gi");
+    assertThat(text(10, 100)).contains("does not have a size of 6").doesNotContain("enlarge it");
+
+    oplog = Optional.of(new OplogWindow(Duration.ofHours(4), 6 * GIB, 6 * GIB, Duration.ZERO));
+    assertThat(text(10, 100)).contains("size=36Gi");
+  }
 }

@@ -158,8 +158,8 @@ class PageStatesIT {
                     "the disk of orders-0 is 90% full", "Expand it: setkeeper resize")));
     show(PageState.set(PageState.orders(3).with(vitals)));
 
-    browser.awaitText(".title", "Has a problem");
-    browser.awaitText("#problems code", "setkeeper resize");
+    browser.awaitText(".title", "Has a warning");
+    browser.awaitText("#warnings code", "setkeeper resize");
     browser.awaitText("#vitals", "expires in 400 days");
     assertThat(browser.texts("#vitals td")).containsExactly("90% of 10 GiB", "30h");
     fitsBothWidths("vital-signs");

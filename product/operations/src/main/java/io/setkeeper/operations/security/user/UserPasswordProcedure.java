@@ -147,7 +147,7 @@ public final class UserPasswordProcedure implements SetProcedure {
   @Override
   public StepResult step(ObservedSet set) {
     if (set.primary().isEmpty()) {
-      return new StepResult.Waiting(noPrimary(set));
+      return set.waiting(noPrimary(set));
     }
     UserSecret secret = UserSecret.read(target, name);
     UserRotation now = state(set, secret);

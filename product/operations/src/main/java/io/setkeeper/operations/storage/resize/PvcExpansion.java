@@ -20,8 +20,6 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** The expansion of one PVC, as it was read. */
 public record PvcExpansion(JsonNode pvc) {
-  private static final String EXPANDED_AT = MaintenanceAnnotations.STATUS + "expanded-at";
-
   /** Kubernetes expands only a bound PVC. */
   public boolean isPossible() {
     return DesiredVolume.capacity(pvc).bytes() > 0 && !Json.terminating(pvc);
@@ -34,7 +32,7 @@ public record PvcExpansion(JsonNode pvc) {
         DesiredVolume.requested(pvc).bytes(),
         DesiredVolume.capacity(pvc).bytes(),
         use,
-        MaintenanceAnnotations.time(Meta.annotation(pvc, EXPANDED_AT)),
+        MaintenanceAnnotations.time(Meta.annotation(pvc, MaintenanceAnnotations.EXPANDED_AT)),
         MemberVolumes.fileSystemPendingSince(pvc)
             .filter(
                 since ->
@@ -58,7 +56,8 @@ public record PvcExpansion(JsonNode pvc) {
 
   void request(Kube kube, String namespace, Quantity size, Instant now, ResizeRequest forRemedy) {
     ObjectNode patch =
-        AnnotationPatch.set(EXPANDED_AT, now.truncatedTo(ChronoUnit.SECONDS).toString())
+        AnnotationPatch.set(
+                MaintenanceAnnotations.EXPANDED_AT, now.truncatedTo(ChronoUnit.SECONDS).toString())
             .against(pvc);
     Json.with(patch, "spec", "resources", "requests").put("storage", size.text());
     try {

@@ -5,7 +5,7 @@ import { icon } from '../lib/icons.js';
 import { linkToSet } from '../lib/route.js';
 import { performancePanels } from './advice.js';
 import { backupsPanel } from './backups.js';
-import { detailView, findingsPanel } from './detail.js';
+import { detailView, findingsPanels } from './detail.js';
 import { historyPanel } from './history.js';
 import { operationPanel } from './operation.js';
 import { badge, panel, remedy } from './parts.js';
@@ -17,8 +17,9 @@ export const clusterView = state => detailView(state, 'cluster', ['sharded clust
 function panels(state) {
   const { answer: { detail }, route, choices } = state;
   const link = ({ statefulSet }, text = statefulSet) => h('a.part', { href: linkToSet({ ...route.query, statefulSet }) }, text);
+  const { urgent, other } = findingsPanels(detail);
   return [
-    findingsPanel('problems', 'Needs attention', 'bad', detail.problems),
+    urgent,
     detail.operations.map(operationPanel),
     h('div.pair', routersPanel(detail), configPanel(detail, link)),
     shardsPanel(detail, link),
@@ -26,7 +27,7 @@ function panels(state) {
     performancePanels(state),
     vitalsPanel(detail, 'Replica set'),
     backupsPanel(detail.backups, 'cluster'),
-    findingsPanel('warnings', 'Warnings', 'warning', detail.warnings),
+    other,
     detail.connection.length > 0 && panel('connection', 'Connect', null, remedy(detail.connection)),
   ];
 }

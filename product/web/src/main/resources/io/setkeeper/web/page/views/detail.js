@@ -18,7 +18,15 @@ export function detailView(state, noun, ownFacts, panels) {
   ];
 }
 
-export const findingsPanel = (id, title, tone, findings) =>
+/** The warnings come first if they are why the badge is not green. */
+export function findingsPanels({ condition, problems, warnings }) {
+  const list = findingsPanel('warnings', 'Warnings', 'warning', warnings);
+  return condition !== 'healthy' && problems.length === 0
+    ? { urgent: list, other: false }
+    : { urgent: findingsPanel('problems', 'Needs attention', 'bad', problems), other: list };
+}
+
+const findingsPanel = (id, title, tone, findings) =>
   findings.length > 0 && panel(id, title, null, h('ul.findings', findings.map(finding =>
     h('li', { class: tone }, icon(tone), h('div',
       h('strong', sentence(finding.cause)),

@@ -6,6 +6,7 @@ import { icon } from '../lib/icons.js';
 const CONDITIONS = {
   unhealthy: ['bad', 'Unhealthy'],
   problem: ['warning', 'Has a problem'],
+  warning: ['warning', 'Has a warning'],
   backups: ['warning', 'Check backups'],
   unknown: ['unknown', 'Can’t be read'],
   reading: ['waiting', 'Reading'],

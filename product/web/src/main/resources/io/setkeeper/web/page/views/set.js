@@ -3,7 +3,7 @@ import { h } from '../lib/dom.js';
 import { duration, moment } from '../lib/format.js';
 import { performancePanels } from './advice.js';
 import { backupsPanel } from './backups.js';
-import { detailView, findingsPanel } from './detail.js';
+import { detailView, findingsPanels } from './detail.js';
 import { historyPanel } from './history.js';
 import { membersPanel } from './members.js';
 import { operationPanel } from './operation.js';
@@ -26,7 +26,8 @@ const siteFacts = ({ site, standby }) => [
 function panels(state) {
   const { detail, isSandbox } = state.answer;
   const members = membersPanel(detail, state.playground?.cutOff ?? [], state.choices);
-  const news = [findingsPanel('problems', 'Needs attention', 'bad', detail.problems), detail.operations.map(operationPanel)];
+  const { urgent, other } = findingsPanels(detail);
+  const news = [urgent, detail.operations.map(operationPanel)];
   return [
     // Nothing appears above the playground, or its buttons would move under the pointer.
     isSandbox ? [h('div.stage', members, playgroundPanel(state)), news] : [news, members],
@@ -34,7 +35,7 @@ function panels(state) {
     performancePanels(state),
     vitalsPanel(detail, 'Member'),
     backupsPanel(detail.backups, 'set'),
-    findingsPanel('warnings', 'Warnings', 'warning', detail.warnings),
+    other,
     detail.connection.length > 0 && panel('connection', 'Connect', null, remedy(detail.connection)),
     annotationsPanel(Object.entries(detail.annotations)),
   ];
