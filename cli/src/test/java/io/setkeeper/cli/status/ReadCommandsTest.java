@@ -20,12 +20,17 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -135,6 +140,48 @@ class ReadCommandsTest {
                 "uri --external")
             .map(command -> transcript(command + " " + name))
             .collect(Collectors.joining("\n")));
+  }
+
+  @Test
+  void adviseReadsTheLogsOfAMemberThatIsDownAndSaysWhatIsMissing() {
+    Instant now = Instant.now();
+    pods.replaceAll(
+        it ->
+            it.replace(
+                "\"Pending\"",
+                """
+                "Running", "containerStatuses": [{"name": "mongo", "restartCount": 1,
+                  "lastState": {"terminated": {"exitCode": 137, "finishedAt": "%s"}}}]"""
+                    .formatted(now.truncatedTo(ChronoUnit.SECONDS))));
+    String slow =
+        """
+        {"t":{"$date":"%tF"},"s":"I","c":"COMMAND","id":51803,"ctx":"conn1","msg":"Slow query","attr":\
+        {"ns":"shop.orders","command":{"find":"orders","filter":{"by":"ann"}},"durationMillis":900}}
+        """
+            .replace("%tF", DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSxxx").format(now.atZone(ZoneOffset.UTC)));
+    api.with(CORE + "pods", list(pods)).with(CORE + "pods/db-0/log", slow);
+    List<String> requests = new CopyOnWriteArrayList<>();
+    api.reacting((request, _) -> requests.add(request));
+
+    assertThat(transcript("advise db"))
+        .contains("not everything could be read", "Not read: the server of db-0", "exit code 0")
+        .containsPattern("1800 ms +2 .* find shop.orders")
+        .doesNotContain("ann");
+    assertThat(requests)
+        .allMatch(it -> it.startsWith("GET "))
+        .filteredOn(it -> it.contains("/log"))
+        .hasSize(2)
+        .allMatch(it -> it.contains("sinceTime="))
+        .anyMatch(it -> it.contains("previous=true"));
+  }
+
+  @Test
+  void adviseFailsIfNeitherALogNorAServerCanBeRead() {
+    api.forbidding(CORE + "pods/db-0/log", "ann may not get pods/log");
+
+    assertThat(transcript("advise db"))
+        .contains("Nothing of statefulset/db can be read", "ann may not", "exit code 2");
+    assertThat(transcript("advise orders")).contains("Nothing of cluster/orders", "exit code 2");
   }
 
   @Test

@@ -51,7 +51,8 @@ class RolesIT {
     Cli operator = Stranger.withRoles(set, "viewer", "connect", "operator");
 
     operator.ok("explain");
-    assertThat(operator.ok("advise")).doesNotContain("Not read", "getLog");
+    TestSet.patiently("complete advice")
+.untilAsserted(() -> assertThat(operator.ok("advise")).doesNotContain("Not read", "getLog"));
     operator.ok("logs", "mongo-0", "-c", "mongo");
     operator.ok("scale", "statefulset/mongo", "--replicas=3");
     operator.ok("resize", "--storage=200Gi");

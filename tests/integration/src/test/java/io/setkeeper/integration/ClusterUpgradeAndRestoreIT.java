@@ -45,7 +45,8 @@ class ClusterUpgradeAndRestoreIT {
 
     upgrade(original);
 
-    assertThat(step("advise")).contains("cluster/shop ").doesNotContain("Not read", "getLog");
+    TestSet.patiently("advice from every server")
+.untilAsserted(() -> assertThat(step("advise")).contains("cluster/shop ").doesNotContain("Not read", "getLog"));
     admitAnonymousClients(original, "default", "before", "after", "anonymous");
   }
 

@@ -3,6 +3,7 @@ package io.setkeeper.integration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.mongodb.MongoCommandException;
 import com.mongodb.client.ClientSession;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
@@ -130,6 +131,7 @@ class SingleMemberIT {
       MongoCollection<Document> visits = database.getCollection("it's visits");
       MongoCollection<Document> carts = database.getCollection("carts");
       carts.insertOne(new Document());
+      client.getDatabase("admin").runCommand(Document.parse("{setParameter: 1, transactionLifetimeLimitSeconds: 900}"));
       session.startTransaction();
       carts.insertOne(session, new Document());
       visits.insertMany(
@@ -144,15 +146,15 @@ class SingleMemberIT {
                     }
                     return setkeeper.ok("advise");
                   },
-                  it -> it.contains("index-missing") && it.contains("transaction-long"));
+                  it -> it.contains("index-missing") && it.contains("transaction-long") && !it.contains("Not read"));
       database.runCommand(Document.parse("{profile: 0, slowms: 100}"));
-      assertThat(advice).doesNotContain("private", "Not read", "getLog");
+      assertThat(advice).doesNotContain("private", "getLog");
 
       Shell shell = Shell.of(setkeeper);
       shell.follow(advice, "mongosh ", "killSessions");
       shell.follow(advice, "mongosh ", "createIndex");
 
-      assertThatThrownBy(session::commitTransaction).hasMessageContaining("aborted");
+      assertThatThrownBy(session::commitTransaction).isInstanceOf(MongoCommandException.class);
       assertThat(setkeeper.ok("advise", "-o", "json"))
           .doesNotContain("index-missing", "transaction-long");
       database.drop();

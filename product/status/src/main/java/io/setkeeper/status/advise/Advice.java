@@ -35,7 +35,7 @@ public record Advice(
   /**
    * A cause of slowness, or a waste.
    *
-   * @param diagnostic its cause has the evidence; its remedy has no commands
+   * @param diagnostic its cause has the evidence; its remedy introduces the commands
    * @param commands shell commands that carry out the remedy, in their order
    * @param index the index that is missing
    */

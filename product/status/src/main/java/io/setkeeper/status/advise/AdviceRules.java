@@ -38,9 +38,11 @@ record AdviceRules(List<SetSample> sets, boolean isWhole, Instant since, Instant
             .map(it -> it.shape().query())
             .collect(toSet());
 
+    Instant from = log.completeFrom().map(this::clamped).orElse(now);
+    Advice.Period period = new Advice.Period(from, now);
     Remedies remedies = sets.getFirst().remedies();
     List<RankedFinding> found =
-        new ArrayList<>(new IndexFindings(log.shapes(), remedies, now).of(indexes));
+        new ArrayList<>(new IndexFindings(log.shapes(), remedies, period).of(indexes));
     collections.forEach(it -> found.addAll(Waste.indexes(it, remedies, now)));
     for (SetSample set : sets) {
       found.addAll(limits(set, solved));
@@ -53,7 +55,6 @@ record AdviceRules(List<SetSample> sets, boolean isWhole, Instant since, Instant
     }
     found.sort(RankedFinding.ORDER);
 
-    Instant from = log.completeFrom().map(this::clamped).orElse(now);
     List<String> notes = new ArrayList<>();
     sets.forEach(it -> notes.addAll(it.notes()));
     longerLogs(log, from).ifPresent(notes::add);
@@ -68,7 +69,7 @@ record AdviceRules(List<SetSample> sets, boolean isWhole, Instant since, Instant
         target,
         found.stream().map(it -> afterCauses(it, found.getFirst())).toList(),
         log.shapes().stream().limit(SHAPES).map(AdviceRules::operation).toList(),
-        new Advice.Period(from, now),
+        period,
         sets.stream().flatMap(it -> it.unread().stream()).toList(),
         notes.stream().distinct().toList());
   }

@@ -36,7 +36,7 @@ public final class AdviceText {
       List<String> commands = findings.get(i).commands();
       lines.add("");
       lines.add("%d. %s: %s.".formatted(i + 1, it.code().label(), it.cause()));
-      lines.add("   " + it.remedy() + (commands.isEmpty() ? "." : ":"));
+      lines.add("   " + it.remedy() + ".");
       commands.forEach(command -> lines.add("     " + command));
     }
     if (findings.size() > FINDINGS) {

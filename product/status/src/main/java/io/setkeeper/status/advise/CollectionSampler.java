@@ -21,6 +21,9 @@ import tools.jackson.databind.node.MissingNode;
 final class CollectionSampler {
   private static final Duration BUDGET = Duration.ofSeconds(10);
 
+  /** This many databases and collections are read on a slow member too, for up to a minute. */
+  private static final int ALWAYS = 50;
+
   private record Listed(String database, JsonNode entry) {
     String name() {
       return Json.text(entry, "name");
@@ -35,7 +38,8 @@ final class CollectionSampler {
 
   private final Probes probes;
   private final Pod pod;
-  private final Instant deadline = Instant.now().plus(BUDGET);
+  private final Instant start = Instant.now();
+  private int steps;
 
   CollectionSampler(Probes probes, Pod pod) {
     this.probes = probes;
@@ -70,6 +74,7 @@ final class CollectionSampler {
     }
     listed.removeIf(it -> it.name().startsWith("system.") || it.name().startsWith("enxcol_."));
     listed.sort(Comparator.comparing(it -> !first.contains(it.namespace())));
+    steps = 0;
     List<CollectionSample> collections = new ArrayList<>();
     for (Listed it : listed) {
       if (hasTime(Duration.ZERO)) {
@@ -106,12 +111,13 @@ final class CollectionSampler {
   }
 
   private boolean hasTime(Duration reserve) {
-    boolean hasTime = Instant.now().plus(reserve).isBefore(deadline);
+    Duration allowed = steps++ < ALWAYS ? Duration.ofMinutes(1) : BUDGET.minus(reserve);
+    boolean hasTime = Instant.now().isBefore(start.plus(allowed));
     if (!hasTime) {
       probes.missed(
           pod.name(),
           "some collections",
-          "there are too many for %d s".formatted(BUDGET.toSeconds()),
+          "reading them all would take too long",
           "Those of slow operations come first, so look for waste in the others with $indexStats");
     }
     return hasTime;

@@ -9,7 +9,6 @@ import io.setkeeper.status.advise.query.SlowShape;
 import io.setkeeper.status.advise.query.SlowTotals;
 import io.setkeeper.status.advise.query.SlowTotals.Measure;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -21,7 +20,7 @@ import java.util.stream.Stream;
  *
  * @param shapes all slow ones
  */
-record IndexFindings(List<SlowShape> shapes, Remedies remedies, Instant now) {
+record IndexFindings(List<SlowShape> shapes, Remedies remedies, Advice.Period period) {
   /** A busy node makes any query slow once. */
   private static final Duration WORTH_AN_INDEX = Duration.ofMillis(500);
 
@@ -35,7 +34,7 @@ record IndexFindings(List<SlowShape> shapes, Remedies remedies, Instant now) {
                 .map(this::missing),
             advice.withoutIndex().stream()
                 .filter(it -> !it.isSolved() && it.shape().totals().get(Measure.MEASURED) > 0)
-                .filter(it -> ownTime(it.shape().totals()).compareTo(COSTLY) >= 0)
+                .filter(it -> ownTime(it.shape().totals()).compareTo(costly()) >= 0)
                 .map(this::withoutIndex))
         .toList();
   }
@@ -101,8 +100,14 @@ record IndexFindings(List<SlowShape> shapes, Remedies remedies, Instant now) {
             .filter(it -> !it.query().operation().equals("insert"))
             .map(SlowShape::time)
             .reduce(Duration.ZERO, Duration::plus);
-    boolean matters = own.compareTo(COSTLY) >= 0 || totals.lastStart().plus(RECENT).isAfter(now);
+    boolean matters = own.compareTo(costly()) >= 0 || totals.lastStart().plus(RECENT).isAfter(period.to());
     return matters && own.compareTo(all.dividedBy(10)) >= 0 ? Rank.COSTLY_QUERY : Rank.MINOR_QUERY;
+  }
+
+  /** In a short period, a tenth of it is much. */
+  private Duration costly() {
+    long tenth = period.length().toMillis() / 10;
+    return Duration.ofMillis(Math.clamp(tenth, WORTH_AN_INDEX.toMillis(), COSTLY.toMillis()));
   }
 
   private static Duration ownTime(SlowTotals totals) {

@@ -65,7 +65,7 @@ record LongOperations(ServerSample server) {
             isPrepared
                 ? "It is prepared, so only its coordinator can finish it. Check that every shard has a primary"
                 : "It blocks writes to its documents, and keeps old versions in the cache. Commit sooner in the application"
-                    + (canKill ? ". To abort it" : ""),
+                    + (canKill ? ". This command aborts it" : ""),
             canKill ? List.of(server.remedies().mongosh(kill)) : List.of());
   }
 
@@ -78,11 +78,11 @@ record LongOperations(ServerSample server) {
         !waits(entry)
             && entry.path("locks").valueStream().anyMatch(it -> it.asString("").matches("[WR]"))
             && server.operations().stream().anyMatch(LongOperations::waits);
-    String remedy = "If it is not needed, stop it";
+    String remedy = "If it is not needed, stop it with this command";
     List<String> commands = List.of();
     Remedies remedies = server.remedies();
     if (name.equals("createIndexes")) {
-      remedy = "This shows the progress of the index build, and what it waits for";
+      remedy = "This command shows the progress of the index build, and what it waits for";
       commands = List.of(remedies.setkeeper("status statefulset/" + remedies.statefulSet()));
     } else if (server.isPrimary()) {
       String id = String.valueOf(entry.path("opid").asLong(0));

@@ -57,7 +57,7 @@ final class Probes {
           pod.name(),
           what,
           "not authorized",
-          "Authenticate as a user with the role clusterMonitor, and listCollections in each database");
+          "Authenticate as a user with these roles: docs/operate/slow-queries.md#permissions");
     } else if (answer.isEmpty() && (e == null || e.getCode() != ErrorCodes.NAMESPACE_NOT_FOUND)) {
       missed(pod.name(), what, e == null ? "it can't be reached" : Failures.words(e));
     }

@@ -34,7 +34,7 @@ record ServerLimits(ServerSample server, LoggedWaits logged) {
   private static final Duration LAGGING = Duration.ofSeconds(15);
 
   private static final String IN_MANIFESTS =
-      ", also in your manifests (docs/operate/scale.md#give-mongodb-more-memory-or-cpu)";
+      " in your manifests (docs/operate/scale.md#give-mongodb-more-memory-or-cpu)";
 
   List<RankedFinding> all() {
     return Stream.of(
@@ -325,8 +325,10 @@ record ServerLimits(ServerSample server, LoggedWaits logged) {
 
   private Optional<RankedFinding> finding(
       Rank rank, double weight, AdviceCode code, String cause, String remedy, List<String> run) {
+    boolean patches = run.stream().anyMatch(it -> it.startsWith("kubectl patch"));
+    String whole = remedy + (patches ? ". Until the next apply, this command does the same" : "");
     return Optional.of(
-        rank.of(weight, code, "pod/" + server.pod(), server.pod() + " " + cause, remedy, run));
+        rank.of(weight, code, "pod/" + server.pod(), server.pod() + " " + cause, whole, run));
   }
 
   private static String text(String format, Object... arguments) {
