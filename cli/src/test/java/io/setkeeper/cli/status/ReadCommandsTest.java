@@ -29,8 +29,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -158,7 +158,10 @@ class ReadCommandsTest {
         {"t":{"$date":"%tF"},"s":"I","c":"COMMAND","id":51803,"ctx":"conn1","msg":"Slow query","attr":\
         {"ns":"shop.orders","command":{"find":"orders","filter":{"by":"ann"}},"durationMillis":900}}
         """
-            .replace("%tF", DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSxxx").format(now.atZone(ZoneOffset.UTC)));
+            .replace(
+                "%tF",
+                DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSxxx")
+                    .format(now.atZone(ZoneOffset.UTC)));
     api.with(CORE + "pods", list(pods)).with(CORE + "pods/db-0/log", slow);
     List<String> requests = new CopyOnWriteArrayList<>();
     api.reacting((request, _) -> requests.add(request));

@@ -46,7 +46,11 @@ class ClusterUpgradeAndRestoreIT {
     upgrade(original);
 
     TestSet.patiently("advice from every server")
-.untilAsserted(() -> assertThat(step("advise")).contains("cluster/shop ").doesNotContain("Not read", "getLog"));
+        .untilAsserted(
+            () ->
+                assertThat(step("advise"))
+                    .contains("cluster/shop ")
+                    .doesNotContain("Not read", "getLog"));
     admitAnonymousClients(original, "default", "before", "after", "anonymous");
   }
 

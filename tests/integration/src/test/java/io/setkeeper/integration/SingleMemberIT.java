@@ -131,7 +131,9 @@ class SingleMemberIT {
       MongoCollection<Document> visits = database.getCollection("it's visits");
       MongoCollection<Document> carts = database.getCollection("carts");
       carts.insertOne(new Document());
-      client.getDatabase("admin").runCommand(Document.parse("{setParameter: 1, transactionLifetimeLimitSeconds: 900}"));
+      client
+          .getDatabase("admin")
+          .runCommand(Document.parse("{setParameter: 1, transactionLifetimeLimitSeconds: 900}"));
       session.startTransaction();
       carts.insertOne(session, new Document());
       visits.insertMany(
@@ -146,7 +148,10 @@ class SingleMemberIT {
                     }
                     return setkeeper.ok("advise");
                   },
-                  it -> it.contains("index-missing") && it.contains("transaction-long") && !it.contains("Not read"));
+                  it ->
+                      it.contains("index-missing")
+                          && it.contains("transaction-long")
+                          && !it.contains("Not read"));
       database.runCommand(Document.parse("{profile: 0, slowms: 100}"));
       assertThat(advice).doesNotContain("private", "getLog");
 

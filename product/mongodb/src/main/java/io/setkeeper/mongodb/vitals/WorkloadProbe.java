@@ -38,8 +38,9 @@ public record WorkloadProbe(Commands server) {
 
   /** The open transactions and the running operations of clients, the oldest 200. */
   public List<BsonDocument> operations() {
-    return new Queries(server).aggregate(
-        """
+    return new Queries(server)
+        .aggregate(
+            """
         [{$currentOp: {allUsers: true, idleSessions: true}},
          {$match: {client: {$exists: true}, ns: {$not: {$regex: "^local[.]"}},
                    "command.maxAwaitTimeMS": {$exists: false},
@@ -52,8 +53,9 @@ public record WorkloadProbe(Commands server) {
 
   /** The number of connections of the three applications that have the most, by {@code _id}. */
   public List<BsonDocument> clients() {
-    return new Queries(server).aggregate(
-        """
+    return new Queries(server)
+        .aggregate(
+            """
         [{$currentOp: {allUsers: true, idleConnections: true, idleSessions: false, localOps: true}},
          {$match: {client: {$exists: true}}}, {$sortByCount: "$appName"}, {$limit: 3}]""");
   }
@@ -62,9 +64,7 @@ public record WorkloadProbe(Commands server) {
   public List<String> databases() {
     BsonDocument reply =
         server.ask("admin", BsonDocument.parse("{listDatabases: 1, nameOnly: true}"));
-    return Replies.documents(reply, "databases")
-        .map(it -> Queries.text(it, "name"))
-        .toList();
+    return Replies.documents(reply, "databases").map(it -> Queries.text(it, "name")).toList();
   }
 
   /** The sizes of a database's files, and the free space in them. */
@@ -89,7 +89,9 @@ public record WorkloadProbe(Commands server) {
         [{$collStats: {storageStats: {}}}, {$replaceWith: "$storageStats"},
          {$project: {wiredTiger: 0, indexDetails: 0}}]""";
     return new Queries(server)
-        .aggregate(database, collection, pipeline).stream().findFirst().orElseGet(BsonDocument::new);
+        .aggregate(database, collection, pipeline).stream()
+            .findFirst()
+            .orElseGet(BsonDocument::new);
   }
 
   /** The specification and the use of each index of a collection. */

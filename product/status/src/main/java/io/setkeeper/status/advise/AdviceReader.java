@@ -106,7 +106,8 @@ public final class AdviceReader {
     return new Remedies(
         set.name(),
         set.container(),
-        whole.select(_ -> "", it -> it.config().equals(Optional.of(set)) ? "config" : set.setName()),
+        whole.select(
+            _ -> "", it -> it.config().equals(Optional.of(set)) ? "config" : set.setName()),
         whole.ref(),
         runtime.options(set.namespace()),
         " -n " + set.namespace() + runtime.kubectlOptions(),
@@ -128,6 +129,9 @@ public final class AdviceReader {
     return new RemedyCommands(runtime, users.namespace())
         .asAdmin(
             MongoSet.template(kube, kube.find(users.ref()).orElseThrow(users::gone)),
-            access.apply(users).credentials().map(it -> Principal.user(it.user(), it.authSource())));
+            access
+                .apply(users)
+                .credentials()
+                .map(it -> Principal.user(it.user(), it.authSource())));
   }
 }

@@ -62,7 +62,8 @@ record AdviceRules(List<SetSample> sets, boolean isWhole, Instant since, Instant
       notes.add(log.omitted() + " slow operations are left out: too many shapes, or unreadable");
     }
     if (!solved.isEmpty()) {
-      notes.add("an index has been created for %d of the slow shapes since".formatted(solved.size()));
+      notes.add(
+          "an index has been created for %d of the slow shapes since".formatted(solved.size()));
     }
     Waste.undecided(collections, now).ifPresent(notes::add);
     return new Advice(

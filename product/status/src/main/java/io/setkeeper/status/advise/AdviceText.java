@@ -49,7 +49,9 @@ public final class AdviceText {
     }
     lines.add("");
     lines.addAll(operations(advice.slowOperations()));
-    advice.unread().forEach(it -> lines.add("Not read: %s. %s.".formatted(it.cause(), it.remedy())));
+    advice
+        .unread()
+        .forEach(it -> lines.add("Not read: %s. %s.".formatted(it.cause(), it.remedy())));
     advice.notes().forEach(it -> lines.add("Note: " + it + "."));
     return lines.stream().map(QueryShape::printable).toList();
   }

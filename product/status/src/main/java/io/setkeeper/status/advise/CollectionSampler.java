@@ -56,7 +56,8 @@ final class CollectionSampler {
     List<String> databases =
         probes.ask(pod, "the databases", WorkloadProbe::databases).orElse(List.of()).stream()
             .filter(Databases::isOfUser)
-            .sorted(Comparator.comparing(it -> first.stream().noneMatch(n -> n.startsWith(it + "."))))
+            .sorted(
+                Comparator.comparing(it -> first.stream().noneMatch(n -> n.startsWith(it + "."))))
             .toList();
     Map<String, List<String>> shardKeys = new HashMap<>();
     if (isShard && withSizes) {
@@ -107,7 +108,8 @@ final class CollectionSampler {
                 .orElse(sizes);
       }
     }
-    return Optional.of(new CollectionSample(listed.namespace(), listed.entry(), sizes, indexes, key));
+    return Optional.of(
+        new CollectionSample(listed.namespace(), listed.entry(), sizes, indexes, key));
   }
 
   private boolean hasTime(Duration reserve) {

@@ -88,7 +88,8 @@ record IndexFindings(List<SlowShape> shapes, Remedies remedies, Advice.Period pe
             AdviceCode.INDEX_CANNOT_HELP,
             "collection/" + shape.query().namespace(),
             describe(shape) + cost(shape.totals()),
-            "No new index helps. %s %s".formatted(it.reason(), it.change().replaceFirst("\\.$", "")),
+            "No new index helps. %s %s"
+                .formatted(it.reason(), it.change().replaceFirst("\\.$", "")),
             List.of());
   }
 
@@ -100,7 +101,8 @@ record IndexFindings(List<SlowShape> shapes, Remedies remedies, Advice.Period pe
             .filter(it -> !it.query().operation().equals("insert"))
             .map(SlowShape::time)
             .reduce(Duration.ZERO, Duration::plus);
-    boolean matters = own.compareTo(costly()) >= 0 || totals.lastStart().plus(RECENT).isAfter(period.to());
+    boolean matters =
+        own.compareTo(costly()) >= 0 || totals.lastStart().plus(RECENT).isAfter(period.to());
     return matters && own.compareTo(all.dividedBy(10)) >= 0 ? Rank.COSTLY_QUERY : Rank.MINOR_QUERY;
   }
 

@@ -40,7 +40,8 @@ record LongOperations(ServerSample server) {
 
   private RankedFinding transaction(JsonNode entry) {
     boolean isPrepared = entry.path("transaction").has("timePreparedMicros");
-    long waiting = server.operations().stream().filter(it -> !it.equals(entry) && waits(it)).count();
+    long waiting =
+        server.operations().stream().filter(it -> !it.equals(entry) && waits(it)).count();
     String kill =
         "db.adminCommand({killSessions: [{id: UUID(\"%s\"), uid: BinData(0, %s)}]})"
             .formatted(
@@ -50,7 +51,9 @@ record LongOperations(ServerSample server) {
                             .decode(entry.at("/lsid/id/$binary/base64").asString(""))),
                 StringNode.valueOf(entry.at("/lsid/uid/$binary/base64").asString("")));
     boolean canKill = server.isPrimary() && !isPrepared;
-    return (waiting > 0 || server.sustains(it -> it.conflicts() >= 1) ? Rank.BLOCKER : Rank.LONG_RUNNING)
+    return (waiting > 0 || server.sustains(it -> it.conflicts() >= 1)
+            ? Rank.BLOCKER
+            : Rank.LONG_RUNNING)
         .of(
             (double) open(entry).toSeconds(),
             AdviceCode.TRANSACTION_LONG,

@@ -9,13 +9,13 @@ import io.setkeeper.mongodb.connection.Failures;
 import io.setkeeper.mongodb.vitals.WorkloadProbe;
 import io.setkeeper.remote.cluster.SetReader;
 import io.setkeeper.status.problem.StatusCode;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.bson.BsonDocument;
 import tools.jackson.databind.JsonNode;
@@ -30,7 +30,8 @@ final class Probes {
   Probes(SetReader reader, Remedies remedies) {
     this.reader = reader;
     this.remedy =
-        "Try again, or see why: " + remedies.setkeeper("status statefulset/" + remedies.statefulSet());
+        "Try again, or see why: "
+            + remedies.setkeeper("status statefulset/" + remedies.statefulSet());
   }
 
   /**
@@ -39,7 +40,7 @@ final class Probes {
    * @param what its subject, such as "the counters". Only the first failure of each is kept
    */
   <T> Optional<T> ask(Pod pod, String what, Function<WorkloadProbe, T> request) {
-    AtomicReference<MongoException> failure = new AtomicReference<>();
+    List<MongoException> failures = new ArrayList<>();
     Optional<T> answer =
         reader.send(
             pod,
@@ -47,11 +48,11 @@ final class Probes {
               try {
                 return Optional.of(request.apply(mongods.workload(at)));
               } catch (MongoException e) {
-                failure.compareAndSet(null, e);
+                failures.add(e);
                 return Optional.empty();
               }
             });
-    MongoException e = failure.get();
+    MongoException e = failures.isEmpty() ? null : failures.getFirst();
     if (answer.isEmpty() && e != null && e.getCode() == ErrorCodes.UNAUTHORIZED) {
       missed(
           pod.name(),
@@ -80,7 +81,8 @@ final class Probes {
 
   void missed(String pod, String what, String why, String remedy) {
     String cause = "%s of %s: %s".formatted(what, pod, why);
-    unread.putIfAbsent(pod + " " + what, StatusCode.UNREADABLE.warning("pod/" + pod, cause, remedy));
+    unread.putIfAbsent(
+        pod + " " + what, StatusCode.UNREADABLE.warning("pod/" + pod, cause, remedy));
   }
 
   void note(String note) {

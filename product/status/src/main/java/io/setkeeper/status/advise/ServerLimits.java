@@ -293,7 +293,9 @@ record ServerLimits(ServerSample server, LoggedWaits logged) {
   private double usedCores(double available) {
     return server.sustains(it -> it.cores() >= SATURATED * available)
         ? server.load().cores()
-        : ratio((double) logged.all().time(Measure.CPU_MICROS).toMillis(), (double) logged.period().toMillis());
+        : ratio(
+            (double) logged.all().time(Measure.CPU_MICROS).toMillis(),
+            (double) logged.period().toMillis());
   }
 
   private String moreMembers() {
@@ -331,6 +333,7 @@ record ServerLimits(ServerSample server, LoggedWaits logged) {
         rank.of(weight, code, "pod/" + server.pod(), server.pod() + " " + cause, whole, run));
   }
 
+  @SuppressWarnings("AnnotateFormatMethod") // The annotation is not on the class path.
   private static String text(String format, Object... arguments) {
     return String.format(Locale.ROOT, format, arguments);
   }

@@ -58,10 +58,14 @@ class AdviceRulesTest {
   private final Map<String, Long> gauges =
       new HashMap<>(
           Map.of(
-              "/wiredTiger/cache/maximum bytes configured", 512L << 20,
-              "/wiredTiger/cache/bytes currently in the cache", 410L << 20,
-              "/connections/current", 20L,
-              "/connections/available", 980L));
+              "/wiredTiger/cache/maximum bytes configured",
+              512L << 20,
+              "/wiredTiger/cache/bytes currently in the cache",
+              410L << 20,
+              "/connections/current",
+              20L,
+              "/connections/available",
+              980L));
   private final List<String> slow = new ArrayList<>();
   private final List<JsonNode> operations = new ArrayList<>();
   private final List<List<JsonNode>> indexes =
@@ -220,7 +224,9 @@ class AdviceRulesTest {
                 spaces.put(
                     pod,
                     List.of(
-                        Json.object().put("totalSize", 1e9).put("totalFreeStorageSize", free * 1e6))));
+                        Json.object()
+                            .put("totalSize", 1e9)
+                            .put("totalFreeStorageSize", free * 1e6))));
 
     assertThat(first().commands())
         .containsExactly(
