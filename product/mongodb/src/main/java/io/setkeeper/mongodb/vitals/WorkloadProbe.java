@@ -2,31 +2,59 @@ package io.setkeeper.mongodb.vitals;
 
 import com.mongodb.MongoException;
 import io.setkeeper.mongodb.connection.Commands;
+import io.setkeeper.mongodb.connection.ErrorCodes;
+import io.setkeeper.mongodb.connection.Failures;
 import io.setkeeper.mongodb.connection.Queries;
 import io.setkeeper.mongodb.connection.Replies;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import org.bson.BsonDocument;
 
 /**
  * A probe of a server's counters, operations and indexes. The role clusterMonitor allows all its
  * commands but {@link #collections}. None of them reads an application's documents, or changes
- * anything. Each throws {@link MongoException} if it is refused or not answered.
+ * anything. Documents are in relaxed Extended JSON. Call the methods through {@link #attempt}.
  */
 public record WorkloadProbe(Commands server) {
+  /** Why a request has no result. */
+  public record Failure(String why, boolean isUnauthorized, boolean isDropped) {}
+
+  /** The result of a request; empty if it fails. */
+  public <T> Optional<T> attempt(Function<WorkloadProbe, T> request, Consumer<Failure> failed) {
+    try {
+      return Optional.of(request.apply(this));
+    } catch (MongoException e) {
+      failed.accept(
+          new Failure(
+              Failures.words(e),
+              e.getCode() == ErrorCodes.UNAUTHORIZED,
+              e.getCode() == ErrorCodes.NAMESPACE_NOT_FOUND));
+      return Optional.empty();
+    }
+  }
+
+  /** Whether the server logs to a file or to syslog. */
+  public boolean logsElsewhere() {
+    BsonDocument options = Replies.section(server.ask("getCmdLineOpts"), "parsed");
+    return Replies.section(options, "systemLog").containsKey("destination");
+  }
+
   /** The counters since the server's start. */
-  public BsonDocument status() {
+  public String status() {
     return server.askRaw(
-        "admin", BsonDocument.parse("{serverStatus: 1, tcmalloc: 0, locks: 0, network: 0}"));
+        "admin", BsonDocument.parse("{serverStatus: 1, tcmalloc: 0, locks: 0, network: 0}")).toJson();
   }
 
   /** The cores and the memory that the process sees. */
-  public BsonDocument host() {
-    return Replies.section(server.ask("hostInfo"), "system");
+  public String host() {
+    return Replies.section(server.ask("hostInfo"), "system").toJson();
   }
 
   /** The threshold and the sample rate for slow operations. The level -1 only reads them. */
-  public BsonDocument slowThreshold() {
-    return server.ask("admin", BsonDocument.parse("{profile: -1}"));
+  public String slowThreshold() {
+    return server.ask("admin", BsonDocument.parse("{profile: -1}")).toJson();
   }
 
   /** The last 1,024 lines of the log. */
@@ -37,8 +65,8 @@ public record WorkloadProbe(Commands server) {
   }
 
   /** The open transactions and the running operations of clients, the oldest 200. */
-  public List<BsonDocument> operations() {
-    return new Queries(server)
+  public List<String> operations() {
+    return json(new Queries(server)
         .aggregate(
             """
         [{$currentOp: {allUsers: true, idleSessions: true}},
@@ -48,16 +76,16 @@ public record WorkloadProbe(Commands server) {
                    "clientMetadata.driver.name": {$not: {$regex: "^(NetworkInterfaceTL-|MongoDB Internal)"}}}},
          {$sort: {"transaction.timeOpenMicros": -1, microsecs_running: -1}}, {$limit: 200},
          {$project: {lockStats: 0, clientMetadata: 0, queues: 0,
-                     "command.documents": 0, "command.updates.u": 0}}]""");
+                     "command.documents": 0, "command.updates.u": 0}}]"""));
   }
 
   /** The number of connections of the three applications that have the most, by {@code _id}. */
-  public List<BsonDocument> clients() {
-    return new Queries(server)
+  public List<String> clients() {
+    return json(new Queries(server)
         .aggregate(
             """
         [{$currentOp: {allUsers: true, idleConnections: true, idleSessions: false, localOps: true}},
-         {$match: {client: {$exists: true}}}, {$sortByCount: "$appName"}, {$limit: 3}]""");
+         {$match: {client: {$exists: true}}}, {$sortByCount: "$appName"}, {$limit: 3}]"""));
   }
 
   /** The names of the databases. */
@@ -68,22 +96,22 @@ public record WorkloadProbe(Commands server) {
   }
 
   /** The sizes of a database's files, and the free space in them. */
-  public BsonDocument space(String database) {
-    return server.ask(database, BsonDocument.parse("{dbStats: 1, freeStorage: 1}"));
+  public String space(String database) {
+    return server.ask(database, BsonDocument.parse("{dbStats: 1, freeStorage: 1}")).toJson();
   }
 
   /** The names, types and options of a database's collections. */
-  public List<BsonDocument> collections(String database) {
-    return new Queries(server).collections(database, new BsonDocument());
+  public List<String> collections(String database) {
+    return json(new Queries(server).collections(database, new BsonDocument()));
   }
 
   /** The sharded collections that a shard knows, each with {@code _id} and {@code key}. */
-  public List<BsonDocument> shardKeys() {
-    return new Queries(server).aggregate("config", "cache.collections", "[{$project: {key: 1}}]");
+  public List<String> shardKeys() {
+    return json(new Queries(server).aggregate("config", "cache.collections", "[{$project: {key: 1}}]"));
   }
 
   /** The number of documents and the sizes of a collection. */
-  public BsonDocument sizes(String database, String collection) {
+  public String sizes(String database, String collection) {
     String pipeline =
         """
         [{$collStats: {storageStats: {}}}, {$replaceWith: "$storageStats"},
@@ -91,11 +119,15 @@ public record WorkloadProbe(Commands server) {
     return new Queries(server)
         .aggregate(database, collection, pipeline).stream()
             .findFirst()
-            .orElseGet(BsonDocument::new);
+            .orElseGet(BsonDocument::new).toJson();
   }
 
   /** The specification and the use of each index of a collection. */
-  public List<BsonDocument> indexes(String database, String collection) {
-    return new Queries(server).aggregate(database, collection, "[{$indexStats: {}}]");
+  public List<String> indexes(String database, String collection) {
+    return json(new Queries(server).aggregate(database, collection, "[{$indexStats: {}}]"));
+  }
+
+  private static List<String> json(List<BsonDocument> documents) {
+    return documents.stream().map(BsonDocument::toJson).toList();
   }
 }

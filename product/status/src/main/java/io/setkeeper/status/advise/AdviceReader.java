@@ -90,20 +90,20 @@ public final class AdviceReader {
     boolean isRouter = !deployment.replicaSets().contains(set);
     // Routers have no sidecar with credentials, and know the users of the config servers.
     MongoSet secured = isRouter ? deployment.users() : set;
-    Remedies remedies = remedies(set, admin);
+    AdviceCommands commands = commands(set, admin);
     try (SetReader reader =
         Access.using(
             () -> SetReader.open(deployment.kube(), runtime, secured, access.apply(secured)))) {
-      Probes probes = new Probes(reader, remedies);
-      SetSampler sampler = new SetSampler(probes, remedies, specs);
+      Probes probes = new Probes(reader, commands);
+      SetSampler sampler = new SetSampler(probes, commands, specs);
       return isRouter
           ? sampler.routers(ClusterLayouts.pods(new StatefulSetObject(statefulSet), pods))
-          : sampler.members(set, reader, new MemberLogs(kube, remedies, probes, since), pods);
+          : sampler.members(set, reader, new MemberLogs(kube, commands, probes, since), pods);
     }
   }
 
-  private Remedies remedies(MongoSet set, String admin) {
-    return new Remedies(
+  private AdviceCommands commands(MongoSet set, String admin) {
+    return new AdviceCommands(
         set.name(),
         set.container(),
         whole.select(

@@ -38,12 +38,13 @@ record AdviceRules(List<SetSample> sets, boolean isWhole, Instant since, Instant
             .map(it -> it.shape().query())
             .collect(toSet());
 
-    Instant from = log.completeFrom().map(this::clamped).orElse(now);
+    boolean isAllRead = sets.stream().allMatch(it -> it.unread().isEmpty());
+    Instant from = log.completeFrom().map(this::clamped).orElse(isAllRead ? since : now);
     Advice.Period period = new Advice.Period(from, now);
-    Remedies remedies = sets.getFirst().remedies();
+    AdviceCommands commands = sets.getFirst().commands();
     List<RankedFinding> found =
-        new ArrayList<>(new IndexFindings(log.shapes(), remedies, period).of(indexes));
-    collections.forEach(it -> found.addAll(Waste.indexes(it, remedies, now)));
+        new ArrayList<>(new IndexFindings(log.shapes(), commands, period).of(indexes));
+    collections.forEach(it -> found.addAll(Waste.indexes(it, commands, now)));
     for (SetSample set : sets) {
       found.addAll(limits(set, solved));
       set.servers().stream()

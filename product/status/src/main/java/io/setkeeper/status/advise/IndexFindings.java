@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  *
  * @param shapes all slow ones
  */
-record IndexFindings(List<SlowShape> shapes, Remedies remedies, Advice.Period period) {
+record IndexFindings(List<SlowShape> shapes, AdviceCommands commands, Advice.Period period) {
   /** A busy node makes any query slow once. */
   private static final Duration WORTH_AN_INDEX = Duration.ofMillis(500);
 
@@ -70,7 +70,7 @@ record IndexFindings(List<SlowShape> shapes, Remedies remedies, Advice.Period pe
         new Advice.Finding(
             AdviceCode.INDEX_MISSING.warning(
                 "collection/" + index.namespace(), cause, String.join(" ", remedy)),
-            List.of(remedies.mongosh(index.script())),
+            List.of(commands.mongosh(index.script())),
             Optional.of(
                 new Advice.Index(
                     index.namespace(), index.key(), index.options(), index.script()))));

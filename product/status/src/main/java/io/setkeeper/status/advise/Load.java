@@ -64,6 +64,10 @@ record Load(JsonNode before, JsonNode after) {
     return rate(CACHE + "bytes read into cache");
   }
 
+  long bytesEverRead() {
+    return (long) value(CACHE + "bytes read into cache");
+  }
+
   double awaitingPages() {
     return rate(CACHE + "application threads page read from disk to cache time (usecs)") / MICROS;
   }

@@ -69,7 +69,7 @@ record LongOperations(ServerSample server) {
                 ? "It is prepared, so only its coordinator can finish it. Check that every shard has a primary"
                 : "It blocks writes to its documents, and keeps old versions in the cache. Commit sooner in the application"
                     + (canKill ? ". This command aborts it" : ""),
-            canKill ? List.of(server.remedies().mongosh(kill)) : List.of());
+            canKill ? List.of(server.commands().mongosh(kill)) : List.of());
   }
 
   private RankedFinding operation(JsonNode entry) {
@@ -82,18 +82,18 @@ record LongOperations(ServerSample server) {
             && entry.path("locks").valueStream().anyMatch(it -> it.asString("").matches("[WR]"))
             && server.operations().stream().anyMatch(LongOperations::waits);
     String remedy = "If it is not needed, stop it with this command";
-    List<String> commands = List.of();
-    Remedies remedies = server.remedies();
+    List<String> run = List.of();
+    AdviceCommands commands = server.commands();
     if (name.equals("createIndexes")) {
       remedy = "This command shows the progress of the index build, and what it waits for";
-      commands = List.of(remedies.setkeeper("status statefulset/" + remedies.statefulSet()));
+      run = List.of(commands.setkeeper("status statefulset/" + commands.statefulSet()));
     } else if (server.isPrimary()) {
       String id = String.valueOf(entry.path("opid").asLong(0));
       String opid =
-          remedies.shard().isEmpty()
+          commands.shard().isEmpty()
               ? id
-              : StringNode.valueOf(remedies.shard() + ":" + id).toString();
-      commands = List.of(remedies.mongosh("db.killOp(%s)".formatted(opid)));
+              : StringNode.valueOf(commands.shard() + ":" + id).toString();
+      run = List.of(commands.mongosh("db.killOp(%s)".formatted(opid)));
     } else {
       remedy = "If it is not needed, stop its client. Limit such reads with maxTimeMS";
     }
@@ -111,7 +111,7 @@ record LongOperations(ServerSample server) {
                     DurationText.rounded(running(entry)),
                     blocks ? ", and others wait for its lock" : waits(entry) ? ", and waits" : ""),
             remedy,
-            commands);
+            run);
   }
 
   /** A write that conflicts with an open transaction retries until that has finished. */

@@ -20,7 +20,7 @@ import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
 /** The reader of the slow operations in the members' logs. */
-record MemberLogs(Kube kube, Remedies remedies, Probes probes, Instant since) {
+record MemberLogs(Kube kube, AdviceCommands commands, Probes probes, Instant since) {
   /** Streams the log of a pod's mongod, also of its previous run; empty if it can't be read. */
   Optional<SlowLog> ofPod(JsonNode pod) {
     try {
@@ -39,7 +39,7 @@ record MemberLogs(Kube kube, Remedies remedies, Probes probes, Instant since) {
   private SlowLog previous(JsonNode pod) {
     String finished =
         new PodObject(pod)
-            .status(remedies.container())
+            .status(commands.container())
             .map(it -> Json.text(it, "lastState", "terminated", "finishedAt"))
             .orElse("");
     try {
@@ -56,19 +56,22 @@ record MemberLogs(Kube kube, Remedies remedies, Probes probes, Instant since) {
   private SlowLog stream(JsonNode pod, boolean previous) {
     return kube.readLog(
         Ref.to(Kind.POD, Json.namespace(pod), Json.name(pod)),
-        remedies.container(),
+        commands.container(),
         previous,
-        remedies.isSandbox() ? Optional.empty() : Optional.of(since.minusSeconds(120)),
+        commands.isSandbox() ? Optional.empty() : Optional.of(since.minusSeconds(120)),
         body -> SlowLog.read(body, Json.name(pod), since));
   }
 
   /**
-   * Asks mongod for its last lines, unless the pod's log has some from its present run. The lines
+   * Asks mongod for its last lines, unless the pod's log has some from its present run, or mongod was just silent. The lines
    * of an entry point's temporary mongod are older.
    */
   SlowLog orGetLog(Pod pod, Optional<SlowLog> ofPod, Instant started) {
     if (ofPod.flatMap(SlowLog::period).filter(it -> it.to().isAfter(started)).isPresent()) {
       return ofPod.orElseThrow();
+    }
+    if (ofPod.isPresent() && !probes.ask(pod, "the options", WorkloadProbe::logsElsewhere).orElse(true)) {
+      return ofPod.get();
     }
     Optional<List<String>> lines = probes.ask(pod, "the last log lines", WorkloadProbe::log);
     if (lines.isEmpty()) {

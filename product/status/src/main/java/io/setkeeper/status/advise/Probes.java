@@ -1,11 +1,8 @@
 package io.setkeeper.status.advise;
 
-import com.mongodb.MongoException;
 import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.mongodb.connection.ErrorCodes;
-import io.setkeeper.mongodb.connection.Failures;
 import io.setkeeper.mongodb.vitals.WorkloadProbe;
 import io.setkeeper.remote.cluster.SetReader;
 import io.setkeeper.status.problem.StatusCode;
@@ -17,7 +14,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Function;
-import org.bson.BsonDocument;
 import tools.jackson.databind.JsonNode;
 
 /** The requests to the servers of one StatefulSet, and what they could not read. Thread-safe. */
@@ -27,11 +23,11 @@ final class Probes {
   private final Map<String, Diagnostic> unread = new ConcurrentSkipListMap<>();
   private final Set<String> notes = new ConcurrentSkipListSet<>();
 
-  Probes(SetReader reader, Remedies remedies) {
+  Probes(SetReader reader, AdviceCommands commands) {
     this.reader = reader;
     this.remedy =
         "Try again, or see why: "
-            + remedies.setkeeper("status statefulset/" + remedies.statefulSet());
+            + commands.setkeeper("status statefulset/" + commands.statefulSet());
   }
 
   /**
@@ -40,38 +36,31 @@ final class Probes {
    * @param what its subject, such as "the counters". Only the first failure of each is kept
    */
   <T> Optional<T> ask(Pod pod, String what, Function<WorkloadProbe, T> request) {
-    List<MongoException> failures = new ArrayList<>();
+    List<WorkloadProbe.Failure> failures = new ArrayList<>();
     Optional<T> answer =
-        reader.send(
-            pod,
-            (mongods, at) -> {
-              try {
-                return Optional.of(request.apply(mongods.workload(at)));
-              } catch (MongoException e) {
-                failures.add(e);
-                return Optional.empty();
-              }
-            });
-    MongoException e = failures.isEmpty() ? null : failures.getFirst();
-    if (answer.isEmpty() && e != null && e.getCode() == ErrorCodes.UNAUTHORIZED) {
+        reader.send(pod, (mongods, at) -> mongods.workload(at).attempt(request, failures::add));
+    if (answer.isPresent() || failures.stream().anyMatch(WorkloadProbe.Failure::isDropped)) {
+      return answer;
+    }
+    if (failures.stream().anyMatch(WorkloadProbe.Failure::isUnauthorized)) {
       missed(
           pod.name(),
           what,
           "not authorized",
           "Authenticate as a user with these roles: docs/operate/slow-queries.md#permissions");
-    } else if (answer.isEmpty() && (e == null || e.getCode() != ErrorCodes.NAMESPACE_NOT_FOUND)) {
-      missed(pod.name(), what, e == null ? "it can't be reached" : Failures.words(e));
+    } else {
+      missed(pod.name(), what, failures.isEmpty() ? "no connection" : failures.getFirst().why());
     }
     return answer;
   }
 
-  Optional<JsonNode> one(Pod pod, String what, Function<WorkloadProbe, BsonDocument> request) {
-    return ask(pod, what, request).map(it -> Json.parse(it.toJson()));
+  Optional<JsonNode> one(Pod pod, String what, Function<WorkloadProbe, String> request) {
+    return ask(pod, what, request).map(Json::parse);
   }
 
-  List<JsonNode> many(Pod pod, String what, Function<WorkloadProbe, List<BsonDocument>> request) {
+  List<JsonNode> many(Pod pod, String what, Function<WorkloadProbe, List<String>> request) {
     return ask(pod, what, request).orElse(List.of()).stream()
-        .<JsonNode>map(it -> Json.parse(it.toJson()))
+        .<JsonNode>map(Json::parse)
         .toList();
   }
 

@@ -3,7 +3,6 @@ package io.setkeeper.status.advise;
 import static io.setkeeper.status.advise.Load.ratio;
 
 import io.setkeeper.core.state.SizeText;
-import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.status.advise.RankedFinding.Rank;
 import io.setkeeper.status.advise.query.SlowTotals.Measure;
@@ -15,7 +14,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The resources of one server that are at their limit. The counters show what happens now, and the
@@ -29,6 +27,9 @@ record ServerLimits(ServerSample server, LoggedWaits logged) {
   private static final double SLOW_PAGE_SECONDS = 0.02;
   private static final double SLOW_ACKNOWLEDGEMENT_SECONDS = 0.25;
   private static final double RECONNECTS_PER_SECOND = 30;
+
+  /** The share of the cache that is read again each second. */
+  private static final double FAST_TURNOVER = 0.05;
 
   /** An idle primary writes every 10 s, so a secondary can seem that far behind. */
   private static final Duration LAGGING = Duration.ofSeconds(15);
@@ -108,15 +109,18 @@ record ServerLimits(ServerSample server, LoggedWaits logged) {
         : Optional.empty();
   }
 
-  /** A cache that is not full reads pages only because it is still warming up. */
+  /** A cache that has never been full reads pages only because it is warming up. */
   private Optional<RankedFinding> cacheMisses() {
     Load load = server.load();
     long cache = load.cacheBytes();
-    boolean isNow =
+    boolean isReading =
         server.sustains(
-            it -> it.bytesRead() >= (double) cache * (it.awaitingPages() >= 0.25 ? 0.002 : 0.05));
-    boolean wasBefore = bytesRead() >= 2 * cache && logged.explains(reading(), 0.2);
-    if (load.cacheUsed() < 0.7 || !(isNow || wasBefore)) {
+            it -> it.bytesRead() >= (double) cache * (it.awaitingPages() >= 0.25 ? 0.002 : FAST_TURNOVER));
+    double turnover = ratio((double) bytesRead(), (double) (cache * logged.period().toSeconds()));
+    boolean wasBefore =
+        bytesRead() >= 2 * cache && (turnover >= FAST_TURNOVER || logged.explains(reading(), 0.2));
+    boolean isNow = isReading && (load.cacheUsed() >= 0.7 || load.bytesEverRead() >= 2 * cache);
+    if (cache == 0 || !(isNow || wasBefore)) {
       return Optional.empty();
     }
     return cache(
@@ -142,23 +146,21 @@ record ServerLimits(ServerSample server, LoggedWaits logged) {
     long cache = server.load().cacheBytes();
     long limit = (long) resource("limits", "memory");
     String memory = Math.ceilDiv(Math.max(4 * cache + GIB, limit), GIB) + "Gi";
-    ObjectNode resources = Json.object();
-    resources.putObject("requests").put("memory", memory);
-    resources.putObject("limits").put("memory", memory);
-    boolean isFixed = server.hasFixedCache() || server.remedies().isSandbox();
+    String resources = "--requests=memory=%1$s --limits=memory=%1$s".formatted(memory);
+    boolean isFixed = server.hasFixedCache() || server.commands().isSandbox();
     String change =
         isFixed
             ? text(
                 "Set --wiredTigerCacheSizeGB to %.1f in your manifests, with %s of memory (docs/operate/scale.md#change-mongods-options)",
                 2.0 * (double) cache / (double) GIB, memory)
-            : "Double the cache with %s of memory".formatted(memory) + IN_MANIFESTS;
+            : "Double the cache with %s of memory, also".formatted(memory) + IN_MANIFESTS;
     return finding(
         rank,
         server.load().bytesRead(),
         AdviceCode.LIMIT_CACHE,
-        "has filled its cache of %s, and %s".formatted(SizeText.of(cache), evidence),
+        "has a cache of %s, and %s".formatted(SizeText.of(cache), evidence),
         change + ". More members won't help, because each holds all the data",
-        isFixed ? List.of() : server.remedies().resources(resources));
+        isFixed ? List.of() : server.commands().resources(resources));
   }
 
   private Optional<RankedFinding> disk() {
@@ -180,19 +182,19 @@ record ServerLimits(ServerSample server, LoggedWaits logged) {
     } else {
       return Optional.empty();
     }
-    Remedies remedies = server.remedies();
+    AdviceCommands commands = server.commands();
     return finding(
         Rank.DISK,
         load.syncing() + load.awaitingPages(),
         AdviceCode.LIMIT_DISK,
         evidence,
         "Raise the volumes' IOPS and throughput, or move to faster ones (docs/operate/storage.md#move-to-new-volumes). More members won't help, because each writes everything",
-        remedies.isSandbox()
+        commands.isSandbox()
             ? List.of()
             : List.of(
-                remedies.setkeeper(
+                commands.setkeeper(
                     "resize statefulset/%s --new-volumes --storage-class \"${FASTER_CLASS:?}\""
-                        .formatted(remedies.statefulSet()))));
+                        .formatted(commands.statefulSet()))));
   }
 
   private Optional<RankedFinding> replication() {
@@ -226,14 +228,14 @@ record ServerLimits(ServerSample server, LoggedWaits logged) {
   }
 
   private Optional<RankedFinding> secondaries(long weight, String evidence) {
-    Remedies remedies = server.remedies();
+    AdviceCommands commands = server.commands();
     return finding(
         Rank.REPLICATION,
         (double) weight,
         AdviceCode.LIMIT_REPLICATION,
         evidence,
         "Give the secondaries the primary's CPU and disks, check their network, or slow down bulk writes. More members won't help, because each applies every write. Look for a member that is locked, stalled or down",
-        List.of(remedies.setkeeper("status statefulset/" + remedies.statefulSet())));
+        List.of(commands.setkeeper("status statefulset/" + commands.statefulSet())));
   }
 
   /**
@@ -246,16 +248,15 @@ record ServerLimits(ServerSample server, LoggedWaits logged) {
     if (limit == 0 || limit >= nodeCores() || used < SATURATED * limit || used > 1.25 * limit) {
       return Optional.empty();
     }
-    ObjectNode resources = Json.object();
-    resources.putObject("requests").put("cpu", Math.round(1000 * limit) + "m");
-    resources.putObject("limits").putNull("cpu");
+    long millis = Math.round(1000 * limit);
+    String resources = "--requests=cpu=%dm --limits=cpu=%dm".formatted(millis, 2 * millis);
     return finding(
         Rank.THROTTLING,
         used,
         AdviceCode.LIMIT_CPU_THROTTLED,
         text("uses %.2f cores at a CPU limit of %.2f, so the kernel throttles it", used, limit),
-        "Replace the CPU limit with a request" + IN_MANIFESTS + ". " + moreMembers(),
-        server.remedies().resources(resources));
+        "Double the CPU limit or remove it, also" + IN_MANIFESTS + ". " + moreMembers(),
+        server.commands().resources(resources));
   }
 
   private Optional<RankedFinding> cpu() {
@@ -272,8 +273,7 @@ record ServerLimits(ServerSample server, LoggedWaits logged) {
     double request = resource("requests", "cpu");
     long wanted = (long) Math.ceil(1.5 * used);
     boolean fits = wanted > request && (double) wanted < cores && resource("limits", "cpu") == 0;
-    ObjectNode resources = Json.object();
-    resources.putObject("requests").put("cpu", String.valueOf(wanted));
+    String resources = "--requests=cpu=" + wanted;
     return finding(
         Rank.CPU,
         used,
@@ -282,11 +282,11 @@ record ServerLimits(ServerSample server, LoggedWaits logged) {
             + (isStarved
                 ? text(", and %.0f operations compete for them", server.load().working())
                 : ""),
-        (fits ? "Reserve more CPU" : "Use nodes with more cores, and raise the CPU request")
+        (fits ? "Reserve more CPU, also" : "Use nodes with more cores, and raise the CPU request")
             + IN_MANIFESTS
             + ". "
             + moreMembers(),
-        fits ? server.remedies().resources(resources) : List.of());
+        fits ? server.commands().resources(resources) : List.of());
   }
 
   /** The cores in use now if they saturate these; otherwise those of the logged operations. */
@@ -327,10 +327,8 @@ record ServerLimits(ServerSample server, LoggedWaits logged) {
 
   private Optional<RankedFinding> finding(
       Rank rank, double weight, AdviceCode code, String cause, String remedy, List<String> run) {
-    boolean patches = run.stream().anyMatch(it -> it.startsWith("kubectl patch"));
-    String whole = remedy + (patches ? ". Until the next apply, this command does the same" : "");
     return Optional.of(
-        rank.of(weight, code, "pod/" + server.pod(), server.pod() + " " + cause, whole, run));
+        rank.of(weight, code, "pod/" + server.pod(), server.pod() + " " + cause, remedy, run));
   }
 
   @SuppressWarnings("AnnotateFormatMethod") // The annotation is not on the class path.

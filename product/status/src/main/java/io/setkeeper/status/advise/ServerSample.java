@@ -23,7 +23,7 @@ import tools.jackson.databind.node.MissingNode;
 @RecordBuilder
 record ServerSample(
     String pod,
-    Remedies remedies,
+    AdviceCommands commands,
     List<JsonNode> statuses,
     JsonNode host,
     JsonNode resources,

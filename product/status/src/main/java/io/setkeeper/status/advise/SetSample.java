@@ -14,7 +14,7 @@ import tools.jackson.databind.JsonNode;
  * @param spaces by pod, the replies to {@code dbStats}
  */
 record SetSample(
-    Remedies remedies,
+    AdviceCommands commands,
     int dataMembers,
     List<ServerSample> servers,
     Map<String, SlowLog> logs,

@@ -37,7 +37,7 @@ import tools.jackson.databind.node.MissingNode;
  *
  * @param specs the server of each pod that exists, by the pod's name
  */
-record SetSampler(Probes probes, Remedies remedies, Map<String, MongodSpec> specs) {
+record SetSampler(Probes probes, AdviceCommands commands, Map<String, MongodSpec> specs) {
   private static final int SAMPLES = 3;
   private static final Duration INTERVAL = Duration.ofSeconds(1);
   private static final Duration SLOW = Duration.ofSeconds(1);
@@ -48,7 +48,7 @@ record SetSampler(Probes probes, Remedies remedies, Map<String, MongodSpec> spec
   SetSample routers(List<Pod> pods) {
     List<ServerSample> servers = Parallel.map(pods, it -> counters(it, Duration.ZERO));
     return new SetSample(
-        remedies, 0, servers, Map.of(), List.of(), Map.of(), probes.unread(), probes.notes());
+        commands, 0, servers, Map.of(), List.of(), Map.of(), probes.unread(), probes.notes());
   }
 
   SetSample members(MongoSet set, SetReader reader, MemberLogs logs, List<JsonNode> pods) {
@@ -95,9 +95,9 @@ record SetSampler(Probes probes, Remedies remedies, Map<String, MongodSpec> spec
             answering,
             it ->
                 new CollectionSampler(probes, podOf.apply(it))
-                    .read(first, it.equals(answering.getFirst()), !remedies.shard().isEmpty()));
+                    .read(first, it.equals(answering.getFirst()), !commands.shard().isEmpty()));
     return new SetSample(
-        remedies,
+        commands,
         snapshot.ownMongod() instanceof Mongod.InSet in
             ? (int) in.config().members().stream().filter(it -> !it.arbiterOnly()).count()
             : -1,
@@ -187,7 +187,7 @@ record SetSampler(Probes probes, Remedies remedies, Map<String, MongodSpec> spec
     JsonNode none = MissingNode.getInstance();
     return new ServerSample(
         pod.name(),
-        remedies,
+        commands,
         List.of(),
         none,
         spec.map(it -> it.container().tree().path("resources")).orElse(none),

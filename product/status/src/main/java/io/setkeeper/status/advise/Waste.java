@@ -25,20 +25,20 @@ final class Waste {
   private Waste() {}
 
   /** An index that replaces a redundant one is not unused: it is about to get those queries. */
-  static List<RankedFinding> indexes(CollectionUse use, Remedies remedies, Instant now) {
+  static List<RankedFinding> indexes(CollectionUse use, AdviceCommands commands, Instant now) {
     CollectionFacts facts = use.facts();
     List<RankedFinding> found = new ArrayList<>();
     List<ExistingIndex> mentioned = new ArrayList<>();
     for (Redundant it : RedundantIndexes.of(facts)) {
       mentioned.addAll(List.of(it.index(), it.coveredBy()));
       String why = "is a prefix of " + it.coveredBy().name();
-      found.add(index(AdviceCode.INDEX_REDUNDANT, facts, it.index(), why, remedies));
+      found.add(index(AdviceCode.INDEX_REDUNDANT, facts, it.index(), why, commands));
     }
     for (ExistingIndex index : use.idle()) {
       Duration idle = Duration.between(index.since().orElse(now), now);
       if (idle.compareTo(UNUSED_FOR) >= 0 && !facts.requires(index) && !mentioned.contains(index)) {
         String why = "has not been used on any member for %d days".formatted(idle.toDays());
-        found.add(index(AdviceCode.INDEX_UNUSED, facts, index, why, remedies));
+        found.add(index(AdviceCode.INDEX_UNUSED, facts, index, why, commands));
       }
     }
     return found;
@@ -60,7 +60,7 @@ final class Waste {
   }
 
   private static RankedFinding index(
-      AdviceCode code, CollectionFacts facts, ExistingIndex index, String why, Remedies remedies) {
+      AdviceCode code, CollectionFacts facts, ExistingIndex index, String why, AdviceCommands commands) {
     String name = StringNode.valueOf(index.name()).toString();
     return Rank.WASTE.of(
         (double) index.bytes(),
@@ -72,7 +72,7 @@ final class Waste {
             ? "It is already hidden. If nothing has become slower, drop it"
             : "Hide it, which unhideIndex undoes at once, and drop it if nothing becomes slower",
         List.of(
-            remedies.mongosh(facts.script(index.isHidden() ? "dropIndex" : "hideIndex", name))));
+            commands.mongosh(facts.script(index.isHidden() ? "dropIndex" : "hideIndex", name))));
   }
 
   /** Updates reuse a part of the free space, so only half of the files or more is waste. */
@@ -96,13 +96,13 @@ final class Waste {
       return Optional.empty();
     }
     Files worst = sparse.stream().max(Comparator.comparingLong(Files::free)).orElseThrow();
-    Remedies remedies = set.remedies();
+    AdviceCommands commands = set.commands();
     boolean canReplace = set.dataMembers() >= 3;
     return Optional.of(
         Rank.WASTE.of(
             (double) worst.free(),
             AdviceCode.SPACE_RECLAIMABLE,
-            "statefulset/" + remedies.statefulSet(),
+            "statefulset/" + commands.statefulSet(),
             "%s of the %s of data files on %s is free space"
                 .formatted(SizeText.of(worst.free()), SizeText.of(worst.total()), worst.pod()),
             "New data reuses it. To give it back, "
@@ -111,7 +111,7 @@ final class Waste {
                     : "run MongoDB's compact for the large collections, on each member"),
             sparse.stream()
                 .filter(_ -> canReplace)
-                .map(it -> remedies.setkeeper("replace pod/%s --initial-sync".formatted(it.pod())))
+                .map(it -> commands.setkeeper("replace pod/%s --initial-sync".formatted(it.pod())))
                 .toList()));
   }
 

@@ -29,8 +29,8 @@ import tools.jackson.databind.node.ObjectNode;
 /** The advice for a set of three on nodes with four cores, from samples that a test changes. */
 class AdviceRulesTest {
   private static final Instant NOW = Instant.parse("2027-01-04T12:00:00Z");
-  private static final Remedies REMEDIES =
-      new Remedies("shop", "mongo", "", "statefulset/shop", " -n shop", " -n shop", "", false);
+  private static final AdviceCommands COMMANDS =
+      new AdviceCommands("shop", "mongo", "", "statefulset/shop", " -n shop", " -n shop", "", false);
   private static final String CPU = "/extra_info/user_time_us";
   private static final String PRESSURE = "/extra_info/pressure/cpu/some/totalMicros";
   private static final String MISSES = "/wiredTiger/cache/bytes read into cache";
@@ -71,7 +71,7 @@ class AdviceRulesTest {
   private final List<List<JsonNode>> indexes =
       List.of(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
   private final Map<String, List<JsonNode>> spaces = new HashMap<>();
-  private Remedies remedies = REMEDIES;
+  private AdviceCommands commands = COMMANDS;
   private String resources = "{}";
   private Duration lag = Duration.ZERO;
   private int dataMembers = 3;
@@ -121,21 +121,29 @@ class AdviceRulesTest {
   }
 
   @Test
+  void pagesThatComeQuicklyFromTheFileSystemsCacheAreStillMisses() {
+    slow.add(
+        """
+        "ns": "shop.orders", "command": {"find": "orders", "filter": {"_id": 1}}, "durationMillis": 9000,
+        "storage": {"data": {"bytesRead": 90000000000, "timeReadingMicros": 1000}}""");
+
+    assertThat(codes()).containsExactly("limit-cache");
+  }
+
+  @Test
   void theMemoryThatIsProposedDoublesTheCache() {
     rate(MISSES, 90_000_000).resources = "{\"limits\": {\"memory\": \"2Gi\"}}";
 
     assertThat(first().commands())
-        .singleElement()
-        .asString()
-        .startsWith("kubectl patch statefulset/shop -n shop -p ")
-        .contains("\"name\":\"mongo\"", "\"limits\":{\"memory\":\"3Gi\"}");
+        .containsExactly(
+"kubectl set resources statefulset/shop -c mongo --requests=memory=3Gi --limits=memory=3Gi -n shop");
   }
 
   @Test
   void aUseAtTheCpuLimitIsThrottlingUnlessNothingEnforcesIt() {
     rate(CPU, 490_000).resources = "{\"limits\": {\"cpu\": \"500m\"}}";
     assertThat(codes()).containsExactly("limit-cpu-throttled");
-    assertThat(first().commands().getFirst()).contains("{\"cpu\":\"500m\"}", "{\"cpu\":null}");
+    assertThat(first().commands().getFirst()).contains("--requests=cpu=500m --limits=cpu=1000m");
 
     rate(CPU, 1_200_000);
     assertThat(codes()).isEmpty();
@@ -244,7 +252,7 @@ class AdviceRulesTest {
 
   @Test
   void aShardsOperationIsStoppedThroughARouter() {
-    remedies = new Remedies("s", "mongo", "shard-1", "cluster/shop", "", "", "", false);
+    commands = new AdviceCommands("s", "mongo", "shard-1", "cluster/shop", "", "", "", false);
     operations.add(Json.parse(LONG_FIND));
 
     assertThat(text())
@@ -322,7 +330,7 @@ class AdviceRulesTest {
     boolean isPrimary = ordinal == 0;
     return new ServerSample(
         "shop-" + ordinal,
-        remedies,
+        commands,
         IntStream.range(0, 3).mapToObj(it -> status(it, isPrimary)).toList(),
         Json.object().put("numCores", 4),
         Json.parse(resources),
@@ -369,7 +377,7 @@ class AdviceRulesTest {
             .toList();
     SetSample set =
         new SetSample(
-            remedies,
+            commands,
             dataMembers,
             Stream.of(0, 1, 2).map(this::server).toList(),
             Map.of("shop-0", log()),

@@ -1,10 +1,7 @@
 package io.setkeeper.status.advise;
 
-import io.setkeeper.manifests.json.Json;
 import io.setkeeper.remote.MongoshCommand;
-import io.setkeeper.remote.ShellWord;
 import java.util.List;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The commands that change one StatefulSet, or its data. Pure.
@@ -14,7 +11,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param options those that name the place and the namespace, with a space before each
  * @param admin the variables that authenticate an administrator, with a space after each
  */
-record Remedies(
+record AdviceCommands(
     String statefulSet,
     String container,
     String shard,
@@ -33,17 +30,11 @@ record Remedies(
   }
 
   /** Sets the server container's resources; no command in a sandbox, which ignores them. */
-  List<String> resources(ObjectNode resources) {
-    ObjectNode patch = Json.object();
-    Json.with(patch, "spec", "template", "spec")
-        .putArray("containers")
-        .addObject()
-        .put("name", container)
-        .set("resources", resources);
+  List<String> resources(String options) {
     return isSandbox
         ? List.of()
         : List.of(
-            "kubectl patch statefulset/%s%s -p %s"
-                .formatted(statefulSet, kubectlOptions, ShellWord.of(patch.toString())));
+            "kubectl set resources statefulset/%s -c %s %s%s"
+                .formatted(statefulSet, container, options, kubectlOptions));
   }
 }
