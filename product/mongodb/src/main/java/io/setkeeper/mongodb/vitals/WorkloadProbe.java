@@ -43,8 +43,9 @@ public record WorkloadProbe(Commands server) {
 
   /** The counters since the server's start. */
   public String status() {
-    return server.askRaw(
-        "admin", BsonDocument.parse("{serverStatus: 1, tcmalloc: 0, locks: 0, network: 0}")).toJson();
+    return server
+        .askRaw("admin", BsonDocument.parse("{serverStatus: 1, tcmalloc: 0, locks: 0, network: 0}"))
+        .toJson();
   }
 
   /** The cores and the memory that the process sees. */
@@ -66,9 +67,10 @@ public record WorkloadProbe(Commands server) {
 
   /** The open transactions and the running operations of clients, the oldest 200. */
   public List<String> operations() {
-    return json(new Queries(server)
-        .aggregate(
-            """
+    return json(
+        new Queries(server)
+            .aggregate(
+                """
         [{$currentOp: {allUsers: true, idleSessions: true}},
          {$match: {client: {$exists: true}, ns: {$not: {$regex: "^local[.]"}},
                    "command.maxAwaitTimeMS": {$exists: false},
@@ -81,9 +83,10 @@ public record WorkloadProbe(Commands server) {
 
   /** The number of connections of the three applications that have the most, by {@code _id}. */
   public List<String> clients() {
-    return json(new Queries(server)
-        .aggregate(
-            """
+    return json(
+        new Queries(server)
+            .aggregate(
+                """
         [{$currentOp: {allUsers: true, idleConnections: true, idleSessions: false, localOps: true}},
          {$match: {client: {$exists: true}}}, {$sortByCount: "$appName"}, {$limit: 3}]"""));
   }
@@ -107,7 +110,8 @@ public record WorkloadProbe(Commands server) {
 
   /** The sharded collections that a shard knows, each with {@code _id} and {@code key}. */
   public List<String> shardKeys() {
-    return json(new Queries(server).aggregate("config", "cache.collections", "[{$project: {key: 1}}]"));
+    return json(
+        new Queries(server).aggregate("config", "cache.collections", "[{$project: {key: 1}}]"));
   }
 
   /** The number of documents and the sizes of a collection. */
@@ -119,7 +123,8 @@ public record WorkloadProbe(Commands server) {
     return new Queries(server)
         .aggregate(database, collection, pipeline).stream()
             .findFirst()
-            .orElseGet(BsonDocument::new).toJson();
+            .orElseGet(BsonDocument::new)
+            .toJson();
   }
 
   /** The specification and the use of each index of a collection. */

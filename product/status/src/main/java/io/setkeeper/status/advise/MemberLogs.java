@@ -63,14 +63,15 @@ record MemberLogs(Kube kube, AdviceCommands commands, Probes probes, Instant sin
   }
 
   /**
-   * Asks mongod for its last lines, unless the pod's log has some from its present run, or mongod was just silent. The lines
-   * of an entry point's temporary mongod are older.
+   * Asks mongod for its last lines, unless the pod's log has some from its present run, or mongod
+   * was just silent. The lines of an entry point's temporary mongod are older.
    */
   SlowLog orGetLog(Pod pod, Optional<SlowLog> ofPod, Instant started) {
     if (ofPod.flatMap(SlowLog::period).filter(it -> it.to().isAfter(started)).isPresent()) {
       return ofPod.orElseThrow();
     }
-    if (ofPod.isPresent() && !probes.ask(pod, "the options", WorkloadProbe::logsElsewhere).orElse(true)) {
+    if (ofPod.isPresent()
+        && !probes.ask(pod, "the options", WorkloadProbe::logsElsewhere).orElse(true)) {
       return ofPod.get();
     }
     Optional<List<String>> lines = probes.ask(pod, "the last log lines", WorkloadProbe::log);

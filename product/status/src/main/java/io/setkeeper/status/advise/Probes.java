@@ -59,9 +59,7 @@ final class Probes {
   }
 
   List<JsonNode> many(Pod pod, String what, Function<WorkloadProbe, List<String>> request) {
-    return ask(pod, what, request).orElse(List.of()).stream()
-        .<JsonNode>map(Json::parse)
-        .toList();
+    return ask(pod, what, request).orElse(List.of()).stream().<JsonNode>map(Json::parse).toList();
   }
 
   void missed(String pod, String what, String why) {

@@ -60,7 +60,11 @@ final class Waste {
   }
 
   private static RankedFinding index(
-      AdviceCode code, CollectionFacts facts, ExistingIndex index, String why, AdviceCommands commands) {
+      AdviceCode code,
+      CollectionFacts facts,
+      ExistingIndex index,
+      String why,
+      AdviceCommands commands) {
     String name = StringNode.valueOf(index.name()).toString();
     return Rank.WASTE.of(
         (double) index.bytes(),

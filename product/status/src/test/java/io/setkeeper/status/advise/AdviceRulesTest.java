@@ -30,7 +30,8 @@ import tools.jackson.databind.node.ObjectNode;
 class AdviceRulesTest {
   private static final Instant NOW = Instant.parse("2027-01-04T12:00:00Z");
   private static final AdviceCommands COMMANDS =
-      new AdviceCommands("shop", "mongo", "", "statefulset/shop", " -n shop", " -n shop", "", false);
+      new AdviceCommands(
+          "shop", "mongo", "", "statefulset/shop", " -n shop", " -n shop", "", false);
   private static final String CPU = "/extra_info/user_time_us";
   private static final String PRESSURE = "/extra_info/pressure/cpu/some/totalMicros";
   private static final String MISSES = "/wiredTiger/cache/bytes read into cache";
@@ -136,7 +137,7 @@ class AdviceRulesTest {
 
     assertThat(first().commands())
         .containsExactly(
-"kubectl set resources statefulset/shop -c mongo --requests=memory=3Gi --limits=memory=3Gi -n shop");
+            "kubectl set resources statefulset/shop -c mongo --requests=memory=3Gi --limits=memory=3Gi -n shop");
   }
 
   @Test
