@@ -167,7 +167,11 @@ public final class AdviseTimes {
     for (String figure : List.of(KUBECTL, ADVISE, MEMORY)) {
       figures.note(figure, times.median(figure).orElseThrow());
     }
-    JsonNode shapes = JsonMapper.shared().readTree(output).required("slowOperations");
+    JsonNode advice = JsonMapper.shared().readTree(output);
+    if (!advice.required("unread").isEmpty()) {
+      throw new IllegalStateException("advise has not read everything: " + advice.get("unread"));
+    }
+    JsonNode shapes = advice.required("slowOperations");
     figures.note("slow operations added", slowOperations);
     figures.note(
         "slow operations that advise lists",
