@@ -13,7 +13,7 @@ import tools.jackson.databind.JsonNode;
  * @param hasDuty whether it does more than serve queries: it is unique, TTL, or that of {@code _id}
  * @param bytes its size on one member
  * @param since when all members had it at the latest: the newest {@code accesses.since} of {@code
- *     $indexStats}. It is empty if that is unknown, or while the index is being built
+ *     $indexStats}. It is empty while the index is being built
  */
 public record ExistingIndex(
     String name,

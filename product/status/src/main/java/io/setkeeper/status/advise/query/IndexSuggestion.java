@@ -1,6 +1,5 @@
 package io.setkeeper.status.advise.query;
 
-import io.setkeeper.manifests.json.Json;
 import io.setkeeper.remote.MongoshCommand;
 import java.time.Duration;
 import java.util.List;
@@ -63,12 +62,5 @@ public record IndexSuggestion(
    */
   public int extraWritePercent() {
     return Math.round(100f / (1 + Math.max(1, collection.indexes().size())));
-  }
-
-  /** The index as in {@code advise -o json}, without its command. */
-  public ObjectNode json() {
-    ObjectNode json = Json.object().put("namespace", namespace());
-    json.set("key", key.deepCopy());
-    return json.set("options", options.deepCopy());
   }
 }

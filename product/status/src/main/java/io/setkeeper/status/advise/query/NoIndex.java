@@ -11,6 +11,7 @@ public record NoIndex(SlowShape shape, Cause cause, Optional<String> index) {
   /** Why no index is suggested. */
   public enum Cause {
     EXISTS_NOW("The index %s exists now, and serves it.", "Nothing is left to do."),
+    BUILDING("The index %s will serve it, but is still being built.", "Wait for the build."),
     HIDDEN("The index %s would serve it, but is hidden.", "Unhide it with unhideIndex()."),
     NOT_CHOSEN(
         "The index %s fits it, but mongod chose another plan.",

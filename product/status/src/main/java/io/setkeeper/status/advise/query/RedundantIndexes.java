@@ -8,16 +8,7 @@ import java.util.List;
 /** Finds the indexes whose fields are a prefix of another index. Pure. */
 public final class RedundantIndexes {
   /** An index, and one that stays and serves the same queries. */
-  public record Redundant(CollectionFacts collection, ExistingIndex index, ExistingIndex coveredBy) {
-    /** The script that hides it. That can be undone at once, if a query names it in a hint. */
-    public String hideScript() {
-      return collection.script("hideIndex", ShapeWriter.quoted(index.name()));
-    }
-
-    public String dropScript() {
-      return collection.script("dropIndex", ShapeWriter.quoted(index.name()));
-    }
-  }
+  public record Redundant(CollectionFacts collection, ExistingIndex index, ExistingIndex coveredBy) {}
 
   private RedundantIndexes() {}
 
@@ -45,7 +36,7 @@ public final class RedundantIndexes {
   }
 
   private static boolean isComplete(ExistingIndex index) {
-    return index.isOrdered() && !index.isPartial() && !index.isHidden();
+    return index.isOrdered() && !index.isPartial() && !index.isHidden() && index.since().isPresent();
   }
 
   /** Whether an ordinary index with that key and the same collation makes this one redundant. */

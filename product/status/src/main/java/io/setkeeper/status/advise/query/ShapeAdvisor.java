@@ -2,6 +2,7 @@ package io.setkeeper.status.advise.query;
 
 import io.setkeeper.status.advise.query.NoIndex.Cause;
 import io.setkeeper.status.advise.query.SlowTotals.Measure;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -130,7 +131,7 @@ final class ShapeAdvisor {
       if (index.isEmpty()) {
         want(from, collation, need, List.of());
       } else if (index.get().isHidden() || isNewer(index.get())) {
-        refuse(index.get().isHidden() ? Cause.HIDDEN : Cause.EXISTS_NOW, index.get());
+        notYetUsed(index.get());
       }
     }
   }
@@ -215,15 +216,18 @@ final class ShapeAdvisor {
       return;
     }
     ExistingIndex index = found.get();
-    if (index.isHidden()) {
-      causes.addFirst(new NoIndex(shape, Cause.HIDDEN, Optional.of(index.name())));
-    } else if (index.isIn(plan)) {
-      refuse(branch.obstacle().orElse(Cause.INDEXED), index);
-    } else if (index.since().isEmpty() || isNewer(index)) {
-      causes.addFirst(new NoIndex(shape, Cause.EXISTS_NOW, Optional.of(index.name())));
+    if (index.isHidden() || (isNewer(index) && !index.isIn(plan))) {
+      notYetUsed(index);
     } else {
-      refuse(Cause.NOT_CHOSEN, index);
+      refuse(index.isIn(plan) ? branch.obstacle().orElse(Cause.INDEXED) : Cause.NOT_CHOSEN, index);
     }
+  }
+
+  /** This explains the plan, whatever the other branches of an {@code $or} have. */
+  private void notYetUsed(ExistingIndex index) {
+    Cause cause = index.since().isEmpty() ? Cause.BUILDING : Cause.EXISTS_NOW;
+    causes.addFirst(
+        new NoIndex(shape, index.isHidden() ? Cause.HIDDEN : cause, Optional.of(index.name())));
   }
 
   /** An index that the query may use, or could if it weren't hidden. */
@@ -239,7 +243,7 @@ final class ShapeAdvisor {
   }
 
   private boolean isNewer(ExistingIndex index) {
-    return index.since().filter(it -> it.isAfter(totals.lastStart())).isPresent();
+    return index.since().orElse(Instant.MAX).isAfter(totals.lastStart());
   }
 
   private void want(

@@ -186,6 +186,7 @@ class IndexAdvisorTest {
           """
           {'name':'new','key':{'paid':-1,'due':1,'x':1}} ; EXISTS_NOW
           {'name':'new','key':{'paid':1}} ; EXISTS_NOW
+          {'name':'new','key':{'paid':1,'due':-1},'building':true} ; BUILDING
           {'name':'old','key':{'paid':1,'due':-1}} ; NOT_CHOSEN
           {'name':'old','key':{'paid':1,'due':-1},'hidden':true} ; HIDDEN
           {'name':'old','key':{'paid':1,'due':-1},'partialFilterExpression':{}} ; {paid: 1, due: -1}

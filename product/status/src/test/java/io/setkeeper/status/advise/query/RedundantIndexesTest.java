@@ -36,6 +36,7 @@ class RedundantIndexesTest {
           {'a':'hashed'} ; {'a':1,'b':1} ; ""
           {'a':1} ; {'a':1,'b':1},'sparse':true ; ""
           {'a':1} ; {'a':1,'b':1},'hidden':true ; ""
+          {'a':1} ; {'a':1,'b':1},'building':true ; ""
           {'a':1} ; {'a':1,'b':'2dsphere'} ; ""
           {'a':1} ; {'a':1,'b.$**':1} ; ""
           {'c':1} ; {'_id':1,'b':1} ; ""
@@ -61,7 +62,5 @@ class RedundantIndexesTest {
 
     assertThat(redundant(orders)).isEqualTo("ab by abc, a by abc");
     assertThat(redundant(sharded)).isEqualTo("a by abc");
-    assertThat(RedundantIndexes.of(sharded).getFirst().dropScript())
-        .isEqualTo("db.getSiblingDB(\"shop\").getCollection(\"orders\").dropIndex(\"a\")");
   }
 }
