@@ -7,7 +7,7 @@ import java.util.List;
  * What the catalog and the statistics say about a collection. In a sharded cluster, the figures are
  * sums over the shards.
  *
- * @param type as in {@code listCollections}: {@code collection}, {@code view} or {@code timeseries}
+ * @param type as in {@code listCollections}: "collection", "view" or "timeseries"
  * @param dataBytes the size of the documents, uncompressed
  * @param collation its default: {@code IndexCollation.of(options.path("collation"))}
  * @param shardKey the names of its fields; empty if the collection is not sharded

@@ -241,7 +241,10 @@ final class Conditions {
             .limit(Math.max(0, MAX_FIELDS - sort.size()))
             .toList();
     int equalities = (int) names.stream().filter(it -> is(it, Kind.IN)).count();
-    if (equalities > 0 || names.isEmpty() || sort.isEmpty() || is(sort.getFirst().name(), Kind.RANGE)) {
+    if (equalities > 0
+        || names.isEmpty()
+        || sort.isEmpty()
+        || is(sort.getFirst().name(), Kind.RANGE)) {
       return new IndexNeed(
           names.subList(0, equalities), sort, names.subList(equalities, names.size()));
     }

@@ -8,7 +8,8 @@ import java.util.List;
 /** Finds the indexes whose fields are a prefix of another index. Pure. */
 public final class RedundantIndexes {
   /** An index, and one that stays and serves the same queries. */
-  public record Redundant(CollectionFacts collection, ExistingIndex index, ExistingIndex coveredBy) {}
+  public record Redundant(
+      CollectionFacts collection, ExistingIndex index, ExistingIndex coveredBy) {}
 
   private RedundantIndexes() {}
 
@@ -36,7 +37,10 @@ public final class RedundantIndexes {
   }
 
   private static boolean isComplete(ExistingIndex index) {
-    return index.isOrdered() && !index.isPartial() && !index.isHidden() && index.since().isPresent();
+    return index.isOrdered()
+        && !index.isPartial()
+        && !index.isHidden()
+        && index.since().isPresent();
   }
 
   /** Whether an ordinary index with that key and the same collation makes this one redundant. */

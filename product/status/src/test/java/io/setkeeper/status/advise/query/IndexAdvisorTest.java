@@ -193,8 +193,7 @@ class IndexAdvisorTest {
           {'name':'new','key':{'paid':1,'due':-1},'collation':{'locale':'de'}} ; {paid: 1, due: -1}
           """)
   void anIndexThatExistsIsNotSuggested(String index, String expected) {
-    String log =
-        index.contains("'due'") ? line(PAID, BY_DUE) : line(PAID, SCAN);
+    String log = index.contains("'due'") ? line(PAID, BY_DUE) : line(PAID, SCAN);
 
     assertThat(advice(log, collection("orders", DUE, index))).isEqualTo(expected);
   }
@@ -215,7 +214,10 @@ class IndexAdvisorTest {
   @Test
   void suggestionsThatShareAPrefixAreMergedAndReplaceAnExistingPrefix() {
     String log =
-        find("{'c':1}") + find("{'b':1,'c':1,'a':1}") + find("{'c':1,'b':{'$gt':1}}") + find("{'d':1}");
+        find("{'c':1}")
+            + find("{'b':1,'c':1,'a':1}")
+            + find("{'c':1,'b':{'$gt':1}}")
+            + find("{'d':1}");
 
     assertThat(advice(log, collection("orders"))).isEqualTo("{c: 1, b: 1, a: 1} {d: 1}");
     assertThat(suggestion(log, collection("orders")).time()).hasMillis(600);
@@ -236,7 +238,8 @@ class IndexAdvisorTest {
             plain.type(),
             5000,
             0,
-            IndexCollation.of(json("{'locale':'en','strength':2,'caseFirst':'off','version':'57'}")),
+            IndexCollation.of(
+                json("{'locale':'en','strength':2,'caseFirst':'off','version':'57'}")),
             List.of(),
             plain.indexes());
     String collated = recorded("8.0", "collation");

@@ -58,7 +58,13 @@ class RedundantIndexesTest {
             "{'name':'abc','key':{'a':1,'b':1,'c':1}}");
     CollectionFacts sharded =
         new CollectionFacts(
-            "shop.orders", "collection", 0, 0, orders.collation(), List.of("a", "b"), orders.indexes());
+            "shop.orders",
+            "collection",
+            0,
+            0,
+            orders.collation(),
+            List.of("a", "b"),
+            orders.indexes());
 
     assertThat(redundant(orders)).isEqualTo("ab by abc, a by abc");
     assertThat(redundant(sharded)).isEqualTo("a by abc");

@@ -131,8 +131,7 @@ class SlowLogTest {
   @ValueSource(strings = {"changeStream", "tail", "explain", "createIndex"})
   void waitingCursorsAndAdministrationAreNotSlowOperations(String step) {
     for (String version : VERSIONS) {
-      assertThat(described(read(recorded(version, step))))
-          .isSubsetOf("1 insert shop.cap");
+      assertThat(described(read(recorded(version, step)))).isSubsetOf("1 insert shop.cap");
     }
   }
 

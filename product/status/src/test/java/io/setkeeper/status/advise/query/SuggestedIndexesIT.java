@@ -157,7 +157,8 @@ class SuggestedIndexesIT {
 
   private static IndexAdvisor.Result advise(MongoDatabase shop, SlowShape shape) {
     return IndexAdvisor.advise(
-        List.of(shape), List.of(facts(shop, "orders", ORDERS), facts(shop, "customers", CUSTOMERS)));
+        List.of(shape),
+        List.of(facts(shop, "orders", ORDERS), facts(shop, "customers", CUSTOMERS)));
   }
 
   private static CollectionFacts facts(MongoDatabase shop, String name, int documents) {
@@ -215,7 +216,8 @@ class SuggestedIndexesIT {
             "items",
             IntStream.range(0, 2)
                 .mapToObj(
-                    _ -> new Document("sku", random.nextInt(300)).append("count", random.nextInt(9)))
+                    _ ->
+                        new Document("sku", random.nextInt(300)).append("count", random.nextInt(9)))
                 .toList())
         .append("state", random.nextInt(100) == 0 ? "open" : "done")
         .append("paid", random.nextBoolean())
