@@ -40,6 +40,9 @@ final class Conditions {
   private final List<String> changed = new ArrayList<>();
   private String array = "";
 
+  /** Whether it is one of several branches of an {@code $or} that has conditions beside it. */
+  private boolean isContained;
+
   /** Adds a filter. */
   void add(JsonNode filter) {
     add("", filter);
@@ -171,7 +174,10 @@ final class Conditions {
         served = branches;
       }
     }
-    served.forEach(it -> it.unserved.addAll(unserved));
+    for (Conditions branch : served) {
+      branch.unserved.addAll(unserved);
+      branch.isContained |= served.size() > 1 && !fields.isEmpty();
+    }
     return served.isEmpty() ? List.of(this) : served;
   }
 
@@ -220,7 +226,8 @@ final class Conditions {
    * The fields for an index.
    *
    * <p>mongod limits an index scan only if the first field has a condition. Without an equality, an
-   * index can therefore serve the sort or the ranges, but not both.
+   * index can therefore serve the sort or the ranges, but not both. The index of a contained
+   * branch omits the sort, or mongod would prefer to scan it alone, by the shared conditions.
    *
    * @param mayStopEarly whether a scan in the order of the sort is likely to reach its limit soon
    */
@@ -229,7 +236,8 @@ final class Conditions {
         order.stream()
             .allMatch(
                 it ->
-                    it.direction() != 0
+                    !isContained
+                        && it.direction() != 0
                         && INDEXABLE.matcher(it.name()).matches()
                         && (array.isEmpty() || !isWithin(it.name(), array)));
     List<KeyField> sort =

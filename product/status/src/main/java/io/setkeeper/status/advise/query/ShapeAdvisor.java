@@ -195,6 +195,7 @@ final class ShapeAdvisor {
       List<String> notes) {
     boolean mayStopEarly =
         scan.isLimited()
+            && scan.branches().size() == 1
             && isCollectionScan()
             && totals.get(Measure.BELOW_LIMIT) * 2 <= totals.count();
     IndexNeed need = branch.need(scan.sort(), mayStopEarly);
