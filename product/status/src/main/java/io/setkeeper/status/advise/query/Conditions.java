@@ -226,8 +226,8 @@ final class Conditions {
    * The fields for an index.
    *
    * <p>mongod limits an index scan only if the first field has a condition. Without an equality, an
-   * index can therefore serve the sort or the ranges, but not both. The index of a contained
-   * branch omits the sort, or mongod would prefer to scan it alone, by the shared conditions.
+   * index can therefore serve the sort or the ranges, but not both. The index of a contained branch
+   * omits the sort, or mongod would prefer to scan it alone, by the shared conditions.
    *
    * @param mayStopEarly whether a scan in the order of the sort is likely to reach its limit soon
    */

@@ -1,5 +1,6 @@
 package io.setkeeper.status.advise.query;
 
+import io.setkeeper.manifests.json.Json;
 import io.setkeeper.remote.MongoshCommand;
 import java.time.Duration;
 import java.util.List;
@@ -45,10 +46,17 @@ public record IndexSuggestion(
 
   /** The script for mongosh that creates it, to be passed to {@link MongoshCommand#of}. */
   public String script() {
+    String fields = MongoshCommand.literal(key);
+    if (fields.startsWith("{")) {
+      return collection.script(
+          "createIndex",
+          options.isEmpty() ? fields : fields + ", " + MongoshCommand.literal(options));
+    }
+    // Numeric names keep their order only in a Map, which createIndex() takes for an empty key.
+    ObjectNode index = options.deepCopy().set("key", key);
+    Json.preset(index, "name", keyText());
     return collection.script(
-        "createIndex",
-        MongoshCommand.literal(key)
-            + (options.isEmpty() ? "" : ", " + MongoshCommand.literal(options)));
+        "runCommand", "\"createIndexes\", {indexes: [" + MongoshCommand.literal(index) + "]}");
   }
 
   /** Its estimated size on each member. The build reads the collection's {@code dataBytes}. */

@@ -261,9 +261,9 @@ class IndexAdvisorTest {
     IndexSuggestion index = suggestion(log, collection("a`b"));
 
     assertThat(index.script())
-        .isEqualTo(
-            "db.getSiblingDB(\"shop\").getCollection(\"a`b\").createIndex("
-                + "new Map([[\"a\\\"b\\u001B\\u{202e}\", 1], [\"7\", 1]]))");
+        .matches("[ -~]+")
+        .startsWith("db.getSiblingDB(\"shop\").getCollection(\"a`b\").runCommand(\"createIndexes\"")
+        .contains("{\"key\": new Map([[\"a\\\"b\\u001B\\u{202e}\", 1], [\"7\", 1]]), \"name\": ");
     assertThat(index.keyText() + index.shapes().getFirst().query().text()).matches("[ -~]+");
   }
 }
