@@ -34,9 +34,15 @@ record LoggedWaits(List<SlowShape> shapes, Duration period) {
         .map(IndexFindings::describe);
   }
 
-  /** The waits for other members, in the shapes that have long ones. Any write has a short one. */
+  /**
+   * The waits for other members, in the shapes that have long ones. A busy node delays some writes
+   * by a quarter of a second, so that counts only if a write was always waiting, on average.
+   */
   Duration awaitingSecondaries() {
-    return secondaries(of(it -> secondaries(it).toMillis() >= 500 * it.count()));
+    Duration all = secondaries(of(it -> secondaries(it).toMillis() >= 250 * it.count()));
+    return all.compareTo(period) >= 0
+        ? all
+        : secondaries(of(it -> secondaries(it).toMillis() >= 500 * it.count()));
   }
 
   static Duration secondaries(SlowTotals totals) {

@@ -186,6 +186,19 @@ class AdviceRulesTest {
     assertThat(codes()).containsExactly("limit-replication");
   }
 
+  @ParameterizedTest
+  @CsvSource({"1000, 0", "7000, 1"})
+  void shorterWaitsForTheSecondariesCountOnlyIfTheyFillThePeriod(int writes, int findings) {
+    for (int i = 0; i < writes; i++) {
+      slow.add(
+          """
+          "ns": "shop.orders", "command": {"insert": "orders"}, "durationMillis": 310,
+          "waitForWriteConcernDurationMillis": 300""");
+    }
+
+    assertThat(codes()).hasSize(findings).allMatch("limit-replication"::equals);
+  }
+
   @Test
   void aMissingIndexComesBeforeTheLimitsThatItCauses() {
     rate(MISSES, 400_000_000).rate(CPU, 3_900_000).slow.add(SCAN);
