@@ -59,16 +59,17 @@ final class Chart {
    * namespace {@code shop}.
    */
   static String notes(String... values) {
-    InstallCommand command =
-        new Helm(DIRECTORY)
-            .install()
-            .clientOnly()
-            .dryRun()
-            .debug()
-            .withName("mongo")
-            .withNamespace("shop")
-            .withKubeVersion("1.31.0");
+    InstallCommand command = install();
     pairs(values).forEach(pair -> command.set(pair.getFirst(), pair.getLast()));
+    return notes(command);
+  }
+
+  /** The same with a values file. */
+  static String notes(Path values) {
+    return notes(install().withValuesFile(values));
+  }
+
+  private static String notes(InstallCommand command) {
     String printed = command.call().getOutput();
     return printed.substring(printed.lastIndexOf("NOTES:"));
   }
@@ -113,6 +114,17 @@ final class Chart {
             .withNamespace("shop");
     pairs(values).forEach(pair -> command.set(pair.getFirst(), pair.getLast()));
     return command.call().getOutput();
+  }
+
+  private static InstallCommand install() {
+    return new Helm(DIRECTORY)
+        .install()
+        .clientOnly()
+        .dryRun()
+        .debug()
+        .withName("mongo")
+        .withNamespace("shop")
+        .withKubeVersion("1.31.0");
   }
 
   private static List<List<String>> pairs(String... values) {

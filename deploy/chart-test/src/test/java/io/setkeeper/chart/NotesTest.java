@@ -3,7 +3,11 @@ package io.setkeeper.chart;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.mongodb.ConnectionString;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The test of the text that `helm install` prints. It has a connection string that a driver
@@ -59,12 +63,17 @@ class NotesTest {
   }
 
   @Test
-  void aDelayedMemberThatVotesOrLeavesTwoVotersGetsAWarning() {
-    String member = "statefulSet.annotations.setkeeper\\.io/member-2=\\{\"delay\": 60%s}";
+  void aDelayedMemberThatVotesOrLeavesTwoVotersGetsAWarning(@TempDir Path directory)
+      throws IOException {
+    Path file = directory.resolve("values.yaml");
+    String values =
+        "{replicas: %d, statefulSet: {annotations: {setkeeper.io/member-2: '{\"delay\": 60%s}'}}}";
 
-    assertThat(Chart.notes(member.formatted(""))).contains("Raise replicas by 1");
-    assertThat(Chart.notes(member.formatted(""), "replicas=4")).doesNotContain("delay");
-    assertThat(Chart.notes(member.formatted("\\, \"votes\": 1"), "replicas=4"))
+    assertThat(Chart.notes(Files.writeString(file, values.formatted(3, ""))))
+        .contains("Raise replicas by 1");
+    assertThat(Chart.notes(Files.writeString(file, values.formatted(4, ""))))
+        .doesNotContain("delay");
+    assertThat(Chart.notes(Files.writeString(file, values.formatted(4, ", \"votes\": 1"))))
         .contains("setkeeper.io/member-2 gives a delayed member a vote");
   }
 }

@@ -12,6 +12,7 @@ import io.setkeeper.core.sharding.Shard;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.mongodb.connection.Commands;
+import io.setkeeper.mongodb.connection.CurrentOperations;
 import io.setkeeper.mongodb.connection.Queries;
 import io.setkeeper.mongodb.connection.Replies;
 import java.util.ArrayList;

@@ -1,6 +1,7 @@
 package io.setkeeper.mongodb;
 
 import io.setkeeper.mongodb.connection.Commands;
+import io.setkeeper.mongodb.connection.CurrentOperations;
 import io.setkeeper.mongodb.connection.Replies;
 import java.util.List;
 import java.util.stream.Collectors;

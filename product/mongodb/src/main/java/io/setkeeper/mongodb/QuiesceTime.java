@@ -3,6 +3,7 @@ package io.setkeeper.mongodb;
 import com.mongodb.MongoException;
 import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.mongodb.connection.Commands;
+import io.setkeeper.mongodb.connection.CurrentOperations;
 import io.setkeeper.mongodb.connection.Failures;
 import io.setkeeper.mongodb.connection.Replies;
 import java.time.Duration;

@@ -1,8 +1,6 @@
-package io.setkeeper.mongodb;
+package io.setkeeper.mongodb.connection;
 
 import com.mongodb.MongoException;
-import io.setkeeper.mongodb.connection.Commands;
-import io.setkeeper.mongodb.connection.Replies;
 import java.util.List;
 import org.bson.BsonArray;
 import org.bson.BsonDocument;
@@ -30,7 +28,7 @@ public final class CurrentOperations {
   }
 
   /** Whether this is the name of an application's driver, and not that of another mongod's. */
-  static boolean isClientsDriver(String driver) {
+  public static boolean isClientsDriver(String driver) {
     return !driver.isEmpty()
         && !driver.startsWith("NetworkInterfaceTL")
         && !driver.equals("MongoDB Internal Client");
