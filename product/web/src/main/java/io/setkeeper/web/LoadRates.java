@@ -62,6 +62,7 @@ final class LoadRates {
     List<String> pods = sample.keySet().stream().filter(last::containsKey).toList();
     for (String kind : List.of("reads", "writes")) {
       long operations = 0;
+      long batches = 0;
       long micros = 0;
       for (String pod : pods) {
         ServerLoad.Latency before = total(last, pod, kind);
@@ -70,16 +71,24 @@ final class LoadRates {
         if (after.operations() >= before.operations() && after.micros() >= before.micros()) {
           operations += after.operations() - before.operations();
           micros += after.micros() - before.micros();
+          batches += kind.equals("reads") ? getMores(sample, pod) - getMores(last, pod) : 0;
         }
       }
+      long started = Math.max(0, operations - batches);
       json.putObject(kind)
-          .put("perSecond", operations * 1000.0 / interval.toMillis())
-          .put("millis", operations == 0 ? null : (Double) (micros / 1000.0 / operations));
+          .put("perSecond", started * 1000.0 / interval.toMillis())
+          .put("millis", started == 0 ? null : (Double) (micros / 1000.0 / operations));
     }
     point = Optional.of(json).filter(_ -> !pods.isEmpty() && interval.isPositive());
     sampledAt = now;
     last = sample;
     return point;
+  }
+
+  /** mongod counts each as a read, and the secondaries send about two for each write. */
+  private static long getMores(Map<String, ServerLoad> sample, String pod) {
+    ServerLoad load = sample.get(pod);
+    return load == null ? 0 : load.operations().getOrDefault("getmore", 0L);
   }
 
   private static ServerLoad.Latency total(Map<String, ServerLoad> sample, String pod, String kind) {

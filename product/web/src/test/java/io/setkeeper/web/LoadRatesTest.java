@@ -24,6 +24,16 @@ class LoadRatesTest {
   }
 
   @Test
+  void theSecondariesThatFetchTheOplogAreNoReaders() {
+    point(0, Map.of("a", counters(0, 0, 0)));
+    var latencies = counters(80, 900, 40).latencies();
+    ServerLoad load = new ServerLoad(0, 0, Map.of("getmore", 80L), latencies, Optional.empty());
+
+    assertThat(point(2, Map.of("a", load)).orElseThrow().path("reads"))
+        .hasToString("{\"perSecond\":0.0,\"millis\":null}");
+  }
+
+  @Test
   void aMemberThatHasRestartedOrJustAppearedMakesNoPeak() {
     point(0, Map.of("a", counters(0, 0, 0), "b", counters(0, 0, 9000)));
 
