@@ -25,9 +25,9 @@ class OptionTableIT {
   private static final Pattern IN_HELP =
       Pattern.compile("(?m)^  (?:-\\w \\[ )?(--\\w+)(?: ])?( arg)?");
 
-  /** These depend on the edition or the patch, or are refused only at the start. */
+  /** These depend on the edition or patch, fail only at the start, or take an optional number. */
   private static final Pattern UNDECIDED =
-      Pattern.compile(".*(FIPSMode|[fF]reeMonitoring).*|--master|--slave");
+      Pattern.compile(".*(FIPSMode|[fF]reeMonitoring).*|--master|--slave|--routerPort");
 
   /** What a server says of the value {@code x}. It says none of these of a text. */
   private static final Map<ValueKind, String> COMPLAINTS =
