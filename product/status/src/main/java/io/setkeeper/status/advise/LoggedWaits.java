@@ -36,13 +36,18 @@ record LoggedWaits(List<SlowShape> shapes, Duration period) {
 
   /**
    * The waits for other members, in the shapes that have long ones. A busy node delays some writes
-   * by a quarter of a second, so that counts only if a write was always waiting, on average.
+   * too, so shorter waits count only if writes were always waiting, on average: one for a quarter
+   * of a second, or two for a tenth.
    */
   Duration awaitingSecondaries() {
-    Duration all = secondaries(of(it -> secondaries(it).toMillis() >= 250 * it.count()));
-    return all.compareTo(period) >= 0
-        ? all
-        : secondaries(of(it -> secondaries(it).toMillis() >= 500 * it.count()));
+    if (awaitingSecondaries(100).compareTo(period.multipliedBy(2)) >= 0) {
+      return awaitingSecondaries(100);
+    }
+    return awaitingSecondaries(awaitingSecondaries(250).compareTo(period) >= 0 ? 250 : 500);
+  }
+
+  private Duration awaitingSecondaries(long leastMillis) {
+    return secondaries(of(it -> secondaries(it).toMillis() >= leastMillis * it.count()));
   }
 
   static Duration secondaries(SlowTotals totals) {

@@ -187,13 +187,15 @@ class AdviceRulesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1000, 0", "7000, 1"})
-  void shorterWaitsForTheSecondariesCountOnlyIfTheyFillThePeriod(int writes, int findings) {
+  @CsvSource({"1000, 300, 0", "7000, 300, 1", "14000, 150, 0", "28000, 150, 1"})
+  void shorterWaitsForTheSecondariesCountOnlyIfTheyFillThePeriod(
+      int writes, int millis, int findings) {
     for (int i = 0; i < writes; i++) {
       slow.add(
           """
-          "ns": "shop.orders", "command": {"insert": "orders"}, "durationMillis": 310,
-          "waitForWriteConcernDurationMillis": 300""");
+          "ns": "shop.orders", "command": {"insert": "orders"}, "durationMillis": %d,
+          "waitForWriteConcernDurationMillis": %d"""
+              .formatted(millis + 10, millis));
     }
 
     assertThat(codes()).hasSize(findings).allMatch("limit-replication"::equals);
