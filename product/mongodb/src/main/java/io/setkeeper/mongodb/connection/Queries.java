@@ -10,7 +10,6 @@ import org.bson.BsonArray;
 import org.bson.BsonDocument;
 import org.bson.BsonInt32;
 import org.bson.BsonString;
-import org.bson.BsonValue;
 import org.bson.conversions.Bson;
 
 /**
@@ -76,18 +75,9 @@ public record Queries(Commands server) {
 
   /** The result of a pipeline, with the server's default read concern. */
   public List<BsonDocument> aggregate(String database, String collection, String pipeline) {
-    return aggregate(database, new BsonString(collection), pipeline);
-  }
-
-  /** The same for a pipeline without a collection, such as one with {@code $currentOp}. */
-  public List<BsonDocument> aggregate(String pipeline) {
-    return aggregate("admin", new BsonInt32(1), pipeline);
-  }
-
-  private List<BsonDocument> aggregate(String database, BsonValue collection, String pipeline) {
     return all(
         database,
-        new BsonDocument("aggregate", collection)
+        new BsonDocument("aggregate", new BsonString(collection))
             .append("pipeline", BsonArray.parse(pipeline))
             .append("cursor", oneBatch()));
   }

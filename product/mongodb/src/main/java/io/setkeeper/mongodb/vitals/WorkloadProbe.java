@@ -2,6 +2,7 @@ package io.setkeeper.mongodb.vitals;
 
 import com.mongodb.MongoException;
 import io.setkeeper.mongodb.connection.Commands;
+import io.setkeeper.mongodb.connection.CurrentOperations;
 import io.setkeeper.mongodb.connection.ErrorCodes;
 import io.setkeeper.mongodb.connection.Failures;
 import io.setkeeper.mongodb.connection.Queries;
@@ -68,14 +69,14 @@ public record WorkloadProbe(Commands server) {
   /** The open transactions and the running operations of clients, the oldest 200. */
   public List<String> operations() {
     return json(
-        new Queries(server)
-            .aggregate(
-                """
+        CurrentOperations.read(
+            server,
+            """
         [{$currentOp: {allUsers: true, idleSessions: true}},
          {$match: {client: {$exists: true}, ns: {$not: {$regex: "^local[.]"}},
                    "command.maxAwaitTimeMS": {$exists: false},
                    "cursor.tailable": {$ne: true}, appName: {$not: {$regex: "^setkeeper"}},
-                   "clientMetadata.driver.name": {$not: {$regex: "^(NetworkInterfaceTL-|MongoDB Internal)"}}}},
+                   "clientMetadata.driver.name": {$not: {$regex: "^(NetworkInterfaceTL|MongoDB Internal)"}}}},
          {$sort: {"transaction.timeOpenMicros": -1, microsecs_running: -1}}, {$limit: 200},
          {$project: {lockStats: 0, clientMetadata: 0, queues: 0,
                      "command.documents": 0, "command.updates.u": 0}}]"""));
@@ -84,9 +85,9 @@ public record WorkloadProbe(Commands server) {
   /** The number of connections of the three applications that have the most, by {@code _id}. */
   public List<String> clients() {
     return json(
-        new Queries(server)
-            .aggregate(
-                """
+        CurrentOperations.read(
+            server,
+            """
         [{$currentOp: {allUsers: true, idleConnections: true, idleSessions: false, localOps: true}},
          {$match: {client: {$exists: true}}}, {$sortByCount: "$appName"}, {$limit: 3}]"""));
   }

@@ -8,8 +8,7 @@ import java.util.List;
 /** Finds the indexes whose fields are a prefix of another index. Pure. */
 public final class RedundantIndexes {
   /** An index, and one that stays and serves the same queries. */
-  public record Redundant(
-      CollectionFacts collection, ExistingIndex index, ExistingIndex coveredBy) {}
+  public record Redundant(ExistingIndex index, ExistingIndex coveredBy) {}
 
   private RedundantIndexes() {}
 
@@ -29,8 +28,7 @@ public final class RedundantIndexes {
           .filter(it -> isComplete(it) && it.collation().matches(index.collation()))
           .filter(it -> isReplaceable(collection, index, it.key()))
           .findFirst()
-          .ifPresentOrElse(
-              it -> redundant.add(new Redundant(collection, index, it)), () -> kept.add(index));
+          .ifPresentOrElse(it -> redundant.add(new Redundant(index, it)), () -> kept.add(index));
     }
     redundant.sort(Comparator.comparingLong(it -> -it.index().bytes()));
     return List.copyOf(redundant);

@@ -68,9 +68,7 @@ final class SlowEntry {
     json.nextToken();
     readFields(json);
     add(Measure.COUNT, 1);
-    long micros = get(Measure.MICROS);
-    add(Measure.LAST_START, seenMillis - micros / 1000);
-    add(Measure.LONGEST_MICROS, micros);
+    add(Measure.LAST_START, seenMillis - get(Measure.MICROS) / 1000);
     add(Measure.OPEN_SORTS, hasSort && hasCursor && !isExhausted ? 1 : 0);
     add(Measure.SKIPPED, command.path("skip").asLong(0));
     // A write with a sort changes one document.
@@ -91,8 +89,7 @@ final class SlowEntry {
     for (String name = json.nextName(); name != null; name = json.nextName()) {
       json.nextToken();
       switch (name) {
-        case "attr", "cursor", "storage", "data", "queues", "ingress", "execution" ->
-            readFields(json);
+        case "attr", "cursor", "storage", "data" -> readFields(json);
         case "ctx", "desc" -> connection = string(json);
         case "type", "op" -> type = string(json);
         case "ns" -> namespace = string(json);
@@ -106,12 +103,8 @@ final class SlowEntry {
         case "originatingCommand" -> origin = queryParts(json);
         case "resolvedViews" -> views = json.readValueAsTree();
         case "truncated" -> truncated = json.readValueAsTree();
-        case "errCode" -> add(Measure.FAILED, 1);
         case "durationMillis" -> add(Measure.MICROS, sum(json) * 1000);
-        case "microsecs_running" -> {
-          add(Measure.MICROS, sum(json));
-          add(Measure.RUNNING, 1);
-        }
+        case "microsecs_running" -> add(Measure.MICROS, sum(json));
         case "docsExamined" -> {
           add(Measure.DOCS_EXAMINED, sum(json));
           add(Measure.MEASURED, 1);
@@ -122,8 +115,6 @@ final class SlowEntry {
         case "cpuNanos" -> add(Measure.CPU_MICROS, sum(json) / 1000);
         case "bytesRead" -> add(Measure.BYTES_READ, sum(json));
         case "timeReadingMicros" -> add(Measure.READ_MICROS, sum(json));
-        case "timeWaitingMicros" -> add(Measure.CACHE_WAIT_MICROS, sum(json, "cache"));
-        case "totalTimeQueuedMicros" -> add(Measure.TICKET_MICROS, sum(json));
         case "waitForWriteConcernDurationMillis" ->
             add(Measure.WRITE_CONCERN_MICROS, sum(json) * 1000);
         case "locks", "lockStats" -> add(Measure.LOCK_MICROS, sum(json, "timeAcquiringMicros"));

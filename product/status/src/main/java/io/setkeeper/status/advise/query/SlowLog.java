@@ -87,9 +87,4 @@ public record SlowLog(List<SlowShape> shapes, Map<String, Period> periods, long 
   public Optional<Instant> completeFrom() {
     return periods.values().stream().map(Period::from).max(Comparator.naturalOrder());
   }
-
-  /** The totals of all shapes. */
-  public SlowTotals totals() {
-    return shapes.stream().map(SlowShape::totals).reduce(SlowTotals.NONE, SlowTotals::plus);
-  }
 }

@@ -3,16 +3,12 @@ package io.setkeeper.status.advise.query;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
-import java.util.Map;
 
 /** What a group of slow operations has cost. Immutable. */
 public final class SlowTotals {
   /** A figure that mongod reports for an operation. It is 0 where mongod reports none. */
   public enum Measure {
     COUNT,
-    /** How many of the operations were still running. */
-    RUNNING,
-    FAILED,
     /** How many reported what they examined. Running and failed ones don't. */
     MEASURED,
     /** How many sorted more documents than they had returned when they were logged. */
@@ -30,13 +26,9 @@ public final class SlowTotals {
     /** What was read into the cache, from the disk or from the file system's cache. */
     BYTES_READ,
     READ_MICROS,
-    CACHE_WAIT_MICROS,
     WRITE_CONCERN_MICROS,
     LOCK_MICROS,
-    TICKET_MICROS,
     FLOW_CONTROL_MICROS,
-    /** A maximum, not a sum. */
-    LONGEST_MICROS,
     /** When the last operation started, in milliseconds since 1970. A maximum, not a sum. */
     LAST_START
   }
@@ -51,14 +43,7 @@ public final class SlowTotals {
     this.values = values;
   }
 
-  /** Totals with these figures, and 0 for the others. */
-  public static SlowTotals of(Map<Measure, Long> figures) {
-    long[] values = new long[SIZE];
-    figures.forEach((measure, value) -> values[index(measure)] = value);
-    return new SlowTotals(values);
-  }
-
-  @SuppressWarnings("EnumOrdinal") // An EnumMap would box 20 numbers for each line of a log.
+  @SuppressWarnings("EnumOrdinal") // An EnumMap would box the numbers for each line of a log.
   static int index(Measure measure) {
     return measure.ordinal();
   }
@@ -87,7 +72,7 @@ public final class SlowTotals {
 
   public SlowTotals plus(SlowTotals other) {
     long[] sum = new long[SIZE];
-    int sums = index(Measure.LONGEST_MICROS);
+    int sums = index(Measure.LAST_START);
     for (int i = 0; i < SIZE; i++) {
       sum[i] = i < sums ? values[i] + other.values[i] : Math.max(values[i], other.values[i]);
     }
@@ -97,11 +82,8 @@ public final class SlowTotals {
   /** What a bulk write has cost beyond those of its statements that were counted already. */
   SlowTotals beyond(SlowTotals statements) {
     long[] rest = values.clone();
-    for (int i = 0; i < index(Measure.LONGEST_MICROS); i++) {
+    for (int i = 0; i < index(Measure.LAST_START); i++) {
       rest[i] = Math.max(0, values[i] - statements.values[i]);
-    }
-    if (statements.count() > 1) {
-      rest[index(Measure.LONGEST_MICROS)] = 0;
     }
     return new SlowTotals(rest);
   }
