@@ -2,6 +2,7 @@ package io.setkeeper.status.advise;
 
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
+import static java.util.stream.Collectors.toSet;
 
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.status.advise.SetSample.CollectionSample;
@@ -23,9 +24,11 @@ import tools.jackson.databind.JsonNode;
 /**
  * A collection as all members of a deployment have it. Pure.
  *
+ * @param everywhere the indexes that each member that was read has
  * @param idle the indexes that every member has reported, and none has used since it began to count
  */
-record CollectionUse(CollectionFacts facts, List<ExistingIndex> idle) {
+record CollectionUse(
+    CollectionFacts facts, List<ExistingIndex> everywhere, List<ExistingIndex> idle) {
   /**
    * All collections of these sets.
    *
@@ -45,7 +48,14 @@ record CollectionUse(CollectionFacts facts, List<ExistingIndex> idle) {
                 }
               });
     }
-    // A shard that was not read may have any collection.
+    // A shard that was not read, or only in part, may have any collection.
+    for (SetSample set : sets) {
+      if (set.dataMembers() > 0 && !set.unread().isEmpty()) {
+        Set<String> read =
+            set.collections().stream().map(CollectionSample::namespace).collect(toSet());
+        all.keySet().stream().filter(it -> !read.contains(it)).forEach(incomplete::add);
+      }
+    }
     boolean isAllRead = isWhole && sets.stream().allMatch(it -> it.dataMembers() >= 0);
     return all.entrySet().stream()
         .map(it -> merged(it.getValue(), isAllRead && !incomplete.contains(it.getKey())))
@@ -54,6 +64,7 @@ record CollectionUse(CollectionFacts facts, List<ExistingIndex> idle) {
 
   private static CollectionUse merged(List<CollectionSample> samples, boolean isComplete) {
     List<ExistingIndex> indexes = new ArrayList<>();
+    List<ExistingIndex> everywhere = new ArrayList<>();
     List<ExistingIndex> idle = new ArrayList<>();
     Map<String, List<JsonNode>> byName =
         samples.stream()
@@ -70,8 +81,11 @@ record CollectionUse(CollectionFacts facts, List<ExistingIndex> idle) {
           long bytes = sum(samples, it -> it.path("indexSizes").path(name));
           ExistingIndex index = ExistingIndex.of(stats.getFirst().path("spec"), bytes, since);
           indexes.add(index);
+          if (stats.size() != samples.size()) {
+            return;
+          }
+          everywhere.add(index);
           if (isComplete
-              && stats.size() == samples.size()
               && stats.stream().allMatch(it -> Json.number(it, 1, "accesses", "ops") == 0)) {
             idle.add(index);
           }
@@ -89,6 +103,7 @@ record CollectionUse(CollectionFacts facts, List<ExistingIndex> idle) {
                 .max(Comparator.comparingInt(List::size))
                 .orElseThrow(),
             indexes),
+        everywhere,
         idle);
   }
 

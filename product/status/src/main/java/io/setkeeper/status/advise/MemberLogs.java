@@ -25,7 +25,7 @@ record MemberLogs(Kube kube, AdviceCommands commands, Probes probes, Instant sin
   Optional<SlowLog> ofPod(JsonNode pod) {
     try {
       SlowLog current = stream(pod, false);
-      return Optional.of(SlowLog.merge(List.of(previous(pod), current)));
+      return Optional.of(SlowLog.merge(List.of(previous(pod, current), current)));
     } catch (ApiException e) {
       probes.missed(
           Json.name(pod),
@@ -36,20 +36,29 @@ record MemberLogs(Kube kube, AdviceCommands commands, Probes probes, Instant sin
     }
   }
 
-  private SlowLog previous(JsonNode pod) {
+  private SlowLog previous(JsonNode pod, SlowLog current) {
     String finished =
         new PodObject(pod)
             .status(commands.container())
             .map(it -> Json.text(it, "lastState", "terminated", "finishedAt"))
             .orElse("");
     try {
-      return finished.isEmpty() || Instant.parse(finished).isBefore(since)
+      return finished.isEmpty() || !adjoins(Instant.parse(finished), current, since)
           ? SlowLog.EMPTY
           : stream(pod, true);
     } catch (ApiException e) {
       probes.note("the log of the previous container of %s is gone".formatted(Json.name(pod)));
       return SlowLog.EMPTY;
     }
+  }
+
+  /**
+   * Whether the previous run's log extends the period without a gap. The kubelet delays a restart
+   * by at most five minutes, so a present log that starts much later has been rotated.
+   */
+  static boolean adjoins(Instant finished, SlowLog current, Instant since) {
+    Instant from = current.completeFrom().orElse(finished);
+    return !finished.isBefore(since) && from.isBefore(finished.plusSeconds(360));
   }
 
   /** An earlier line shows that the log reaches back to the start of the period. */

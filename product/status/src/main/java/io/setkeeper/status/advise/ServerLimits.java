@@ -147,7 +147,11 @@ record ServerLimits(ServerSample server, LoggedWaits logged) {
   private Optional<RankedFinding> cache(Rank rank, String evidence) {
     long cache = server.load().cacheBytes();
     long limit = (long) resource("limits", "memory");
-    String memory = Math.ceilDiv(Math.max(4 * cache + GIB, limit), GIB) + "Gi";
+    long gibibytes = Math.ceilDiv(Math.max(4 * cache + GIB, limit), GIB);
+    String memory = gibibytes + "Gi";
+    // No node has all its memory left for one pod, which would stay Pending.
+    boolean fits =
+        1024.0 * (double) gibibytes < 0.9 * server.host().path("memSizeMB").asDouble(1e12);
     String resources = "--requests=memory=%1$s --limits=memory=%1$s".formatted(memory);
     boolean isFixed = server.hasFixedCache() || server.commands().isSandbox();
     String change =
@@ -161,8 +165,10 @@ record ServerLimits(ServerSample server, LoggedWaits logged) {
         server.load().bytesRead(),
         AdviceCode.LIMIT_CACHE,
         "has a cache of %s, and %s".formatted(SizeText.of(cache), evidence),
-        change + ". More members won't help, because each holds all the data",
-        isFixed ? List.of() : server.commands().resources(resources));
+        (fits ? "" : "Move to nodes with more memory first. ")
+            + change
+            + ". More members won't help, because each holds all the data",
+        isFixed || !fits ? List.of() : server.commands().resources(resources));
   }
 
   private Optional<RankedFinding> disk() {

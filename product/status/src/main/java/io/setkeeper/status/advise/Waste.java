@@ -30,6 +30,9 @@ final class Waste {
     List<RankedFinding> found = new ArrayList<>();
     List<ExistingIndex> mentioned = new ArrayList<>();
     for (Redundant it : RedundantIndexes.of(facts)) {
+      if (!use.everywhere().contains(it.coveredBy())) {
+        continue;
+      }
       mentioned.addAll(List.of(it.index(), it.coveredBy()));
       String why = "is a prefix of " + it.coveredBy().name();
       found.add(index(AdviceCode.INDEX_REDUNDANT, facts, it.index(), why, commands));
@@ -74,7 +77,7 @@ final class Waste {
             .formatted(index.name(), facts.namespace(), why, SizeText.of(index.bytes())),
         index.isHidden()
             ? "It is already hidden. If nothing has become slower, drop it"
-            : "Hide it, which unhideIndex undoes at once, and drop it if nothing becomes slower",
+            : "Unless a query names it in a hint, and would fail, hide it. unhideIndex undoes that at once. Drop it if nothing becomes slower",
         List.of(
             commands.mongosh(facts.script(index.isHidden() ? "dropIndex" : "hideIndex", name))));
   }

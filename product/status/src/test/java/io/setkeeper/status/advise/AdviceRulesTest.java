@@ -3,6 +3,7 @@ package io.setkeeper.status.advise;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.status.advise.SetSample.CollectionSample;
 import io.setkeeper.status.advise.query.SlowLog;
@@ -72,6 +73,7 @@ class AdviceRulesTest {
   private final List<List<JsonNode>> indexes =
       List.of(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
   private final Map<String, List<JsonNode>> spaces = new HashMap<>();
+  private final List<SetSample> otherShards = new ArrayList<>();
   private AdviceCommands commands = COMMANDS;
   private String resources = "{}";
   private Duration lag = Duration.ZERO;
@@ -138,6 +140,16 @@ class AdviceRulesTest {
     assertThat(first().commands())
         .containsExactly(
             "kubectl set resources statefulset/shop -c mongo --requests=memory=3Gi --limits=memory=3Gi -n shop");
+  }
+
+  @Test
+  void noCommandRequestsMoreMemoryThanTheNodeHas() {
+    rate(MISSES, 400_000_000);
+    gauges.put("/wiredTiger/cache/maximum bytes configured", 3488L << 20);
+    gauges.put("/wiredTiger/cache/bytes currently in the cache", 2800L << 20);
+
+    assertThat(first().commands()).isEmpty();
+    assertThat(first().diagnostic().remedy()).contains("nodes with more memory", "15Gi");
   }
 
   @Test
@@ -241,6 +253,25 @@ class AdviceRulesTest {
   }
 
   @Test
+  void anIndexIsNotRedundantIfAMemberLacksTheLongerOne() {
+    index("due_1_a_1", "{\"due\": 1, \"a\": 1}", Duration.ofDays(8), 0, 0);
+
+    assertThat(codes()).isEmpty();
+  }
+
+  @Test
+  void anIndexIsNotUnusedIfAnotherShardsCollectionsWereNotRead() {
+    index("old_1", "{\"old\": 1}", Duration.ofDays(8), 0, 0, 0);
+    otherShards.add(shardWithoutCollections(List.of()));
+    assertThat(codes()).containsExactly("index-unused");
+
+    otherShards.add(
+        shardWithoutCollections(
+            List.of(StatusCode.UNREADABLE.warning("the collections: not authorized", "Log in"))));
+    assertThat(codes()).isEmpty();
+  }
+
+  @Test
   void sparseFilesAreReplacedByAnInitialSyncWithThePrimaryLast() {
     Map.of("shop-0", 900, "shop-1", 400, "shop-2", 800)
         .forEach(
@@ -307,6 +338,16 @@ class AdviceRulesTest {
     assertThat(advice().period()).isEqualTo(new Advice.Period(NOW.minusSeconds(1800), NOW));
   }
 
+  @ParameterizedTest
+  @CsvSource({"31, 60, true", "50, 60, false", "31, 30, false"})
+  void thePreviousContainersLogCountsOnlyIfItLeavesNoGapInThePeriod(
+      int minutesSinceItsEnd, int period, boolean counts) {
+    Instant finished = NOW.minus(Duration.ofMinutes(minutesSinceItsEnd));
+
+    assertThat(MemberLogs.adjoins(finished, log(), NOW.minus(Duration.ofMinutes(period))))
+        .isEqualTo(counts);
+  }
+
   private AdviceRulesTest rate(String counter, long growth) {
     rates.put(counter, new long[] {growth, growth});
     return this;
@@ -348,7 +389,7 @@ class AdviceRulesTest {
         "shop-" + ordinal,
         commands,
         IntStream.range(0, 3).mapToObj(it -> status(it, isPrimary)).toList(),
-        Json.object().put("numCores", 4),
+        Json.object().put("numCores", 4).put("memSizeMB", 8000),
         Json.parse(resources),
         false,
         isPrimary ? Duration.ZERO : lag,
@@ -377,6 +418,10 @@ class AdviceRulesTest {
     }
   }
 
+  private SetSample shardWithoutCollections(List<Diagnostic> unread) {
+    return new SetSample(commands, 3, List.of(), Map.of(), List.of(), Map.of(), unread, List.of());
+  }
+
   private Advice advice() {
     JsonNode entry = Json.object().put("type", "collection");
     JsonNode sizes = Json.object().put("count", 2_000_000).put("size", 1L << 30);
@@ -401,7 +446,11 @@ class AdviceRulesTest {
             spaces,
             List.of(),
             List.of());
-    return new AdviceRules(List.of(set), true, NOW.minusSeconds(3600), NOW)
+    return new AdviceRules(
+            Stream.concat(Stream.of(set), otherShards.stream()).toList(),
+            true,
+            NOW.minusSeconds(3600),
+            NOW)
         .advise("statefulset/shop");
   }
 

@@ -20,6 +20,10 @@ import tools.jackson.databind.JsonNode;
 final class Conditions {
   private static final int MAX_BRANCHES = 6;
   private static final int MAX_FIELDS = 32;
+
+  /** Each {@code $or} inside another one doubles the work of {@link #branches}. */
+  private static final int MAX_DEPTH = 6;
+
   private static final Pattern INDEXABLE =
       Pattern.compile("[^.$][^.]*+(\\.([^.$][^.]*+|\\$id|\\$ref|\\$db))*+");
 
@@ -39,6 +43,7 @@ final class Conditions {
   private final List<JsonNode> alternatives = new ArrayList<>();
   private final List<String> changed = new ArrayList<>();
   private String array = "";
+  private int depth;
 
   /** Whether it is one of several branches of an {@code $or} that has conditions beside it. */
   private boolean isContained;
@@ -63,7 +68,7 @@ final class Conditions {
         case "$and" -> value.forEach(it -> add(parent, it));
         case "$expr" -> add(parent, value);
         case "$or" -> {
-          if (parent.isEmpty() && changed.isEmpty()) {
+          if (parent.isEmpty() && changed.isEmpty() && depth < MAX_DEPTH) {
             alternatives.add(value);
           } else {
             unserved.add(Cause.COMPUTED);
@@ -160,14 +165,14 @@ final class Conditions {
     for (JsonNode or : alternatives) {
       Optional<Cause> obstacle =
           or.valueStream()
-              .flatMap(it -> new Conditions().with(it).branches().stream())
+              .flatMap(it -> with(it, false).branches().stream())
               .filter(it -> !it.has(Kind.RANGE))
               .map(it -> it.obstacle().orElse(Cause.UNSELECTIVE))
               .findFirst();
       List<Conditions> branches =
           obstacle.isPresent() || !served.isEmpty() || or.size() > MAX_BRANCHES
               ? List.of()
-              : or.valueStream().flatMap(it -> with(it).branches().stream()).toList();
+              : or.valueStream().flatMap(it -> with(it, true).branches().stream()).toList();
       if (branches.isEmpty() || branches.size() > MAX_BRANCHES) {
         unserved.add(obstacle.orElse(Cause.COMPUTED));
       } else {
@@ -181,12 +186,15 @@ final class Conditions {
     return served.isEmpty() ? List.of(this) : served;
   }
 
-  private Conditions with(JsonNode branch) {
-    Conditions both = new Conditions();
-    both.fields.putAll(fields);
-    both.array = array;
-    both.add(branch);
-    return both;
+  private Conditions with(JsonNode branch, boolean inherits) {
+    Conditions inner = new Conditions();
+    inner.depth = depth + 1;
+    if (inherits) {
+      inner.fields.putAll(fields);
+      inner.array = array;
+    }
+    inner.add(branch);
+    return inner;
   }
 
   private boolean has(Kind kind) {

@@ -45,6 +45,13 @@ class IndexAdvisorTest {
         .collect(Collectors.joining(" "));
   }
 
+  @Test
+  void aDeeplyNestedOrGetsAnIndexForTheConditionBesideIt() {
+    String filter = "{'a':1,'$or':[".repeat(60) + "{'a':1}" + "]}".repeat(60);
+
+    assertThat(advice(find(filter), collection("orders"))).isEqualTo("{a: 1}?");
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
