@@ -70,7 +70,8 @@ final class VolumeDevice {
     return before == null || after == null ? 0 : of.applyAsLong(after) - of.applyAsLong(before);
   }
 
+  /** A share whose quota is exactly the size of a node's disk does not lie on that disk. */
   private boolean fits(Device device) {
-    return fileSystemBytes <= device.bytes() && fileSystemBytes >= device.bytes() * LEAST_SHARE;
+    return fileSystemBytes < device.bytes() && fileSystemBytes >= device.bytes() * LEAST_SHARE;
   }
 }

@@ -15,12 +15,14 @@ import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class StallDetectorTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(4);
   private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
   private static final long MIB = 1 << 20;
   private static final long VOLUME = 20_480 * MIB;
+  private static final long FILE_SYSTEM = VOLUME - 64 * MIB;
 
   private final StallDetector detector = new StallDetector();
   private Instant now = START;
@@ -369,10 +371,11 @@ class StallDetectorTest {
     assertThat(pass(5, () -> neighbourBytes += 9 * MIB)).contains(Kind.DISK_STALLED);
   }
 
-  @Test
-  void aNetworkFileSystemIsNotTakenForABusyDeviceOfAnotherSize() {
+  @ParameterizedTest
+  @ValueSource(longs = {2 * VOLUME, FILE_SYSTEM})
+  void aNetworkFileSystemIsNotTakenForABusyDeviceThatItDoesNotFit(long size) {
     hasDevice = false;
-    neighbourSize = 2 * VOLUME;
+    neighbourSize = size;
     pass(
         10,
         () -> {
@@ -495,7 +498,7 @@ class StallDetectorTest {
               acceptsConnections,
               OptionalLong.of(syncs),
               activity.filter(_ -> isAsked),
-              Optional.of(new Space(VOLUME - 64 * MIB, freeBytes)),
+              Optional.of(new Space(FILE_SYSTEM, freeBytes)),
               Map.of(
                   "vdb", new Device(hasDevice ? VOLUME : 0, deviceReads, deviceWrites, deviceBytes),
                   "vdc", new Device(neighbourSize, 0, neighbourBytes / MIB, neighbourBytes))));

@@ -41,7 +41,9 @@ public final class Disk {
     }
   }
 
-  static final Space SPACE = new Space(20L << 30, 10L << 30);
+  private static final long DEVICE_BYTES = 20L << 30;
+
+  static final Space SPACE = new Space(DEVICE_BYTES - (64L << 20), 10L << 30);
 
   private static final long CHECKPOINT_BYTES = 400L << 20;
   private static final long SATURATED_BYTES_PER_MILLI = 3_000;
@@ -125,7 +127,7 @@ public final class Disk {
   }
 
   Map<String, Device> devices() {
-    return Map.of("vdb", new Device(SPACE.totalBytes(), 0, syncs, deviceBytes));
+    return Map.of("vdb", new Device(DEVICE_BYTES, 0, syncs, deviceBytes));
   }
 
   Io counters() {
