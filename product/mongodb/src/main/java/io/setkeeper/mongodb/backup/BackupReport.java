@@ -176,7 +176,7 @@ public record BackupReport(
   /** Reads a report; empty if the text is none. */
   public static Optional<BackupReport> parse(String text) {
     try {
-      BsonDocument json = BsonDocument.parse(text);
+      BsonDocument json = BsonDocument.parse(text.replace(FORMER_ADVICE, ""));
       return Optional.of(
           new BackupReport(
               time(json, "at"),
@@ -189,7 +189,7 @@ public record BackupReport(
                               time(p, "ended"),
                               Duration.ofSeconds(number(p, "seconds")),
                               p.getString("fault").getValue())),
-              json.getString("trouble").getValue().replace(FORMER_ADVICE, ""),
+              json.getString("trouble").getValue(),
               json.getArray("earlier", new BsonArray()).stream()
                   .map(BsonValue::asDocument)
                   .map(set -> new EarlierSet(set.getString("id").getValue(), readWindow(set)))

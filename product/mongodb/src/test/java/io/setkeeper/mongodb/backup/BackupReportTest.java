@@ -95,5 +95,13 @@ class BackupReportTest {
 
     assertThat(BackupReport.parse(FULL.withTrouble(older).json()).map(BackupReport::trouble))
         .contains(BackupReport.NO_SPARE_MEMBER);
+
+    BaseBackupProgress failed =
+        BaseBackupProgress.NONE.withFailure(
+            Optional.of(new BaseBackupProgress.Failure(Instant.EPOCH, older)));
+    assertThat(
+            BackupReport.parse(FULL.withProgress(failed).json()).orElseThrow().progress().failure())
+        .map(BaseBackupProgress.Failure::why)
+        .contains(BackupReport.NO_SPARE_MEMBER);
   }
 }
