@@ -41,7 +41,7 @@ public record DelayedMembers(List<Seat> seats) {
           Json.name(statefulSet) + "-" + ordinal,
           Optional.of(key),
           delay,
-          isHeld || Json.number(settings, delay > 0 ? 0 : 1, "votes") > 0);
+          (isHeld && delay <= 0) || Json.number(settings, delay > 0 ? 0 : 1, "votes") > 0);
     }
 
     /** A member of a running set, with its ordinal if it is a pod. */

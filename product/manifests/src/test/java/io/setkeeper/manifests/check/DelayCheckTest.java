@@ -3,20 +3,26 @@ package io.setkeeper.manifests.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.diagnostic.Diagnostic;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.DelayedMembers;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.node.ObjectNode;
 
 class DelayCheckTest {
   private static Optional<Diagnostic> warning(int replicas, String annotation) {
+    return DelayedMembers.declaredBy(statefulSet(replicas, annotation)).warning();
+  }
+
+  private static ObjectNode statefulSet(int replicas, String annotation) {
     ObjectNode set = Meta.create("apps/v1", "StatefulSet", "shop", "db");
     Json.with(set, "spec").put("replicas", replicas);
     Json.with(set, "metadata", "annotations").put("setkeeper.io/member-1", annotation);
-    return DelayedMembers.declaredBy(set).warning();
+    return set;
   }
 
   @ParameterizedTest
@@ -52,5 +58,13 @@ class DelayCheckTest {
           """)
   void otherAnnotationsAreNoFindingOfThisCheck(int replicas, String annotation) {
     assertThat(warning(replicas, annotation)).isEmpty();
+  }
+
+  @Test
+  void aDelayedMemberThatAnOperationMovesIsNoVoter() {
+    ObjectNode set = statefulSet(4, "{\"delay\": 60, \"votes\": 0}");
+    Json.with(set, "metadata", "annotations").put(Annotations.HELD_MEMBER + 1, "{\"delay\": 60}");
+
+    assertThat(DelayedMembers.declaredBy(set).warning()).isEmpty();
   }
 }

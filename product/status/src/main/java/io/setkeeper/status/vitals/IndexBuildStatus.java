@@ -87,7 +87,7 @@ public record IndexBuildStatus(
                     build.title(),
                     MemberVitals.text(build.age()),
                     awaited.isEmpty()
-                        ? "all voters have built it, but its commit quorum counts a member that was removed or has no vote"
+                        ? "all voters have built it. Unless it is being committed, its commit quorum counts a member that was removed or has no vote"
                         : reasons()),
             "%s. To finish it now, run in mongosh: db.getSiblingDB(%s).runCommand({setIndexCommitQuorum: %s, indexNames: %s, commitQuorum: %d})"
                 .formatted(
