@@ -87,6 +87,15 @@ class SetDetailTest {
   }
 
   @Test
+  void aLaggingStandbyIsAWarning() {
+    MadeUpSet set = PageState.orders(3).withLaggingStandby();
+
+    assertThat(set.row().condition(MadeUpSet.NOW)).isEqualTo(SetRow.Condition.WARNING);
+    assertThat(set.detail().at("/warnings/0/cause").asString()).contains("600 s behind");
+    assertThat(set.detail().path("problems")).isEmpty();
+  }
+
+  @Test
   void aLogLineLosesOnlyItsPassword() {
     assertThat(PageState.troubled().detail().toString())
         .contains("<b>seed</b> failed for mongodb://shop:***@orders/shop");

@@ -149,8 +149,8 @@ class SingleMemberIT {
                     return setkeeper.ok("advise");
                   },
                   it ->
-                      it.contains("index-missing")
-                          && it.contains("transaction-long")
+                      it.contains("index-missing: ")
+                          && it.contains("transaction-long: ")
                           && !it.contains("Not read"));
       database.runCommand(Document.parse("{profile: 0, slowms: 100}"));
       assertThat(advice).doesNotContain("private", "getLog");

@@ -133,7 +133,8 @@ class PageStatesIT {
   void aLaggingStandbyNeedsAttentionAndItsLagIsShown() throws IOException {
     show(PageState.set(PageState.orders(3).withLaggingStandby()));
 
-    browser.awaitText("#problems", "600 s behind");
+    browser.awaitText(".title", "Has a warning");
+    browser.awaitText("#warnings", "600 s behind");
     browser.awaitText("main", "standby lag 10 min");
     browser.awaitText(".member", "orders-0.dr.example.org");
     fitsBothWidths("lagging-standby");
