@@ -10,6 +10,7 @@ import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.MaintenanceAnnotations;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.model.StatefulSetObject;
+import io.setkeeper.manifests.rule.PvcStorageClasses;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.PodTemplate;
@@ -23,6 +24,9 @@ import tools.jackson.databind.JsonNode;
 public record AppliedRemedies(SetObjects set, RemedyCommands commands) {
   /** The same problem or warning, with the next step as its remedy if there is one. */
   public Diagnostic update(Diagnostic problem) {
+    if (problem.code() == StatusCode.PVC_UNBOUND) {
+      return newStorageClass(problem.object()).map(problem::withRemedy).orElse(problem);
+    }
     return set.pods().stream()
         .filter(it -> SetObjects.name(it).equals(problem.object()))
         .flatMap(it -> nextStep(problem, new PodObject(it)).stream())
@@ -96,6 +100,33 @@ public record AppliedRemedies(SetObjects set, RemedyCommands commands) {
     return owner.isSeenByController()
         && !pod.revision().equals(owner.updateRevision())
         && ordinal(pod) - owner.firstOrdinal() >= partition;
+  }
+
+  /** A PVC keeps its class. Only one that is still pending is sure to have no data. */
+  private Optional<String> newStorageClass(String object) {
+    for (JsonNode pod : set.pods()) {
+      for (JsonNode template : new StatefulSetObject(set.statefulSet()).claimTemplates()) {
+        String name = Json.name(template) + "-" + Json.name(pod);
+        Optional<String> wanted = PvcStorageClasses.of(template);
+        if (object.equals("persistentvolumeclaim/" + name)
+            && wanted.isPresent()
+            && set.pvcs().stream()
+                .filter(it -> Json.name(it).equals(name) && isPending(it))
+                .anyMatch(it -> !PvcStorageClasses.of(it).equals(wanted))) {
+          return Optional.of(
+              "This PVC was created before the change of the StorageClass in %s, and has no volume. Replace it: %s"
+                  .formatted(
+                      set.name(),
+                      commands.kubectl("delete pvc/%s %s".formatted(name, SetObjects.name(pod)))));
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static boolean isPending(JsonNode pvc) {
+    return Json.text(pvc, "status", "phase").equals("Pending")
+        && Json.text(pvc, "spec", "volumeName").isEmpty();
   }
 
   private Optional<String> replacement(PodObject pod, String options) {

@@ -81,6 +81,26 @@ class AppliedRemediesTest {
   }
 
   @Test
+  void anotherStorageClassNeedsANewPvcUnlessTheOldOneHasHadAVolume() {
+    Diagnostic unbound =
+        StatusCode.PVC_UNBOUND.error("persistentvolumeclaim/data-tea-0", "unbound", FIRST);
+    AppliedRemedies remedies = new AppliedRemedies(set(), COMMANDS);
+    statefulSet
+        .withArray("/spec/volumeClaimTemplates")
+        .add(read("{metadata: {name: data}, spec: {storageClassName: standard}}"));
+    pvc.withObject("/status").put("phase", "Pending");
+    pvc.withObject("/spec").put("storageClassName", "standard");
+    assertThat(remedies.update(unbound).remedy()).isEqualTo(FIRST);
+
+    pvc.withObject("/spec").put("storageClassName", "fast");
+    assertThat(remedies.update(unbound).remedy())
+        .contains(": kubectl delete pvc/data-tea-0 pod/tea-0 -n default");
+
+    pvc.withObject("/status").put("phase", "Lost");
+    assertThat(remedies.update(unbound).remedy()).isEqualTo(FIRST);
+  }
+
+  @Test
   void anotherImageInTheTemplateNeedsANewPod() {
     changeTemplate("image: 'mongo:7.0'");
 
