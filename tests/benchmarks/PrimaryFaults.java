@@ -24,10 +24,11 @@ import org.bson.Document;
  * node, and get each fault at the same time. The figures include the recovery after the fault.
  *
  * <p>Its options are {@code --faults} with some of {@code node,process,freeze,stall,slow,block} (by
- * default all but the last), {@code --runs N} (1), {@code --seconds N} for the length of a fault
+ * default the first four), {@code --runs N} (1), {@code --seconds N} for the length of a fault
  * (40), {@code --slow-seconds N} for the longest wait for another primary on a slow disk (180), and
  * {@code --mongod-image IMAGE}. It needs what {@link DeadNode} needs, which compares drivers and
- * their options.
+ * their options. A set limits its failovers for disks to two an hour, so measure at most two disk
+ * faults with one command.
  */
 public final class PrimaryFaults {
   private static final long ASK_MILLIS = 1000;
@@ -37,7 +38,7 @@ public final class PrimaryFaults {
   /** The time over which a write rate is measured. */
   private static final Duration RATE_WINDOW = Duration.ofSeconds(5);
 
-  private static final String DEFAULT_FAULTS = "node,process,freeze,stall,slow";
+  private static final String DEFAULT_FAULTS = "node,process,freeze,stall";
   private static final String OURS = "Setkeeper";
   private static final String BARE = "bare mongods";
 
