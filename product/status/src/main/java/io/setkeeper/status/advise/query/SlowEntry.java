@@ -34,7 +34,7 @@ final class SlowEntry {
   private static final Set<String> QUERY_PARTS =
       Set.of(
           ("filter query q pipeline sort skip limit key hint collation tailable updates deletes"
-                  + " $_requestResumeToken")
+                  + " $_requestResumeToken mirrored")
               .split(" "));
 
   /** What is cut off in these leaves the query complete. */
@@ -194,7 +194,10 @@ final class SlowEntry {
   Optional<SlowShape> shape(String member) {
     JsonNode query = origin.isObject() ? origin : command;
     String operation = operation(query);
-    if (!OPERATIONS.contains(operation) || !isApplications(query, operation)) {
+    // A primary mirrors some queries to the secondaries, to warm their caches.
+    if (!OPERATIONS.contains(operation)
+        || query.has("mirrored")
+        || !isApplications(query, operation)) {
       return Optional.empty();
     }
     String collection = namespace;

@@ -147,6 +147,7 @@ class SlowLogTest {
             find.replace("\"appName\":\"shop\"", "\"appName\":\"setkeeper-backup\"")
                 + find.replace("shop.orders", "local.oplog.rs")
                 + find.replace("conn7", "TTLMonitor")
+                + line("{'find':'orders','filter':{'a':1},'mirrored':true}", SCAN)
                 + line("{'find':{'$uuid':'0'},'hint':{'$natural':1}}", SCAN));
 
     assertThat(log.shapes()).isEmpty();
