@@ -3,6 +3,7 @@ package io.setkeeper.web;
 import io.setkeeper.mongodb.vitals.ServerLoad;
 import io.setkeeper.status.advise.Advice;
 import io.setkeeper.status.advise.AdviceCode;
+import io.setkeeper.status.advise.query.SlowLog;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +47,7 @@ public final class MadeUpAdvice {
                   0,
                   412,
                   "COLLSCAN")),
-          new Advice.Period(MadeUpSet.NOW.minusSeconds(2400), MadeUpSet.NOW),
+          new SlowLog.Period(MadeUpSet.NOW.minusSeconds(2400), MadeUpSet.NOW),
           List.of(),
           List.of());
 

@@ -1,8 +1,8 @@
 package io.setkeeper.status.advise;
 
 import io.setkeeper.core.diagnostic.Diagnostic;
+import io.setkeeper.status.advise.query.SlowLog;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
@@ -22,7 +22,7 @@ public record Advice(
     String target,
     List<Finding> findings,
     List<SlowOperation> slowOperations,
-    Period period,
+    SlowLog.Period period,
     List<Diagnostic> unread,
     List<String> notes) {
   public Advice {
@@ -69,11 +69,4 @@ public record Advice(
       long keysExamined,
       long returned,
       String plan) {}
-
-  /** A span of time. */
-  public record Period(Instant from, Instant to) {
-    public Duration length() {
-      return Duration.between(from, to);
-    }
-  }
 }

@@ -40,7 +40,7 @@ record AdviceRules(List<SetSample> sets, boolean isWhole, Instant since, Instant
 
     boolean isAllRead = sets.stream().allMatch(it -> it.unread().isEmpty());
     Instant from = log.completeFrom().map(this::clamped).orElse(isAllRead ? since : now);
-    Advice.Period period = new Advice.Period(from, now);
+    SlowLog.Period period = new SlowLog.Period(from, now);
     AdviceCommands commands = sets.getFirst().commands();
     List<RankedFinding> found =
         new ArrayList<>(new IndexFindings(log.shapes(), commands, period).of(indexes));

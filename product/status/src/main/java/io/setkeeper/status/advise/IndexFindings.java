@@ -5,6 +5,7 @@ import io.setkeeper.status.advise.RankedFinding.Rank;
 import io.setkeeper.status.advise.query.IndexAdvisor;
 import io.setkeeper.status.advise.query.IndexSuggestion;
 import io.setkeeper.status.advise.query.NoIndex;
+import io.setkeeper.status.advise.query.SlowLog;
 import io.setkeeper.status.advise.query.SlowShape;
 import io.setkeeper.status.advise.query.SlowTotals;
 import io.setkeeper.status.advise.query.SlowTotals.Measure;
@@ -20,7 +21,7 @@ import java.util.stream.Stream;
  *
  * @param shapes all slow ones
  */
-record IndexFindings(List<SlowShape> shapes, AdviceCommands commands, Advice.Period period) {
+record IndexFindings(List<SlowShape> shapes, AdviceCommands commands, SlowLog.Period period) {
   /** A busy node makes any query slow once. */
   private static final Duration WORTH_AN_INDEX = Duration.ofMillis(500);
 

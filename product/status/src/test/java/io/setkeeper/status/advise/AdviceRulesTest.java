@@ -335,7 +335,7 @@ class AdviceRulesTest {
 
   @Test
   void thePeriodIsThatOfTheLogsAndNotTheRequestedOne() {
-    assertThat(advice().period()).isEqualTo(new Advice.Period(NOW.minusSeconds(1800), NOW));
+    assertThat(advice().period()).isEqualTo(new SlowLog.Period(NOW.minusSeconds(1800), NOW));
   }
 
   @ParameterizedTest

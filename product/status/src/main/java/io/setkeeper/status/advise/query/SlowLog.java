@@ -28,6 +28,10 @@ public record SlowLog(List<SlowShape> shapes, Map<String, Period> periods, long 
 
   /** The time from a log's first line to its last. */
   public record Period(Instant from, Instant to) {
+    public Duration length() {
+      return Duration.between(from, to);
+    }
+
     Period span(Period other) {
       return new Period(
           from.isBefore(other.from) ? from : other.from, to.isAfter(other.to) ? to : other.to);
