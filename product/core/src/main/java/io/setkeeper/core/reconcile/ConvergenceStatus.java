@@ -107,7 +107,7 @@ final class ConvergenceStatus {
     };
   }
 
-  /** Waits for a member that should vote, but lags. The primary sees such a member as healthy. */
+  /** Waits for a member that should vote, and that the primary sees as healthy. */
   private static Optional<Decision> pendingVote(PrimaryView view) {
     return VoteAssignment.holders(view, VoteAssignment.managed(view)).stream()
         .filter(m -> !m.voting() && !view.sourceVotes())
@@ -116,8 +116,10 @@ final class ConvergenceStatus {
             m ->
                 waits(
                     "Waiting to give %s its vote".formatted(view.name(m)),
-                    "it is %d s behind the primary, and the limit is %d s"
-                        .formatted(view.secondsBehind(m), view.allowedLag(m))));
+                    Promotion.hasLastingPod(view, m)
+                        ? "it is %d s behind the primary, and the limit is %d s"
+                            .formatted(view.secondsBehind(m), view.allowedLag(m))
+                        : "its pod is terminating"));
   }
 
   static Decision whole(PrimaryView view) {

@@ -63,6 +63,20 @@ class ConvergenceStatusTest {
   }
 
   @Test
+  void aMemberGetsNoVoteWhileItsPodAndPerhapsItsVolumeAreDeleted() {
+    Scene scene =
+        Scene.wholeSetOf(2)
+            .replicas(3)
+            .pod(2)
+            .member(Member.newcomer(2, Scene.host(2)))
+            .highestId(2);
+    assertThat(scene.decision().reason().what()).isEqualTo("Giving mongo-2 its vote");
+
+    Expect.waits(scene.terminating(2), "its pod is terminating");
+    Expect.waits(scene.withoutPod(2), "its pod does not exist");
+  }
+
+  @Test
   void aDelayedMemberThatAsksForAVoteGetsItDespiteItsLag() {
     Expect.reconfig(
         Scene.wholeSetOf(2)
