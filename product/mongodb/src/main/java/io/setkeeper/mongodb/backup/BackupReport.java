@@ -176,7 +176,7 @@ public record BackupReport(
   /** Reads a report; empty if the text is none. */
   public static Optional<BackupReport> parse(String text) {
     try {
-      BsonDocument json = BsonDocument.parse(text.replace(FORMER_ADVICE, ""));
+      BsonDocument json = BsonDocument.parse(text);
       return Optional.of(
           new BackupReport(
               time(json, "at"),
@@ -189,7 +189,7 @@ public record BackupReport(
                               time(p, "ended"),
                               Duration.ofSeconds(number(p, "seconds")),
                               p.getString("fault").getValue())),
-              json.getString("trouble").getValue(),
+              reason(json, "trouble"),
               json.getArray("earlier", new BsonArray()).stream()
                   .map(BsonValue::asDocument)
                   .map(set -> new EarlierSet(set.getString("id").getValue(), readWindow(set)))
@@ -228,6 +228,11 @@ public record BackupReport(
 
   static Optional<BsonDocument> part(BsonDocument json, String field) {
     return json.containsKey(field) ? Optional.of(json.getDocument(field)) : Optional.empty();
+  }
+
+  /** Why a base backup was not made. The reader adds the advice that fits the set. */
+  static String reason(BsonDocument json, String field) {
+    return json.getString(field).getValue().replace(FORMER_ADVICE, "");
   }
 
   private static long number(BsonDocument json, String field) {
