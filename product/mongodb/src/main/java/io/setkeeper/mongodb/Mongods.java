@@ -179,6 +179,11 @@ public final class Mongods implements AutoCloseable {
     return ReplSetCommands.takeOver(connection(address));
   }
 
+  /** Lets a new primary accept writes without the newer oplog entries of other members. */
+  public Outcome abortCatchUp(HostPort address) {
+    return ReplSetCommands.abortCatchUp(connection(address));
+  }
+
   /** Tells a primary of a higher term, so that it steps down. It needs the key file's user. */
   public Outcome raiseTerm(HostPort address, long term) {
     return ReplSetCommands.raiseTerm(connection(address), term);

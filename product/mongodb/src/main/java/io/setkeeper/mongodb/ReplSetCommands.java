@@ -184,17 +184,27 @@ final class ReplSetCommands {
       while (election instanceof Outcome.Done
           && !Replies.flag(mongod.ask("hello"), "isWritablePrimary")) {
         if (System.nanoTime() - end > 0) {
-          var _ = mongod.ask("replSetAbortPrimaryCatchUp");
+          var _ = abortCatchUp(mongod);
           break;
         }
         Thread.sleep(POLL);
       }
     } catch (MongoException _) {
-      // It is not catching up any more, or has lost its role again. The next pass shows which.
+      // The next pass shows whether it has kept its role, and whether it still catches up.
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
     return election;
+  }
+
+  /** Ends the catch-up of a new primary. It answers 20 if there is none (measured). */
+  static Outcome abortCatchUp(Commands mongod) {
+    return mongod.attempt(
+        new BsonDocument("replSetAbortPrimaryCatchUp", new BsonInt32(1)),
+        e ->
+            e.getCode() == ErrorCodes.ILLEGAL_OPERATION
+                ? new Outcome.Stale("it is not catching up")
+                : Failures.outcome(e));
   }
 
   /**

@@ -72,6 +72,12 @@ public sealed interface Action {
    */
   record FailOver(String successor) implements Action {}
 
+  /**
+   * Sends {@code replSetAbortPrimaryCatchUp} to another pod's mongod, which has been elected and
+   * waits for the oplog of this sidecar's stalled member.
+   */
+  record AbortCatchUp(String primary) implements Action {}
+
   /** Fails the restart probe of this pod's mongod, so that the kubelet kills and restarts it. */
   record RestartMongod(MemberCondition reason) implements Action {}
 

@@ -141,6 +141,7 @@ public record DryRun(
       case Action.StepUp stepUp -> List.of();
       case Action.StepDown stepDown -> List.of();
       case Action.FailOver failOver -> List.of();
+      case Action.AbortCatchUp abort -> List.of();
       case Action.RestartMongod restart -> List.of();
       case Action.Freeze freeze -> List.of();
       case Action.RaiseCompatibility raise -> List.of();

@@ -154,6 +154,34 @@ public record RemainingVoters(
   }
 
   /**
+   * The {@link #primary}, if it accepts no writes because it waits for the oplog of this sidecar's
+   * member. Empty while a member that works has newer writes too, which the primary will get.
+   */
+  public Optional<Voter> primaryWaitingForSelf() {
+    return primary().filter(it -> waitsForSelf(it.answer()));
+  }
+
+  private boolean waitsForSelf(Mongod.InSet primary) {
+    List<Integer> ahead =
+        primary.peers().stream()
+            .filter(it -> it.healthy() && it.applied().compareTo(primary.applied()) > 0)
+            .map(PeerView::id)
+            .toList();
+    return !primary.writable()
+        && ahead.contains(self.id())
+        && ahead.stream().allMatch(id -> id == self.id() || isStalled(id));
+  }
+
+  private boolean isStalled(int id) {
+    return latest
+        .config()
+        .member(id)
+        .flatMap(it -> MemberPods.of(snapshot, latest.config(), it))
+        .filter(Pod::isStalled)
+        .isPresent();
+  }
+
+  /**
    * Whether the others still follow this sidecar's member. A stalled primary that has been replaced
    * can't step down, and keeps reporting itself as PRIMARY.
    */

@@ -30,6 +30,7 @@ import java.util.Optional;
  * <pre>
  *   its disk has stalled, and it is primary    another member is elected, then mongod is restarted
  *   its disk has stalled, or mongod hangs      mongod is restarted after 30 s
+ *   a new primary waits for its oplog          that catch-up is aborted, unless a restart ends it
  *   its disk is slow, and it is primary        it steps down after two minutes
  *   its disk is saturated                      nothing: a successor would get the same load
  * </pre>
@@ -43,7 +44,7 @@ import java.util.Optional;
  * <ol>
  *   <li><b>No majority-acknowledged write is lost.</b> The successor only runs for election, and
  *       needs a majority of the votes like any candidate. SIGKILL is a crash, which the journal
- *       survives. No config changes.
+ *       survives. A catch-up fetches only writes that no majority has. No config changes.
  *   <li><b>The set loses nothing that it needs.</b> Each step requires a majority of the voters
  *       without this member, caught up, and each of them has made a test write durable in this pass
  *       ({@link RemainingVoters}). mongod is restarted only when one of them is primary. A stalled
@@ -189,7 +190,12 @@ public final class StallRecovery {
           why + " to its sidecar");
     }
     if (others.get().primary().isPresent()) {
-      return restart(snapshot, self, stall, why, now);
+      Decision restart = restart(snapshot, self, stall, why, now);
+      Optional<RemainingVoters.Voter> blocked = others.get().primaryWaitingForSelf();
+      return Optional.of(
+          restart instanceof Decision.Wait && blocked.isPresent()
+              ? abortCatchUp(blocked.get().pod().name(), why)
+              : restart);
     }
     if (leads
         && snapshot.memory().stalls().failovers().limit(stall)
@@ -219,32 +225,41 @@ public final class StallRecovery {
         Reason.of(RULE, "Failing over to " + name, why + "; a majority works without it"));
   }
 
+  /** A member can also win without a request, and then waits while this one answers heartbeats. */
+  private static Decision abortCatchUp(String primary, String why) {
+    return new Decision.Act(
+        new Action.AbortCatchUp(primary),
+        Reason.of(
+            RULE,
+            "Ending the catch-up of " + primary,
+            why + "; the new primary waits for writes that no working member has"));
+  }
+
   /** Clients wait for a former primary. A short stall of a secondary is not worth a restart. */
-  private static Optional<Decision> restart(
+  private static Decision restart(
       Snapshot snapshot, Pod self, MemberCondition stall, String why, Instant now) {
     StallMemory memory = snapshot.memory().stalls();
     if (memory.restartedFor().equals(Optional.of(stall))) {
-      return waits(
+      return waiting(
           "Waiting for the mongod of %s to exit".formatted(self.name()),
           why
               + "; it was killed, but a process that waits for its disk exits only when that responds");
     }
     if (self.mongod().filter(MongodContainer::hasRestartProbe).isEmpty()) {
-      return waits(
+      return waiting(
           "Not restarting %s without the restart probe".formatted(self.name()),
           why + "; setkeeper modernize adds that probe to its container");
     }
     boolean wasPrimary = memory.primaryAt().filter(it -> !it.isBefore(stall.since())).isPresent();
     if (!wasPrimary && now.isBefore(stall.since().plus(StallDetector.HUNG_AFTER))) {
-      return waits("Waiting before %s is restarted".formatted(self.name()), why);
+      return waiting("Waiting before %s is restarted".formatted(self.name()), why);
     }
-    return Optional.of(
-        new Decision.Act(
-            new Action.RestartMongod(stall),
-            Reason.of(
-                RULE,
-                "Restarting the mongod of " + self.name(),
-                why + "; another member is primary, and a majority works without it")));
+    return new Decision.Act(
+        new Action.RestartMongod(stall),
+        Reason.of(
+            RULE,
+            "Restarting the mongod of " + self.name(),
+            why + "; another member is primary, and a majority works without it"));
   }
 
   private static Optional<Decision> slow(
@@ -374,6 +389,10 @@ public final class StallRecovery {
   }
 
   private static Optional<Decision> waits(String what, String why) {
-    return Optional.of(new Decision.Wait(Reason.of(RULE, what, why)));
+    return Optional.of(waiting(what, why));
+  }
+
+  private static Decision waiting(String what, String why) {
+    return new Decision.Wait(Reason.of(RULE, what, why));
   }
 }

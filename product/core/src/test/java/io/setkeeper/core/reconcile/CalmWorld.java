@@ -126,7 +126,7 @@ public final class CalmWorld implements ClusterAccess {
       case Action.ForceReconfig force -> throw new AssertionError("there was no order: " + force);
       case Action.StepUp stepUp -> throw new AssertionError("this cluster always has a primary");
       case Action.StepDown() -> primary = successor();
-      case Action.FailOver _, Action.RestartMongod _ ->
+      case Action.FailOver _, Action.AbortCatchUp _, Action.RestartMongod _ ->
           throw new AssertionError("no member has stalled: " + action);
       case Action.Freeze freeze -> throw new AssertionError("there was no recovery: " + freeze);
       case Action.ChangeUser user -> throw new AssertionError("no user is declared: " + user);

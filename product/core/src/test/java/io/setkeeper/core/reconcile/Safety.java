@@ -53,7 +53,7 @@ public final class Safety {
         checkInitiation(snapshot, config);
       }
       case Action.WriteRecord(var from, var to) -> assertThat(from).isEqualTo(snapshot.record());
-      case Action.FailOver _, Action.RestartMongod _ ->
+      case Action.FailOver _, Action.AbortCatchUp _, Action.RestartMongod _ ->
           assertThat(snapshot.selfPod().orElseThrow().isStalled()).isTrue();
       case Action.StepUp stepUp ->
           assertThat(snapshot.ownMongod())

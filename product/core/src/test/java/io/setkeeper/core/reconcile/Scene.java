@@ -56,6 +56,7 @@ public final class Scene {
   private String self = "mongo-0";
   private int replicas = 3;
   private int firstOrdinal = 0;
+  private boolean catchesUp;
   private boolean deleting = false;
   private boolean fresh = true;
   private boolean committed = true;
@@ -196,6 +197,12 @@ public final class Scene {
 
   public Scene sees(int id, MemberState state, OpTime applied) {
     peers.put(id, PeerView.of(id, state, true, applied));
+    return this;
+  }
+
+  /** The primary has been elected, and accepts no writes yet. */
+  Scene catchingUp() {
+    catchesUp = true;
     return this;
   }
 
@@ -479,7 +486,7 @@ public final class Scene {
   private Mongod inSet(Member member) {
     MemberState state =
         Optional.ofNullable(peers.get(member.id())).map(PeerView::state).orElse(MemberState.DOWN);
-    boolean writable = state == MemberState.PRIMARY;
+    boolean writable = state == MemberState.PRIMARY && !catchesUp;
     return new Mongod.InSet(
         member.id(),
         state,

@@ -41,6 +41,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class StallRecoveryTest {
   private static final HostPort OUTSIDE = new HostPort("db.example.org", 27017);
+  private static final OpTime BEHIND = new OpTime(1, 999, 1);
   private static final Duration FAST = Duration.ofMillis(2);
 
   private final Map<String, MemberCondition> conditions = new HashMap<>();
@@ -65,7 +66,7 @@ class StallRecoveryTest {
   @Test
   void theMostUpToDateSecondaryIsAskedFirstAndTheOtherAfterALostElection() {
     has(0, Kind.DISK_STALLED);
-    scene.sees(1, MemberState.SECONDARY, new OpTime(1, 999, 1));
+    scene.sees(1, MemberState.SECONDARY, BEHIND);
 
     assertThat(action()).contains(new Action.FailOver("mongo-2"));
     assertThat(action()).contains(new Action.FailOver("mongo-1"));
@@ -243,6 +244,42 @@ class StallRecoveryTest {
 
     scene.sees(1, MemberState.PRIMARY, HEAD);
     assertThat(pass().reason().why()).contains("setkeeper modernize");
+  }
+
+  @Test
+  void aPrimaryThatWonByItselfStopsWaitingForTheOplogOfAMemberThatIsNotRestarted() {
+    hasProbe = false;
+    has(0, Kind.DISK_STALLED);
+    scene.sees(1, MemberState.PRIMARY, BEHIND).sees(2, MemberState.SECONDARY, BEHIND);
+    assertThat(action()).isEmpty();
+
+    scene.catchingUp();
+    assertThat(action()).contains(new Action.AbortCatchUp("mongo-1"));
+    assertThat(memory.stalls().failovers()).isEqualTo(DiskFailovers.NONE);
+  }
+
+  @Test
+  void aRestartThatIsDueComesBeforeTheEndOfACatchUp() {
+    scene.self(2).catchingUp();
+    scene.sees(0, MemberState.PRIMARY, BEHIND).sees(1, MemberState.SECONDARY, BEHIND);
+    has(2, Kind.DISK_STALLED);
+    assertThat(action()).contains(new Action.AbortCatchUp("mongo-0"));
+
+    now = NOW.plusSeconds(30);
+    assertThat(action()).containsInstanceOf(Action.RestartMongod.class);
+  }
+
+  @Test
+  void aCatchUpGoesOnWhileAWorkingMemberHasNewerWrites() {
+    hasProbe = false;
+    scene = Scene.wholeSetOf(5).catchingUp().sees(1, MemberState.PRIMARY, BEHIND);
+    scene.sees(2, MemberState.SECONDARY, BEHIND).sees(3, MemberState.SECONDARY, BEHIND);
+    syncs.putAll(Map.of("mongo-3", FAST, "mongo-4", FAST));
+    has(0, Kind.DISK_STALLED);
+    assertThat(action()).isEmpty();
+
+    has(4, Kind.DISK_STALLED);
+    assertThat(action()).contains(new Action.AbortCatchUp("mongo-1"));
   }
 
   @Test

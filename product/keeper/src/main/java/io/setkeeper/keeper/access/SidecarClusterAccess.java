@@ -35,6 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -153,7 +154,8 @@ public final class SidecarClusterAccess implements ClusterAccess {
       case Action.ChangeUser(var change) -> unlessOutdated(() -> users.perform(change));
       case Action.StepUp stepUp -> mongods.stepUp(self.mongod());
       case Action.StepDown stepDown -> switchover.stepDown(last.orElseThrow());
-      case Action.FailOver(String successor) -> failOver(successor);
+      case Action.FailOver(String successor) -> performAt(successor, mongods::takeOver);
+      case Action.AbortCatchUp(String primary) -> performAt(primary, mongods::abortCatchUp);
       case Action.RestartMongod _ -> unlessOutdated(restarts::restart);
       case Action.Freeze(var period, var until) -> mongods.freeze(self.mongod(), period);
       case Action.RaiseCompatibility(var to) -> mongods.raiseCompatibility(self.mongod(), to);
@@ -208,12 +210,12 @@ public final class SidecarClusterAccess implements ClusterAccess {
     return snapshot.withPods(stalls.in(snapshot.pods(), self.pod())).withJournalSyncs(passed);
   }
 
-  private Outcome failOver(String successor) {
+  private Outcome performAt(String podName, Function<HostPort, Outcome> command) {
     return last.orElseThrow().pods().stream()
-        .filter(pod -> pod.name().equals(successor))
+        .filter(pod -> pod.name().equals(podName))
         .findFirst()
         .flatMap(this::address)
-        .map(mongods::takeOver)
+        .map(command)
         .orElseGet(() -> new Outcome.Stale("its pod has no address"));
   }
 

@@ -305,6 +305,7 @@ public final class SidecarMetrics implements ControlLoop.Listener {
         case Action.StepUp up -> "step-up";
         case Action.StepDown down -> "step-down";
         case Action.FailOver failOver -> "fail-over";
+        case Action.AbortCatchUp abort -> "abort-catch-up";
         case Action.RestartMongod restart -> "restart-mongod";
         case Action.Freeze freeze -> "freeze";
         case Action.RaiseCompatibility raise -> "raise-compatibility";

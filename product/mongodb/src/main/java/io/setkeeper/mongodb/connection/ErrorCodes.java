@@ -8,7 +8,7 @@ public final class ErrorCodes {
   static final int USER_NOT_FOUND = 11;
   public static final int UNAUTHORIZED = 13;
   static final int AUTHENTICATION_FAILED = 18;
-  static final int ILLEGAL_OPERATION = 20;
+  public static final int ILLEGAL_OPERATION = 20;
   static final int ALREADY_INITIALIZED = 23;
   public static final int NAMESPACE_NOT_FOUND = 26;
   public static final int MAX_TIME_EXPIRED = 50;

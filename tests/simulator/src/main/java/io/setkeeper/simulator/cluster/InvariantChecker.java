@@ -329,7 +329,8 @@ public final class InvariantChecker implements Observer, SidecarObserver {
       case Action.Initiate initiate -> {}
       case Action.StepUp up -> {}
       case Action.StepDown down -> {}
-      case Action.FailOver _, Action.RestartMongod _ -> {} // see StallInvariants
+      // See StallInvariants.
+      case Action.FailOver _, Action.AbortCatchUp _, Action.RestartMongod _ -> {}
       case Action.Freeze freeze -> {}
       case Action.ChangeUser user -> {} // see UserInvariants
       case Action.OnSource sent -> {}

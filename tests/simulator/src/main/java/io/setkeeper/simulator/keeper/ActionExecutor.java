@@ -77,6 +77,8 @@ record ActionExecutor(
       case Action.StepUp stepUp -> command(SimulatedMongod::stepUp, then);
       case Action.StepDown stepDown -> stepDown(snapshot, then);
       case Action.FailOver(String successor) -> at(successor).takeOver(then);
+      case Action.AbortCatchUp(String primary) ->
+          at(primary).command(SimulatedMongod::abortCatchUp, then);
       case Action.RestartMongod _ -> {
         failProbe.run();
         calls.after(PROBE_DELIVERY, () -> then.accept(new Outcome.Done()));
@@ -124,7 +126,7 @@ record ActionExecutor(
             calls.after(
                 CATCH_UP_FROM_STALLED,
                 () -> {
-                  send(SimulatedMongod::abortCatchUp);
+                  send(it -> it.abortCatchUp(_ -> {}));
                   then.accept(outcome);
                 });
           } else {

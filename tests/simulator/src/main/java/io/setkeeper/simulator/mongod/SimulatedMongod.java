@@ -218,8 +218,14 @@ public final class SimulatedMongod {
   }
 
   /** Runs {@code replSetAbortPrimaryCatchUp}. */
-  public void abortCatchUp() {
-    self.later(0, self.primacy::abortCatchUp);
+  public void abortCatchUp(Consumer<Outcome> then) {
+    self.later(
+        0,
+        () -> {
+          boolean catchesUp = self.primacy.isCatchingUp();
+          self.primacy.abortCatchUp();
+          then.accept(catchesUp ? new Outcome.Done() : new Outcome.Stale("it is not catching up"));
+        });
   }
 
   public MemberState state() {

@@ -57,6 +57,8 @@ class SeedsOnceViolatingTest {
     "214497645662208, acknowledged-writes",
     "193326219460796, overlapping-majorities",
     "259024091184420, whole-in-the-end",
+    "1097732923988763, writes-resume",
+    "820270104008190, acknowledged-writes",
   })
   void holdNow(long seed, String violated) {
     Result result = Simulation.runOwnSet(seed, KeeperMutation.NONE, Trace.silent());
