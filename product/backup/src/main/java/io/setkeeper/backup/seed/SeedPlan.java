@@ -3,6 +3,7 @@ package io.setkeeper.backup.seed;
 import io.setkeeper.backup.mongod.InitialSyncNeeded;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.core.state.OpTime;
+import io.setkeeper.core.state.SizeText;
 import io.setkeeper.repository.history.Backups;
 import io.setkeeper.repository.history.BaseBackup;
 import io.setkeeper.repository.history.Limit;
@@ -24,6 +25,9 @@ record SeedPlan(RecoveryPlan recovery, boolean isTested, Duration estimate) {
 
   /** The starts of restic and mongod. */
   private static final Duration STARTS = Duration.ofSeconds(15);
+
+  /** The share of the volume that the files may fill. An initial sync writes smaller ones. */
+  private static final double FULLEST = 0.9;
 
   /**
    * Chooses the newest base backup, with all of the archive.
@@ -63,6 +67,19 @@ record SeedPlan(RecoveryPlan recovery, boolean isTested, Duration estimate) {
               .formatted(DurationText.rounded(work), DurationText.rounded(initialSync)));
     }
     return new SeedPlan(plan, isTested, work.plus(STARTS));
+  }
+
+  /**
+   * Checks that the backup leaves room on a volume with this many free bytes.
+   *
+   * @throws InitialSyncNeeded if not
+   */
+  static void checkSpace(long needed, long free) {
+    if (needed > free * FULLEST) {
+      throw new InitialSyncNeeded(
+          "the backup and its oplog would fill the volume: %s of %s"
+              .formatted(SizeText.of(needed), SizeText.of(free)));
+    }
   }
 
   BaseBackup base() {

@@ -16,7 +16,6 @@ import io.setkeeper.core.backup.SeedAnswer;
 import io.setkeeper.core.backup.SeedReport;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.OpTime;
-import io.setkeeper.core.state.SizeText;
 import io.setkeeper.repository.BackupSettings;
 import io.setkeeper.repository.history.Backups;
 import io.setkeeper.repository.history.RecoveryPlan;
@@ -47,9 +46,6 @@ final class Seeding {
 
   /** The seconds that mongod has for starting and joining before its last entry is overwritten. */
   private static final long LEAST_MARGIN = 60;
-
-  /** The share of the volume that the files may fill. An initial sync writes smaller ones. */
-  private static final double FULLEST = 0.9;
 
   private final BackupSettings settings;
   private final Path work;
@@ -95,7 +91,7 @@ final class Seeding {
       throw new InitialSyncNeeded("an index build is in progress");
     }
     FetchedBackup fetched = parts(plan.recovery());
-    checkSpace(fetched);
+    SeedPlan.checkSpace(RestoreSpace.needed(fetched), DiskSpace.ofProcess().room(settings.data()));
     end = Instant.now().plus(plan.estimate());
     try (RestoreProgress _ = new RestoreProgress(Duration.ofSeconds(5), _ -> tell())) {
       var _ = set.retry(RunningSet.PATIENCE, it -> it.admit(self, plan.base().set(), archived));
@@ -170,16 +166,6 @@ final class Seeding {
 
   private FetchedBackup parts(RecoveryPlan plan) throws InterruptedException {
     return new FetchedBackup(repository, plan, work.resolve("oplog"));
-  }
-
-  private void checkSpace(FetchedBackup parts) throws InterruptedException {
-    long needed = RestoreSpace.needed(parts);
-    long free = DiskSpace.ofProcess().room(settings.data());
-    if (needed > free * FULLEST) {
-      throw new InitialSyncNeeded(
-          "the backup and its oplog would fill the volume: %s of %s"
-              .formatted(SizeText.of(needed), SizeText.of(free)));
-    }
   }
 
   private void begin(String next) {

@@ -3,6 +3,7 @@ package io.setkeeper.backup.seed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
+import com.mongodb.client.ClientSession;
 import com.mongodb.client.MongoCollection;
 import io.setkeeper.backup.disk.DataFiles;
 import io.setkeeper.backup.mongod.BareServer;
@@ -28,12 +29,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.bson.BsonDocument;
 import org.bson.BsonInt32;
+import org.bson.BsonTimestamp;
 import org.bson.Document;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -49,6 +52,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Needs({Need.MONGOD, Need.RESTIC})
 @Timeout(400)
 class SeedJobIT {
+  private static final String INDEX_FAIL_POINT = "hangAfterStartingIndexBuildUnlocked";
+
   private final Path directory;
   private final Path volume;
   private final int port = ClosedPort.free();
@@ -181,6 +186,57 @@ class SeedJobIT {
 
     FileTree.delete(directory.resolve("repository"));
     assertLeftEmpty(seed(_ -> {}), "seeding has failed");
+  }
+
+  @Test
+  @Tag("long")
+  void anArchiveThatHasStoppedMeansAnInitialSync() throws Exception {
+    advanceClusterTime(Duration.ofMinutes(16));
+
+    assertLeftEmpty(seed(_ -> {}), "the oplog archive has stopped");
+  }
+
+  @Test
+  @Tag("long")
+  void anIndexBuildInProgressMeansAnInitialSync() throws Exception {
+    beginIndexBuild();
+
+    assertLeftEmpty(seed(_ -> {}), "an index build is in progress");
+  }
+
+  @Test
+  @Tag("long")
+  void anIndexBuildThatBeginsMeanwhileMeansAnInitialSync() throws Exception {
+    String result =
+        seed(
+            once(
+                "fetching",
+                () -> {
+                  beginIndexBuild();
+                  archive();
+                }));
+
+    assertLeftEmpty(result, "an index build was in progress");
+  }
+
+  /** The build waits at the fail point, and fails when the test stops the mongod. */
+  private void beginIndexBuild() {
+    primary.run("{configureFailPoint: '%s', mode: 'alwaysOn'}".formatted(INDEX_FAIL_POINT));
+    Thread.startVirtualThread(
+        new FutureTask<>(() -> orders(primary).createIndex(new Document("note", 1))));
+    primary.run(
+        "{waitForFailPoint: '%s', timesEntered: 1, maxTimeMS: 60000}".formatted(INDEX_FAIL_POINT));
+  }
+
+  /** Writes an order with a later time. The user {@code __system} needs no valid signature. */
+  private void advanceClusterTime(Duration by) {
+    try (ClientSession session = primary.client().startSession()) {
+      orders(primary).insertOne(session, new Document());
+      int later = Math.toIntExact(primary.newest().seconds() + by.toSeconds());
+      session.advanceClusterTime(
+          session.getClusterTime().clone().append("clusterTime", new BsonTimestamp(later, 1)));
+      orders(primary).insertOne(session, new Document());
+    }
   }
 
   private void assertLeftEmpty(String result, String reason) {

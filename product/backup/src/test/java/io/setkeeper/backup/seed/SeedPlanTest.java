@@ -1,6 +1,7 @@
 package io.setkeeper.backup.seed;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.setkeeper.core.state.MongoVersion;
@@ -62,6 +63,13 @@ class SeedPlanTest {
     assertThatThrownBy(() -> plan(busy)).hasMessageContaining("would be slower");
     assertThat(SeedPlan.of(busy, "rs", FEATURES, SIZE, Duration.ofMinutes(5)).base())
         .isEqualTo(BASE);
+  }
+
+  @Test
+  void aBackupMustLeaveATenthOfTheVolumeFree() {
+    assertThatNoException().isThrownBy(() -> SeedPlan.checkSpace(89L << 30, 100L << 30));
+    assertThatThrownBy(() -> SeedPlan.checkSpace(91L << 30, 100L << 30))
+        .hasMessageContainingAll("would fill the volume", "91", "100");
   }
 
   private static Backups tested(long ended, String fault) {
