@@ -21,8 +21,8 @@ import java.util.stream.Stream;
  */
 public record SandboxTls(StateDirectory state, String namespace, PodTemplate template) {
   /**
-   * The settings for all mongods of a set, from the first pod that has the files, or else from its
-   * Secret.
+   * The settings for all mongods of a set, from the first pod that has the files and keeps them, or
+   * else from its Secret.
    */
   public static Optional<TlsSettings> of(StateDirectory state, MongoSet set) {
     try (Kube kube = ServerProcess.connect(state, _ -> {})) {
@@ -33,14 +33,19 @@ public record SandboxTls(StateDirectory state, String namespace, PodTemplate tem
           .flatMap(
               tls ->
                   set.pods(kube).stream()
+                      .filter(pod -> !Json.terminating(pod))
                       .map(Json::name)
                       .flatMap(pod -> tls.settings(pod).stream())
-                      .filter(files -> files.ca().filter(Files::exists).isPresent())
+                      .filter(SandboxTls::exist)
                       .findFirst())
           .or(
               () ->
                   new SidecarSecrets(kube, state.secrets()).complete(set, MongodAccess.OPEN).tls());
     }
+  }
+
+  private static boolean exist(TlsSettings files) {
+    return Stream.concat(files.ca().stream(), files.certificate().stream()).allMatch(Files::exists);
   }
 
   /**
