@@ -116,10 +116,10 @@ final class ConvergenceStatus {
             m ->
                 waits(
                     "Waiting to give %s its vote".formatted(view.name(m)),
-                    Promotion.hasLastingPod(view, m)
-                        ? "it is %d s behind the primary, and the limit is %d s"
-                            .formatted(view.secondsBehind(m), view.allowedLag(m))
-                        : "its pod is terminating"));
+                    view.isBeingReplaced(m)
+                        ? "its pod is being replaced"
+                        : "it is %d s behind the primary, and the limit is %d s"
+                            .formatted(view.secondsBehind(m), view.allowedLag(m))));
   }
 
   static Decision whole(PrimaryView view) {

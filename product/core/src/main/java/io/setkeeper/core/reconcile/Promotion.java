@@ -19,8 +19,9 @@ import java.util.Optional;
  * has what a majority has, and its vote can't help a candidate that lacks an acknowledged write. A
  * voter keeps its vote while it is unhealthy: health changes no quorum.
  *
- * <p>A member gets no vote while its pod is terminating or missing. Its PVC may have been deleted
- * too, and its mongod would acknowledge writes that are then lost with the volume.
+ * <p>A member gets no vote while its pod is being replaced. Its PVC may have been deleted too, and
+ * its mongod would acknowledge writes that are then lost with the volume. The limit: this rule does
+ * not see a deleted PVC whose pod keeps running.
  *
  * <p>{@link VoteAssignment} decides how many members vote, and which. A member that is not ready
  * yet does not count when a vote is given, but it counts when a vote is taken. So a member that is
@@ -50,14 +51,8 @@ final class Promotion {
   /** A member that is to lose its delay is still behind by it, and must catch up first. */
   private static boolean isReady(PrimaryView view, Member member) {
     return view.isCaughtUp(member)
-        && hasLastingPod(view, member)
+        && view.isCounted(member)
         && VoteAssignment.delay(view, member) >= member.delaySecs();
-  }
-
-  /** Whether a managed member's pod exists and is not terminating. */
-  static boolean hasLastingPod(PrimaryView view, Member member) {
-    int ordinal = view.ordinal(member).orElseThrow();
-    return view.snapshot().pod(ordinal).filter(pod -> !pod.terminating()).isPresent();
   }
 
   /**

@@ -72,7 +72,7 @@ class ConvergenceStatusTest {
             .highestId(2);
     assertThat(scene.decision().reason().what()).isEqualTo("Giving mongo-2 its vote");
 
-    Expect.waits(scene.terminating(2), "its pod is terminating");
+    Expect.waits(scene.terminating(2), "its pod is being replaced");
     Expect.waits(scene.withoutPod(2), "its pod does not exist");
   }
 
