@@ -179,32 +179,36 @@ final class ReplSetCommands {
    */
   static Outcome takeOver(Commands mongod) {
     Outcome election = stepUp(mongod);
-    long end = System.nanoTime() + CATCH_UP_FROM_STALLED.toNanos();
-    try {
-      while (election instanceof Outcome.Done
-          && !Replies.flag(mongod.ask("hello"), "isWritablePrimary")) {
-        if (System.nanoTime() - end > 0) {
-          var _ = abortCatchUp(mongod);
-          break;
-        }
-        Thread.sleep(POLL);
-      }
-    } catch (MongoException _) {
-      // The next pass shows whether it has kept its role, and whether it still catches up.
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
+    if (election instanceof Outcome.Done) {
+      // If this fails, the next pass sees the catch-up.
+      var _ = abortCatchUp(mongod);
     }
     return election;
   }
 
-  /** Ends the catch-up of a new primary. It answers 20 if there is none (measured). */
+  /**
+   * Aborts the catch-up of a new primary, unless it finishes in a moment. The mongod answers 20 if
+   * it is not catching up (measured).
+   */
   static Outcome abortCatchUp(Commands mongod) {
+    Outcome finished = new Outcome.Stale("it is not catching up");
+    long end = System.nanoTime() + CATCH_UP_FROM_STALLED.toNanos();
+    try {
+      while (System.nanoTime() - end < 0) {
+        if (Replies.flag(mongod.ask("hello"), "isWritablePrimary")) {
+          return finished;
+        }
+        Thread.sleep(POLL);
+      }
+    } catch (MongoException e) {
+      return new Outcome.Stale("it does not answer: " + Failures.words(e));
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      return new Outcome.Stale("the sidecar is stopping");
+    }
     return mongod.attempt(
         new BsonDocument("replSetAbortPrimaryCatchUp", new BsonInt32(1)),
-        e ->
-            e.getCode() == ErrorCodes.ILLEGAL_OPERATION
-                ? new Outcome.Stale("it is not catching up")
-                : Failures.outcome(e));
+        e -> e.getCode() == ErrorCodes.ILLEGAL_OPERATION ? finished : Failures.outcome(e));
   }
 
   /**

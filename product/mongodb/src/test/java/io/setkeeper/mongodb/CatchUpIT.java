@@ -66,6 +66,7 @@ class CatchUpIT {
                     && it.state() == MemberState.PRIMARY
                     && !it.writable()
                     && it.peer(0).orElseThrow().applied().compareTo(it.applied()) > 0);
+    assertThat(mongods.progress(successor).testWrite()).as("the test of its disk").isPresent();
     assertThat(mongods.abortCatchUp(successor)).isEqualTo(new Outcome.Done());
     for (int i : List.of(1, 2)) {
       run(i, "{configureFailPoint: 'stopReplProducer', mode: 'off'}");

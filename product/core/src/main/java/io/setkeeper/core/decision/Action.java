@@ -74,7 +74,7 @@ public sealed interface Action {
 
   /**
    * Sends {@code replSetAbortPrimaryCatchUp} to another pod's mongod, which has been elected and
-   * waits for the oplog of this sidecar's stalled member.
+   * waits for the oplog of this sidecar's stalled member. It first gets a moment to finish.
    */
   record AbortCatchUp(String primary) implements Action {}
 

@@ -1,5 +1,6 @@
 package io.setkeeper.core.quorum;
 
+import io.setkeeper.core.stall.MemberCondition;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
@@ -154,11 +155,11 @@ public record RemainingVoters(
   }
 
   /**
-   * The {@link #primary}, if it accepts no writes because it waits for the oplog of this sidecar's
-   * member. Empty while a member that works has newer writes too, which the primary will get.
+   * The pod of the {@link #primary}, if that accepts no writes because it waits for the oplog of
+   * this sidecar's member. Empty while a member whose disk works has newer writes too.
    */
-  public Optional<Voter> primaryWaitingForSelf() {
-    return primary().filter(it -> waitsForSelf(it.answer()));
+  public Optional<Pod> primaryWaitingForSelf() {
+    return primary().filter(it -> waitsForSelf(it.answer())).map(Voter::pod);
   }
 
   private boolean waitsForSelf(Mongod.InSet primary) {
@@ -169,15 +170,16 @@ public record RemainingVoters(
             .toList();
     return !primary.writable()
         && ahead.contains(self.id())
-        && ahead.stream().allMatch(id -> id == self.id() || isStalled(id));
+        && ahead.stream().allMatch(id -> id == self.id() || hasStalledDisk(id));
   }
 
-  private boolean isStalled(int id) {
+  private boolean hasStalledDisk(int id) {
     return latest
         .config()
         .member(id)
         .flatMap(it -> MemberPods.of(snapshot, latest.config(), it))
-        .filter(Pod::isStalled)
+        .flatMap(Pod::condition)
+        .filter(it -> it.kind() == MemberCondition.Kind.DISK_STALLED)
         .isPresent();
   }
 

@@ -30,7 +30,7 @@ import java.util.Optional;
  * <pre>
  *   its disk has stalled, and it is primary    another member is elected, then mongod is restarted
  *   its disk has stalled, or mongod hangs      mongod is restarted after 30 s
- *   a new primary waits for its oplog          that catch-up is aborted, unless a restart ends it
+ *   a new primary waits for its oplog          that catch-up is aborted, unless a restart is due
  *   its disk is slow, and it is primary        it steps down after two minutes
  *   its disk is saturated                      nothing: a successor would get the same load
  * </pre>
@@ -168,7 +168,8 @@ public final class StallRecovery {
     Optional<RemainingVoters> others = working(snapshot, stall);
     boolean leads = others.filter(RemainingVoters::seeSelfAsPrimary).isPresent();
     boolean isSyncing = snapshot.ownMongod() instanceof Mongod.InSet in && !in.state().readable();
-    if (isSyncing || (self.terminating() && !leads)) {
+    Optional<Pod> blocked = others.flatMap(RemainingVoters::primaryWaitingForSelf);
+    if (isSyncing || (self.terminating() && !leads && blocked.isEmpty())) {
       return Optional.empty();
     }
     String why = "%s: %s".formatted(self.name(), stall.kind().cause());
@@ -191,11 +192,9 @@ public final class StallRecovery {
     }
     if (others.get().primary().isPresent()) {
       Decision restart = restart(snapshot, self, stall, why, now);
-      Optional<RemainingVoters.Voter> blocked = others.get().primaryWaitingForSelf();
+      boolean restarts = restart instanceof Decision.Act && !self.terminating();
       return Optional.of(
-          restart instanceof Decision.Wait && blocked.isPresent()
-              ? abortCatchUp(blocked.get().pod().name(), why)
-              : restart);
+          blocked.isPresent() && !restarts ? abortCatchUp(blocked.get().name(), why) : restart);
     }
     if (leads
         && snapshot.memory().stalls().failovers().limit(stall)
@@ -231,7 +230,7 @@ public final class StallRecovery {
         new Action.AbortCatchUp(primary),
         Reason.of(
             RULE,
-            "Ending the catch-up of " + primary,
+            "Aborting the catch-up of " + primary,
             why + "; the new primary waits for writes that no working member has"));
   }
 

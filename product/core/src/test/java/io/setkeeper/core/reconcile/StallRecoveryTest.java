@@ -259,7 +259,7 @@ class StallRecoveryTest {
   }
 
   @Test
-  void aRestartThatIsDueComesBeforeTheEndOfACatchUp() {
+  void aRestartThatIsDueComesBeforeTheAbortOfACatchUpUnlessThePodIsTerminating() {
     scene.self(2).catchingUp();
     scene.sees(0, MemberState.PRIMARY, BEHIND).sees(1, MemberState.SECONDARY, BEHIND);
     has(2, Kind.DISK_STALLED);
@@ -267,6 +267,10 @@ class StallRecoveryTest {
 
     now = NOW.plusSeconds(30);
     assertThat(action()).containsInstanceOf(Action.RestartMongod.class);
+
+    memory = scene.snapshot().memory();
+    scene.terminating(2);
+    assertThat(action()).contains(new Action.AbortCatchUp("mongo-0"));
   }
 
   @Test
@@ -276,6 +280,9 @@ class StallRecoveryTest {
     scene.sees(2, MemberState.SECONDARY, BEHIND).sees(3, MemberState.SECONDARY, BEHIND);
     syncs.putAll(Map.of("mongo-3", FAST, "mongo-4", FAST));
     has(0, Kind.DISK_STALLED);
+    assertThat(action()).isEmpty();
+
+    has(4, Kind.LOCKED);
     assertThat(action()).isEmpty();
 
     has(4, Kind.DISK_STALLED);

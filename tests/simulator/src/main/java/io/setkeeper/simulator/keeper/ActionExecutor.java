@@ -78,7 +78,9 @@ record ActionExecutor(
       case Action.StepDown stepDown -> stepDown(snapshot, then);
       case Action.FailOver(String successor) -> at(successor).takeOver(then);
       case Action.AbortCatchUp(String primary) ->
-          at(primary).command(SimulatedMongod::abortCatchUp, then);
+          calls.after(
+              CATCH_UP_FROM_STALLED,
+              () -> at(primary).command(SimulatedMongod::abortCatchUp, then));
       case Action.RestartMongod _ -> {
         failProbe.run();
         calls.after(PROBE_DELIVERY, () -> then.accept(new Outcome.Done()));

@@ -108,7 +108,7 @@ public final class ExpectedMarks {
   private static final List<String> STALL_STEPS =
       List.of(
           "Failing over",
-          "Ending the catch-up",
+          "Aborting the catch-up",
           "Restarting the mongod",
           "Stepping down from a slow disk",
           "Only reporting the stall",
