@@ -3,15 +3,19 @@ package io.setkeeper.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.mongodb.client.MongoCollection;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.setkeeper.fixture.Target;
 import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Random;
 import org.bson.Document;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,69 +37,112 @@ class SeedingIT {
   private static final String WAIT = "setkeeper status -n shop --wait --timeout 10m";
 
   private final Target target = Target.fromProperties();
+  private Nodes nodes;
+  private Bucket bucket;
+  private ReferenceSet shop;
+  private TestSet set;
+  private Terminal terminal;
+  private Application application;
 
-  @Test
-  void addedReplacedAndWipedMembersAreSeededAndOneBecomesPrimaryWithoutALostWrite(
-      @TempDir Path directory) throws Exception {
-    try (Nodes _ = Nodes.up();
-        Bucket bucket =
-            new Bucket(
-                target.node().orElseThrow(), Files.createDirectory(directory.resolve("bucket")));
-        TestSet namespace = TestSet.in(target, "seeding", "shop")) {
-      ReferenceSet shop = ReferenceSet.of(namespace);
-      TestSet set = shop.members();
-      Terminal terminal = Terminal.open(set, directory);
-      new Installation.Created(terminal, bucket, "--storage-class " + DiskFault.STORAGE_CLASS)
-          .install(target);
-      new ApplicationPod(set).loadImage(directory);
-      terminal.type(WAIT);
-      load(shop);
-      Application application = new Application(set);
-      var _ = application.start();
-      terminal.type(new Page("docs/backup/configure.md").command("setkeeper backup now"));
+  @BeforeEach
+  void open(@TempDir Path directory) throws Exception {
+    nodes = Nodes.up();
+    bucket =
+        new Bucket(target.node().orElseThrow(), Files.createDirectory(directory.resolve("bucket")));
+    shop = ReferenceSet.of(TestSet.in(target, "seeding", "shop"));
+    set = shop.members();
+    terminal = Terminal.open(set, directory);
+    application = new Application(set);
+  }
 
-      terminal.type("setkeeper replace pod/shop-1 -n shop --context prod");
-      assertSeeded(set, "shop-1");
-
-      String uid = set.pod("shop-2").getMetadata().getUid();
-      set.deletePvcsOf("shop-2");
-      set.delete("shop-2");
-      set.awaitSuccessor("shop-2", uid);
-      var _ = set.awaitConverged();
-      assertSeeded(set, "shop-2");
-
-      terminal.type("kubectl scale statefulset/shop -n shop --replicas 4");
-      TestSet.patiently("the download")
-          .ignoreExceptions()
-          .until(() -> log(set, "shop-3").contains("fetching"));
-      set.delete("shop-3");
-      terminal.type(WAIT);
-      assertSeeded(set, "shop-3");
-
-      terminal.type(new Page("docs/operate/primary.md").command("kubectl annotate --overwrite"));
-      TestSet.patiently("the seeded primary").until(() -> set.primary().equals("shop-1"));
-      application.awaitWrites();
-      application.stop();
-      assertThat(application.missingIn(shop.database("shop"))).as("lost writes").isEmpty();
-      TestSet.patiently("the same data")
-          .untilAsserted(
-              () ->
-                  assertThat(
-                          set.pods().stream()
-                              .map(
-                                  pod ->
-                                      set.mongods()
-                                          .database(pod, "shop")
-                                          .runCommand(new Document("dbHash", 1))
-                                          .getString("md5"))
-                              .distinct())
-                      .hasSize(1));
-      assertThat(terminal.type("setkeeper history -n shop")).containsIgnoringCase("seeded");
+  @AfterEach
+  void remove() {
+    try (Nodes _ = nodes;
+        Bucket _ = bucket;
+        TestSet _ = set) {
+      System.out.println(terminal.run("setkeeper history -n shop").all());
     }
   }
 
+  @Test
+  void addedReplacedAndWipedMembersAreSeededAndOneBecomesPrimaryWithoutALostWrite()
+      throws Exception {
+    start(new Installation.Created(terminal, bucket, "--storage-class " + DiskFault.STORAGE_CLASS));
+
+    terminal.type("setkeeper replace pod/shop-1 -n shop --context prod");
+    assertSeeded("shop-1");
+
+    String uid = set.pod("shop-2").getMetadata().getUid();
+    set.deletePvcsOf("shop-2");
+    set.delete("shop-2");
+    set.awaitSuccessor("shop-2", uid);
+    var _ = set.awaitConverged();
+    assertSeeded("shop-2");
+
+    terminal.type("kubectl scale statefulset/shop -n shop --replicas 4");
+    TestSet.patiently("the download")
+        .ignoreExceptions()
+        .until(() -> set.backups().seedLog("shop-3").contains("fetching"));
+    set.delete("shop-3");
+    terminal.type(WAIT);
+    assertSeeded("shop-3");
+
+    terminal.type(new Page("docs/operate/primary.md").command("kubectl annotate --overwrite"));
+    TestSet.patiently("the seeded primary").until(() -> set.primary().equals("shop-1"));
+    assertNoWriteIsLost();
+    assertThat(terminal.type("setkeeper history -n shop")).containsIgnoringCase("seeded");
+  }
+
+  @Test
+  void aBackupFromBeforeANewKeyAndCaSeedsTheMovedAddedAndRebuiltMembersOfAHelmRelease()
+      throws Exception {
+    Installation chart = new Installation.Chart(terminal, bucket);
+    start(chart);
+    long backedUp = set.backups().report().required("copied").asLong();
+
+    rotate("rotate key-file");
+    rotate("rotate certificates .*--new-ca");
+    application.restart();
+    rotate("rotate certificates");
+
+    terminal.type(
+        "setkeeper resize shop --storage 20Gi --new-volumes -n shop --context prod -f values.yaml");
+    new Volumes(set).allHave("20Gi");
+    List.of("shop-0", "shop-1", "shop-2").forEach(this::assertSeeded);
+
+    Files.writeString(
+        terminal.shell().directory().resolve(chart.files()),
+        "replicas: 4\nmaintenance: {autoRebuild: true, schedule: '* * * * *'}\n",
+        StandardOpenOption.APPEND);
+    terminal.type(new Page("docs/deploy/helm.md").command("helm upgrade shop .*-f values.yaml$"));
+    terminal.type(WAIT);
+    assertSeeded("shop-3");
+
+    String damaged = set.primary().equals("shop-2") ? "shop-1" : "shop-2";
+    List<String> pvcs = new Volumes(set).claimUids();
+    new Volumes(set).damage(damaged);
+    TestSet.patiently("the rebuild").until(() -> !shop.events("MemberRebuilt").isEmpty());
+    assertThat(new Volumes(set).claimUids()).isNotEqualTo(pvcs);
+    assertSeeded(damaged);
+
+    assertThat(set.backups().report().required("copied").asLong())
+        .as("the time of the newest base backup")
+        .isEqualTo(backedUp);
+    assertNoWriteIsLost();
+  }
+
+  /** Installs the set, starts its application, and takes a base backup. */
+  private void start(Installation installation) throws Exception {
+    installation.install(target);
+    new ApplicationPod(set).loadImage(terminal.shell().directory());
+    terminal.type(WAIT);
+    load();
+    var _ = application.start();
+    terminal.type(new Page("docs/backup/configure.md").command("setkeeper backup now"));
+  }
+
   /** Writes more than the size below which a member makes an initial sync. */
-  private static void load(ReferenceSet shop) {
+  private void load() {
     Random random = new Random(1);
     byte[] picture = new byte[1 << 20];
     MongoCollection<Document> pictures = shop.database("shop").getCollection("pictures");
@@ -103,23 +150,35 @@ class SeedingIT {
       random.nextBytes(picture);
       pictures.insertOne(new Document("picture", picture));
     }
-    var _ = shop.members().runOnPrimary(new Document("fsync", 1));
+    var _ = set.runOnPrimary(new Document("fsync", 1));
   }
 
-  private static void assertSeeded(TestSet set, String pod) {
-    assertThat(log(set, pod)).contains(SEEDED);
+  private void rotate(String regex) {
+    terminal.type(
+        new Page("docs/security/rotation.md").command(regex).replace("-f shop", "-f values.yaml"));
+  }
+
+  private void assertSeeded(String pod) {
+    assertThat(set.backups().seedLog(pod)).as(pod).contains(SEEDED);
     Document status = set.mongods().run(set.pod(pod), new Document("serverStatus", 1));
     assertThat(
             status.getEmbedded(List.of("metrics", "repl", "initialSync", "completed"), Long.class))
         .isZero();
   }
 
-  private static String log(TestSet set, String pod) {
-    return set.client()
-        .pods()
-        .inNamespace(set.namespace())
-        .withName(pod)
-        .inContainer("seed")
-        .getLog();
+  /** Stops the application. All members must then have the same data, with all of its writes. */
+  private void assertNoWriteIsLost() {
+    application.awaitWrites();
+    application.stop();
+    assertThat(application.missingIn(shop.database("shop"))).as("lost writes").isEmpty();
+    TestSet.patiently("the same data")
+        .untilAsserted(() -> assertThat(set.pods().stream().map(this::hash).distinct()).hasSize(1));
+  }
+
+  private String hash(Pod pod) {
+    return set.mongods()
+        .database(pod, "shop")
+        .runCommand(new Document("dbHash", 1))
+        .getString("md5");
   }
 }

@@ -16,7 +16,6 @@ import io.setkeeper.testkit.Run;
 import io.setkeeper.testkit.Shell;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bson.Document;
@@ -76,30 +75,27 @@ class ClusterUpgradeAndRestoreIT {
 
   @Test
   @Tag("long")
-  void theNewMembersOfAShardAreSeededAndOneTakesOver() {
+  void theNewMembersOfAShardAndOfTheConfigServersAreSeededAndTakeOver() {
     up(Need.MONGOD, 1, "--backup=" + directory.resolve("repository"), "--backup-pause-writes");
+    List<String> names = List.of("shop-shard-0", "shop-config");
+    names.forEach(name -> set.beside(name).backups().seedAtAnySize());
+    step("status", "--wait", TIMEOUT);
     try (MongoClient client = MongoClients.create(openTheBank())) {
-      byte[] picture = new byte[1 << 20];
-      new Random(1).nextBytes(picture);
-      // A smaller shard would make an initial sync.
-      for (int i = 0; i < 260; i++) {
-        client
-            .getDatabase(Bank.DATABASE)
-            .getCollection("pictures")
-            .insertOne(new Document("picture", picture));
-      }
       step("backup", "now", TIMEOUT);
       new Bank(client).transfer("after", 1);
 
-      step("scale", "statefulset/shop-shard-0", "--replicas=3");
-      step("status", "--wait", TIMEOUT);
+      for (String name : names) {
+        step("scale", "statefulset/" + name, "--replicas=3");
+        step("status", "--wait", TIMEOUT);
 
-      assertThat(List.of("shop-shard-0-1", "shop-shard-0-2"))
-          .allSatisfy(
-              pod ->
-                  assertThat(step("logs", pod, "-c", "seed")).contains("Seeded from the backup"));
-      step("delete", "pod/shop-shard-0-0");
-      step("status", "--wait", TIMEOUT);
+        assertThat(List.of(name + "-1", name + "-2"))
+            .map(set.backups()::seedLog)
+            .allSatisfy(log -> assertThat(log).contains("Seeded from the backup"));
+        step("delete", "pod/%s-0".formatted(name));
+        assertThat(step("status", "--wait", TIMEOUT))
+            .as("the primary")
+            .containsPattern("healthy +%s-[12] ".formatted(name));
+      }
       transferAndAudit(client, "before", "after", "seeded");
     }
   }

@@ -2,6 +2,7 @@ package io.setkeeper.integration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.mongodb.WriteConcern;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import com.mongodb.client.MongoCollection;
@@ -124,6 +125,34 @@ class StandbyIT {
       west.ok("standby", "switch", "--timeout=3m");
       awaitChain(client, 2, 0);
       Writes.assertFlawless("a switch", writer);
+    }
+  }
+
+  @Test
+  @Tag("long")
+  @Needs(Need.RESTIC)
+  void aMemberOfAStandbyIsSeededAndHasAllWritesAfterASwitch() {
+    String uri = east.ok("uri", "--login").lines().toList().getLast();
+    insert(uri, "before the backup");
+    west.up("--standby-of=" + east.state(), "--backup=" + second.backups().repository());
+    awaitSite(west, "standby", "replicating");
+    second.backups().seedAtAnySize();
+    west.ok("status", "--wait");
+    west.ok("backup", "now", "--timeout=5m");
+    insert(uri, "after the backup");
+
+    west.ok("scale", "statefulset/mongo", "--replicas=2");
+    west.ok("status", "--wait");
+
+    assertThat(second.backups().seedLog("mongo-1")).contains("Seeded from the backup");
+    west.ok("standby", "switch", "--timeout=3m");
+    try (MongoClient client = MongoClients.create(uri)) {
+      orders(client).withWriteConcern(WriteConcern.W3).insertOne(new Document("_id", "switched"));
+    }
+    String credentials = uri.replaceFirst("mongodb://(.*)@.*", "$1");
+    try (MongoClient seeded = second.as(credentials).connect(1)) {
+      assertThat(orders(seeded).distinct("_id", String.class))
+          .containsExactlyInAnyOrder("before the backup", "after the backup", "switched");
     }
   }
 
