@@ -274,7 +274,7 @@ class StallRecoveryTest {
   }
 
   @Test
-  void aCatchUpGoesOnWhileAWorkingMemberHasNewerWrites() {
+  void aCatchUpContinuesWhileAWorkingMemberHasNewerWrites() {
     hasProbe = false;
     scene = Scene.wholeSetOf(5).catchingUp().sees(1, MemberState.PRIMARY, BEHIND);
     scene.sees(2, MemberState.SECONDARY, BEHIND).sees(3, MemberState.SECONDARY, BEHIND);
