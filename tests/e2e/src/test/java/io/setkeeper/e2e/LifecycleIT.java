@@ -321,7 +321,7 @@ class LifecycleIT {
           terminal.type(failure.advice("setkeeper replace pod/" + failure.pod()));
           String log = failure.isSurvived();
           if (VARIANT.equals("create")) {
-            assertThat(set.backups().seedLog(failure.pod())).contains("Seeded from the backup");
+            assertThat(set.log(failure.pod(), "seed")).contains("Seeded from the backup");
             assertThat(log).doesNotContain(NodeFailure.INITIAL_SYNC);
           } else {
             assertThat(log).contains(NodeFailure.INITIAL_SYNC);

@@ -99,7 +99,7 @@ record NodeFailure(Nodes nodes, TestSet set, String pod, String node) {
     assertThat(setkeeper("history").succeeded().out().replaceAll(" {2,}", "  "))
         .contains(
             "No primary for", pod + "  Unavailable for", pod + "  Node failed: its node " + node);
-    return set.client().pods().resource(set.pod(pod)).inContainer("mongo").getLog();
+    return set.log(pod, "mongo");
   }
 
   private boolean runsElsewhere(Pod member) {

@@ -82,7 +82,7 @@ class SeedingIT {
     terminal.type("kubectl scale statefulset/shop -n shop --replicas 4");
     TestSet.patiently("the download")
         .ignoreExceptions()
-        .until(() -> set.backups().seedLog("shop-3").contains("fetching"));
+        .until(() -> set.log("shop-3", "seed").contains("fetching"));
     set.delete("shop-3");
     terminal.type(WAIT);
     assertSeeded("shop-3");
@@ -159,7 +159,7 @@ class SeedingIT {
   }
 
   private void assertSeeded(String pod) {
-    assertThat(set.backups().seedLog(pod)).as(pod).contains(SEEDED);
+    assertThat(set.log(pod, "seed")).as(pod).contains(SEEDED);
     Document status = set.mongods().run(set.pod(pod), new Document("serverStatus", 1));
     assertThat(
             status.getEmbedded(List.of("metrics", "repl", "initialSync", "completed"), Long.class))

@@ -172,12 +172,7 @@ class SnapshotIT {
   }
 
   private String memberLog(Pod saving) {
-    return set.client()
-        .pods()
-        .inNamespace(set.namespace())
-        .withName(saving.getMetadata().getOwnerReferences().getFirst().getName())
-        .inContainer("backup")
-        .getLog();
+    return set.log(saving.getMetadata().getOwnerReferences().getFirst().getName(), "backup");
   }
 
   @Test

@@ -89,7 +89,7 @@ class ClusterUpgradeAndRestoreIT {
         step("status", "--wait", TIMEOUT);
 
         assertThat(List.of(name + "-1", name + "-2"))
-            .map(set.backups()::seedLog)
+            .map(pod -> set.log(pod, "seed"))
             .allSatisfy(log -> assertThat(log).contains("Seeded from the backup"));
         step("delete", "pod/%s-0".formatted(name));
         assertThat(step("status", "--wait", TIMEOUT))

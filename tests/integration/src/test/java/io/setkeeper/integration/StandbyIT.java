@@ -144,7 +144,7 @@ class StandbyIT {
     west.ok("scale", "statefulset/mongo", "--replicas=2");
     west.ok("status", "--wait");
 
-    assertThat(second.backups().seedLog("mongo-1")).contains("Seeded from the backup");
+    assertThat(second.log("mongo-1", "seed")).contains("Seeded from the backup");
     west.ok("standby", "switch", "--timeout=3m");
     try (MongoClient client = MongoClients.create(uri)) {
       orders(client).withWriteConcern(WriteConcern.W3).insertOne(new Document("_id", "switched"));
@@ -185,15 +185,7 @@ class StandbyIT {
 
   /** The source of the last attempt, from mongod's log. */
   private String initialSyncSource(int ordinal) {
-    String pod = second.name() + "-" + ordinal;
-    String log =
-        second
-            .client()
-            .pods()
-            .inNamespace(second.namespace())
-            .withName(pod)
-            .inContainer("mongo")
-            .getLog();
+    String log = second.log(second.name() + "-" + ordinal, "mongo");
     return Pattern.compile("\"status\":\"OK\",\"syncSource\":\"([^\"]+)")
         .matcher(log)
         .results()
