@@ -32,6 +32,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -121,6 +122,15 @@ public record ObservedSet(
                 .isPresent()
         ? SourceDryRun.ofSet(snapshot, List.of(), Policy.of(status.set()), Instant.EPOCH).snapshot()
         : snapshot;
+  }
+
+  /** The snapshot with the pods' zones, as far as {@code status} knows them. */
+  public Snapshot withZones() {
+    Map<String, String> zones = status.risks().zones();
+    return snapshot.withPods(
+        snapshot.pods().stream()
+            .map(it -> it.withZone(Optional.ofNullable(zones.get(it.name())).or(it::zone)))
+            .toList());
   }
 
   /** The primary in a pod, or that of {@link #withActiveSite}. */

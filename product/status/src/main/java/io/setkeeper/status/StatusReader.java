@@ -309,7 +309,8 @@ public final class StatusReader implements DeploymentReader {
             .map(snapshot::seenFrom)
             .orElseGet(
                 () -> DryRun.ofSet(snapshot, Policy.of(set.setName()), clock.instant()).snapshot());
-    return Risks.read(kube, set.namespace(), zones.addTo(seen), own);
+    RemedyCommands commands = new RemedyCommands(runtime, set.namespace());
+    return Risks.read(kube, commands, set.name(), zones.addTo(seen), own);
   }
 
   private SetStatus withSyncs(SetStatus status, List<JsonNode> own) {

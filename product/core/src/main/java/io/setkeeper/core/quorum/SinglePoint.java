@@ -12,7 +12,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -31,7 +30,9 @@ public record SinglePoint(
     Kind kind, String name, List<String> pods, int voters, boolean keepsPrimary, int fatal) {
   /** The members that the set misses most come first. */
   private static final Comparator<Member> BY_WEIGHT =
-      Comparator.comparing(Member::arbiterOnly).thenComparing(member -> member.priority() == 0);
+      Comparator.comparing(Member::arbiterOnly)
+          .thenComparing(member -> member.delaySecs() > 0)
+          .thenComparing(member -> member.priority() == 0);
 
   /** What would stop the writes. */
   public enum Kind {
@@ -46,6 +47,11 @@ public record SinglePoint(
     public String label() {
       return name().toLowerCase(Locale.ROOT);
     }
+
+    /** The name of a pod's node or zone; empty if it is not known. */
+    public Optional<String> of(Pod pod) {
+      return this == ZONE ? pod.zone() : pod.placement().node();
+    }
   }
 
   public SinglePoint {
@@ -57,7 +63,6 @@ public record SinglePoint(
     if (!(snapshot.ownMongod() instanceof Mongod.InSet in) || in.config().voters().size() < 2) {
       return List.of();
     }
-    Votes all = new Votes(snapshot, in.config(), in.config().voters());
     Votes healthy =
         new Votes(
             snapshot,
@@ -65,22 +70,46 @@ public record SinglePoint(
             in.config().voters().stream()
                 .filter(it -> Quorum.isHealthy(it, in) || Quorum.isRunningArbiter(it, in))
                 .toList());
-    List<SinglePoint> nodes = all.points(Kind.NODE, pod -> pod.placement().node());
+    return Stream.concat(of(snapshot, in.config()).stream(), healthy.points(Kind.DRAIN).stream())
+        .toList();
+  }
+
+  /** The nodes and zones that a config depends on, even if all its members are healthy. */
+  static List<SinglePoint> of(Snapshot snapshot, ReplicaSetConfig config) {
+    List<SinglePoint> nodes = of(snapshot, config, Kind.NODE);
     // A zone whose voters are all on one node adds nothing to that node.
     Stream<SinglePoint> zones =
-        all.points(Kind.ZONE, Pod::zone).stream()
+        of(snapshot, config, Kind.ZONE).stream()
             .filter(zone -> nodes.stream().noneMatch(node -> node.pods().equals(zone.pods())));
-    List<SinglePoint> drains = healthy.points(Kind.DRAIN, pod -> pod.placement().node());
-    return Stream.of(nodes.stream(), zones, drains.stream()).flatMap(it -> it).toList();
+    return Stream.concat(nodes.stream(), zones).toList();
+  }
+
+  /** All such nodes, or all such zones. */
+  public static List<SinglePoint> of(Snapshot snapshot, ReplicaSetConfig config, Kind kind) {
+    return config.voters().size() < 2
+        ? List.of()
+        : new Votes(snapshot, config, config.voters()).points(kind);
+  }
+
+  /** The number of voters that may fail, whichever they are, before majority writes stop. */
+  static int toleratedFailures(Snapshot snapshot, ReplicaSetConfig config) {
+    Votes all = new Votes(snapshot, config, config.voters());
+    return all.writesWithout(List.of()) ? all.fatal(config.voters()) - 1 : 0;
   }
 
   /** The pods of the voters whose zones are not known. */
   public static List<String> withoutZone(Snapshot snapshot) {
-    if (!(snapshot.ownMongod() instanceof Mongod.InSet in) || in.config().voters().size() < 2) {
+    return snapshot.ownMongod() instanceof Mongod.InSet in
+        ? withoutZone(snapshot, in.config())
+        : List.of();
+  }
+
+  static List<String> withoutZone(Snapshot snapshot, ReplicaSetConfig config) {
+    if (config.voters().size() < 2) {
       return List.of();
     }
-    return in.config().voters().stream()
-        .flatMap(voter -> MemberPods.of(snapshot, in.config(), voter).stream())
+    return config.voters().stream()
+        .flatMap(voter -> MemberPods.of(snapshot, config, voter).stream())
         .filter(pod -> pod.placement().node().isPresent() && pod.zone().isEmpty())
         .map(Pod::name)
         .toList();
@@ -89,11 +118,11 @@ public record SinglePoint(
   /** Those voters of a config that are counted on. */
   private record Votes(Snapshot snapshot, ReplicaSetConfig config, List<Member> present) {
     /** If the writes have stopped already, nothing can stop them. */
-    List<SinglePoint> points(Kind kind, Function<Pod, Optional<String>> place) {
+    List<SinglePoint> points(Kind kind) {
       Map<String, List<Member>> places = new TreeMap<>();
       for (Member voter : present) {
         pod(voter)
-            .flatMap(place)
+            .flatMap(kind::of)
             .ifPresent(name -> places.computeIfAbsent(name, _ -> new ArrayList<>()).add(voter));
       }
       return places.entrySet().stream()
@@ -103,13 +132,19 @@ public record SinglePoint(
     }
 
     private SinglePoint point(Kind kind, String name, List<Member> there) {
+      List<String> pods = there.stream().flatMap(it -> pod(it).stream()).map(Pod::name).toList();
+      return new SinglePoint(
+          kind, name, pods, config.voters().size(), electsWithout(there), fatal(there));
+    }
+
+    /** The least number of these members whose loss stops the writes. Losing all of them must. */
+    private int fatal(List<Member> there) {
       List<Member> worstFirst = there.stream().sorted(BY_WEIGHT).toList();
       int fatal = 1;
       while (writesWithout(worstFirst.subList(0, fatal))) {
         fatal++;
       }
-      List<String> pods = there.stream().flatMap(it -> pod(it).stream()).map(Pod::name).toList();
-      return new SinglePoint(kind, name, pods, config.voters().size(), electsWithout(there), fatal);
+      return fatal;
     }
 
     private boolean electsWithout(List<Member> lost) {
@@ -118,12 +153,12 @@ public record SinglePoint(
 
     /**
      * A majority write needs a majority of the votes, or all voters with data if they are fewer
-     * (manual: write concern, calculating majority).
+     * (manual: write concern, calculating majority). A delayed voter acknowledges it too late.
      */
     private boolean writesWithout(List<Member> lost) {
       long withData = config.voters().stream().filter(it -> !it.arbiterOnly()).count();
       return electsWithout(lost)
-          && without(lost).filter(it -> !it.arbiterOnly()).count()
+          && without(lost).filter(it -> !it.arbiterOnly() && it.delaySecs() == 0).count()
               >= Math.min(majority(), withData);
     }
 

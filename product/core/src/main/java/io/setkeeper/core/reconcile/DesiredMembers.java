@@ -46,6 +46,17 @@ public record DesiredMembers(List<Wanted> members) {
         config.members().stream().map(m -> wanted(end, holders.contains(m), m)).toList());
   }
 
+  /**
+   * The config that the rules lead to, if the StatefulSet were as given.
+   *
+   * @param own the primary; it may have a config that the set has not reached yet
+   */
+  public static ReplicaSetConfig config(
+      Snapshot snapshot, StatefulSetView.Known set, Mongod.InSet own) {
+    DesiredMembers end = of(snapshot, set, own, Policy.of(own.config().setName()));
+    return own.config().withMembers(end.members().stream().map(Wanted::member).toList());
+  }
+
   private static Wanted wanted(PrimaryView end, boolean votes, Member member) {
     if (end.isOfOtherSite(member)) {
       return new Wanted(member, "kept: it belongs to the other site", true);

@@ -2,7 +2,9 @@ package io.setkeeper.core.state;
 
 import io.setkeeper.core.users.UserAnnotations;
 import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -72,6 +74,22 @@ public sealed interface StatefulSetView {
     /** This StatefulSet with another {@code spec.replicas}. */
     public Known scaledTo(int count) {
       return withReplicas(count);
+    }
+
+    /** This StatefulSet while an operation keeps a member from voting. */
+    public Known withoutVoteOf(int ordinal) {
+      MemberSpec own = annotations.member(ordinal);
+      Map<Integer, MemberSpec> members = new HashMap<>(annotations.members());
+      members.put(
+          ordinal,
+          new MemberSpec(
+              OptionalInt.of(0),
+              OptionalDouble.empty(),
+              own.hidden(),
+              own.delaySecs(),
+              own.arbiter(),
+              own.tags()));
+      return withAnnotations(annotations.withMembers(members));
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.setkeeper.status.risk;
 
 import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.diagnostic.SidecarCode;
+import io.setkeeper.core.quorum.FaultTolerance;
 import io.setkeeper.core.quorum.SinglePoint;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.manifests.json.Fields;
@@ -11,8 +12,10 @@ import io.setkeeper.manifests.json.PodSelector;
 import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.status.problem.RemedyCommands;
 import io.setkeeper.status.problem.StatusCode;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,13 +30,22 @@ import tools.jackson.databind.node.ObjectNode;
  * count for its health.
  *
  * @param withoutZone the pods of voters whose zones are not known
+ * @param zones the known zones, by the name of the pod
+ * @param remedy the command that spreads the members; empty if no placement would help
  * @param external what keeps clients outside the cluster from the set, each with its remedy
  */
-public record Risks(List<Risk> known, List<String> withoutZone, List<String> external) {
+public record Risks(
+    List<Risk> known,
+    List<String> withoutZone,
+    Map<String, String> zones,
+    Optional<String> remedy,
+    List<String> external) {
   /** No risk is known. */
   public static final Risks NONE = new Risks(List.of(), List.of());
 
   private static final String PAGE = "docs/deploy/scheduling.md#single-points-of-failure";
+
+  private static final String SPREAD = "To move a vote to a node or zone that has room: ";
 
   public Risks {
     known = List.copyOf(known);
@@ -43,12 +55,12 @@ public record Risks(List<Risk> known, List<String> withoutZone, List<String> ext
 
   /** Only the single points of failure. */
   public Risks(List<Risk> known, List<String> withoutZone) {
-    this(known, withoutZone, List.of());
+    this(known, withoutZone, Map.of(), Optional.empty(), List.of());
   }
 
   /** The same with the faults of the access from outside. */
   public Risks withExternal(List<String> warnings) {
-    return new Risks(known, withoutZone, warnings);
+    return new Risks(known, withoutZone, zones, remedy, warnings);
   }
 
   /**
@@ -57,12 +69,21 @@ public record Risks(List<Risk> known, List<String> withoutZone, List<String> ext
    * @param snapshot as the sidecar whose decision counts would take it
    * @param pods the set's pods
    */
-  public static Risks read(Kube kube, String namespace, Snapshot snapshot, List<JsonNode> pods) {
-    return of(
-        SinglePoint.of(snapshot),
-        SinglePoint.withoutZone(snapshot),
-        pods,
-        () -> Budgets.read(kube, namespace));
+  public static Risks read(
+      Kube kube, RemedyCommands commands, String name, Snapshot snapshot, List<JsonNode> pods) {
+    Risks found =
+        of(
+            SinglePoint.of(snapshot),
+            SinglePoint.withoutZone(snapshot),
+            pods,
+            () -> Budgets.read(kube, commands.namespace()));
+    Map<String, String> zones = new HashMap<>();
+    snapshot.pods().forEach(pod -> pod.zone().ifPresent(it -> zones.put(pod.name(), it)));
+    Optional<String> remedy =
+        FaultTolerance.of(snapshot)
+            .filter(FaultTolerance::needsSpreading)
+            .map(_ -> commands.setkeeper("spread", "statefulset/" + name));
+    return new Risks(found.known, found.withoutZone, Map.copyOf(zones), remedy, List.of());
   }
 
   static Risks of(
@@ -83,7 +104,7 @@ public record Risks(List<Risk> known, List<String> withoutZone, List<String> ext
     List<String> lines = new ArrayList<>();
     known.stream().filter(this::isNews).forEach(risk -> lines.add("Warning: " + risk.cause()));
     if (!lines.isEmpty()) {
-      lines.add("  What to do: " + PAGE);
+      lines.add("  " + remedy.map(SPREAD::concat).orElse("What to do: " + PAGE));
     }
     if (!withoutZone.isEmpty() && known.stream().allMatch(risk -> isDrain(risk.point()))) {
       lines.add(
@@ -96,7 +117,10 @@ public record Risks(List<Risk> known, List<String> withoutZone, List<String> ext
 
   /** The same warnings with their codes. */
   public List<Diagnostic> warnings() {
-    String spread = "Spread the voting members across nodes and zones (%s)".formatted(PAGE);
+    String spread =
+        remedy
+            .map(SPREAD::concat)
+            .orElse("Spread the voting members across nodes and zones (%s)".formatted(PAGE));
     return Stream.concat(
             known.stream()
                 .filter(this::isNews)
@@ -120,6 +144,7 @@ public record Risks(List<Risk> known, List<String> withoutZone, List<String> ext
     ArrayNode points = json.putArray("singlePoints");
     known.forEach(risk -> put(points.addObject(), risk));
     withoutZone.forEach(json.putArray("zoneUnknown")::add);
+    remedy.ifPresent(it -> json.put("remedy", it));
     external.forEach(warning -> Json.list(json, "external").add(warning));
     return json;
   }
