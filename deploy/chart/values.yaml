@@ -253,7 +253,7 @@ backup:
 
 # A CronJob that runs `setkeeper maintain` from the sidecar's image, with its own ServiceAccount.
 maintenance:
-  # Empty: true for a new set with TLS, for a set that has the CronJob already, and if one of the next five values is set.
+  # Empty: true for a new set with TLS, for a set that has the CronJob already, and if one of the next six values is set.
   enabled:
   # Empty: "*/10 * * * *".
   schedule: ""
@@ -263,6 +263,8 @@ maintenance:
   expansionInterval: ""
   # Whether a member that is too stale or damaged gets a new volume and an initial sync.
   autoRebuild: false
+  # Whether a member is moved off a node or zone that has a majority, if necessary with a new volume.
+  autoSpread: false
   # The lifetime of renewed certificates. Empty: 730d.
   certificateLifetime: ""
   resources:

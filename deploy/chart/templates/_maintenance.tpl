@@ -9,7 +9,7 @@ sidecar's image may be older than this chart.
 {{- if include "setkeeper.isCluster" . -}}
 {{- range .Live.sets }}{{ if eq .metadata.name (print (include "setkeeper.sharedName" $) "-config") }}{{ $live = . }}{{ end }}{{ end -}}
 {{- end -}}
-{{- $hasPolicy := or $values.schedule $values.maxStorage $values.expansionInterval $values.autoRebuild $values.certificateLifetime -}}
+{{- $hasPolicy := or $values.schedule $values.maxStorage $values.expansionInterval $values.autoRebuild $values.autoSpread $values.certificateLifetime -}}
 {{- $hadCronJob := dig "metadata" "annotations" "maintain.setkeeper.io/schedule" "" $live -}}
 {{- $byDefault := or $hasPolicy $hadCronJob (and (not $live) (include "setkeeper.tlsSecret" .)) -}}
 {{- if kindIs "bool" $values.enabled | ternary $values.enabled $byDefault }}{{ $values.schedule | default "*/10 * * * *" }}{{ end -}}
@@ -20,7 +20,7 @@ sidecar's image may be older than this chart.
 {{- $policy := dict -}}
 {{- if ne (include "setkeeper.role" .) "router" -}}
 {{- $values := .Values.maintenance | default dict -}}
-{{- range $key, $value := dict "schedule" (include "setkeeper.maintenanceSchedule" .) "max-storage" $values.maxStorage "expansion-interval" $values.expansionInterval "rebuild" $values.autoRebuild "certificate-lifetime" $values.certificateLifetime -}}
+{{- range $key, $value := dict "schedule" (include "setkeeper.maintenanceSchedule" .) "max-storage" $values.maxStorage "expansion-interval" $values.expansionInterval "rebuild" $values.autoRebuild "spread" $values.autoSpread "certificate-lifetime" $values.certificateLifetime -}}
 {{- if $value }}{{ $_ := set $policy (print "maintain.setkeeper.io/" $key) (toString $value) }}{{ end -}}
 {{- end -}}
 {{- end -}}

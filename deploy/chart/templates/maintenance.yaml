@@ -75,7 +75,8 @@ spec:
 {{- range $sets }}{{ $pods = concat $pods (include "setkeeper.ordinalNames" . | fromJsonArray) }}{{ end }}
 {{- $certificate := include "setkeeper.tlsSecret" . | default (print $target "-tls") }}
 {{- $secrets := list (print $target "-auth") (print $target "-ca") (print $target "-tls") (include "setkeeper.authSecret" .) $certificate (include "setkeeper.activeTlsSecret" .) }}
-{{- $rebuilds := (.Values.maintenance).autoRebuild }}
+{{- $spreads := (.Values.maintenance).autoSpread }}
+{{- $rebuilds := or (.Values.maintenance).autoRebuild $spreads }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
@@ -134,6 +135,21 @@ rules:
 - apiGroups: [""]
   resources: [persistentvolumeclaims]
   verbs: [create]
+{{- end }}
+{{- if $spreads }}
+{{- $placeholders := include "setkeeper.ordinalNames" (print $set "-spread") | fromJsonArray }}
+# Before a member moves, short-lived placeholders test for room and keep it off crowded nodes.
+- apiGroups: [""]
+  resources: [pods]
+  verbs: [create]
+- apiGroups: [""]
+  resources: [pods]
+  resourceNames: {{ slice $placeholders 0 9 | toJson }}
+  verbs: [delete]
+- apiGroups: [""]
+  resources: [persistentvolumeclaims]
+  resourceNames: {{ slice $placeholders 0 2 | toJson }}
+  verbs: [delete]
 {{- end }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1

@@ -308,7 +308,23 @@ rules:
     data-db-20, data-db-21, data-db-22, data-db-23, data-db-24, data-db-25, data-db-26, data-db-27, data-db-28, data-db-29,
     data-db-30, data-db-31, data-db-32, data-db-33, data-db-34, data-db-35, data-db-36, data-db-37, data-db-38, data-db-39,
     data-db-40, data-db-41, data-db-42, data-db-43, data-db-44, data-db-45, data-db-46, data-db-47, data-db-48, data-db-49]
-  verbs: [patch]
+  verbs: [patch, delete]
+# Before a rebuild, a dry run checks that a new PVC would be accepted.
+- apiGroups: [""]
+  resources: [persistentvolumeclaims]
+  verbs: [create]
+# Before a member moves, short-lived placeholders test for room and keep it off crowded nodes.
+- apiGroups: [""]
+  resources: [pods]
+  verbs: [create]
+- apiGroups: [""]
+  resources: [pods]
+  resourceNames: [db-spread-0, db-spread-1, db-spread-2, db-spread-3, db-spread-4, db-spread-5, db-spread-6, db-spread-7, db-spread-8]
+  verbs: [delete]
+- apiGroups: [""]
+  resources: [persistentvolumeclaims]
+  resourceNames: [db-spread-0, db-spread-1]
+  verbs: [delete]
 ---
 # It grants the Role to the CronJob's ServiceAccount.
 apiVersion: rbac.authorization.k8s.io/v1
@@ -569,6 +585,7 @@ metadata:
     sandbox.setkeeper.io/backups: "false"
     setkeeper.io/external: "db-{ordinal}.example.org:443"
     maintain.setkeeper.io/schedule: "*/10 * * * *"
+    maintain.setkeeper.io/spread: "true"
 spec:
   serviceName: db
   # The replica set follows this number. Four members survive the loss of only one, like three.

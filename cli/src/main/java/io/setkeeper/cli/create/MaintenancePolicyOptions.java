@@ -45,6 +45,12 @@ final class MaintenancePolicyOptions {
   private Optional<Boolean> rebuild = Optional.empty();
 
   @Option(
+      names = "--auto-spread",
+      description =
+          "Lets maintenance move a member off a node or zone that has a majority, if necessary by deleting its volume. --auto-spread=false revokes that.")
+  private Optional<Boolean> spread = Optional.empty();
+
+  @Option(
       names = "--certificate-lifetime",
       paramLabel = "DURATION",
       description =
@@ -67,6 +73,7 @@ final class MaintenancePolicyOptions {
         MaintenanceAnnotations.EXPANSION_INTERVAL,
         expansionInterval);
     put(policy, "--auto-rebuild", MaintenanceAnnotations.REBUILD, rebuild.map(String::valueOf));
+    put(policy, "--auto-spread", MaintenanceAnnotations.SPREAD, spread.map(String::valueOf));
     put(policy, "--certificate-lifetime", MaintenanceAnnotations.CERTIFICATE_LIFETIME, lifetime);
     boolean isDecided = isNewSet || isOn || isOff || !policy.isEmpty();
     return new MaintenanceOptions(isDecided ? Optional.of(!isOff) : Optional.empty(), policy);

@@ -109,8 +109,29 @@ class MaintenanceManifestsTest {
   }
 
   @Test
+  void podsCanBeCreatedOnlyWhileSpreadingIsEnabled() throws IOException {
+    run("create shop --cert-manager --auto-rebuild -o").succeeded();
+    assertThat(allows("shop-maintain", "create", "pods", "")).isFalse();
+    edit("statefulset.yaml", "setkeeper.io/rebuild", "setkeeper.io/spread");
+    assertThat(run("check").succeeded().out()).contains("lacks the permission to create pods");
+
+    run("modernize --in-place").succeeded();
+    assertThat(MaintenanceAnnotations.policy(object("StatefulSet", "shop")))
+        .matches(it -> it.spread() && !it.rebuild());
+    assertThat(allows("shop-maintain", "create", "pods", "")).isTrue();
+    assertThat(allows("shop-maintain", "delete", "pods", "shop-spread-8")).isTrue();
+    assertThat(List.of("data-shop-0", "shop-spread-1"))
+        .allMatch(it -> allows("shop-maintain", "delete", "persistentvolumeclaims", it));
+
+    run("modernize --in-place --auto-spread=false").succeeded();
+    assertThat(allows("shop-maintain", "create", "pods", "")).isFalse();
+    assertThat(allows("shop-maintain", "delete", "persistentvolumeclaims", "data-shop-0"))
+        .isFalse();
+  }
+
+  @Test
   void anAddedShardGrantsItsPermissionsToTheOneCronJobOfTheCluster() {
-    run("create shop --cert-manager --shards=1 --max-storage=2Ti -o").succeeded();
+    run("create shop --cert-manager --shards=1 --max-storage=2Ti --auto-spread -o").succeeded();
     run("add shard -f").succeeded();
 
     assertThat(all("CronJob")).hasSize(1);
@@ -122,6 +143,8 @@ class MaintenanceManifestsTest {
         .isEqualTo("2Ti");
     assertThat(allows("shop-config-maintain", "create", "pods/portforward", "shop-router-1"))
         .isTrue();
+    assertThat(List.of("shop-config", "shop-shard-0", "shop-shard-1"))
+        .allMatch(it -> allows(it + "-maintain", "delete", "pods", it + "-spread-0"));
     assertThat(allows("shop-shard-1-setkeeper", "patch", "pods", "shop-shard-1-49")).isTrue();
     assertThat(allows("shop-shard-1-setkeeper", "patch", "pods", "shop-shard-0-0")).isFalse();
   }

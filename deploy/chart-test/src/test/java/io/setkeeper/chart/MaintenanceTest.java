@@ -16,6 +16,7 @@ class MaintenanceTest {
     "replicas=3, false",
     "tls.secret=a, true",
     "maintenance.maxStorage=1Ti, true",
+    "maintenance.autoSpread=true, true",
     "tls.secret=a maintenance.enabled=false, false"
   })
   void aNewSetHasTheCronJobIfThereIsSomethingToMaintain(String values, boolean isExpected) {

@@ -148,9 +148,14 @@ record SetkeeperSource(SourceWorkload workload) {
     return timeouts;
   }
 
-  /** The maintenance settings that a new set lacks. They depend on each site's storage. */
+  /**
+   * The maintenance settings that a new set lacks. They depend on each site's storage and nodes.
+   */
   Optional<String> maintenanceNote(NewSet set) {
-    return Stream.of(MaintenanceAnnotations.MAX_STORAGE, MaintenanceAnnotations.REBUILD)
+    return Stream.of(
+            MaintenanceAnnotations.MAX_STORAGE,
+            MaintenanceAnnotations.REBUILD,
+            MaintenanceAnnotations.SPREAD)
         .filter(
             it ->
                 annotations().containsKey(it)

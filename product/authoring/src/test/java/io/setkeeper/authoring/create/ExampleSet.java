@@ -70,13 +70,16 @@ public enum ExampleSet {
                 Optional.empty(),
                 new MaintenanceOptions(
                     Optional.of(true),
-                    this == SHARDED
-                        ? Map.of(
-                            MaintenanceAnnotations.REBUILD,
-                            "true",
-                            MaintenanceAnnotations.MAX_STORAGE,
-                            "1Ti")
-                        : Map.of()),
+                    switch (this) {
+                      case REFERENCE -> Map.of();
+                      case EXTERNAL -> Map.of(MaintenanceAnnotations.SPREAD, "true");
+                      case SHARDED ->
+                          Map.of(
+                              MaintenanceAnnotations.REBUILD,
+                              "true",
+                              MaintenanceAnnotations.MAX_STORAGE,
+                              "1Ti");
+                    }),
                 OplogAnnotations.NONE,
                 false,
                 false),

@@ -25,7 +25,7 @@ class MaintenanceTest {
   private static final long GI = 1L << 30;
   private static final MaintenancePolicy ALL =
       new MaintenancePolicy(
-          OptionalLong.of(100 * GI), Duration.ofMinutes(1), true, Duration.ofMinutes(12));
+          OptionalLong.of(100 * GI), Duration.ofMinutes(1), true, true, Duration.ofMinutes(12));
 
   @Test
   void theBackdatingOfAShortCertificateIsNotPartOfItsLife() {
@@ -188,7 +188,7 @@ class MaintenanceTest {
   private static List<StepReason> duringImport(int gibibytes) {
     MaintenancePolicy policy =
         new MaintenancePolicy(
-            ALL.maxStorage(), Duration.ofHours(6), false, ALL.certificateLifetime());
+            ALL.maxStorage(), Duration.ofHours(6), false, false, ALL.certificateLifetime());
     List<Replica> members = List.of(using(0, 10, new DiskUse(gibibytes * GI, 10 * GI)));
     return decide(
         new MaintenanceState(

@@ -25,6 +25,7 @@ public final class MaintenanceAnnotations {
   public static final String EXPANSION_INTERVAL =
       Annotations.MAINTAIN_PREFIX + "expansion-interval";
   public static final String REBUILD = Annotations.MAINTAIN_PREFIX + "rebuild";
+  public static final String SPREAD = Annotations.MAINTAIN_PREFIX + "spread";
   public static final String CERTIFICATE_LIFETIME =
       Annotations.MAINTAIN_PREFIX + "certificate-lifetime";
 
@@ -55,6 +56,7 @@ public final class MaintenanceAnnotations {
         duration(Meta.annotation(statefulSet, EXPANSION_INTERVAL), Duration.ZERO)
             .orElse(usual.expansionInterval()),
         Meta.annotation(statefulSet, REBUILD).equals("true"),
+        Meta.annotation(statefulSet, SPREAD).equals("true"),
         duration(Meta.annotation(statefulSet, CERTIFICATE_LIFETIME), SHORTEST_LIFETIME)
             .orElse(usual.certificateLifetime()));
   }
@@ -81,12 +83,12 @@ public final class MaintenanceAnnotations {
       case CERTIFICATE_LIFETIME ->
           unless(
               duration(value, SHORTEST_LIFETIME).isPresent(), "is not a duration from 5m to 3650d");
-      case REBUILD -> unless(value.matches("true|false"), "is not true or false");
+      case REBUILD, SPREAD -> unless(value.matches("true|false"), "is not true or false");
       case SCHEDULE ->
           unless(CronSchedule.isValid(value), "is not a cron schedule, such as '0 * * * *'");
       default ->
           Optional.of(
-              "is none of max-storage, expansion-interval, rebuild, certificate-lifetime and schedule");
+              "is none of max-storage, expansion-interval, rebuild, spread, certificate-lifetime and schedule");
     };
   }
 

@@ -1,5 +1,6 @@
 package io.setkeeper.manifests.rule;
 
+import io.setkeeper.core.maintenance.MaintenancePolicy;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
@@ -19,6 +20,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -31,6 +33,8 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class MaintenancePermissions implements Rule.OfSet {
   private static final String WHY = "what the maintenance CronJob may do with this set";
+  private static final int PLACEHOLDER_PODS = 9;
+  private static final int PLACEHOLDER_PVCS = 2;
 
   @Override
   public Stream<Step> due(DeclaredSet set, Bundle bundle, ModernizeOptions options) {
@@ -106,6 +110,7 @@ public final class MaintenancePermissions implements Rule.OfSet {
     List<JsonNode> sets =
         Stream.concat(Stream.of(set.item().tree()), routers(set, bundle)).toList();
     List<String> pods = sets.stream().flatMap(it -> ResourceNames.pods(it).stream()).toList();
+    MaintenancePolicy policy = MaintenanceAnnotations.policy(set.item().tree());
     return """
         rules:
         # Kubernetes can't restrict `list` and `create` to a set.
@@ -131,7 +136,8 @@ public final class MaintenancePermissions implements Rule.OfSet {
         + ResourceNames.item("", "pods/portforward", pods, "get, create")
         + ResourceNames.item("", "pods/log", pods, "get")
         + ResourceNames.item("", "pods", pods, "delete")
-        + volumeRules(set);
+        + volumeRules(set, policy)
+        + (policy.spread() ? placeholderRules(set) : "");
   }
 
   private static Stream<JsonNode> routers(DeclaredSet set, Bundle bundle) {
@@ -192,7 +198,7 @@ public final class MaintenancePermissions implements Rule.OfSet {
     return Stream.concat(some, others).distinct().sorted().toList();
   }
 
-  private static String volumeRules(DeclaredSet set) {
+  private static String volumeRules(DeclaredSet set, MaintenancePolicy policy) {
     List<String> pvcs =
         set.pvcs().stream()
             .flatMap(
@@ -200,7 +206,7 @@ public final class MaintenancePermissions implements Rule.OfSet {
                     ResourceNames.pods(set.item().tree()).stream()
                         .map(pod -> Json.name(pvc) + "-" + pod))
             .toList();
-    if (!Meta.annotation(set.item().tree(), MaintenanceAnnotations.REBUILD).equals("true")) {
+    if (!policy.rebuild() && !policy.spread()) {
       return ResourceNames.item("", "persistentvolumeclaims", pvcs, "patch");
     }
     return ResourceNames.item("", "persistentvolumeclaims", pvcs, "patch, delete")
@@ -210,5 +216,21 @@ public final class MaintenancePermissions implements Rule.OfSet {
           resources: [persistentvolumeclaims]
           verbs: [create]
         """;
+  }
+
+  private static String placeholderRules(DeclaredSet set) {
+    return """
+        # Before a member moves, short-lived placeholders test for room and keep it off crowded nodes.
+        - apiGroups: [""]
+          resources: [pods]
+          verbs: [create]
+        """
+        + ResourceNames.item("", "pods", placeholders(set, PLACEHOLDER_PODS), "delete")
+        + ResourceNames.item(
+            "", "persistentvolumeclaims", placeholders(set, PLACEHOLDER_PVCS), "delete");
+  }
+
+  private static List<String> placeholders(DeclaredSet set, int count) {
+    return IntStream.range(0, count).mapToObj(it -> set.name() + "-spread-" + it).toList();
   }
 }

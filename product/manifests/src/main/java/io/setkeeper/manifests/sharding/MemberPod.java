@@ -70,6 +70,7 @@ record MemberPod(ClusterParts parts, ClusterRole role) {
         MaintenanceAnnotations.MAX_STORAGE,
         MaintenanceAnnotations.EXPANSION_INTERVAL,
         MaintenanceAnnotations.REBUILD,
+        MaintenanceAnnotations.SPREAD,
         MaintenanceAnnotations.CERTIFICATE_LIFETIME);
     if (role == ClusterRole.SHARD) {
       parts.copyAnnotations(part, Annotations.OPLOG_SIZE);

@@ -90,6 +90,7 @@ enum Maintainer {
             this == IGNORES_MAXIMUM ? OptionalLong.of(Long.MAX_VALUE) : policy.maxStorage(),
             this == IGNORES_INTERVAL ? Duration.ZERO : policy.expansionInterval(),
             policy.rebuild(),
+            policy.spread(),
             policy.certificateLifetime()),
         set.isPaused() && this != IGNORES_PAUSE,
         set.operation().filter(_ -> this != IGNORES_OPERATIONS),

@@ -73,7 +73,7 @@ final class ModelSet {
   ModelSet(Duration certificateLifetime, Maintainer maintainer) {
     this.policy =
         new MaintenancePolicy(
-            OptionalLong.of(MAXIMUM), Duration.ofHours(6), true, certificateLifetime);
+            OptionalLong.of(MAXIMUM), Duration.ofHours(6), true, false, certificateLifetime);
     this.maintainer = maintainer;
   }
 
