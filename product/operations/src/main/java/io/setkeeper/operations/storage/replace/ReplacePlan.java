@@ -5,6 +5,7 @@ import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.storage.ReplaceState;
 import io.setkeeper.core.plan.storage.ReplaceStep;
 import io.setkeeper.engine.RollbackFilesReason;
+import io.setkeeper.engine.ToleranceNotes;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
@@ -85,8 +86,17 @@ record ReplacePlan(
         : List.of(ReplaceReason.TEMPLATE_TOO_SMALL.with(Quantity.of(copy.data().bytes()), size));
   }
 
+  /** What a person should know before the next step. */
+  List<StepReason> notes(ToleranceNotes tolerance) {
+    List<StepReason> notes =
+        new ArrayList<>(state.stage() == ReplaceState.Stage.RENEWED ? List.of() : notes());
+    notes.addAll(
+        tolerance.whileReplacing(List.of(member.ordinal()), it -> VoteHold.isOn(member.set(), it)));
+    return List.copyOf(notes);
+  }
+
   /** What a person should know before the volume is deleted. */
-  List<StepReason> notes() {
+  private List<StepReason> notes() {
     List<StepReason> notes = new ArrayList<>();
     RollbackFilesReason.of(member.set(), member.name()).ifPresent(notes::add);
     sync.flatMap(it -> it.seed().note()).ifPresent(notes::add);

@@ -18,6 +18,7 @@ import io.setkeeper.engine.Plan;
 import io.setkeeper.engine.SetProcedure;
 import io.setkeeper.engine.StatefulSetPatches;
 import io.setkeeper.engine.StepResult;
+import io.setkeeper.engine.ToleranceNotes;
 import io.setkeeper.engine.standby.SiteProgress;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.mongodb.survey.StoredData;
@@ -39,6 +40,7 @@ public final class ReplaceProcedure implements SetProcedure {
   private final StatefulSetPatches patches;
   private final InstantSource clock;
   private final ReplaceRequest request;
+  private final boolean isSandbox;
   private final MemberReader reader;
   private final PvcDeletion deletion;
   private final VolumeRenewal renewal;
@@ -50,11 +52,13 @@ public final class ReplaceProcedure implements SetProcedure {
       ReplaceClient client,
       StatefulSetPatches patches,
       InstantSource clock,
-      ReplaceRequest request) {
+      ReplaceRequest request,
+      boolean isSandbox) {
     this.client = client;
     this.patches = patches;
     this.clock = clock;
     this.request = request;
+    this.isSandbox = isSandbox;
     this.reader = new MemberReader(patches.kube(), patches.statefulSet().namespace());
     this.renewal = new VolumeRenewal(patches.kube(), patches.statefulSet().namespace());
     this.deletion = new PvcDeletion(patches.kube(), patches.statefulSet().namespace());
@@ -69,7 +73,8 @@ public final class ReplaceProcedure implements SetProcedure {
               ReplaceClient.of(target.openAsUser(target.access())),
               target.patches(),
               target.clock(),
-              request);
+              request,
+              target.runtime().isLocal());
         });
   }
 
@@ -130,7 +135,7 @@ public final class ReplaceProcedure implements SetProcedure {
         List.of(),
         left.stream().flatMap(step -> plan.of(step).stream()).map(Plan.Step::new).toList(),
         List.copyOf(obstacles),
-        state.stage() == Stage.RENEWED ? List.of() : plan.notes(),
+        plan.notes(ToleranceNotes.of(set, isSandbox)),
         List.of(ReplaceReason.WHEN_STEPS_BEGIN.with()));
   }
 
@@ -260,12 +265,14 @@ public final class ReplaceProcedure implements SetProcedure {
             .toList());
   }
 
-  private static List<StepReason> summary(MemberObjects member) {
+  private List<StepReason> summary(MemberObjects member) {
     StepReason replaced = ReplaceReason.REPLACED.with(member.name());
     Optional<String> obstacle = member.set().forPlan().obstacle();
-    return obstacle
-        .map(it -> List.of(replaced, ReplaceReason.NOT_HEALTHY_YET.with(it)))
-        .orElse(List.of(replaced));
+    return ToleranceNotes.of(member.set(), isSandbox)
+        .after(
+            obstacle
+                .map(it -> List.of(replaced, ReplaceReason.NOT_HEALTHY_YET.with(it)))
+                .orElse(List.of(replaced)));
   }
 
   @Override

@@ -19,6 +19,7 @@ import io.setkeeper.engine.RollbackFilesReason;
 import io.setkeeper.engine.SiteReason;
 import io.setkeeper.engine.StatefulSetPatches;
 import io.setkeeper.engine.StepResult;
+import io.setkeeper.engine.ToleranceReason;
 import io.setkeeper.kubernetes.exit.ExitReason;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.ExpandedStorage;
@@ -39,7 +40,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ReplaceProcedureTest {
   private static final String MEMBER = "setkeeper.io/member-2";
   private static final StepResult DONE =
-      new StepResult.Done(List.of(ReplaceReason.REPLACED.with("db-2")));
+      new StepResult.Done(
+          List.of(
+              ReplaceReason.REPLACED.with("db-2"),
+              ToleranceReason.NOW.with(ToleranceReason.TOLERATES.with(3, "1 member"))));
   private static final List<String> DELETIONS =
       List.of(
           "DELETE " + DeadNodeSet.PVC + " {\"preconditions\":{\"uid\":\"old-claim\"}}",
@@ -89,6 +93,15 @@ class ReplaceProcedureTest {
               VolumeReason.RETURN_VOTE.with("db-2"));
     }
     assertThat(fixture.api().requests()).allMatch(request -> request.startsWith("GET"));
+  }
+
+  @Test
+  void theTwoVotersThatAreLeftAreNamedInThePlanAndBeforeTheFirstStep() {
+    StepReason note = ToleranceReason.UNTIL_SYNCED.with("db-2", ToleranceReason.TWO_VOTERS.with());
+    try (Operation operation = operation()) {
+      assertThat(operation.plan().notes()).contains(note);
+      assertThat(((StepResult.Begun) operation.step()).notes()).contains(note);
+    }
   }
 
   @Test
@@ -291,7 +304,8 @@ class ReplaceProcedureTest {
     DataFault fault = new DataFault("db-2", faultyPod, DataFault.Kind.DAMAGED, "it is damaged");
     set.problems =
         List.of(ExitReason.DAMAGED_DATA.error("pod/db-2", "", "").untilSolved().withFault(fault));
-    return new ReplaceProcedure(set, patches, () -> now, new ReplaceRequest(2, false, true, false));
+    return new ReplaceProcedure(
+        set, patches, () -> now, new ReplaceRequest(2, false, true, false), true);
   }
 
   private void isRefused(StepReason.Code code) {
@@ -312,7 +326,11 @@ class ReplaceProcedureTest {
 
   private ReplaceProcedure procedure(boolean discardsVolume) {
     return new ReplaceProcedure(
-        set, patches, () -> now, new ReplaceRequest(2, discardsVolume, false, wantsInitialSync));
+        set,
+        patches,
+        () -> now,
+        new ReplaceRequest(2, discardsVolume, false, wantsInitialSync),
+        true);
   }
 
   @Test
