@@ -150,7 +150,7 @@ public final class Scene {
     return change(ordinal, p -> p.withZone(Optional.of(zone)));
   }
 
-  Scene onNodes(String... nodes) {
+  public Scene onNodes(String... nodes) {
     pods.replaceAll(p -> p.withPlacement(Placement.on(nodes[p.ordinal()])));
     return this;
   }

@@ -27,9 +27,10 @@ import java.util.stream.Stream;
  * The search for the moves that help a set.
  *
  * <p>A move helps if it lowers the number of votes that must still leave the single points of
- * failure, and creates no other such point. So a series of moves ends. No set survives the loss of
- * each of two places, so a pod is moved only if there will be three. If a moved member is at such a
- * point again, the move has failed or something undoes it, and that point is left to a person.
+ * failure among the nodes or among the zones, and raises it for neither. So a series of moves ends.
+ * No set survives the loss of each of two places, so a pod is moved only if there will be three. If
+ * a moved member is at such a point again, the move has failed or something undoes it, and that
+ * point is left to a person.
  *
  * @param snapshot as the primary's sidecar would take it, with the zones that are known
  * @param moved the pods that were moved recently
@@ -118,7 +119,9 @@ public record Moves(Snapshot snapshot, Set<String> moved) {
       }
     }
     int needed = Math.max(1, FEWEST_PLACES - places);
-    return Stream.of(Move.Way.POD, Move.Way.VOLUME)
+    // Replace refuses a set with an arbiter.
+    boolean mayReplace = config.members().stream().noneMatch(Member::arbiterOnly);
+    return (mayReplace ? Stream.of(Move.Way.POD, Move.Way.VOLUME) : Stream.of(Move.Way.POD))
         .map(way -> new Move(way, kind, pod.ordinal(), pod.name(), pod.uid(), avoided, needed))
         .toList();
   }

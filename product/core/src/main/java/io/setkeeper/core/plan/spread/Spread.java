@@ -28,7 +28,8 @@ import java.util.Optional;
  * pods, so the blockers keep the member's next pod from every place where it would not help. The
  * trial pods are created after them, so they show that the scheduler finds room elsewhere, and they
  * hold that room. A pod or a volume is deleted only while all of these are in place, and will be
- * for long enough. Otherwise the move is cancelled.
+ * for long enough. Other pods may have moved since the move was recorded, so it is chosen again
+ * before it takes a pod or a vote away. Otherwise the move is cancelled.
  *
  * <p><em>Why no member is stranded.</em> The blockers also keep a pod from returning to its old
  * place. So they are deleted when a set becomes unhealthy before the move, and when the new pod has
@@ -95,12 +96,19 @@ public final class Spread {
 
   private static Next<SpreadStep> resume(SetState set, SpreadState state, Begun begun) {
     Move move = begun.move();
+    // A member that was scaled down gets no new pod. It must not vote again with a deleted PVC.
+    if (!state.isWanted(move)
+        && begun.replacement().filter(it -> it.stage() == ReplaceState.Stage.DELETED).isEmpty()) {
+      return step(Change.END, move);
+    }
     return switch (move.way()) {
       case VOTE -> moveVote(set, state, begun);
       case POD ->
           state.oldPod(move).isPresent()
               ? step(
-                  isHealthy(set) && mayDelete(state, begun) ? Change.DELETE_POD : Change.CANCEL,
+                  mayStart(set, state, move) && mayDelete(state, begun)
+                      ? Change.DELETE_POD
+                      : Change.CANCEL,
                   move)
               : release(state, begun).orElseGet(() -> awaitPod(state, move));
       case VOLUME -> replace(set, state, begun);
@@ -133,7 +141,9 @@ public final class Spread {
     if (isIdle || begun.hasOldVolume()) {
       // A set is not healthy while a vote is being taken. From then on, Replace checks its members.
       boolean isFit =
-          isIdle ? isHealthy(set) && mayBegin(set, replacement) : set.rollOut().isEmpty();
+          isIdle
+              ? mayStart(set, state, move) && mayBegin(set, replacement)
+              : set.rollOut().isEmpty();
       boolean goesOn = isFit && mayDelete(state, begun) && !replacement.isAbandoned();
       return step(goesOn ? Change.REPLACE : Change.CANCEL, move);
     }
@@ -143,6 +153,10 @@ public final class Spread {
                 replacement.isAbandoned()
                     ? new Next.Halt<>(SpreadPlanReason.NODE_SILENT.with(move.pod()))
                     : step(Change.REPLACE, move));
+  }
+
+  private static boolean mayStart(SetState set, SpreadState state, Move move) {
+    return isHealthy(set) && state.stillHelps(move);
   }
 
   private static boolean mayBegin(SetState set, ReplaceState replacement) {

@@ -5,7 +5,9 @@ import io.setkeeper.core.quorum.MemberPods;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.Snapshot;
+import io.setkeeper.core.state.StatefulSetView;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -44,6 +46,18 @@ public record SpreadState(
   public List<Move> candidates() {
     return new Moves(snapshot, moved)
         .all().stream().filter(it -> ruledOut.stream().noneMatch(it::isLike)).toList();
+  }
+
+  /** Whether a recorded move would be chosen now, with the same blockers. */
+  boolean stillHelps(Move move) {
+    Set<String> others = new HashSet<>(moved);
+    others.remove(move.pod());
+    return new Moves(snapshot, others).all().contains(move);
+  }
+
+  boolean isWanted(Move move) {
+    return !(snapshot.statefulSet() instanceof StatefulSetView.Known set)
+        || set.wants(move.ordinal());
   }
 
   List<Placeholder> placeholders(Placeholder.Role role) {
