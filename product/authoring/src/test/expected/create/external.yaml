@@ -831,25 +831,24 @@ spec:
       # The time for a primary to step down, and for mongod to shut down.
       terminationGracePeriodSeconds: 60
       serviceAccountName: db-setkeeper
-      # Spreads the members over nodes and zones, if there are enough.
+      # Spreads the members over nodes and zones.
       affinity:
         podAntiAffinity:
-          preferredDuringSchedulingIgnoredDuringExecution:
-          - weight: 100
-            podAffinityTerm:
-              topologyKey: kubernetes.io/hostname
-              labelSelector:
-                matchLabels:
-                  app.kubernetes.io/instance: db
-                  app.kubernetes.io/name: mongodb
+          requiredDuringSchedulingIgnoredDuringExecution:
+          - topologyKey: kubernetes.io/hostname
+            labelSelector:
+              matchLabels:
+                app.kubernetes.io/instance: db
+                app.kubernetes.io/name: mongodb
       topologySpreadConstraints:
       - topologyKey: topology.kubernetes.io/zone
         maxSkew: 1
-        whenUnsatisfiable: ScheduleAnyway
+        whenUnsatisfiable: DoNotSchedule
         labelSelector:
           matchLabels:
             app.kubernetes.io/instance: db
             app.kubernetes.io/name: mongodb
+        minDomains: 3
       containers:
       - name: mongo
         # To change the MongoDB version, run setkeeper upgrade first.

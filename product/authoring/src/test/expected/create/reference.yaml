@@ -527,7 +527,7 @@ spec:
       # The time for a primary to step down, and for mongod to shut down.
       terminationGracePeriodSeconds: 60
       serviceAccountName: db-setkeeper
-      # Spreads the members over nodes and zones, if there are enough.
+      # Spreads the members over nodes and zones.
       affinity:
         podAntiAffinity:
           preferredDuringSchedulingIgnoredDuringExecution:

@@ -662,7 +662,7 @@ spec:
           mountPath: "/work"
       # The time for a primary to step down, and for mongod to shut down.
       terminationGracePeriodSeconds: 60
-      # Spreads the members over nodes and zones, if there are enough.
+      # Spreads the members over nodes and zones.
       affinity:
         podAntiAffinity:
           preferredDuringSchedulingIgnoredDuringExecution:
@@ -1084,7 +1084,7 @@ spec:
           mountPath: "/etc/mongod/key"
       # After SIGTERM, mongos gives its clients 15 seconds to move to another router.
       terminationGracePeriodSeconds: 30
-      # Spreads the routers over nodes and zones, if there are enough.
+      # Spreads the routers over nodes and zones.
       affinity:
         podAntiAffinity:
           preferredDuringSchedulingIgnoredDuringExecution:
@@ -1603,7 +1603,7 @@ spec:
           mountPath: "/work"
       # The time for a primary to step down, and for mongod to shut down.
       terminationGracePeriodSeconds: 60
-      # Spreads the members over nodes and zones, if there are enough.
+      # Spreads the members over nodes and zones.
       affinity:
         podAntiAffinity:
           preferredDuringSchedulingIgnoredDuringExecution:

@@ -12,6 +12,7 @@ import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.BackupOptions;
 import io.setkeeper.manifests.model.KubernetesVersion;
 import io.setkeeper.manifests.model.ModernizeOptions;
+import io.setkeeper.manifests.model.Spreading;
 import io.setkeeper.manifests.modernize.Source;
 import io.setkeeper.manifests.template.ImageName;
 import io.setkeeper.remote.CommandException;
@@ -115,6 +116,13 @@ final class RuleOptions {
       description =
           "Lets base backups briefly pause the writes while the set has only one or two members.")
   private boolean pausesWrites;
+
+  @Option(
+      names = "--spread",
+      paramLabel = "preferred|required",
+      description =
+          "With required, a pod stays pending unless each member gets its own node, in three zones. Before Kubernetes 1.28, that also needs --kubernetes or --context. By default, new rules are preferred, and existing ones are kept.")
+  private Optional<Spreading> spread = Optional.empty();
 
   @Mixin private NetworkOptions network = new NetworkOptions();
   @Mixin private MaintenancePolicyOptions maintenance = new MaintenancePolicyOptions();
@@ -223,6 +231,7 @@ final class RuleOptions {
         maintenance.options(isNewSet),
         oplog.annotations(),
         noRestoreTest,
-        pausesWrites);
+        pausesWrites,
+        spread);
   }
 }

@@ -9,6 +9,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -119,6 +121,30 @@ class LiveChecksTest {
 
     assertThat(run("modernize", files()).err())
         .contains("without a registry: mongo:8.0.23 [short-image-name]", "nlb-target-type: ip");
+  }
+
+  @Test
+  void requiredSpreadingIsReportedUntilThereAreEnoughNodesAndZones() throws IOException {
+    nodesIn("a", "b");
+    assertThat(run("create", "shop", "--spread=required", "-o", files()).succeeded().err())
+        .contains("needs 3 nodes, but the cluster has 2");
+    assertThat(run("modernize", files(), "--spread=preferred").err()).doesNotContain("[spreading]");
+
+    nodesIn("a", "b", "b");
+    assertThat(run("modernize", files()).err()).contains("needs 3 zones", "[spreading]");
+
+    nodesIn("a", "b", "c");
+    assertThat(run("modernize", files()).err()).doesNotContain("[spreading]");
+  }
+
+  private void nodesIn(String... zones) {
+    api.with(
+        "GET /api/v1/nodes",
+        Stream.of(zones)
+            .map(
+                "{\"metadata\": {\"labels\": {\"topology.kubernetes.io/zone\": \"%s\"}}}"
+                    ::formatted)
+            .collect(Collectors.joining(",", "{\"items\": [", "]}")));
   }
 
   @Test

@@ -44,7 +44,7 @@ class CreatedPodsTest {
         """
         replicaSet=db keeper.image=registry.example/sidecar:1 imagePullSecrets[0]=extra
         backup.image=extra backup.keep=30d backup.caSecret=extra backup.snapshotClass=extra
-        maintenance.autoSpread=true
+        maintenance.autoSpread=true zones.spread=required
         """);
   }
 

@@ -1,5 +1,6 @@
 package io.setkeeper.kubernetes;
 
+import io.setkeeper.core.keys.WellKnownKeys;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Kind;
@@ -19,9 +20,6 @@ import tools.jackson.databind.JsonNode;
 public final class Zones {
   private static final Logger log = LoggerFactory.getLogger(Zones.class);
 
-  /** The well-known label (Kubernetes: reference/labels-annotations-taints). */
-  private static final String LABEL = "topology.kubernetes.io/zone";
-
   private final NamespacedApi api;
   private final Map<String, Optional<String>> known = new ConcurrentHashMap<>();
   private volatile boolean stopped;
@@ -38,7 +36,7 @@ public final class Zones {
 
   /** The zone in the labels of a pod or a node. */
   public static Optional<String> of(JsonNode object) {
-    return Optional.ofNullable(Meta.labels(object).get(LABEL));
+    return Optional.ofNullable(Meta.labels(object).get(WellKnownKeys.ZONE));
   }
 
   /** The zone of a node; empty if it has none or is not known. */

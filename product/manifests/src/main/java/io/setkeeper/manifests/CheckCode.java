@@ -74,6 +74,7 @@ public enum CheckCode implements DiagnosticCode {
   SIDECAR_SERVICE("The sidecar does not use the governing Service"),
   SIDECAR_TLS("`mongod` requires TLS, but the sidecar does not use it"),
   SPLIT_SET("Another StatefulSet holds members of this set"),
+  SPREADING("Spreading is required, but the cluster has too few nodes or zones"),
   STORAGE_CLASS("The StorageClass is undefined, or its provisioner may be unavailable"),
   TWO_BUDGETS("Two PodDisruptionBudgets select a pod, which blocks its eviction"),
   TWO_SIDECARS("The pod has more than one sidecar"),

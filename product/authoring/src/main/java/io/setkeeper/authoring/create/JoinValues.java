@@ -47,6 +47,7 @@ public record JoinValues(NewSet set, JoinSettings join) {
           "--memory",
           "--mongod-env",
           "--openshift",
+          "--spread",
           "--cluster-domain",
           "--database",
           "--user",
@@ -133,6 +134,7 @@ public record JoinValues(NewSet set, JoinSettings join) {
         .network()
         .externalType()
         .ifPresent(it -> values.putObject("external").put("serviceType", it.name()));
+    set.options().spread().ifPresent(it -> values.putObject("zones").put("spread", it.name()));
     security(values);
     set.options().backup().ifPresent(it -> backup(values.putObject("backup"), it));
     join.declarations()

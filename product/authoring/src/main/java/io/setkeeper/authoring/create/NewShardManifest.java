@@ -61,7 +61,8 @@ public record NewShardManifest(
         PartFile.of(
             statefulSet,
             Optional.empty(),
-            new NetworkSettings(false, false, ports.orElse(List.of())));
+            new NetworkSettings(false, false, ports.orElse(List.of())),
+            Optional.empty());
     return new NewShardManifest(
         set, model.name(), file, ShardCertificate.of(growing, set, pod), ports.isPresent());
   }

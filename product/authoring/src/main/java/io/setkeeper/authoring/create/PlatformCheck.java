@@ -11,6 +11,7 @@ import io.setkeeper.manifests.model.ExternalServices;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.RoutableNames;
 import io.setkeeper.manifests.model.StatefulSetObject;
+import io.setkeeper.manifests.pod.SpreadRules;
 import io.setkeeper.manifests.rule.PvcStorageClasses;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.remote.cluster.Kube;
@@ -20,8 +21,8 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The check that manifests suit the storage, container runtime and load balancers of a Kubernetes
- * cluster. What can't be listed is not checked.
+ * The check that manifests suit the nodes, storage, container runtime and load balancers of a
+ * Kubernetes cluster. What can't be listed is not checked.
  */
 public record PlatformCheck(Kube kube) {
   private static final String AWS = "service.beta.kubernetes.io/aws-load-balancer-";
@@ -49,6 +50,7 @@ public record PlatformCheck(Kube kube) {
                                     set.item(),
                                     it,
                                     "Mark one as the default. Or, for a new set, name one: setkeeper modernize --in-place DIRECTORY --storage-class NAME")),
+                    spreading(set, nodes),
                     shortNames(set).filter(_ -> hasCrio),
                     hairpin(set, files).filter(_ -> isAws)))
         .flatMap(Optional::stream)
@@ -79,6 +81,17 @@ public record PlatformCheck(Kube kube) {
     String pvc = Json.text(volume, "spec", "claimRef", "name");
     return PvcStorageClasses.of(volume).orElse("").isEmpty()
         && (pvc.isEmpty() || pvc.contains("-" + Json.name(statefulSet) + "-"));
+  }
+
+  private static Optional<Diagnostic> spreading(DeclaredSet set, List<JsonNode> nodes) {
+    return new SpreadRules(set.item().tree())
+        .shortage(nodes)
+        .map(
+            it ->
+                CheckCode.SPREADING.warning(
+                    set.item(),
+                    it,
+                    "Unless an autoscaler adds such nodes, add or label some. Or let the pods share them: setkeeper modernize --in-place DIRECTORY --spread preferred"));
   }
 
   private static Optional<Diagnostic> shortNames(DeclaredSet set) {

@@ -252,7 +252,11 @@ public record SetFiles(List<Source> manifests, String secrets, List<Diagnostic> 
                               .mapToObj(number -> parts.shard(number, members)))
                       .map(
                           it ->
-                              PartFile.of(it, set.options().kubernetes(), set.options().network())
+                              PartFile.of(
+                                      it,
+                                      set.options().kubernetes(),
+                                      set.options().network(),
+                                      set.options().spread())
                                   .source()))
               .toList();
       Bundle all =

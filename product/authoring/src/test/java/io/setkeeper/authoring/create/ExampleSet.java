@@ -11,6 +11,7 @@ import io.setkeeper.manifests.model.MaintenanceOptions;
 import io.setkeeper.manifests.model.ModernizeOptions;
 import io.setkeeper.manifests.model.NetworkSettings;
 import io.setkeeper.manifests.model.OplogAnnotations;
+import io.setkeeper.manifests.model.Spreading;
 import io.setkeeper.manifests.text.ParsedFile;
 import java.time.Instant;
 import java.util.List;
@@ -82,7 +83,8 @@ public enum ExampleSet {
                     }),
                 OplogAnnotations.NONE,
                 false,
-                false),
+                false,
+                extra.map(_ -> Spreading.required)),
             Optional.of(new NewSet.Sharding(1, 2)).filter(_ -> this == SHARDED)),
         Instant.EPOCH);
   }
@@ -119,7 +121,8 @@ public enum ExampleSet {
             new MaintenanceOptions(Optional.of(true), Map.of()),
             OplogAnnotations.NONE,
             false,
-            false);
+            false,
+            Optional.empty());
     SetFiles files =
         SetFiles.of(
             new NewSet(

@@ -16,6 +16,12 @@ public final class WellKnownKeys {
   /** The label with the pod's ordinal, which the StatefulSet controller sets. */
   public static final String POD_INDEX = "apps.kubernetes.io/pod-index";
 
+  public static final String HOSTNAME = "kubernetes.io/hostname";
+  public static final String ZONE = "topology.kubernetes.io/zone";
+
+  public static final String ISTIO_INJECT = "sidecar.istio.io/inject";
+  public static final String LINKERD_INJECT = "linkerd.io/inject";
+
   public static final String BETA_STORAGE_CLASS = "volume.beta.kubernetes.io/storage-class";
   public static final String SELECTED_NODE = "volume.kubernetes.io/selected-node";
   public static final String BOUND_BY_CONTROLLER = "pv.kubernetes.io/bound-by-controller";

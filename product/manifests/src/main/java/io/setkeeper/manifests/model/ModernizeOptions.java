@@ -22,6 +22,7 @@ import java.util.Optional;
  * @param oplog the oplog settings to declare
  * @param disablesRestoreTest whether the restore test is to be turned off
  * @param pausesWrites whether base backups may pause the writes of a small set
+ * @param spread how the pods are to be spread; if empty, existing rules stay as they are
  */
 @RecordBuilder
 public record ModernizeOptions(
@@ -38,7 +39,8 @@ public record ModernizeOptions(
     MaintenanceOptions maintenance,
     OplogAnnotations oplog,
     boolean disablesRestoreTest,
-    boolean pausesWrites)
+    boolean pausesWrites,
+    Optional<Spreading> spread)
     implements ModernizeOptionsBuilder.With {
 
   /** The options without backups, and without network settings. */
@@ -62,7 +64,8 @@ public record ModernizeOptions(
         MaintenanceOptions.UNCHANGED,
         OplogAnnotations.NONE,
         false,
-        false);
+        false,
+        Optional.empty());
   }
 
   /** Whether new backups get a work volume by the size of the data. */

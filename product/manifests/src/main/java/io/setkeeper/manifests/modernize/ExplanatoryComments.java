@@ -35,7 +35,7 @@ $0""";
           "automountServiceAccountToken",
           "Only the sidecar mounts the ServiceAccount's token.",
           "affinity",
-          "Spreads the members over nodes and zones, if there are enough.",
+          "Spreads the members over nodes and zones.",
           "\"--setParameter=oplogNetwork",
           "These two parameters let a secondary detect sooner that the primary's node has"
               + " failed.",
@@ -74,7 +74,7 @@ $0""";
       Map.of(
           "terminationGracePeriodSeconds",
               "After SIGTERM, mongos gives its clients 15 seconds to move to another router.",
-          "affinity", "Spreads the routers over nodes and zones, if there are enough.",
+          "affinity", "Spreads the routers over nodes and zones.",
           "readinessProbe",
               "mongos opens its port only when it has reached the config servers, so it has no liveness probe.");
 

@@ -11,6 +11,7 @@ import io.setkeeper.manifests.network.Ipv6Options;
 import io.setkeeper.manifests.network.PolicyRule;
 import io.setkeeper.manifests.network.PolicyRule.Direction;
 import io.setkeeper.manifests.pod.ServiceAccountToken;
+import io.setkeeper.manifests.pod.SpreadRules;
 import io.setkeeper.manifests.rule.ClientAccess;
 import io.setkeeper.manifests.rule.PreStopGate;
 import io.setkeeper.manifests.rule.RestrictedNamespace;
@@ -47,7 +48,9 @@ final class Notes {
               UserNote.of(before, set),
               policy(set, after),
               binding(set, before, after, options),
-              backup(before, set, options))
+              backup(before, set, options),
+              rolloutOfSpreading(before, set),
+              ownZones(set, options))
           .flatMap(Optional::stream)
           .forEach(notes::add);
       before
@@ -124,6 +127,34 @@ final class Notes {
                         ? "it has backups already, so --backup changes nothing"
                         : "the password of its backups is in the Secret %1$s-password. Nobody can read them without it: keep a copy outside the cluster, and don't commit the file. Add the credentials of the storage to the Secret %1$s"
                             .formatted(set.backupSecret())));
+  }
+
+  private static Optional<Note> rolloutOfSpreading(Bundle before, DeclaredSet set) {
+    String namespace = set.item().namespace().isEmpty() ? "" : " -n " + set.item().namespace();
+    return before
+        .find("StatefulSet", set.name(), set.item())
+        .filter(old -> !new SpreadRules(old.tree()).isRequired())
+        .filter(_ -> new SpreadRules(set.item().tree()).isRequired() && set.replicas() > 1)
+        .map(
+            _ ->
+                Note.of(
+                    set.item(),
+                    ("if members share a node or zone, spread them before you apply this, or the rollout"
+                            + " stops at a pod whose volume can't move: setkeeper spread statefulset/%s%s"
+                            + " --context CONTEXT (docs/deploy/scheduling.md#require-separate-nodes-and-zones)")
+                        .formatted(set.name(), namespace)));
+  }
+
+  private static Optional<Note> ownZones(DeclaredSet set, ModernizeOptions options) {
+    return options
+        .spread()
+        .filter(_ -> new SpreadRules(set.item().tree()).leavesZonesToUser())
+        .map(
+            _ ->
+                Note.of(
+                    set.item(),
+                    "it has its own topologySpreadConstraint for zones, which is kept, so --spread"
+                        + " applies only to nodes. To change that, remove it and run modernize again"));
   }
 
   private static Optional<Note> policy(DeclaredSet set, Bundle after) {

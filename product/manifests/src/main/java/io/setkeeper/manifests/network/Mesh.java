@@ -1,5 +1,6 @@
 package io.setkeeper.manifests.network;
 
+import io.setkeeper.core.keys.WellKnownKeys;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.DeclaredSet;
@@ -27,7 +28,6 @@ public record Mesh(JsonNode pod, JsonNode namespace) {
   public static final String PROBES_IPV6 = "fd16:9254:7127:1337:ffff:ffff:ffff:ffff/128";
 
   private static final int LINKERD_PORT = 4143;
-  private static final String ISTIO_INJECT = "sidecar.istio.io/inject";
   private static final String REVISION = "istio.io/rev";
   private static final String ISTIO_NATIVE = "sidecar.istio.io/nativeSidecar";
   private static final String LINKERD_NATIVE = "config.beta.linkerd.io/proxy-enable-native-sidecar";
@@ -103,9 +103,9 @@ public record Mesh(JsonNode pod, JsonNode namespace) {
   /** A mark that switches the injection off wins over every other. */
   private boolean hasIstioProxy() {
     String ofNamespace = Json.text(namespace, "labels", "istio-injection");
-    String ofPod = Json.text(pod, "labels", ISTIO_INJECT);
+    String ofPod = Json.text(pod, "labels", WellKnownKeys.ISTIO_INJECT);
     if (ofNamespace.equals("disabled")
-        || List.of(ofPod, Json.text(pod, "annotations", ISTIO_INJECT)).contains("false")) {
+        || List.of(ofPod, Json.text(pod, "annotations", WellKnownKeys.ISTIO_INJECT)).contains("false")) {
       return false;
     }
     return ofNamespace.equals("enabled")
@@ -114,7 +114,7 @@ public record Mesh(JsonNode pod, JsonNode namespace) {
   }
 
   private boolean hasLinkerdProxy() {
-    return annotation("linkerd.io/inject").equals("enabled");
+    return annotation(WellKnownKeys.LINKERD_INJECT).equals("enabled");
   }
 
   /** Whether an annotation with ports and ranges, such as {@code 25,4000-4010}, has a port. */

@@ -4,6 +4,7 @@ import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.manifests.model.KubernetesVersion;
 import io.setkeeper.manifests.model.ModernizeOptions;
 import io.setkeeper.manifests.model.NetworkSettings;
+import io.setkeeper.manifests.model.Spreading;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.modernize.Companions;
 import io.setkeeper.manifests.modernize.ExplanatoryComments;
@@ -31,19 +32,24 @@ import tools.jackson.databind.node.ObjectNode;
 public record PartFile(String name, String text) {
   /** The file for any version of Kubernetes from 1.21 on. */
   public static PartFile of(JsonNode statefulSet) {
-    return of(statefulSet, Optional.empty(), NetworkSettings.NONE);
+    return of(statefulSet, Optional.empty(), NetworkSettings.NONE, Optional.empty());
   }
 
   /**
    * The file for a version of Kubernetes.
    *
    * @param network further ports that the NetworkPolicy allows, and the external access to routers
+   * @param spread if empty, the part keeps the rules of its model
    */
   public static PartFile of(
-      JsonNode statefulSet, Optional<KubernetesVersion> kubernetes, NetworkSettings network) {
+      JsonNode statefulSet,
+      Optional<KubernetesVersion> kubernetes,
+      NetworkSettings network,
+      Optional<Spreading> spread) {
     StatefulSetObject part = new StatefulSetObject(statefulSet);
     PodTemplate pod = part.template(ConfigMaps.NONE);
-    ModernizeOptions options = Companions.options(part, kubernetes, network.ports());
+    ModernizeOptions options =
+        Companions.options(part, kubernetes, network.ports()).withSpread(spread);
     if (pod.router().isPresent()) {
       options =
           options.withNetwork(

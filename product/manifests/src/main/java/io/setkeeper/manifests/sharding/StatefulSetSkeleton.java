@@ -9,6 +9,7 @@ import io.setkeeper.manifests.json.PodSelector;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.pod.PodEditor;
+import io.setkeeper.manifests.pod.SpreadRules;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -43,6 +44,7 @@ record StatefulSetSkeleton(ClusterParts parts, String name) {
         .forEachEntry((key, value) -> editor.annotations().set(key, value));
     ObjectNode pod = editor.spec().setAll(model.path("spec").asObject());
     spread(pod);
+    new SpreadRules(part).fitInto(new StatefulSetObject(parts.model()).replicas());
     dropOwnAccount(pod);
     return part;
   }

@@ -33,7 +33,8 @@ class BackupWorkVolumeTest {
                 MaintenanceOptions.UNCHANGED,
                 OplogAnnotations.NONE,
                 false,
-                false))
+                false,
+                Optional.empty()))
         .files();
   }
 

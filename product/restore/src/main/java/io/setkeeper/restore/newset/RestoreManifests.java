@@ -11,6 +11,7 @@ import io.setkeeper.manifests.pod.BackupContainer;
 import io.setkeeper.manifests.pod.PodEditor;
 import io.setkeeper.manifests.pod.SeedContainer;
 import io.setkeeper.manifests.pod.ServiceAccountToken;
+import io.setkeeper.manifests.pod.SpreadRules;
 import io.setkeeper.manifests.rule.MaintenanceCronJob;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.PodTemplate;
@@ -159,6 +160,7 @@ public record RestoreManifests(String namespace, ObjectNode statefulSet, List<Ma
     ObjectNode statefulSet = copies.statefulSet();
     Json.with(statefulSet, "metadata", "labels").put(LABEL, from.set().namespace());
     Json.with(statefulSet, "spec").put("replicas", replicas);
+    new SpreadRules(statefulSet).fitInto(from.set().replicas());
     String old = from.set().namespace();
     setBackupContainer(statefulSet, from.backup().filter(_ -> request.wantsBackups(old)));
     ServiceAccountToken.restrict(PodEditor.of(statefulSet));

@@ -6,6 +6,7 @@ import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.pod.SpreadRules;
 import io.setkeeper.manifests.rule.PvcStorageClasses;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.SidecarContract;
@@ -92,6 +93,10 @@ record SchedulingCheck(Kube kube) {
                   + " nodes, label some, or press Ctrl-C and restore with --any-node")
               .formatted(SidecarContract.text(wanted)));
     }
-    return Optional.empty();
+    return new SpreadRules(statefulSet)
+        .shortage(nodes)
+        .map(
+            "Warning: %s. Unless an autoscaler adds such nodes, add some, or press Ctrl-C and restore with --any-node"
+                ::formatted);
   }
 }

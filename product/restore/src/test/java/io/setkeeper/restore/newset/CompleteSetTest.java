@@ -20,11 +20,13 @@ import io.setkeeper.manifests.live.ServerFields;
 import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.ExpandedStorage;
 import io.setkeeper.manifests.model.OplogAnnotations;
+import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.modernize.Companions;
 import io.setkeeper.manifests.modernize.Source;
 import io.setkeeper.manifests.pod.BackupContainer;
 import io.setkeeper.manifests.pod.PodEditor;
 import io.setkeeper.manifests.pod.PodTls;
+import io.setkeeper.manifests.pod.SpreadRules;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.PodTemplate;
@@ -144,6 +146,23 @@ class CompleteSetTest {
     fixture.store("prod", restored);
     assertThat(RestoredFiles.of(kube, List.of(MongoSet.of(statefulSet).orElseThrow())).manifests())
         .noneMatch(it -> it.text().contains("3Ti"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3, 2", "5, 1"})
+  void aLargerRestoredSetNeedsNoZoneForEachMember(int replicas, int requiredTerms) {
+    original = CREATED.stream().map(ObjectNode::deepCopy).toList();
+    ObjectNode statefulSet = find(original, "StatefulSet/shop");
+    new SpreadRules(statefulSet).require(new StatefulSetObject(statefulSet).selector(), false);
+    fixture.store("prod", original);
+    MongoSet set = MongoSet.of(statefulSet).orElseThrow();
+    Original from = new LiveSource(kube, set, new Environment(Map.of()), _ -> {}).read();
+
+    ObjectNode restored =
+        RestoreManifests.copy(from, "past", Requests.into(TIME, "past"), replicas).statefulSet();
+
+    assertThat(restored.findPath("requiredDuringSchedulingIgnoredDuringExecution"))
+        .hasSize(requiredTerms);
   }
 
   @Test

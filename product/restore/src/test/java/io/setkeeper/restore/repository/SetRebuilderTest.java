@@ -9,6 +9,8 @@ import io.setkeeper.engine.certificate.CertificateSecrets;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.model.StatefulSetObject;
+import io.setkeeper.manifests.pod.SpreadRules;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.SecretEntry;
 import io.setkeeper.manifests.text.ParsedFile;
@@ -425,6 +427,20 @@ class SetRebuilderTest {
     assertThat(SchedulingCheck.checkNodes(other, others)).isEmpty();
     assertThat(other.toString())
         .contains("standard", "new/setkeeper/keeper", "new/setkeeper/backup");
+  }
+
+  @Test
+  void tooFewNodesForRequiredSpreadingAreAWarning() {
+    ObjectNode set = rebuild(false).original().statefulSet();
+    Json.with(set, "spec").put("replicas", 3);
+    Json.with(set, "spec", "template", "spec").remove("nodeSelector");
+    List<JsonNode> nodes = parse("{kind: Node, metadata: {name: only}}");
+    assertThat(SchedulingCheck.checkNodes(set, nodes)).isEmpty();
+
+    new SpreadRules(set).require(new StatefulSetObject(set).podLabels(), true);
+
+    assertThat(SchedulingCheck.checkNodes(set, nodes).orElseThrow())
+        .contains("needs 3 nodes", "--any-node");
   }
 
   @Test
